@@ -5,7 +5,9 @@
 
 #include <array>
 #include <cerrno>
+#include <cstdlib>
 #include <ctime>
+#include <string_view>
 #include <system_error>
 #include <utility>
 #include <vector>
@@ -19,23 +21,23 @@ namespace {
 using WorkerClock = std::chrono::steady_clock;
 
 /// A process ends after a job of more CPU time. A new one costs little beside it, and the job's memory is returned.
-constexpr std::chrono::milliseconds kSharedJobLongest{250};
+constexpr std::clock_t kSharedJobLongest = CLOCKS_PER_SEC / 4;
 /// Bounds the memory that jobs leak.
 constexpr std::size_t kJobsOfProcessMax = 1000;
 
-std::chrono::nanoseconds own_cpu_time() {
-  timespec used{};
-  ::clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &used);
-  return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
+bool wants_process_per_job() {
+  const char* value = std::getenv("CONCLAVE_PROCESS_PER_RUN");
+  return value && *value != '\0' && std::string_view(value) != "0";
 }
 
 /// In the child. Returns the result of its last job.
 std::string do_numbered_jobs(const NumberedJobs& jobs, std::size_t number, int socket) {
+  const std::size_t most = wants_process_per_job() ? 1 : kJobsOfProcessMax;
   for (std::size_t done = 1;; done++) {
-    const std::chrono::nanoseconds before = own_cpu_time();
+    const std::clock_t before = std::clock();
     std::string result = jobs.job(number);
-    const bool was_short = own_cpu_time() - before <= kSharedJobLongest;
-    if (!was_short || done == kJobsOfProcessMax || !jobs.reusable || !jobs.reusable()) return result;
+    const bool was_short = std::clock() - before <= kSharedJobLongest;
+    if (!was_short || done == most || !jobs.reusable()) return result;
     const std::size_t size = result.size();
     write_all(socket, std::string(reinterpret_cast<const char*>(&size), sizeof size) + result);
     if (!read_all(socket, &number, sizeof number)) return {};

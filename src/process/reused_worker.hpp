@@ -1,5 +1,6 @@
 // Does numbered jobs one after the other in a child process, which stays for the next job while that is safe. A job
-// that crashes after another one is repeated in a fresh process, so a crash is always the job's own.
+// that crashes after another one is repeated in a fresh process, so a crash is always the job's own. With the
+// environment variable CONCLAVE_PROCESS_PER_RUN=1, no process does a second job.
 #pragma once
 
 #include <chrono>
@@ -15,9 +16,8 @@ namespace conclave {
 
 struct NumberedJobs {
   std::function<std::string(std::size_t)> job;  ///< in the child: returns the result of the job with this number
-  /// In the child, after a job: whether the process can do another. If this is empty, each job has its own process.
-  std::function<bool()> reusable;
-  std::chrono::nanoseconds time_limit{};  ///< of one job, as in Workers
+  std::function<bool()> reusable;               ///< in the child, after a job: whether it can do another
+  std::chrono::nanoseconds time_limit{};        ///< of one job, as in Workers
   std::uint64_t memory_limit_bytes = 0;
 };
 

@@ -1,8 +1,6 @@
 #include "run/pooled_runs.hpp"
 
 #include <algorithm>
-#include <cstdlib>
-#include <string_view>
 #include <utility>
 #include <variant>
 
@@ -24,23 +22,15 @@ bool leaves_state_behind(const Scenario& scenario) {
          std::ranges::any_of(scenario.groups, external);
 }
 
-bool wants_process_per_run() {
-  const char* value = std::getenv(kProcessPerRunVariable);
-  return value && *value != '\0' && std::string_view(value) != "0";
-}
-
 }  // namespace
 
 ForkServerPool::Work pooled_runs(std::function<std::string(std::size_t)> job, std::chrono::nanoseconds time_limit,
                                  std::uint64_t memory_limit_bytes) {
-  ForkServerPool::Work work{.prepare = prepare_engine,
-                            .jobs = {.time_limit = time_limit, .memory_limit_bytes = memory_limit_bytes}};
-  work.jobs.job = [run = std::move(job)](std::size_t number) {
+  const auto next_run = [run = std::move(job)](std::size_t number) {
     begin_run_in_process();
     return run(number);
   };
-  if (!wants_process_per_run()) work.jobs.reusable = process_is_reusable;
-  return work;
+  return {prepare_engine, {next_run, process_is_reusable, time_limit, memory_limit_bytes}};
 }
 
 Loaded admit_to_process(Loaded loaded) {

@@ -12,9 +12,6 @@
 
 namespace conclave {
 
-/// If this variable is set and neither empty nor 0, no runs share a process.
-inline constexpr const char* kProcessPerRunVariable = "CONCLAVE_PROCESS_PER_RUN";
-
 /// `job` does the run with a number. It must pass its scenario through admit_to_process().
 ForkServerPool::Work pooled_runs(std::function<std::string(std::size_t)> job, std::chrono::nanoseconds time_limit,
                                  std::uint64_t memory_limit_bytes = 0);

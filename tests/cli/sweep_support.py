@@ -17,6 +17,23 @@ seed: 10
 repetitions: 3
 """
 
+# At the second point most runs lose all their messages, and have no latency.
+RARE_VALUES = """\
+seed: 1
+platform: { star: { hosts: 2 } }
+agents:
+  - { group: a, count: 1, stack: [traffic], traffic: { to: b }, workload: { requests: 3, every: 20ms } }
+  - { group: b, count: 1, stack: [traffic] }
+faults: [{ link: loss }, { link: jitter, mean: 20us }]
+stop_at: 1s
+"""
+RARE_SWEEP = """\
+scenario: a.yaml
+parameters: [{ grid: { "faults[0].probability": [1%, 90%] } }]
+repetitions: 20
+metrics: { latency: work_timing.messages.latency_ns.mean }
+"""
+
 
 class Sweeps(CliTest):
     def setUp(self):

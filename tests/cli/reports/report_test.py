@@ -3,13 +3,16 @@
 import csv
 import io
 import json
+import math
 import re
 import shlex
 import statistics
 import unittest
+from xml.etree import ElementTree
 
 from browser import Browser
 from support import CHECK_FAILED, OK, PROJECT, SMALL, USAGE, CliTest
+from sweep_support import RARE_SWEEP, RARE_VALUES
 
 TWO_FACED = PROJECT / "scenarios/byzantine/two_faced_f_plus_1.yaml"
 HOSTILE = "<script>document.title='broken'</script> \"quotes\" & =1+1 שלום 🦀"
@@ -144,6 +147,23 @@ parameters:
 metrics: { "=latency": "median(outcome.consensus.rounds[].latency_ns)" }
 """
 
+    # The leader's link carries about 150 requests per second to two followers.
+    LOADED = """\
+platform: { star: { hosts: 6, latency: 5ms, bandwidth: 10Mbps } }
+agents:
+  - { group: replica, count: 3, stack: [raft] }
+  - { group: client, count: 1, stack: [consensus_client], workload: { every: 1s, duration: 2s, payload: 4kB } }
+stop_at: 3s
+checks: [agreement]
+"""
+    LOAD = """\
+scenario: a.yaml
+repetitions: 2
+parameters:
+  - grid: { agents.replica.count: [3, 5], agents.client.workload.every: [200ms, 2ms, 40ms] }
+metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timing.requests.latency_ns.max }
+"""
+
     def open_sweep(self, sweep, scenario=SMALL):
         self.write("a.yaml", scenario)
         self.conclave("sweep", "run", self.write("sweep.yaml", sweep), "--jobs", "1")
@@ -222,26 +242,91 @@ metrics: { "=latency": "median(outcome.consensus.rounds[].latency_ns)" }
 
     def test_plot_has_whole_labels_and_contains_its_bars(self):
         self.open_sweep(self.LATENCY)
-        labels = self.browser.run("""new Promise(done => {
-            const labels = [], pen = CanvasRenderingContext2D.prototype, fillText = pen.fillText;
-            pen.fillText = function (text, x, y) {
-                labels.push([text, this.textAlign === "right" ? x - this.measureText(text).width : null]);
-                fillText.call(this, text, x, y);
-            };
-            document.querySelector("select").dispatchEvent(new Event("change"));
-            setTimeout(() => done(labels), 500);
-        })""")
-        self.assertIn("=latency [ms]", [text for text, _ in labels])
-        ticks = [(float(text), left) for text, left in labels if left is not None]
-        self.assertGreaterEqual(len(ticks), 3)
-        self.assertGreaterEqual(min(left for _, left in ticks), 20)  # right of the axis title
-        # The saved drawing has the same ranges as the canvas.
-        drawing = self.saved("figure button")
-        bars = re.findall(r"M([\d.-]+) ([\d.-]+)V([\d.-]+)", drawing)
-        left, right = map(float, re.search(r'<line x1="([\d.]+)" x2="([\d.]+)"', drawing).groups())
+        self.assertIn("=latency [ms]", self.saved("figure button"))
+        lefts = self.browser.run("[...document.querySelectorAll('.y-axis text')].map(text => text.getBBox().x)")
+        self.assertGreaterEqual(len(lefts), 3)
+        self.assertGreaterEqual(min(lefts), 20)  # right of the axis title
+        bars = re.findall(r"M([\d.-]+) ([\d.-]+)V([\d.-]+)", self.saved("figure button"))
+        left, right, top, bottom = self.frame()
         self.assertEqual(2, len(bars))
         for x, low, high in (map(float, bar) for bar in bars):
-            self.assertTrue(left < x < right and 30 < high < low < 280, (x, low, high))
+            self.assertTrue(left < x < right and top < high < low < bottom, (x, low, high))
+
+    def frame(self):
+        box = "document.querySelector('.frame').getBBox()"
+        return self.browser.run(f"(({{x, y, width, height}}) => [x, x + width, y, y + height])({box})")
+
+    def places(self):
+        """The points of each line, as the page draws them."""
+        lines = self.browser.run("[...document.querySelectorAll('figure polyline')].map(line => line.getAttribute('points'))")
+        return [[(float(x), float(y)) for x, y in re.findall(r"(\S+) (\S+)", line)] for line in lines]
+
+    def choose(self, name, option):
+        self.browser.run(f"""{{ const select = document.querySelector("[name={name}]");
+            select.selectedIndex = [...select.options].findIndex(option => option.text === {option!r});
+            select.dispatchEvent(new Event("change")); }}""")
+
+    def test_draws_latency_against_throughput(self):
+        self.open_sweep(self.LOAD, self.LOADED)
+        self.assertEqual("latency against throughput", self.text("figcaption strong"))
+        self.assertLess(self.browser.run("document.querySelector('figure').getBoundingClientRect().bottom"), 800)
+        points = list(csv.DictReader(io.StringIO(self.saved("figure button + button"))))
+        self.assertEqual([(count, every) for count in "35" for every in ("2ms", "40ms", "200ms")],
+                         [(point["count"], point["every"]) for point in points])
+        self.assertEqual(["2", "0", "0"] * 2, [point["saturated runs"] for point in points])
+        left, _, _, bottom = self.frame()
+        places = [place for line in self.places() for place in line]
+        for axis, title in ((0, "throughput [1/s]"), (1, next(title for title in points[0] if title.startswith("latency")))):
+            values = [float(point[title]) for point in points]
+            lengths = [abs(place[axis] - (left, bottom)[axis]) for place in places]
+            for value, length in zip(values, lengths):
+                self.assertAlmostEqual(value / max(values), length / max(lengths), places=2)
+        drawing = ElementTree.fromstring(self.saved("figure button"))
+        rings = [path.get("d") for path in drawing.iter() if path.get("class") == "saturated"]
+        self.assertEqual([line[0] for line in self.places()],
+                         [tuple(map(float, re.fullmatch(r"M(\S+) ([\d.]+)m[^M]*", ring).groups())) for ring in rings])
+        self.assertLessEqual({"throughput [1/s]", "count 3", "count 5", "saturated"}, set(drawing.itertext()))
+        self.assertNotIn("var(", self.saved("figure button"))
+        self.assertEqual([("saturated", "4")], [(row["kind"], row["runs"]) for row in self.rows("notes")])
+        self.check_controls()
+
+    def check_controls(self):
+        self.choose("along", "count")
+        self.assertEqual([2, 2, 2], [len(line) for line in self.places()])
+        self.choose("x", "every")
+        for logarithmic, share in ((True, math.log(20) / math.log(100)), (False, 38 / 198)):
+            self.assertEqual(logarithmic, self.browser.run("document.querySelector('[name=logX]').checked"))
+            first, second, third = (x for x, _ in self.places()[0])
+            self.assertAlmostEqual(share, (second - first) / (third - first), places=2)
+            self.browser.run("document.querySelector('[name=logX]').click()")
+        self.choose("y", "throughput")
+        self.browser.run("document.querySelector('[name=logY]').click()")
+        rates = [float(row["throughput [1/s]"]) for row in csv.DictReader(io.StringIO(self.saved("figure button + button")))]
+        first, second, third = (y for _, y in self.places()[0])
+        self.assertAlmostEqual(math.log(rates[1] / rates[0]) / math.log(rates[2] / rates[0]), (second - first) / (third - first),
+                               places=2)
+        self.browser.run("document.querySelector('[aria-label=lines] input').click()")
+        self.assertIn("1 of 2 lines", self.text("figure + p"))
+        box = self.browser.run("document.querySelector('figure svg').getBoundingClientRect().toJSON()")
+        for kind, share in (("mousePressed", 0.4), ("mouseReleased", 0.99)):
+            self.browser.call("Input.dispatchMouseEvent", type=kind, x=box["x"] + share * box["width"], y=box["y"] + 50,
+                              button="left", clickCount=1)
+        self.assertEqual([2], [len(line) for line in self.places()])
+        self.browser.run("document.querySelector('figure .picture').dispatchEvent(new Event('dblclick'))")
+        self.assertEqual([3], [len(line) for line in self.places()])
+        self.assertEqual([], self.browser.complaints)
+
+    def test_states_the_runs_that_are_missing_and_the_values_of_each_mean(self):
+        self.write("a.yaml", RARE_VALUES)
+        self.write("sweep.yaml", RARE_SWEEP)
+        self.expect(OK, self.conclave("sweep", "run", "sweep.yaml", "--where", "probability > 1%"))
+        self.open(self.report("sweep.yaml"))
+        self.assertEqual("20 of 40 runs are done, at 2 points: all passed so far.", self.text("h1"))
+        values = len(self.expect(OK, self.conclave("sweep", "export", "sweep.yaml")).stdout.split(",latency,")) - 1
+        self.assertTrue(1 < values < 20, values)
+        self.assertEqual([("0 of 20", "0 of 0"), ("20", f"{values} of 20")],
+                         [(row["runs"], row["runs with latency"]) for row in self.rows("points")])
+        self.assertRegex(self.text("figure + p"), f"mean of {values} values.*1 point without a value")
 
     def test_csv_has_no_formula(self):
         self.open_sweep(self.LATENCY)

@@ -2,13 +2,14 @@
 
 import os
 import pathlib
+import shutil
 import signal
 import sqlite3
 import subprocess
 import time
 import unittest
 
-from support import ENDLESS, INTERRUPTED, PROGRAM, TIME_LIMIT_S, clean_environment, end, wait_until
+from support import ENDLESS, INTERRUPTED, PROGRAM, TIME_LIMIT_S, USAGE, clean_environment, end, wait_until
 from sweep_support import SWEEP, Sweeps
 
 
@@ -29,9 +30,9 @@ def runs_of(sweep):
 
 
 class Kill(Sweeps):
-    def start(self, *arguments, **options):
+    def start(self, *arguments, environment=None, **options):
         run = subprocess.Popen([PROGRAM, "sweep", "run", "sweep.yaml", *arguments], cwd=self.folder,
-                               env=clean_environment(), stdout=subprocess.PIPE, stderr=subprocess.PIPE,
+                               env=clean_environment(environment), stdout=subprocess.PIPE, stderr=subprocess.PIPE,
                                start_new_session=True, **options)
         self.addCleanup(end, run)
         return run
@@ -86,6 +87,43 @@ class Kill(Sweeps):
         self.assertEqual(3, run.returncode)
         self.assertIn(b"a process that starts the runs has been killed", errors)
         wait_until(lambda: not any(is_alive(pid) for pid in pids), "its runs to end with it")
+
+    def start_with_endless_run(self, *arguments, **options):
+        """Returns the sweep once the run before the endless one is stored. Two more follow it."""
+        self.write("tiny.yaml", ENDLESS + "crypto: { signatures: modelled }\n")
+        self.write("sweep.yaml", "scenario: tiny.yaml\nparameters: [grid: { stop_at: [10ms, 2000h, 20ms, 30ms] }]\n")
+        run = self.start("--jobs", "1", *arguments, **options)
+        wait_until(lambda: self.stored(self.folder / "results/sweep.sqlite") == 1 and runs_of(run), "the endless run")
+        return run
+
+    def test_of_a_worker_loses_only_its_run_which_a_used_worker_repeats(self):
+        for variable, kills in (("", 2), ("1", 1)):
+            shutil.rmtree(self.folder / "results", ignore_errors=True)
+            run = self.start_with_endless_run(environment={"CONCLAVE_PROCESS_PER_RUN": variable})
+            killed = set()
+            for _ in range(kills):
+                wait_until(lambda: run.poll() is not None or set(runs_of(run)) - killed, "another worker")
+                self.assertIsNone(run.poll(), "the runs did not share a worker")
+                (worker,) = runs_of(run)
+                killed.add(worker)
+                os.kill(worker, signal.SIGKILL)
+            run.communicate(timeout=TIME_LIMIT_S)
+            self.assertEqual(["ok", "crashed", "ok", "ok"], [row["status"] for row in self.rows("--wide")])
+
+    def test_of_the_database_is_an_error_and_its_runs_are_saved(self):
+        database = self.folder / "results/sweep.sqlite"
+        for remove in (lambda: shutil.rmtree(database.parent), database.unlink,
+                       lambda: self.write("other", "not ours").replace(database)):
+            shutil.rmtree(database.parent, ignore_errors=True)
+            run = self.start_with_endless_run()
+            remove()
+            _, errors = run.communicate(timeout=TIME_LIMIT_S)
+            self.assertEqual(USAGE, run.returncode)
+            self.assertIn(b"saved in results/sweep.recovered.sqlite", errors)
+            self.assertEqual({"ok": 1}, self.status("results/sweep.recovered.sqlite")["by_status"])
+        self.assertEqual("not ours", database.read_text())
+        resumed = self.run_sweep("--db", "results/sweep.recovered.sqlite", "--where", "stop_at < 1s")
+        self.assertRegex(resumed.stdout, "2 runs done.* 1 were there before")
 
     def test_on_one_core_has_one_run_at_a_time(self):
         self.write("tiny.yaml", ENDLESS)

@@ -9,7 +9,7 @@ import sys
 import unittest
 
 from support import CHECK_FAILED, ENDLESS, OK, PROGRAM, PROJECT, USAGE, clean_environment, end, wait_until
-from sweep_support import RAFT, TINY, RaftSweeps
+from sweep_support import RAFT, RARE_SWEEP, RARE_VALUES, TINY, RaftSweeps
 
 sys.path.insert(0, str(PROJECT / "analysis"))
 import conclave_results as conclave  # noqa: E402
@@ -179,6 +179,30 @@ class StopRule(Designs):
         expected = 3.182446 * values.std() / 2 / values.mean()
         self.assertAlmostEqual(expected, point["rel_ci"], places=5)
         self.assertIn(f"4  runs, not reached: ±{expected * 100:.3g}%", said)
+
+    def test_a_mean_gives_its_number_of_values_and_needs_twelve(self):
+        self.write("a.yaml", RARE_VALUES)
+        self.write("sweep.yaml", RARE_SWEEP + "until: { metric: latency, rel_ci: 0.9, max: 200 }\n")
+        self.run_sweep("--where", "probability > 1%")
+        status = self.status()
+        (point,) = status["precision"]
+        self.assertEqual(12, point["values"])
+        said = self.expect(OK, self.conclave("sweep", "status", "sweep.yaml")).stdout
+        self.assertIn(f"(12 of {point['runs']} runs have a value)", said)
+        self.assertIn(f"{point['runs']} of at most {point['runs'] + 200} runs are done", said)
+        self.assertFalse(status["complete"])
+
+
+class Progress(Designs):
+    def test_is_counted_against_the_planned_runs_of_the_selected_points(self):
+        self.design("repetitions: 2\nparameters: [grid: { stop_at: [1s, 1000ms, 2s, 3s] }]")
+        self.assertIn("`stop_at=1000ms` is the same point as `stop_at=1s`", self.run_sweep("--where", "stop_at = 1s").stderr)
+        self.assertEqual([2, 6, False], [self.status()[key] for key in ("runs_done", "runs_planned", "complete")])
+        for where, text in (("stop_at < 3s", "2 of 4"), ("seed = 1", "2 of 6")):
+            said = self.expect(OK, self.conclave("sweep", "status", "sweep.yaml", "--where", where)).stdout
+            self.assertIn(f"\n{text} runs are done\n", said)
+        self.run_sweep()
+        self.assertEqual([6, 6, True], [self.status()[key] for key in ("runs_done", "runs_planned", "complete")])
 
 
 class Writers(Designs):
