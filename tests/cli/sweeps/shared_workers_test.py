@@ -9,6 +9,7 @@ from support import OK, PROJECT, SMALL, CliTest
 SEPARATE = {"CONCLAVE_PROCESS_PER_RUN": "1"}
 BASE = SMALL + "faults: [{ link: jitter, mean: 1ms }]\n"
 STAR = "star: { hosts: 5, latency: 500us }"
+SWARM = "swarm: { of: replica, draw: [{ link: duplicate, probability: 1%..50% }] }\n"
 
 # Each follows a run that leaves its worker usable.
 VARIANTS = {
@@ -54,7 +55,7 @@ class SharedWorkers(CliTest):
 
     def test_with_seeds_and_in_a_swarm(self):
         # Every run fails, so the swarm prints its latencies and its faults.
-        self.write("a.yaml", BASE.replace("within: 1s", "within: 1ms") + "swarm: { faults: [{ link: loss, probability: 0%..9% }] }\n")
+        self.write("a.yaml", BASE.replace("within: 1s", "within: 1ms") + SWARM)
         for command in ("run", "swarm"):
             shared, separate = (self.conclave(command, "a.yaml", "--seeds", 6, "--jobs", 1, "--json", environment=environment)
                                 for environment in (None, SEPARATE))
