@@ -57,9 +57,12 @@ class Violation {
     values_ = std::move(values);
   }
 
+  /// Gives the violation that has just been noted its Verdict::reworded. Requires that it is the first.
+  void reword(std::string text) { reworded_ = std::move(text); }
+
   /// Requires that there is one.
   Verdict verdict(std::optional<std::uint64_t> judged) const {
-    return {false, text_, judged, subject_, kind_, values_};
+    return {false, text_, judged, subject_, kind_, values_, false, reworded_};
   }
 
  private:
@@ -67,6 +70,7 @@ class Violation {
   Subject subject_;
   std::string kind_;
   NamedValues values_;
+  std::string reworded_;
 };
 
 }  // namespace conclave

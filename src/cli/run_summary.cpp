@@ -12,7 +12,10 @@
 
 #include "cli/style.hpp"
 #include "cli/wrapped_line.hpp"
+#include "core/join_text.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
+#include "run/requirement.hpp"
 #include "run/tcp_summary.hpp"
 #include "run/work_summary.hpp"
 
@@ -32,50 +35,113 @@ std::string per_second(std::uint64_t count, double wall_s) {
   return rounded_count(static_cast<std::uint64_t>(static_cast<double>(count) / std::max(wall_s, 1e-6)));
 }
 
-/// The utilisation from which a host is reported as the bottleneck.
+/// The utilisation from which the full and the short summary name a bottleneck.
 constexpr double kBusy = 0.1;
+constexpr double kVeryBusy = 0.5;
 
-/// Queueing delays and the busiest resource. Empty if no host reaches kBusy.
-std::string use_text(const Metrics& metrics, bool disk_is_bottleneck) {
-  std::string waited;
+/// The lines of a terminal, which the short summary tries to fit.
+constexpr std::ptrdiff_t kScreenLines = 24;
+
+std::string queueing_text(const Metrics& metrics) {
+  std::vector<std::string> waits;
   const auto add = [&](Duration mean, std::string_view what) {
-    if (mean > Duration::zero()) waited += fmt::format("{}{} {}", waited.empty() ? "" : ", ", rounded(mean), what);
+    if (mean > Duration::zero()) waits.push_back(fmt::format("{} {}", rounded(mean), what));
   };
   add(metrics.waited_to_leave, "at the sender's link");
   add(metrics.waited_to_come_in, "at the receiver's link");
   add(metrics.waited_to_be_handled, "at the agent");
-  if (waited.empty() || metrics.hosts.empty() || metrics.hosts.front().most() < kBusy) return {};
-  if (disk_is_bottleneck) return "mean queueing delay " + waited;
+  return waits.empty() ? "" : "mean queueing delay " + join_text(waits, ", ");
+}
+
+std::string bottleneck_text(std::string_view owner, std::string_view resource, double utilisation) {
+  return fmt::format("bottleneck: {} {}, {:.0f}% utilised", owner, resource, utilisation * 100);
+}
+
+/// The messages by their fate, then queueing delays and the busiest resource if that reaches kBusy.
+SummaryFigures network_figures(const Report& report) {
+  const Metrics& metrics = report.result.metrics;
+  const std::uint64_t copies = metrics.messages_sent + metrics.messages_duplicated;
+  const std::uint64_t ended = metrics.messages_delivered + metrics.dropped();
+  std::string counts = counted(metrics.messages_sent, "message") + " sent";
+  if (metrics.messages_duplicated > 0) counts += " and " + counted(metrics.messages_duplicated, "duplicate");
+  counts += fmt::format(": {} delivered, {} dropped", metrics.messages_delivered, metrics.dropped());
+  if (copies > ended) counts += fmt::format(", {} in flight", copies - ended);
+  SummaryFigures figures;
+  figures.add_key(counts);
+  figures.add_key(rounded_bytes(metrics.bytes_sent));
+  figures.new_line();
+  if (metrics.latency.count() > 0)
+    figures.add(fmt::format("latency about {} median, about {} p99, {} worst", rounded(metrics.latency.percentile(50)),
+                            rounded(metrics.latency.percentile(99)), rounded(metrics.latency.most())));
+  const std::string queueing = queueing_text(metrics);
+  if (queueing.empty() || metrics.hosts.empty() || metrics.hosts.front().most() < kBusy) return figures;
+  figures.new_line();
+  figures.add(queueing);
+  if (report.disk && report.disk->bottleneck) return figures;
   const HostUse& busiest = metrics.hosts.front();
   const auto share = [&](double use) { return use == busiest.most(); };
-  const std::string_view doing = share(busiest.sending)     ? "uplink"
-                                 : share(busiest.receiving) ? "downlink"
-                                 : share(busiest.handling)  ? "message handling"
-                                                            : "CPU";
-  return fmt::format("mean queueing delay {} · bottleneck: {} {}, {:.0f} % utilised", waited, busiest.host, doing,
-                     busiest.most() * 100);
+  const std::string_view resource = share(busiest.sending)     ? "uplink"
+                                    : share(busiest.receiving) ? "downlink"
+                                    : share(busiest.handling)  ? "message handling"
+                                                               : "CPU";
+  const std::string bottleneck = bottleneck_text(busiest.host, resource, busiest.most());
+  figures.add(bottleneck, busiest.most() < kVeryBusy ? "" : bottleneck);
+  return figures;
+}
+
+SummaryFigures disk_figures(const DiskUse& disk) {
+  SummaryFigures figures;
+  figures.add_key(disk.summary());
+  figures.new_line();
+  const std::string bottleneck = disk.bottleneck ? bottleneck_text(disk.busiest, "disk", disk.utilisation) : "";
+  figures.add(bottleneck, disk.utilisation < kVeryBusy ? "" : bottleneck);
+  return figures;
 }
 
 std::string rounded_ns(const nlohmann::ordered_json& time_ns) {
   return rounded(Duration(time_ns.get<std::int64_t>()));
 }
 
-/// The families report the latency of their own work.
-std::string work_line(const Report& report, const WorkCount& work) {
-  std::string text = work_text(work);
-  if (std::ranges::find(report.user_work, work.kind) == report.user_work.end()) return text;
-  const auto& latency = report.work_timing.at(work.kind).at("latency_ns");
-  if (latency.at("count") == 0) return text;
-  return text +
-         fmt::format(" · latency {} median, {} worst", rounded_ns(latency.at("p50")), rounded_ns(latency.at("max")));
+std::string rate_text(double per_s) {
+  constexpr double kFiveDigits = 9999.5;
+  return per_s < kFiveDigits ? fmt::format("{:.4g}", per_s) : fmt::format("{:.0f}", per_s);
+}
+
+/// `timing` is an entry of `work_timing` or of `over_time`, and `rate` the key of its rate. Empty if nothing completed.
+std::string timing_text(const nlohmann::ordered_json& timing, const char* rate) {
+  const auto& latency = timing.at("latency_ns");
+  if (latency.at("count") == 0 || timing.at(rate).is_null()) return {};
+  return fmt::format("{} per second · latency {} median, {} worst", rate_text(timing.at(rate).get<double>()),
+                     rounded_ns(latency.at("p50")), rounded_ns(latency.at("max")));
+}
+
+/// If the scenario has a warm-up, the key figures are those after it.
+SummaryFigures work_figures(const Report& report, const WorkCount& work) {
+  std::string counts = fmt::format("{} of {} completed", work.completed, work.offered);
+  if (work.failed > 0) counts += fmt::format(", {} failed", work.failed);
+  if (work.open() > 0) counts += fmt::format(", {} open", work.open());
+  SummaryFigures figures;
+  figures.add(fmt::format("{}: {} offered, {} completed, {} failed, {} open", kind_in_words(work.kind), work.offered,
+                          work.completed, work.failed, work.open()),
+              counts);
+  if (!report.work_timing.contains(work.kind)) return figures;
+  const std::string whole = timing_text(report.work_timing.at(work.kind), "completed_per_s");
+  const auto& steps = report.scenario.over_time;
+  if (!steps || steps->after == Duration::zero() || !report.over_time.contains(work.kind)) {
+    figures.add_key(whole);
+    return figures;
+  }
+  const std::string steady = timing_text(report.over_time.at(work.kind), "done_per_s");
+  figures.add(whole, fmt::format("from {}: {}", rounded(steps->after), steady.empty() ? "nothing to measure" : steady));
+  return figures;
 }
 
 std::string series_text(const nlohmann::ordered_json& series) {
   if (series.at("done_per_s").is_null())
     return fmt::format("nothing to measure from {}", rounded_ns(series.at("from_ns")));
   const auto& mean = series.at("latency_ns").at("mean");
-  return fmt::format("{:.4g} completed per second, {:.4g} open on average, {} mean latency, measured from {} to {}",
-                     series.at("done_per_s").get<double>(), series.at("open").get<double>(),
+  return fmt::format("{} completed per second, {:.4g} open on average, {} mean latency, measured from {} to {}",
+                     rate_text(series.at("done_per_s").get<double>()), series.at("open").get<double>(),
                      mean.is_null() ? "no" : rounded_ns(mean), rounded_ns(series.at("from_ns")),
                      rounded_ns(series.at("until_ns")));
 }
@@ -129,20 +195,21 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
   std::string out;
   const std::size_t indent = std::string_view("  ! warning: ").size();
   for (const Advisory& warning : report.warnings)
-    out +=
-        lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, warning.text, LineBreaks::between_words);
+    out += lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, with_singulars(warning.text),
+                         LineBreaks::between_words);
   const auto of_test = [&](const char* key) {
     return report.cause_test.contains(key) ? report.cause_test.at(key).get<std::vector<std::string>>()
                                            : std::vector<std::string>();
   };
   for (const std::string& line : of_test("summary")) {
     const std::size_t clause = line.find(": ") + 2;
-    out += lines.prose("    " + line.substr(0, clause), line.substr(clause));
+    out += lines.prose("    " + line.substr(0, clause), with_singulars(line.substr(clause)));
   }
   const std::vector<std::string> superseded = of_test("superseded_causes");
   for (const std::string& cause : report.causes)
-    if (std::ranges::find(superseded, cause) == superseded.end()) out += lines.prose("    cause: ", cause);
-  for (const Advisory& note : report.notes) out += lines.prose("    note: ", note.text);
+    if (std::ranges::find(superseded, cause) == superseded.end())
+      out += lines.prose("    cause: ", with_singulars(cause));
+  for (const Advisory& note : report.notes) out += lines.prose("    note: ", with_singulars(note.text));
   return out;
 }
 
@@ -151,7 +218,7 @@ std::string verdict_text(const Report& report, const Style& style) {
   const std::string verdict = report.verdict();
   const std::string word = verdict == "pass" ? "PASS" : verdict == "fail" ? "FAIL" : "INTERRUPTED";
   const std::size_t count = report.warnings.size() + report.result.warnings.size();
-  const std::string warnings = count == 0 ? "" : fmt::format(" with {} warning{}", count, count == 1 ? "" : "s");
+  const std::string warnings = count == 0 ? "" : " with " + counted(count, "warning");
   const std::string reproduce = "reproduce: " + report.command;
   const std::string_view gap = "   ";
   const bool own_line = word.size() + warnings.size() + gap.size() + reproduce.size() > kConsoleColumns &&
@@ -160,79 +227,148 @@ std::string verdict_text(const Report& report, const Style& style) {
                      own_line ? "\n" : gap, style.dim(reproduce));
 }
 
-/// The network model is named only if the scenario has chosen one.
-std::string setting_text(const Report& report, const SummaryLines& lines) {
-  const Scenario& scenario = report.scenario;
-  std::string text = lines.wrapped(
-      "", 0,
-      fmt::format("{}, seed {}: {} agents on {} hosts · {} executor ({})", scenario.file.string(), scenario.seed,
-                  scenario.roster.size(), report.plan.hosts, report.plan.executor, report.plan.executor_reason),
-      LineBreaks::between_items);
-  const NetworkSection &chosen = scenario.network, usual;
-  if (chosen.model != usual.model || chosen.fluid != usual.fluid || chosen.flow_above || chosen.tcp())
-    text +=
-        wrapped_line("", 0, fmt::format("network: {}; SimGrid {}", report.plan.network, report.plan.simgrid_version));
-  return text + '\n';
-}
+class RunSummary {
+ public:
+  RunSummary(const Report& report, bool colour, bool full)
+      : report_(report), scenario_(report.scenario), lines_(scenario_), style_(colour), full_(full) {
+    for (const CheckResult& check : report.checks)
+      if (has_own_line(check)) width_ = std::max(width_, check.name.size());
+    if (full) return;
+    for (const WorkCount& work : report.work) width_ = std::max(width_, work.kind.size());
+  }
+
+  /// If the short summary is too long, the passing checks give way first.
+  std::string text() const {
+    const std::string before = heading() + own_checks();
+    const std::string after =
+        findings_text(report_, lines_, style_) + '\n' + figures() + '\n' + verdict_text(report_, style_);
+    std::string all = before + passing_checks(false) + after;
+    if (full_ || std::ranges::count(all, '\n') <= kScreenLines) return all;
+    return before + passing_checks(true) + after;
+  }
+
+ private:
+  /// A check that passes can still have something to say: that it examined nothing, or whom it convicts.
+  bool has_own_line(const CheckResult& check) const {
+    const Verdict& verdict = check.verdict;
+    return full_ || !verdict.holds || check.vacuity != Vacuity::none || !verdict.subject.events.empty();
+  }
+
+  std::string heading() const {
+    std::string title = lines_.prose("", scenario_.title);
+    title.pop_back();
+    std::string out = fmt::format("{}\n{}", style_.bold(title), style_.dim(setting()));
+    for (const Advisory& warning : report_.result.warnings)
+      out += lines_.prose("  warning: ", with_singulars(warning.text));
+    if (!report_.result.warnings.empty()) out += '\n';
+    for (const std::string& fault : scenario_.drawn) out += lines_.prose("  generated fault: ", fault);
+    return scenario_.drawn.empty() ? out : out + '\n';
+  }
+
+  /// The network model is named only if the scenario has chosen one.
+  std::string setting() const {
+    const RunPlan& plan = report_.plan;
+    const std::string rest =
+        full_ ? fmt::format("{} executor ({})", plan.executor, plan.executor_reason) : "--verbose prints more";
+    std::string text = lines_.wrapped(
+        "", 0,
+        fmt::format("{}, seed {}: {} on {} · {}", scenario_.file.string(), scenario_.seed,
+                    counted(scenario_.roster.size(), "agent"), counted(plan.hosts, "host"), rest),
+        LineBreaks::between_items);
+    const NetworkSection &chosen = scenario_.network, usual;
+    if (full_ && (chosen.model != usual.model || chosen.fluid != usual.fluid || chosen.flow_above || chosen.tcp()))
+      text += wrapped_line("", 0, fmt::format("network: {}; SimGrid {}", plan.network, plan.simgrid_version));
+    return text + '\n';
+  }
+
+  std::string own_checks() const {
+    std::string out = report_.checks.empty() ? "  no checks: the scenario lists none\n" : "";
+    for (std::size_t i = 0; i < report_.checks.size(); i++) {
+      const CheckResult& check = report_.checks[i];
+      if (!has_own_line(check)) continue;
+      const Verdict& verdict = check.verdict;
+      out += lines_.wrapped(
+          fmt::format("  {} {:<{}}  ", verdict.holds ? style_.green("✔") : style_.red("✘"), check.name, width_),
+          width_ + 6, with_singulars(verdict.reworded.empty() ? verdict.detail : verdict.reworded),
+          verdict.holds ? LineBreaks::between_items : LineBreaks::between_words);
+      if (verdict.holds) continue;
+      if (const std::string required = requirement_text(scenario_.resolved, i); !required.empty())
+        out += lines_.prose(std::string(width_ + 6, ' ') + "required: ",
+                            check.violated() ? required : "at least one case to check for this: " + required);
+    }
+    return out;
+  }
+
+  /// Those without a line of their own. A checker that the scenario lists several times is named once.
+  std::string passing_checks(bool one_line) const {
+    std::vector<std::string> names;
+    std::size_t count = 0;
+    for (const CheckResult& check : report_.checks) {
+      if (has_own_line(check)) continue;
+      count++;
+      if (std::ranges::find(names, check.name) == names.end()) names.push_back(check.name);
+    }
+    if (count == 0) return {};
+    const std::string label = counted(count, "check passes", "checks pass") + ": ";
+    const std::size_t indent = 4 + label.size(), all = names.size();
+    std::string list = join_text(names, ", ");
+    while (one_line && indent + list.size() > kConsoleColumns && names.size() > 1) {
+      names.pop_back();
+      list = fmt::format("{} and {}", join_text(names, ", "), counted(all - names.size(), "more checker"));
+    }
+    return wrapped_line(fmt::format("  {} {}", style_.green("✔"), label), indent, list);
+  }
+
+  /// Empty if the text is.
+  std::string row(std::string_view name, const std::string& text) const {
+    const std::string head = fmt::format("    {:<{}}  ", name, width_);
+    std::string out;
+    std::istringstream lines(text);
+    for (std::string line; std::getline(lines, line);)
+      out += lines_.wrapped(out.empty() ? head : std::string(head.size(), ' '), head.size(), line,
+                            LineBreaks::between_items);
+    return out;
+  }
+
+  std::string row(std::string_view name, const SummaryFigures& figures) const {
+    return row(name, full_ ? figures.all() : figures.key());
+  }
+
+  std::string figures() const {
+    std::string out;
+    for (const WorkCount& work : report_.work)
+      out += row(!full_ ? kind_in_words(work.kind) : out.empty() ? "work" : "", work_figures(report_, work));
+    for (const OutcomeResult& outcome : report_.outcomes) out += row(outcome.family, outcome.summary);
+    std::string series_lines;
+    for (const auto& [work, series] : report_.over_time.items())
+      if (full_ && !series.contains("same_as"))
+        series_lines += fmt::format("{}: {}\n", kind_in_words(work), series_text(series));
+    out += row("over time", series_lines);
+    out += row("network", network_figures(report_));
+    const Metrics& metrics = report_.result.metrics;
+    if (metrics.tcp) out += row("tcp", tcp_text(metrics));
+    if (report_.disk) out += row("disk", disk_figures(*report_.disk));
+    SummaryFigures time;
+    time.add_key(fmt::format("{} simulated in {:.3f} s", rounded(report_.result.last_event.time_since_epoch()),
+                             report_.wall_time_s));
+    time.add(per_second(metrics.messages_delivered, report_.wall_time_s) + " deliveries/s");
+    out += row("time", time);
+    out += row("fingerprint", report_.result.fingerprint.text());
+    return out + fmt::format("    {:<{}}  {}\n", "results", width_, as_typed(report_.folder));
+  }
+
+  const Report& report_;
+  const Scenario& scenario_;
+  SummaryLines lines_;
+  Style style_;
+  bool full_;
+  std::size_t width_ = std::string_view("fingerprint").size();  ///< of the column of names
+};
 
 }  // namespace
 
-std::string report_text(const Report& report, bool colour) {
-  const Style style(colour);
-  const Scenario& scenario = report.scenario;
-  const Metrics& metrics = report.result.metrics;
-  const SummaryLines summary(scenario);
-  std::string title = summary.prose("", scenario.title);
-  title.pop_back();
-  std::string out = fmt::format("{}\n", style.bold(title));
-  out += style.dim(setting_text(report, summary));
-  for (const Advisory& warning : report.result.warnings) out += summary.prose("  warning: ", warning.text);
-  if (!report.result.warnings.empty()) out += '\n';
-  for (const std::string& fault : scenario.drawn) out += summary.prose("  generated fault: ", fault);
-  if (!scenario.drawn.empty()) out += '\n';
-  std::size_t width = 11;
-  for (const CheckResult& check : report.checks) width = std::max(width, check.name.size());
-  for (const CheckResult& check : report.checks) {
-    const std::string head =
-        fmt::format("  {} {:<{}}  ", check.verdict.holds ? style.green("✔") : style.red("✘"), check.name, width);
-    out +=
-        summary.wrapped(head, width + 6, check.verdict.reworded.empty() ? check.verdict.detail : check.verdict.reworded,
-                        check.verdict.holds ? LineBreaks::between_items : LineBreaks::between_words);
-  }
-  if (report.checks.empty()) out += "  no checks: the scenario lists none\n";
-  out += findings_text(report, summary, style) + '\n';
-  const auto line = [&](std::string_view name, std::string_view text) {
-    const std::string head = fmt::format("    {:<{}}  ", name, width);
-    out += summary.wrapped(head, head.size(), std::string(text), LineBreaks::between_items);
-  };
-  for (const WorkCount& work : report.work) line(&work == &report.work.front() ? "work" : "", work_line(report, work));
-  for (const OutcomeResult& outcome : report.outcomes) {
-    std::istringstream lines(outcome.summary);
-    std::string name = outcome.family;
-    for (std::string text; std::getline(lines, text); name.clear()) line(name, text);
-  }
-  for (const auto& [work, series] : report.over_time.items())
-    if (!series.contains("same_as")) line(work, series_text(series));
-  line("messages", fmt::format("{} sent, {} delivered, {} dropped · {}", rounded_count(metrics.messages_sent),
-                               rounded_count(metrics.messages_delivered), rounded_count(metrics.dropped()),
-                               rounded_bytes(metrics.bytes_sent)));
-  if (metrics.latency.count() > 0) {
-    line("", fmt::format("latency about {} median, about {} p99, {} worst", rounded(metrics.latency.percentile(50)),
-                         rounded(metrics.latency.percentile(99)), rounded(metrics.latency.most())));
-  }
-  const bool disk_is_bottleneck = report.disk && report.disk->bottleneck;
-  if (const std::string use = use_text(metrics, disk_is_bottleneck); !use.empty()) line("", use);
-  if (metrics.tcp) line("tcp", tcp_text(metrics));
-  if (report.disk) line("disk", report.disk->summary());
-  if (disk_is_bottleneck)
-    line("",
-         fmt::format("bottleneck: {} disk, {:.0f} % utilised", report.disk->busiest, report.disk->utilisation * 100));
-  line("time",
-       fmt::format("{} simulated in {:.3f} s · {} deliveries/s", rounded(report.result.last_event.time_since_epoch()),
-                   report.wall_time_s, per_second(metrics.messages_delivered, report.wall_time_s)));
-  line("fingerprint", report.result.fingerprint.text());
-  out += fmt::format("    {:<{}}  {}\n", "results", width, as_typed(report.folder));
-  return out + '\n' + verdict_text(report, style);
+std::string report_text(const Report& report, bool colour, bool verbose) {
+  return RunSummary(report, colour, verbose || report.scenario.edition < 2).text();
 }
 
 }  // namespace conclave

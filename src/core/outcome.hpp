@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/checker.hpp"
+#include "core/summary_figures.hpp"
 
 namespace conclave {
 
@@ -39,6 +40,12 @@ class Outcome : public Observer {
   /// Evidence of why work is undone or late, one clause each, with the option concerned: "160 of 199 bids arrived after
   /// `bid_window`". Asked for if any family has undone work or a check fails. Empty if there is no such evidence.
   virtual std::vector<std::string> causes(const RunEnd&) const { return {}; }
+  /// The same as summary(), with the key figures marked for the short summary. By default, all are key figures.
+  virtual SummaryFigures summary_figures(const RunEnd& end) const {
+    SummaryFigures figures;
+    figures.add_key(summary(end));
+    return figures;
+  }
 
   /// Called by the run before the first event. Borrows the argument.
   void set_result_detail(const ResultDetail& wanted) { result_detail_ = &wanted; }

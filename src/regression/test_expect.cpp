@@ -6,6 +6,7 @@
 
 #include "core/diagnostics.hpp"
 #include "core/json.hpp"
+#include "core/wording.hpp"
 #include "trace/result_path.hpp"
 
 namespace conclave {
@@ -25,7 +26,8 @@ void judge_check(const ExpectedCheck& expected, const SortedJson& results, std::
     const bool met = check.at("verdict") == wanted;
     verdict_met = verdict_met || met;
     for (const std::string& words : {last, fmt::format("{}: {}", wanted, check.value("reworded", ""))})
-      words_met = words_met || (met && words.find(expected.says) != std::string::npos);
+      for (const std::string& form : {words, with_singulars(words)})
+        words_met = words_met || (met && form.find(expected.says) != std::string::npos);
   }
   if (!found) {
     problems.push_back(fmt::format("check {}: expected {}, and it is not there", expected.name, wanted));

@@ -134,6 +134,7 @@ class StallTelling {
     std::vector<ExplanationStep> faults = between.faults();
     if (!found.empty()) std::erase_if(faults, [](const ExplanationStep& step) { return step.fault.empty(); });
     add(between.unsettled_task());
+    add(between.failed_attempts());
     add(faults);
     if (forwarded_) return found;
     add(between.slow_message());

@@ -51,6 +51,18 @@ bool KnownFaults::can_produce(const Entry& entry, const CausalTrace& trace, cons
          LineFields::find_text(trace.text(row), "behaviour") == fault.name;
 }
 
+std::vector<std::size_t> KnownFaults::sources_of(const CausalTrace& trace, const CausalTraceRow& row) const {
+  std::vector<std::size_t> sources;
+  Time latest = kStartOfRun;
+  for (std::size_t i = 0; i < entries_.size(); i++) {
+    const Time from = entries_[i].fault.window.from;
+    if (from < latest || nanoseconds(from) > row.time_ns || !can_produce(entries_[i], trace, row)) continue;
+    if (std::exchange(latest, from) < from) sources.clear();
+    sources.push_back(i);
+  }
+  return sources;
+}
+
 KnownFaults::Need KnownFaults::need_of(const CausalTrace& trace, const CausalTraceRow& row) const {
   bool ruled_out = false, unknown = false;
   for (const Entry& entry : entries_) {

@@ -19,6 +19,12 @@ class KnownFaults {
   /// `cause_test` is that of verdict.json, or null. `check` is the failed check that is explained.
   KnownFaults(const Value& resolved, const nlohmann::ordered_json& cause_test, const std::string& check);
 
+  /// The scenario's faults, then its outages.
+  std::size_t size() const { return entries_.size(); }
+  const ListedFault& operator[](std::size_t position) const { return entries_[position].fault; }
+  /// The positions of the faults that can have produced the row. Of several, those that began last.
+  std::vector<std::size_t> sources_of(const CausalTrace& trace, const CausalTraceRow& row) const;
+
   enum class Need : std::uint8_t { unknown, needed, ruled_out };
   /// Whether the failure needs a fault that can have produced this row; unknown for rows that are no faults. A fault is
   /// ruled out only if the check fails with the necessary faults alone.

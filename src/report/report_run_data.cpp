@@ -15,15 +15,18 @@
 #include "core/params.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
+#include "core/wording.hpp"
 #include "process/shell_word.hpp"
 #include "report/causal_trace.hpp"
 #include "report/columns.hpp"
 #include "report/down_periods.hpp"
 #include "report/explanation.hpp"
+#include "report/fault_periods.hpp"
 #include "report/phrases.hpp"
 #include "report/report_page.hpp"
 #include "report/space_time_svg.hpp"
 #include "report/work_plots.hpp"
+#include "run/requirement.hpp"
 #include "scenario/yaml.hpp"
 #include "trace/parting.hpp"
 #include "trace/run_folder.hpp"
@@ -170,9 +173,14 @@ std::string sentence_of_pass(const Json& checks) {
   return judged == 0 ? all + "." : fmt::format("{}, over {} examined cases.", all, rounded_count(judged));
 }
 
+/// A check's message as the console shows it.
+std::string shown_detail(const Json& check) {
+  return with_singulars(check.value("reworded", check.at("detail").get<std::string>()));
+}
+
 /// The check with its subject in terms of the trace.
 TracedFailure traced_check(const Json& check, const CausalTrace& trace, const KnownFaults& faults) {
-  TracedFailure failed{.detail = check.at("detail"), .name = check.at("name"), .faults = faults};
+  TracedFailure failed{.detail = shown_detail(check), .name = check.at("name"), .faults = faults};
   const Json subject = check.value("subject", Json::object());
   for (const Json& event : subject.value("events", Json::array())) {
     const std::size_t row = trace.find(event.at("t"), event.at("agent"), event.at("n"));
@@ -211,6 +219,8 @@ const Json* failed_check(const Json& checks) {
 struct ExplainedRun {
   Explanation story;
   std::vector<DownPeriod> down;
+  std::vector<FaultPeriods> faults{};
+  std::string check{};  ///< the name of the one that is explained
 };
 
 /// Explains a check that failed, or the first unit of work when none did. `trace` may be null.
@@ -223,9 +233,11 @@ ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const
                              check ? check->value("name", "") : "");
     run = {check ? tell(*trace, traced_check(*check, *trace, faults)) : tell_of_first(*trace),
            down_periods(*trace, faults)};
+    run.faults = fault_periods(*trace, faults, run.down);
   } else if (check) {
-    run.story.sentence = check->at("detail");
+    run.story.sentence = shown_detail(*check);
   }
+  if (check) run.check = check->value("name", "");
   if (!check) run.story.sentence = sentence_of_pass(verdict.at("checks"));
   return run;
 }
@@ -255,6 +267,7 @@ Json story_json(const ExplainedRun& run, const std::optional<CausalTrace>& trace
   Json values = Json::array();
   for (const auto& [name, meaning] : story.values) values.push_back({name, meaning});
   return {{"sentence", story.sentence},
+          {"check", run.check},
           {"work", story.work},
           {"steps", std::move(steps)},
           {"values", std::move(values)},
@@ -271,6 +284,30 @@ Json down_json(const std::vector<DownPeriod>& periods) {
   return out;
 }
 
+/// Each period is the beginning, and the end or null.
+Json fault_timeline_json(const std::vector<FaultPeriods>& faults) {
+  Json out = Json::array();
+  for (const auto& [fault, windows] : faults) {
+    Json periods = Json::array();
+    for (const TimeWindow& window : windows)
+      periods.push_back({nanoseconds(window.from), window.until == kNever ? Json() : Json(nanoseconds(window.until))});
+    out.push_back({{"fault", fault}, {"periods", std::move(periods)}});
+  }
+  return out;
+}
+
+/// Gives each check the texts of the console: `shown`, and `required` if it failed. Also corrects the other plurals.
+void add_console_texts(Json& verdict, const Value& resolved) {
+  Json& checks = verdict.at("checks");
+  for (std::size_t i = 0; i < checks.size(); i++) {
+    checks[i]["shown"] = shown_detail(checks[i]);
+    if (checks[i].at("verdict") != "pass") checks[i]["required"] = requirement_text(resolved, i);
+  }
+  for (const char* key : {"warnings", "notes", "causes"})
+    if (verdict.contains(key))
+      for (Json& text : verdict[key]) text = with_singulars(text.get<std::string>());
+}
+
 /// The agents that proposed a value, were elected or were a hierarchy's root, in that order. The page may have only a
 /// sample of these records.
 Json leaders_json(const CausalTrace& trace) {
@@ -285,16 +322,28 @@ Json leaders_json(const CausalTrace& trace) {
   return leaders;
 }
 
+/// A key of the scenario's `expect`; nullptr if it is not there.
+const Value* expected(const Value& resolved, std::string_view key) {
+  const Value* expect = resolved.is_map() ? resolved.find("expect") : nullptr;
+  return expect && expect->is_map() ? expect->find(key) : nullptr;
+}
+
+/// What a search has written about each fault of its counterexample.
+Json effects_json(const Value& resolved) {
+  Json effects = Json::array();
+  if (const Value* causes = expected(resolved, "causes"))
+    for (const Value& cause : causes->items) effects.push_back(cause.text);
+  return effects;
+}
+
 /// The point of no return, where the scenario says when it was; null elsewhere.
-Json lost_json(const Json& about, const CausalTrace& trace) {
+Json lost_json(const Json& about, const Value& resolved, const CausalTrace& trace) {
   Diagnostics none;  // it has been read before
-  const std::optional<Value> scenario = parse_yaml(about["scenario"].get_ref<const std::string&>(), none);
-  const Value* expect = scenario ? scenario->find("expect") : nullptr;
-  const Value* from = expect && expect->is_map() ? expect->find("lost_from") : nullptr;
+  const Value* from = expected(resolved, "lost_from");
   const std::optional<Duration> since = from ? ParamType<Duration>::read(*from, none) : std::nullopt;
   if (!since) return nullptr;
   Json lost{{"time", since->count()}, {"sentences", what_happened(trace, since->count())}};
-  if (const Value* good = expect->find("good"); good && !good->text.empty()) {
+  if (const Value* good = expected(resolved, "good"); good && !good->text.empty()) {
     const fs::path file = about["verdict"].value("scenario", "");
     lost["compare"] = fmt::format("{} report {} {}", program_name(), shell_word(file.string()),
                                   shell_word((file.parent_path() / good->text).string()));
@@ -332,6 +381,8 @@ Json side_json(const PartingSide& side, const CausalTrace& trace) {
 ReportPage report_of_run(const RunResults& run) {
   Json about = results_json(run);
   about["of"] = "run";
+  Diagnostics none;  // it has been read before
+  const Value resolved = parse_yaml(about["scenario"].get_ref<const std::string&>(), none).value_or(Value());
   const std::optional<CausalTrace> trace = trace_of(run.folder);
   const ExplainedRun explained = explain_run(about["verdict"], about["scenario"], trace ? &*trace : nullptr);
   const Explanation& story = explained.story;
@@ -344,21 +395,25 @@ ReportPage report_of_run(const RunResults& run) {
     places = places_of(*trace, chosen);
     add_rows(columns, *trace, chosen, places);
     about["down"] = down_json(explained.down);
+    about["faults"] = fault_timeline_json(explained.faults);
     about["leaders"] = leaders_json(*trace);
     about["roster"] = roster_json(*trace);
     about["names"] = trace->names();
-    about["lost"] = lost_json(about, *trace);
+    about["lost"] = lost_json(about, resolved, *trace);
     about["rows"] = {{"all", trace->rows().size()}, {"shown", chosen.size()}, {"share", share}, {"sampled", sampled}};
   }
   about["work_plots"] = work_plots(run.folder, about["verdict"], trace ? &*trace : nullptr);
   about["story"] = story_json(explained, trace, places);
+  about["effects"] = effects_json(resolved);
+  add_console_texts(about["verdict"], resolved);
   return {about["verdict"].at("title"), story.sentence, columns.pack(std::move(about))};
 }
 
 std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>& frame) {
   const CausalTrace trace(find_trace(run.folder));
-  auto [story, down] = explain_run(frame ? Json{{"checks", Json::array()}} : read_json(run.folder / kVerdictFile),
-                                   read_text(run.folder / "scenario.yaml"), &trace);
+  auto [story, down, faults, check] =
+      explain_run(frame ? Json{{"checks", Json::array()}} : read_json(run.folder / kVerdictFile),
+                  read_text(run.folder / "scenario.yaml"), &trace);
   if (frame) story = tell_of_time(trace, frame->from.count(), frame->until.count());
   if (frame && story.arrows.size() > kPictureArrowsMax)
     throw UserError(

@@ -36,7 +36,8 @@ constexpr std::string_view kStyle =
     ".story .side0{stroke:var(--s0);fill:var(--s0)}.story .side1{stroke:var(--s1);fill:var(--s1)}"
     ".story .side2{stroke:var(--s2);fill:var(--s2)}.story .side3{stroke:var(--s3);fill:var(--s3)}"
     ".story .side4{stroke:var(--s4);fill:var(--s4)}.story .side5{stroke:var(--s5);fill:var(--s5)}"
-    ".story .lost{stroke:var(--bad);fill:var(--bad);stroke-dasharray:5 4}"
+    ".story .lost,.story .key{stroke:var(--bad);fill:var(--bad);stroke-dasharray:5 4}"
+    ".story .cross{stroke-dasharray:none;stroke-width:2}"
     ".story text.faulty{fill:var(--bad);font-weight:bold}.story .sentence{font-size:17px;font-weight:bold}"
     ".story text.benign{fill:var(--warn);font-style:italic}"
     ".story .down{fill:currentColor;opacity:.16}"
@@ -173,6 +174,8 @@ class Drawing {
   /// The sides, then the signs and fault classes that occur, in as many rows as they need.
   void lay_out_legend() {
     for (const std::string& side : story_.sides) legend_.push_back({side, ""});
+    const auto lost = [&](const ExplanationArrow& arrow) { return row(arrow.row).kind == EventKind::dropped; };
+    if (std::ranges::any_of(story_.arrows, lost)) legend_.push_back({"lost", "loss"});
     if (!story_.decisions.empty()) legend_.push_back({"decided", "decision"});
     const auto has = [&](std::string_view style) {
       return std::ranges::any_of(lanes_, [&](const auto& lane) { return fault_style(lane.first) == style; });
@@ -202,6 +205,9 @@ class Drawing {
       if (style.empty())
         out_ += fmt::format(R"(<line class="side{}" x1="{}" x2="{}" y1="{}" y2="{}" stroke-width="3"/>)",
                             std::min(i, kColours - 1), x, x + 20, y, y);
+      if (style == "loss")
+        out_ += fmt::format(R"(<g class="key"><line x1="{0}" x2="{1}" y1="{2}" y2="{2}"/>{3}</g>)", x - 4, x + 16, y,
+                            cross(x + 16, y));
       if (style == "shade") draw_shade(x, x + 20, y);
       if (style == "decision") draw_decision(x + 14, y);
       write(x + 26, y + 4, style, text);
@@ -266,8 +272,7 @@ class Drawing {
     const CausalTraceRow& arrival = row(arrow.row);
     const bool lost = arrival.kind == EventKind::dropped;
     const double x1 = scale_.x(row(arrival.cause).time_ns), y1 = lanes_.at(arrival.peer);
-    double x2 = scale_.x(arrival.time_ns), y2 = lanes_.at(arrival.agent);
-    if (lost) x2 = std::max((x1 + x2) / 2, x1 + 12), y2 = (y1 + y2) / 2;
+    const double x2 = scale_.x(arrival.time_ns), y2 = lanes_.at(arrival.agent);
     // Between shared lanes, hundreds of arrows would hide each other.
     if (shown_.size() < lanes_.size() &&
         !drawn_.emplace(std::lround(x1 / 2), std::lround(x2 / 2), y1, y2, arrow.side, lost).second)
@@ -275,7 +280,11 @@ class Drawing {
     out_ += fmt::format(R"(<g class="{}"><title>{}</title><line x1="{:.1f}" y1="{:.1f}" x2="{:.1f}" y2="{:.1f}"/>)",
                         lost ? "lost" : fmt::format("side{}", std::min<std::size_t>(arrow.side, kColours - 1)),
                         markup_text(in_words(trace_, arrival)), x1, y1, x2, y2);
-    out_ += fmt::format(R"(<circle cx="{:.1f}" cy="{:.1f}" r="3"/></g>)", x2, y2);
+    out_ += (lost ? cross(x2, y2) : fmt::format(R"(<circle cx="{:.1f}" cy="{:.1f}" r="3"/>)", x2, y2)) + "</g>";
+  }
+
+  static std::string cross(double x, double y) {
+    return fmt::format(R"(<path class="cross" d="M{:.1f} {:.1f}m-5 -5l10 10m0 -10l-10 10"/>)", x, y);
   }
 
   /// Numbers that would hide each other stand side by side.

@@ -109,6 +109,29 @@ std::vector<ExplanationStep> WaitObstacles::unsettled_task() const {
   return {{row, fmt::format("{}; that task is never settled{}", in_words(trace_, rows_[row]), others), {}}};
 }
 
+std::vector<ExplanationStep> WaitObstacles::failed_attempts() const {
+  if (progress_.unit().path->thing != "job") return {};
+  std::map<std::string_view, std::vector<std::size_t>> attempts;  // by cause
+  for (std::size_t i = wait_.from; i < wait_.until; i++) {
+    if (rows_[i].kind != EventKind::emitted || trace_.subject(rows_[i]) != "attempt_failed") continue;
+    if (LineFields::find(trace_.text(rows_[i]), "job") == progress_.unit().number)
+      attempts[LineFields::find_text(trace_.text(rows_[i]), "cause")].push_back(i);
+  }
+  std::vector<ExplanationStep> steps;
+  for (const auto& [cause, found] : attempts) {
+    const CausalTraceRow& first = rows_[found.front()];
+    const bool rejected = cause == "rejected";
+    std::string text = rejected ? fmt::format("{} rejects attempt {} of a task in its review",
+                                              trace_.roster().name(agent(first.agent)),
+                                              LineFields::find(trace_.text(first), "attempt"))
+                                : in_words(trace_, first);
+    if (found.size() > 1)
+      text += fmt::format("; the job has {} {} in all", found.size(), rejected ? "rejections" : "such attempts");
+    steps.push_back({found.front(), std::move(text), std::string(cause)});
+  }
+  return steps;
+}
+
 std::vector<ExplanationStep> WaitObstacles::last_activity() const {
   if (!open()) {
     std::size_t root = wait_.until;

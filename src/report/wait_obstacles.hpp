@@ -27,6 +27,8 @@ class WaitObstacles {
 
   /// Injected faults and their symptoms, the most relevant first.
   std::vector<ExplanationStep> faults() const;
+  /// Of a job: a step for each cause for which attempts of its tasks ended without a result.
+  std::vector<ExplanationStep> failed_attempts() const;
   /// Each of these has at most one step.
   std::vector<ExplanationStep> earlier_work() const;
   std::vector<ExplanationStep> slow_message() const;

@@ -55,7 +55,9 @@ std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end) {
     }
     result.vacuity = vacuity_of(result.name);
     verdict.holds = result.vacuity != Vacuity::failed;
-    if (scenario_ && !verdict.detail.starts_with("nothing")) verdict.detail = "nothing was judged: " + verdict.detail;
+    if (!scenario_ || verdict.detail.starts_with("nothing")) continue;
+    for (std::string* text : {&verdict.detail, &verdict.reworded})
+      if (!text->empty()) text->insert(0, "nothing was judged: ");
   }
   return results;
 }

@@ -20,7 +20,7 @@ namespace conclave {
 struct OutcomeResult {
   std::string family;
   nlohmann::ordered_json value;  ///< null when there was nothing to report
-  std::string summary;
+  SummaryFigures summary;
 };
 
 struct Report {
@@ -33,7 +33,6 @@ struct Report {
   std::vector<Advisory> warnings{};     ///< what makes the verdict say less than it seems to
   std::vector<WorkCount> work{};
   nlohmann::ordered_json work_timing{};  ///< by kind of work: its period, rate and latencies
-  std::vector<std::string> user_work{};  ///< the kinds that no outcome describes
   ResultDetail detail{};
   std::vector<std::string> causes{};  ///< evidence of why work is undone or late
   std::optional<DiskUse> disk{};      ///< if a group has disks

@@ -27,11 +27,6 @@ constexpr double kSaturated = 0.9;
 constexpr double kBusyLeast = 0.1;
 constexpr double kQueuedPerBusy = 4;
 
-std::string kind_in_words(std::string kind) {
-  std::replace(kind.begin(), kind.end(), '_', ' ');
-  return kind;
-}
-
 Advisory incomplete_warning(const WorkCount& work) {
   std::vector<std::string> parts;
   if (work.failed > 0) parts.push_back(fmt::format("{} failed", work.failed));
@@ -229,9 +224,9 @@ nlohmann::ordered_json work_value(std::span<const WorkCount> work) {
   return value;
 }
 
-std::string work_text(const WorkCount& work) {
-  return fmt::format("{}: {} offered, {} completed, {} failed, {} open", kind_in_words(work.kind), work.offered,
-                     work.completed, work.failed, work.open());
+std::string kind_in_words(std::string kind) {
+  std::replace(kind.begin(), kind.end(), '_', ' ');
+  return kind;
 }
 
 }  // namespace conclave

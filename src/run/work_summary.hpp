@@ -20,7 +20,7 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
 
 /// The object `work` of the results.
 nlohmann::ordered_json work_value(std::span<const WorkCount> work);
-/// One line for the console.
-std::string work_text(const WorkCount& work);
+/// The name of a kind of work in a sentence.
+std::string kind_in_words(std::string kind);
 
 }  // namespace conclave

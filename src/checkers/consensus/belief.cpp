@@ -52,8 +52,10 @@ class Belief final : public Checker {
       if (const Problem problem = judge(request, belief); !problem.text.empty())
         return violation(request, belief, problem);
     if (beliefs_.empty()) return {true, "nothing was judged: no honest client has got an answer", beliefs_.size()};
-    return {true, fmt::format("{} results believed, {} of them of unordered reads", beliefs_.size(), reads_),
-            beliefs_.size()};
+    return {.detail = fmt::format("{} results believed, {} of them of unordered reads", beliefs_.size(), reads_),
+            .judged = beliefs_.size(),
+            .reworded =
+                fmt::format("{} results accepted by clients, {} from unordered reads", beliefs_.size(), reads_)};
   }
 
  private:
@@ -160,8 +162,8 @@ class Belief final : public Checker {
 
   /// For a stale read, the evidence includes the answer that it has missed, its own beginning, and who served it.
   Verdict violation(const RequestName& request, const Believed& belief, const Problem& problem) const {
-    std::string text = fmt::format("{} believed at {:.6f} s that request {} gave {}, {}", roster_.name(request.first),
-                                   seconds(belief.at.time), request.second, belief.result.text(), problem.text);
+    std::string text = fmt::format("at {:.6f} s that request {} gave {}, {}", seconds(belief.at.time), request.second,
+                                   belief.result.text(), problem.text);
     Subject subject{{request.first}, {{"request", request.second}}, {}};
     if (problem.missed) {
       const EventPlace& missed = beliefs_.at(*problem.missed).at;
@@ -173,7 +175,11 @@ class Belief final : public Checker {
       if (served != served_.end()) subject.events.push_back(served->second);
     }
     subject.events.push_back(belief.at);
-    return {false, std::move(text), beliefs_.size(), std::move(subject)};
+    return {.holds = false,
+            .detail = fmt::format("{} believed {}", roster_.name(request.first), text),
+            .judged = beliefs_.size(),
+            .subject = std::move(subject),
+            .reworded = fmt::format("{} accepted {}", roster_.name(request.first), text)};
   }
 
   const Roster& roster_;

@@ -40,9 +40,12 @@ class Commitment final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(admitted_);
     if (admitted_ == 0) return {false, fmt::format("no message has been let in, {} refused", refused_), 0};
-    return {true,
+    return {
+        .detail =
             fmt::format("{} messages let in, each on record with honest replicas; {} refused", admitted_, refused_),
-            admitted_};
+        .judged = admitted_,
+        .reworded =
+            fmt::format("{} messages accepted, each as honest replicas agreed; {} refused", admitted_, refused_)};
   }
 
  private:

@@ -77,14 +77,17 @@ class Deadlock final : public Checker {
               asked_,     oldest(),
               "deadlock", {{"open", open_.size()}, {"since_ns", end.at}}};
     if (!open_.empty()) note(end.at);
-    if (excess_ > Duration::zero())
-      return {false,
-              fmt::format("no replica said a word for {} from {:.6f} s on: {}", rounded(excess_),
-                          seconds(silent_since_), open_.empty() ? "requests were open" : open_text()),
-              asked_,
-              oldest(),
-              "silence",
-              {{"silent_ns", excess_}, {"since_ns", silent_since_}}};
+    if (excess_ > Duration::zero()) {
+      const std::string silence = fmt::format("for {} from {:.6f} s on: {}", rounded(excess_), seconds(silent_since_),
+                                              open_.empty() ? "requests were open" : open_text());
+      return {.holds = false,
+              .detail = "no replica said a word " + silence,
+              .judged = asked_,
+              .subject = oldest(),
+              .kind = "silence",
+              .values = {{"silent_ns", excess_}, {"since_ns", silent_since_}},
+              .reworded = "the replicas were silent " + silence};
+    }
     return {true, fmt::format("silent for {} at most while requests were open", rounded(longest_)), asked_};
   }
 

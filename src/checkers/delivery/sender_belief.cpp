@@ -66,7 +66,9 @@ class SenderBelief final : public DeliveryChecker {
     });
     return verdict(fmt::format("{} told delivered, all were; {} told lost, {} of them had arrived all the same",
                                delivered_, given_up_, in_vain),
-                   delivered_ + given_up_);
+                   delivered_ + given_up_,
+                   fmt::format("{} messages confirmed, all delivered; {} given up, of which {} had been delivered",
+                               delivered_, given_up_, in_vain));
   }
 
  private:

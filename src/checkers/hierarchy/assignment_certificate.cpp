@@ -46,8 +46,11 @@ class AssignmentCertificate final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return {false, "nobody has assigned anything", 0};
-    return {true, fmt::format("{} assignments, {} proven to be within {}‰ of the optimum", judged_, proven_, gap_),
-            judged_};
+    const std::string bound =
+        gap_ == 0 ? "optimal" : fmt::format("to be within {:g}% of the optimum", static_cast<double>(gap_) / 10);
+    return {.detail = fmt::format("{} assignments, {} proven to be within {}‰ of the optimum", judged_, proven_, gap_),
+            .judged = judged_,
+            .reworded = fmt::format("{} assignments, {} proven {}", judged_, proven_, bound)};
   }
 
  private:

@@ -24,6 +24,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/estimate.hpp"
+#include "core/units.hpp"
 #include "observe/hierarchy/job_work.hpp"
 #include "observe/work_recorder.hpp"
 #include "words/hierarchy/events.hpp"
@@ -123,8 +124,11 @@ class Completion final : public Checker {
     check_backlog(end.at);
     if (violation_) return violation_.verdict(accepted_);
     if (accepted_ == 0) return {false, "no job has ended", 0};
-    return {true, fmt::format("{} jobs, {} tasks completed, {} reported as failed", accepted_, completed_, failed_),
-            accepted_};
+    Verdict verdict{true,
+                    fmt::format("{} jobs, {} tasks completed, {} reported as failed", accepted_, completed_, failed_),
+                    accepted_};
+    if (reviewed_) verdict.reworded = verdict.detail + "; the reviews of a task count as one more task";
+    return verdict;
   }
 
  private:
@@ -196,6 +200,7 @@ class Completion final : public Checker {
     if (!growth.created.insert(task.task).second) return fail(event, task.job, fmt::format("creates {} twice", name));
     growth.open.insert(task.task);
     growth.tasks += task.attempt == 1;
+    reviewed_ = reviewed_ || task.cause == "review";
   }
 
   void on_settled(const Event& event, const TaskSettled& task) {
@@ -247,6 +252,9 @@ class Completion final : public Checker {
                                 unit.started - unit.offered < std::chrono::milliseconds(1) ? "submitted" : "offered",
                                 seconds(unit.offered)),
                     {{}, {{"job", accepted.job}}, {job->second.since}}, kLateWork, values(due));
+    violation_.reword(fmt::format("{}, offered at {:.6f} s, took {} and ended {} after its deadline of {:.6f} s",
+                                  job_name(roster_, accepted.job), seconds(unit.offered),
+                                  rounded(event.time - unit.offered), rounded(event.time - due), seconds(due)));
   }
 
   void fail(const Event& event, std::uint64_t job, const std::string& what, std::vector<EventPlace> earlier = {}) {
@@ -266,6 +274,7 @@ class Completion final : public Checker {
   std::uint64_t accepted_ = 0;
   std::uint64_t completed_ = 0;
   std::uint64_t failed_ = 0;
+  bool reviewed_ = false;
   Violation violation_;
 };
 

@@ -11,6 +11,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/hierarchy/events.hpp"
 
@@ -61,9 +62,14 @@ class Reorganisations final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(all_);
     if (all_ == 0 && members_)
-      return {.detail = "0 changes, 0 of them of the root's own will", .judged = 0, .holds_without_cases = true};
+      return {.detail = "0 changes, 0 of them of the root's own will",
+              .judged = 0,
+              .holds_without_cases = true,
+              .reworded = "no reorganisation"};
     if (all_ == 0) return {false, "nothing has been changed, so nothing could be judged", 0};
-    return {true, fmt::format("{} changes, {} of them of the root's own will", all_, voluntary_), all_};
+    return {.detail = fmt::format("{} changes, {} of them of the root's own will", all_, voluntary_),
+            .judged = all_,
+            .reworded = fmt::format("{}, {} voluntary", counted(all_, "reorganisation"), voluntary_)};
   }
 
  private:

@@ -29,6 +29,7 @@
 #include "core/result_detail.hpp"
 #include "core/streamed_outcome.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "outcomes/auction/auction_ledger.hpp"
 #include "outcomes/auction/auction_waste.hpp"
 #include "outcomes/values.hpp"
@@ -141,26 +142,31 @@ class AuctionOutcome final : public StreamedOutcome {
     sink.end();
   }
 
-  std::string summary(const RunEnd& end) const override {
+  std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
+
+  SummaryFigures summary_figures(const RunEnd& end) const override {
     if (auctions_.empty()) return {};
     const Totals totals = count();
     const WorkCount tasks = ledger_.account().count(end.at);
-    std::string text = fmt::format("{} of {} tasks done, {} failed in {} auctions, {} awards", tasks.completed,
-                                   tasks.offered, tasks.failed, auctions_total_, totals.awards);
-    text += fmt::format(" · paid {:.6g}, welfare {:.6g}", static_cast<double>(paid_) / 1e6,
-                        static_cast<double>(totals.welfare) / 1e6);
+    SummaryFigures figures;
+    figures.add(fmt::format("{} of {} done, {} failed", tasks.completed, counted(tasks.offered, "task"), tasks.failed));
+    figures.add(fmt::format("{}, {}", counted(auctions_total_, "auction"), counted(totals.awards, "award")));
+    std::string welfare = fmt::format("paid {:.6g}, welfare {:.6g}", static_cast<double>(paid_) / 1e6,
+                                      static_cast<double>(totals.welfare) / 1e6);
     if (totals.optimum_known) {
       const std::optional<double> share = gap(totals.welfare, totals.optimum);
-      text += share ? fmt::format(", {:.2f} % below the optimum", 100 * *share)
-                    : fmt::format(", {:.6g} below the optimum, 0", static_cast<double>(-totals.welfare) / 1e6);
-      if (totals.optimum_of_bids) text += " of the bids";
+      welfare += share ? fmt::format(", {:.2f}% below the optimum", 100 * *share)
+                       : fmt::format(", {:.6g} below the optimum, 0", static_cast<double>(-totals.welfare) / 1e6);
+      if (totals.optimum_of_bids) welfare += " of the bids";
     }
-    if (totals.missed > 0) text += fmt::format(" · {} feasible tasks not done", totals.missed);
-    if (totals.awards > 0) text += fmt::format(" · awarded after {} median", rounded(totals.time_to_award));
-    if (ledger_.late_bids() > 0) text += fmt::format(" · {} late bids", ledger_.late_bids());
-    if (cut_off_ > 0) text += fmt::format(" · {} cut off before prices were agreed", cut_off_);
-    if (totals.phantoms > 0) text += fmt::format(" · {} executed but believed failed", totals.phantoms);
-    return text + waste_.summary(end.at);
+    figures.add_key(welfare);
+    if (totals.missed > 0) figures.add_key(counted(totals.missed, "feasible task") + " not done");
+    if (totals.awards > 0) figures.add(fmt::format("awarded after {} median", rounded(totals.time_to_award)));
+    if (ledger_.late_bids() > 0) figures.add_key(counted(ledger_.late_bids(), "late bid"));
+    if (cut_off_ > 0) figures.add_key(counted(cut_off_, "auction") + " cut off before prices were agreed");
+    if (totals.phantoms > 0) figures.add_key(counted(totals.phantoms, "task") + " executed but reported as failed");
+    waste_.add_figures(figures, end.at);
+    return figures;
   }
 
  private:

@@ -6,6 +6,7 @@
 #include <iterator>
 
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_account.hpp"
 #include "words/auction/ability.hpp"
@@ -157,23 +158,26 @@ OrderedJson AuctionWaste::value(Time end) const {
   return out;
 }
 
-std::string AuctionWaste::summary(Time end) const {
-  std::string text;
-  if (first_call_ != kNever)
-    text = fmt::format(" · makespan {}, lower bound {}", rounded(last_done_ - first_call_), rounded(lower_bound()));
-  // Such calls wait for earlier results, so they can follow a slow schedule and make it look optimal.
-  if (subcontracted_ && work_bound() < lower_bound())
-    text += fmt::format(", or {} if all tasks were called at once", rounded(work_bound()));
-  const auto add = [&](std::uint64_t count, std::string_view what) {
-    if (count > 0) text += fmt::format(" · {} {}{}", count, what, count == 1 ? "" : "s");
+void AuctionWaste::add_figures(SummaryFigures& figures, Time end) const {
+  if (first_call_ != kNever) {
+    // Subcontracted tasks have their jobs' makespans, and this one includes the idle time between jobs.
+    std::string makespan =
+        fmt::format("{} {}, lower bound {}", subcontracted_ ? "first call to last result" : "makespan",
+                    rounded(last_done_ - first_call_), rounded(lower_bound()));
+    // Such calls wait for earlier results, so they can follow a slow schedule and make it look optimal.
+    if (subcontracted_ && work_bound() < lower_bound())
+      makespan += fmt::format(", or {} if all tasks were called at once", rounded(work_bound()));
+    figures.add(makespan, subcontracted_ ? "" : makespan);
+  }
+  const auto add = [&](std::uint64_t count, std::string_view noun, const std::string& more = {}) {
+    if (count > 0) figures.add_key(counted(count, noun) + more);
   };
   add(accusations_, "accusation");
   add(fallback_awards_, "fallback award");
   add(repeated_executions_, "repeated execution");
   const Unpaid lost = unpaid(end);
-  add(lost.executions, "unpaid execution");
-  if (lost.time > Duration::zero()) text += fmt::format(" ({})", rounded(lost.time));
-  return text;
+  add(lost.executions, "unpaid execution",
+      lost.time > Duration::zero() ? fmt::format(" ({})", rounded(lost.time)) : "");
 }
 
 }  // namespace conclave

@@ -9,6 +9,7 @@
 
 #include "core/event.hpp"
 #include "core/roster.hpp"
+#include "core/summary_figures.hpp"
 #include "observe/fault_timeline.hpp"
 #include "outcomes/values.hpp"
 #include "words/auction/events.hpp"
@@ -24,8 +25,7 @@ class AuctionWaste {
   void observe(const Event& event);
 
   OrderedJson value(Time end) const;
-  /// Parts of a summary, each of which begins with a separator.
-  std::string summary(Time end) const;
+  void add_figures(SummaryFigures& figures, Time end) const;
 
  private:
   struct Execution {

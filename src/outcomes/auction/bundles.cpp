@@ -14,6 +14,7 @@
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/keyed_units.hpp"
 #include "observe/work_account.hpp"
@@ -109,20 +110,28 @@ class Bundles final : public Outcome {
     return out;
   }
 
-  std::string summary(const RunEnd& end) const override {
+  std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
+
+  SummaryFigures summary_figures(const RunEnd& end) const override {
     if (members_.empty()) return {};
     const Totals totals = count(end.at);
-    std::string text = fmt::format("{} of {} tasks taken by {} agents", totals.taken, totals.tasks, members_.size());
-    if (stream_.empty()) text += fmt::format(" after {} rounds, {}", totals.rounds, rounded(last_ - kStartOfRun));
-    if (totals.reallocated > 0) text += fmt::format(" · {} allocated again", totals.reallocated);
-    if (totals.repeated_executions > 0) text += fmt::format(" · {} executed again", totals.repeated_executions);
-    if (totals.twice > 0) text += fmt::format(" · {} taken twice", totals.twice);
-    if (totals.optimum) text += fmt::format(" · {:.2f} % below the optimum", 100 * gap(totals.value, *totals.optimum));
+    std::string taken = fmt::format("{} of {} taken by {}", totals.taken, counted(totals.tasks, "task"),
+                                    counted(members_.size(), "agent"));
+    if (stream_.empty())
+      taken += fmt::format(" after {}, {}", counted(totals.rounds, "round"), rounded(last_ - kStartOfRun));
+    SummaryFigures figures;
+    figures.add_key(taken);
+    if (totals.reallocated > 0) figures.add_key(fmt::format("{} allocated again", totals.reallocated));
+    if (totals.repeated_executions > 0) figures.add_key(fmt::format("{} executed again", totals.repeated_executions));
+    if (totals.twice > 0) figures.add_key(fmt::format("{} taken twice", totals.twice));
+    if (totals.optimum)
+      figures.add_key(fmt::format("{:.2f}% below the optimum", 100 * gap(totals.value, *totals.optimum)));
     if (totals.done < totals.taken) {
-      text += fmt::format(" · {} done", totals.done);
-      if (totals.optimum) text += fmt::format(", {:.2f} % below", 100 * gap(totals.done_value, *totals.optimum));
+      std::string done = fmt::format("{} done", totals.done);
+      if (totals.optimum) done += fmt::format(", {:.2f}% below", 100 * gap(totals.done_value, *totals.optimum));
+      figures.add_key(done);
     }
-    return text;
+    return figures;
   }
 
   std::vector<const WorkAccount*> work_accounts() const override { return {&tasks_, &bundles_}; }

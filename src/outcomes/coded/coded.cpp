@@ -13,6 +13,7 @@
 #include "core/outcome.hpp"
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
+#include "core/wording.hpp"
 #include "observe/served_work.hpp"
 #include "outcomes/coded/reach.hpp"
 #include "outcomes/values.hpp"
@@ -83,31 +84,42 @@ class CodedOutcome final : public Outcome {
     return out;
   }
 
-  std::string summary(const RunEnd&) const override {
-    if (!in_use()) return {};
-    if (reach_.broadcasts().empty() && byzantine_ == 0)
-      return "no broadcast was coded: none went to the whole group and had the size of `coded.threshold`";
-    std::string lines =
-        fmt::format("{} of {} coded broadcasts reached all members", complete(), reach_.broadcasts().size());
-    if (byzantine_ > 0) lines += fmt::format(" · {} more by Byzantine origins", byzantine_);
-    if (rejections_ > 0) lines += fmt::format(" · {} rejections", rejections_);
-    const std::vector<AgentId> all = members();
-    if (!reach_.broadcasts().empty()) {
-      lines += times_text(kMeasures[0]);
-      if (std::ranges::any_of(all, [&](AgentId id) { return roster_.group_of(id).stake != nullptr; }))
-        lines += times_text(kMeasures[1]);
+  std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
+
+  SummaryFigures summary_figures(const RunEnd&) const override {
+    SummaryFigures figures;
+    if (!in_use()) return figures;
+    if (reach_.broadcasts().empty() && byzantine_ == 0) {
+      figures.add_key("no broadcast was coded: none went to the whole group and had the size of `coded.threshold`");
+      return figures;
     }
-    lines += fmt::format("\nupload per member: {} mean, {} by {}", rounded_bytes(mean_upload(all)),
-                         rounded_bytes(uploads_[index(busiest(all))]), roster_.name(busiest(all)));
+    figures.add_key(fmt::format("{} of {} reached all members", complete(),
+                                counted(reach_.broadcasts().size(), "coded broadcast")));
+    if (byzantine_ > 0) figures.add_key(fmt::format("{} more by Byzantine origins", byzantine_));
+    if (rejections_ > 0) figures.add_key(counted(rejections_, "rejection"));
+    const std::vector<AgentId> all = members();
+    const bool staked = std::ranges::any_of(all, [&](AgentId id) { return roster_.group_of(id).stake != nullptr; });
+    for (std::size_t measure = 0; measure < (staked ? 2u : 1u) && !reach_.broadcasts().empty(); measure++) {
+      figures.new_line();
+      figures.add_key(times_text(kMeasures[measure]));
+    }
+    figures.new_line();
+    figures.add_key(fmt::format("upload per member: {} mean, {} by {}", rounded_bytes(mean_upload(all)),
+                                rounded_bytes(uploads_[index(busiest(all))]), roster_.name(busiest(all))));
     std::uint64_t useless = 0;
     for (const auto& [reason, count] : useless_) useless += count;
-    lines += fmt::format("\n{} of {} fragments were useless", useless,
-                         dispersal_.fragments + relay_.fragments + repair_.fragments);
-    if (invalid() > 0) lines += fmt::format(" ({} invalid)", invalid());
-    lines += fmt::format(" · {} repair requests", requests_.messages);
-    if (requests_.messages > 0)
-      lines += fmt::format(" completed {} deliveries with {}", repaired_, rounded_bytes(repair_.bytes));
-    return limits_.empty() ? lines : lines + "\n" + limits_text();
+    figures.new_line();
+    figures.add(fmt::format("{} of {} fragments were useless{}", useless,
+                            dispersal_.fragments + relay_.fragments + repair_.fragments,
+                            invalid() > 0 ? fmt::format(" ({} invalid)", invalid()) : ""));
+    if (requests_.messages == 0)
+      figures.add("0 repair requests");
+    else
+      figures.add_key(fmt::format("{} completed {} with {}", counted(requests_.messages, "repair request"),
+                                  counted(repaired_, "delivery", "deliveries"), rounded_bytes(repair_.bytes)));
+    figures.new_line();
+    if (!limits_.empty()) figures.add_key(limits_text());
+    return figures;
   }
 
   std::vector<std::string> causes(const RunEnd&) const override {
@@ -187,13 +199,14 @@ class CodedOutcome final : public Outcome {
       if (!times.empty() && times.size() < reach_.broadcasts().size())
         parts.back() += fmt::format(" ({})", times.size());
     }
-    return fmt::format("\nmedian time to {} {}", measure.name, join_text(parts, " · "));
+    return fmt::format("median time to {} {}", measure.name, join_text(parts, ", "));
   }
 
   std::string limits_text() const {
     std::vector<std::string> parts;
     parts.reserve(limits_.size());
-    for (const auto& [limit, count] : limits_) parts.push_back(fmt::format("`{}` {} times", limit, count));
+    for (const auto& [limit, count] : limits_)
+      parts.push_back(fmt::format("`{}` {}", limit, counted(count, "time")));
     return fmt::format("members that lacked fragments reached limits: {}", join_text(parts, ", "));
   }
 

@@ -14,6 +14,7 @@
 #include "core/outcome.hpp"
 #include "core/quorum.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "observe/consensus/broadcast_offers.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_account.hpp"
@@ -70,14 +71,17 @@ class BroadcastOutcome final : public Outcome {
     return out;
   }
 
-  std::string summary(const RunEnd& end) const override {
+  std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
+
+  SummaryFigures summary_figures(const RunEnd& end) const override {
     if (broadcasts_.empty()) return {};
-    std::string text =
-        fmt::format("{} of {} broadcasts delivered by all honest agents", complete(), broadcasts_.size());
-    const DurationSummary latency = account_.latency(end.at);
-    if (latency.count == 0) return text;
-    return text + fmt::format(" · latency to the last delivery {} median, {} worst", rounded(latency.p50),
-                              rounded(latency.max));
+    SummaryFigures figures;
+    figures.add(
+        fmt::format("{} of {} delivered by all honest agents", complete(), counted(broadcasts_.size(), "broadcast")));
+    if (const DurationSummary latency = account_.latency(end.at); latency.count > 0)
+      figures.add(
+          fmt::format("latency to the last delivery {} median, {} worst", rounded(latency.p50), rounded(latency.max)));
+    return figures;
   }
 
   std::vector<std::string> causes(const RunEnd& end) const override {

@@ -36,6 +36,7 @@
 #include "core/result_detail.hpp"
 #include "core/streamed_outcome.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "observe/consensus/short_digest.hpp"
 #include "outcomes/consensus/diagnosis.hpp"
 #include "outcomes/consensus/issued_requests.hpp"
@@ -116,23 +117,27 @@ class ConsensusOutcome final : public StreamedOutcome {
     sink.end();
   }
 
-  std::string summary(const RunEnd& end) const override {
+  std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
+
+  SummaryFigures summary_figures(const RunEnd& end) const override {
     if (empty()) return {};
     const WorkCount work = workload_.account().count(end.at);
-    std::string text = fmt::format("{} of {} requests completed, {} of {} slots decided", work.completed, work.offered,
-                                   rounds_decided_, rounds_total_);
-    if (!refused_.empty()) text += fmt::format(" · refused: {}", refused_.begin()->second);
+    const std::string decided = fmt::format("{} of {} decided", rounds_decided_, counted(rounds_total_, "slot"));
+    SummaryFigures figures;
+    figures.add(fmt::format("{} of {} completed, {}", work.completed, counted(work.offered, "request"), decided),
+                decided);
+    if (!refused_.empty()) figures.add_key("refused: " + refused_.begin()->second);
     if (work.completed > 0) {
-      text += " · " + workload_.latency_text(end.at);
+      workload_.add_latencies(figures, end.at);
     } else if (const DurationSummary slots = round_latency(true); slots.count > 0) {  // empty ones wait for others
-      text += fmt::format(" · slot latency {} median, {} worst", rounded(slots.p50), rounded(slots.max));
+      figures.add_key(fmt::format("slot latency {} median, {} worst", rounded(slots.p50), rounded(slots.max)));
     }
-    if (rounds_split_ > 0) text += fmt::format(" · {} slots with conflicting decisions", rounds_split_);
-    if (views_ > 0) text += fmt::format(" · reached view {}", views_);
-    text += overload(end.at);
+    if (rounds_split_ > 0) figures.add_key(counted(rounds_split_, "slot") + " with conflicting decisions");
+    if (views_ > 0) figures.add_key(fmt::format("reached view {}", views_));
+    add_excess_faults(figures, end.at);
     if (!caught_.empty())
-      text += fmt::format(" · detected as Byzantine: {}", join_text(ranges({caught_.begin(), caught_.end()}), ", "));
-    return text;
+      figures.add_key("detected as Byzantine: " + join_text(ranges({caught_.begin(), caught_.end()}), ", "));
+    return figures;
   }
 
   std::vector<const WorkAccount*> work_accounts() const override { return {&workload_.account()}; }
@@ -347,8 +352,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   }
 
   /// Says so where more replicas are faulty than their protocol bears: it has then promised nothing.
-  std::string overload(Time end) const {
-    std::string text;
+  void add_excess_faults(SummaryFigures& figures, Time end) const {
     for (const Group& group : roster_.groups()) {
       const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
       if (!protocol || !figures_.contains(group.agents.first)) continue;
@@ -357,10 +361,9 @@ class ConsensusOutcome final : public StreamedOutcome {
         return !roster_.honest(id) && (!workload_.timeline().live(id, end) || workload_.timeline().lost_state(id, {}));
       });
       if (faulty > borne)
-        text +=
-            fmt::format(" · {} are faulty, and {} tolerates {}", replicas_text(group, faulty), group.protocol, borne);
+        figures.add_key(
+            fmt::format("{} are faulty, and {} tolerates {}", replicas_text(group, faulty), group.protocol, borne));
     }
-    return text;
   }
 
   /// Of all decided rounds, or of those that order requests.

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "observe/served_work.hpp"
 #include "outcomes/values.hpp"
 #include "words/consensus/commitment.hpp"
@@ -95,23 +96,30 @@ void RequestSummary::add_figures(OrderedJson& out, Time end) const {
   out["requests_settled"] = settled_json(end);
 }
 
-std::string RequestSummary::latency_text(Time end) const {
-  if (work_->completed().empty()) return {};
+void RequestSummary::add_latencies(SummaryFigures& figures, Time end) const {
+  if (work_->completed().empty()) return;
   const DurationSummary all = account().latency(end), reads = latency_of(true);
   const Duration longest_wait = account().summary(WorkSpan::wait, end).max;
-  std::string text = fmt::format("request latency {} median, {} worst", rounded(all.p50), rounded(all.max));
-  if (const std::string_view kind = bundled_work(); !kind.empty())
-    text += fmt::format(", where a request is a bundle of {} from when it is proposed", kind);
-  else if (longest_wait >= std::chrono::milliseconds(1))
-    text += fmt::format(", including up to {} in the client", rounded(longest_wait));
-  else if (work_->clients().has_closed_loop())
-    text += ", in a closed loop";
-  if (reads.count > 0) text += fmt::format(" · read latency {} median", rounded(reads.p50));
+  const std::string latency = fmt::format("request latency {} median, {} worst", rounded(all.p50), rounded(all.max));
+  if (const std::string_view kind = bundled_work(); !kind.empty()) {
+    const std::string bundle = fmt::format("a request is a bundle of {} from when it is proposed", kind);
+    figures.add(fmt::format("{}, where {}", latency, bundle), bundle);
+  } else if (longest_wait >= std::chrono::milliseconds(1)) {
+    const std::string wait = fmt::format("up to {} in the client", rounded(longest_wait));
+    figures.add(fmt::format("{}, including {}", latency, wait), "latency includes " + wait);
+  } else if (work_->clients().has_closed_loop()) {
+    figures.add(latency + ", in a closed loop", "clients in a closed loop");
+  } else {
+    figures.add(latency);
+  }
+  if (reads.count > 0) figures.add_key(fmt::format("read latency {} median", rounded(reads.p50)));
   if (reads.count > 0 && reads.count < all.count)
-    text += fmt::format(" · write latency {} median", rounded(latency_of(false).p50));
-  if (const std::uint64_t waits = unmeasured_waits(); waits > 0)
-    text += fmt::format(" · this leaves out the wait of {} requests in `committed` (`outstanding`)", waits);
-  return text;
+    figures.add_key(fmt::format("write latency {} median", rounded(latency_of(false).p50)));
+  if (const std::uint64_t waits = unmeasured_waits(); waits > 0) {
+    const std::string omission =
+        fmt::format("leaves out the wait of {} in `committed` (`outstanding`)", counted(waits, "request"));
+    figures.add("this " + omission, "latency " + omission);
+  }
 }
 
 std::vector<std::string> RequestSummary::causes(Time end) const {

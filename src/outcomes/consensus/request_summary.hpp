@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/summary_figures.hpp"
 #include "observe/consensus/request_work.hpp"
 #include "observe/work_recorder.hpp"
 
@@ -25,8 +26,8 @@ class RequestSummary {
   const WorkAccount& account() const { return work_->account(); }
   /// Adds the latencies of all requests, of reads and of writes, the wait in the client, and the settled throughput.
   void add_figures(nlohmann::ordered_json& out, Time end) const;
-  /// For the console; empty if no request has completed.
-  std::string latency_text(Time end) const;
+  /// For the console; adds nothing if no request has completed.
+  void add_latencies(SummaryFigures& figures, Time end) const;
   /// The causes that lie with the clients.
   std::vector<std::string> causes(Time end) const;
 

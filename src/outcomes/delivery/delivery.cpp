@@ -16,6 +16,7 @@
 #include "core/estimate.hpp"
 #include "core/outcome.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "observe/delivery/message_work.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_recorder.hpp"
@@ -137,14 +138,18 @@ class DeliveryOutcome final : public Outcome {
               {"complete_ns", "from the submission of a message to the receipt of its last copy"}}}};
   }
 
-  std::string summary(const RunEnd& end) const override {
+  std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
+
+  SummaryFigures summary_figures(const RunEnd& end) const override {
     if (copies_ == 0) return {};
-    std::string text = fmt::format("{} of {} copies delivered", delivered_, copies_);
-    if (duplicates_ > 0) text += fmt::format(", {} of them again", duplicates_);
-    text += fmt::format(" · {} retransmissions, {} given up", retransmissions_, given_up_);
+    SummaryFigures figures;
+    // Unlike the work, this includes the copies of Byzantine agents and those of the run's last instant.
+    figures.add(fmt::format("{} of {} delivered, counting all agents", delivered_, counted(copies_, "copy", "copies")));
+    if (duplicates_ > 0) figures.add_key(counted(duplicates_, "duplicate delivery", "duplicate deliveries"));
+    figures.add_key(fmt::format("{}, {} given up", counted(retransmissions_, "retransmission"), given_up_));
     if (const DurationSummary latency = work_->account().latency(end.at); latency.count > 0)
-      text += fmt::format(" · latency {} median, {} worst", rounded(latency.p50), rounded(latency.max));
-    return text;
+      figures.add(fmt::format("latency {} median, {} worst", rounded(latency.p50), rounded(latency.max)));
+    return figures;
   }
 
   std::vector<std::string> causes(const RunEnd& end) const override {

@@ -13,6 +13,7 @@
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "observe/work_recorder.hpp"
 #include "outcomes/gossip/gossip_traffic.hpp"
 #include "outcomes/gossip/gossip_work.hpp"
@@ -116,26 +117,32 @@ class GossipOutcome final : public Outcome {
     return out;
   }
 
-  std::string summary(const RunEnd& end) const override {
+  std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
+
+  SummaryFigures summary_figures(const RunEnd& end) const override {
     const GossipSpread& all = spread(end);
-    if (is_idle(end)) return {};
-    if (all.messages.empty()) return "no gossip message was published";
-    std::string lines = fmt::format("{} of {} gossip messages reached all live peers · coverage {}", all.complete(),
-                                    all.messages.size(), coverage_text(all.coverage()));
-    if (all.latencies.empty()) return lines;
-    lines += fmt::format(" · hops {:.1f} mean, {} most\nmedian time to", all.hops_mean(), all.by_hops.size());
-    for (std::size_t mark = 0; mark < kCoverageMarks.size(); mark++) {
-      std::vector<Duration> times = all.times_to(mark);
-      lines += fmt::format("{} {}%: {}", mark > 0 ? " ·" : "", kCoverageMarks[mark],
-                           times.empty() ? "never" : rounded(percentile(times, 50)));
-      if (!times.empty() && times.size() < all.messages.size())
-        lines += fmt::format(" ({} of {})", times.size(), all.messages.size());
+    SummaryFigures figures;
+    if (is_idle(end)) return figures;
+    if (all.messages.empty()) {
+      figures.add_key("no gossip message was published");
+      return figures;
     }
-    lines += wait_text(end.at);
-    if (!limits_.empty()) lines += "\n" + limits_text();
-    return lines + fmt::format("\n{:.2f} duplicates per receipt · payload {} · control {}",
-                               static_cast<double>(duplicates_) / static_cast<double>(receipts_),
-                               rounded_bytes(traffic_.payload.bytes), rounded_bytes(traffic_.control.bytes));
+    figures.add(
+        fmt::format("{} of {} reached all live peers", all.complete(), counted(all.messages.size(), "gossip message")));
+    figures.add_key("coverage " + coverage_text(all.coverage()));
+    if (all.latencies.empty()) return figures;
+    figures.add_key(fmt::format("hops {:.1f} mean, {} at most", all.hops_mean(), all.by_hops.size()));
+    figures.new_line();
+    figures.add_key(times_text(all));
+    add_wait(figures, end.at);
+    figures.new_line();
+    if (!limits_.empty()) figures.add_key(limits_text());
+    figures.new_line();
+    figures.add_key(fmt::format("{:.2f} duplicates per receipt",
+                                static_cast<double>(duplicates_) / static_cast<double>(receipts_)));
+    figures.add(fmt::format("payload {} · control {}", rounded_bytes(traffic_.payload.bytes),
+                            rounded_bytes(traffic_.control.bytes)));
+    return figures;
   }
 
   std::vector<std::string> causes(const RunEnd& end) const override {
@@ -163,18 +170,31 @@ class GossipOutcome final : public Outcome {
   bool is_idle(const RunEnd& end) const { return !observed_ && work_.lost_unpublished(end.at) == 0; }
 
   /// A line with the latency from the offer, if that differs visibly from the times after the publication.
-  std::string wait_text(Time end) const {
+  void add_wait(SummaryFigures& figures, Time end) const {
     const Duration longest = work_.messages().summary(WorkSpan::wait, end).max;
-    if (longest < std::chrono::milliseconds(1)) return {};
+    if (longest < std::chrono::milliseconds(1)) return;
     const DurationSummary all = work_.messages().latency(end);
-    return fmt::format(
-        "\nthese leave out up to {} before the publication · from the offer to 100%: {} median, {} worst",
-        rounded(longest), rounded(all.p50), rounded(all.max));
+    figures.new_line();
+    figures.add_key(fmt::format("these leave out up to {} before the publication", rounded(longest)));
+    figures.add(fmt::format("from the offer to 100%: {} median, {} worst", rounded(all.p50), rounded(all.max)));
+  }
+
+  static std::string times_text(const GossipSpread& all) {
+    std::vector<std::string> parts;
+    for (std::size_t mark = 0; mark < kCoverageMarks.size(); mark++) {
+      std::vector<Duration> times = all.times_to(mark);
+      parts.push_back(
+          fmt::format("{}%: {}", kCoverageMarks[mark], times.empty() ? "never" : rounded(percentile(times, 50))));
+      if (!times.empty() && times.size() < all.messages.size())
+        parts.back() += fmt::format(" ({} of {})", times.size(), all.messages.size());
+    }
+    return "median time to " + join_text(parts, ", ");
   }
 
   std::string limits_text() const {
     std::vector<std::string> parts;
-    for (const auto& [limit, count] : limits_) parts.push_back(fmt::format("`{}` {} times", limit, count));
+    for (const auto& [limit, count] : limits_)
+      parts.push_back(fmt::format("`{}` {}", limit, counted(count, "time")));
     return fmt::format("peers reached limits of the layer: {}", join_text(parts, ", "));
   }
 

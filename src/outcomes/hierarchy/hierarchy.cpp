@@ -16,6 +16,7 @@
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "outcomes/hierarchy/hierarchy_waste.hpp"
 #include "outcomes/hierarchy/job_changes.hpp"
 #include "outcomes/hierarchy/job_progress.hpp"
@@ -165,8 +166,11 @@ class HierarchyOutcome final : public Outcome {
   OrderedJson value(const RunEnd& end) const override {
     if (jobs_.empty() && !designed_) return {};
     OrderedJson out;
-    OrderedJson& jobs = out["jobs"] = OrderedJson::array();
-    for (const auto& [id, job] : jobs_) jobs.push_back(value_of_job(id, job));
+    OrderedJson jobs = OrderedJson::array();
+    const std::size_t listed = result_detail().entries_most("jobs", jobs_.size());
+    for (const auto& [id, job] : jobs_)
+      if (jobs.size() < listed) jobs.push_back(value_of_job(id, job));
+    put_list(out, "jobs", std::move(jobs), jobs_.size());
     if (designed_) out["structure"] = value_of(designed_);
     add_assignments(out);
     OrderedJson& unassigned = out["unassigned_roles"] = OrderedJson::array();
@@ -195,28 +199,33 @@ class HierarchyOutcome final : public Outcome {
     return out;
   }
 
-  std::string summary(const RunEnd& end) const override {
+  std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
+
+  SummaryFigures summary_figures(const RunEnd& end) const override {
     if (jobs_.empty()) return {};
     const WorkCount jobs = progress_.jobs().count(end.at), tasks = progress_.tasks().count(end.at);
-    std::string text = fmt::format("{} of {} jobs done", jobs.completed, jobs.offered);
-    if (tasks.failed > 0) text += fmt::format(" ({} of {} tasks failed)", tasks.failed, tasks.offered);
-    if (const StructureDesigned* s = designed_ ? designed_->as<StructureDesigned>() : nullptr)
-      text += fmt::format(" by a {}{} of {} members, span {}, {} level{}", s->structure,
-                          s->structure == "tree" ? "" : " structure", s->members, s->span, s->levels,
-                          s->levels == 1 ? "" : "s");
-    text += job_changes_.summary();
-    if (changes_ > 0)
-      text += fmt::format(" · {} reorganisation{} took {}", changes_, changes_ == 1 ? "" : "s", rounded(down_));
+    std::string done = fmt::format("{} of {} done", jobs.completed, counted(jobs.offered, "job")), structure;
+    if (tasks.failed > 0) done += fmt::format(" ({} of {} failed)", tasks.failed, counted(tasks.offered, "task"));
+    const StructureDesigned* design = designed_ ? designed_->as<StructureDesigned>() : nullptr;
+    if (design)
+      structure = fmt::format("{}{} of {}, span {}, {}", design->structure,
+                              design->structure == "tree" ? "" : " structure", counted(design->members, "member"),
+                              design->span, counted(design->levels, "level"));
+    SummaryFigures figures;
+    figures.add(design ? fmt::format("{} by a {}", done, structure) : done, structure);
+    figures.add_key(job_changes_.summary());
+    if (changes_ > 0) figures.add_key(fmt::format("{} took {}", counted(changes_, "reorganisation"), rounded(down_)));
     const Job& first = jobs_.begin()->second;
     if (first.predicted && first.makespan)
-      text += fmt::format(" · makespan {} predicted, {} measured",
-                          rounded(first.predicted->as<PerformancePredicted>()->makespan), rounded(*first.makespan));
+      figures.add_key(fmt::format("{}makespan {} predicted, {} measured", jobs_.size() > 1 ? "first " : "",
+                                  rounded(first.predicted->as<PerformancePredicted>()->makespan),
+                                  rounded(*first.makespan)));
     if (const DurationSummary latency = progress_.jobs().latency(end.at); latency.count > 0)
-      text += fmt::format(" · job latency from offer to result {} median, {} worst", rounded(latency.p50),
-                          rounded(latency.max));
-    if (const StructureDesigned* s = designed_ ? designed_->as<StructureDesigned>() : nullptr; s && !s->quicker.empty())
-      text += fmt::format(" · a faster structure is {}", s->quicker);
-    return text + waste_.summary(designed_ ? unplaced().size() : 0);
+      figures.add(fmt::format("job latency from offer to result {} median, {} worst", rounded(latency.p50),
+                              rounded(latency.max)));
+    if (design && !design->quicker.empty()) figures.add("a faster structure is " + design->quicker);
+    waste_.add_figures(figures, designed_ ? unplaced().size() : 0);
+    return figures;
   }
 
   std::vector<const WorkAccount*> work_accounts() const override {

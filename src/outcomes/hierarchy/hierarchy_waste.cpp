@@ -8,6 +8,7 @@
 #include "core/fault_events.hpp"
 #include "core/join_text.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "observe/served_work.hpp"
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/events.hpp"
@@ -118,20 +119,19 @@ OrderedJson HierarchyWaste::value(std::uint64_t unplaced) const {
   return out;
 }
 
-std::string HierarchyWaste::summary(std::uint64_t unplaced) const {
-  std::string text;
+void HierarchyWaste::add_figures(SummaryFigures& figures, std::uint64_t unplaced) const {
   if (const std::optional<Comparison> worst = least_efficient())
-    text = fmt::format(" · {}makespan {:.2f} times its lower bound of {}", jobs_.size() > 1 ? "worst " : "",
-                       worst->ratio(), rounded(worst->lower));
+    figures.add_key(fmt::format("{}makespan {:.2f} times its lower bound of {}", jobs_.size() > 1 ? "worst " : "",
+                                worst->ratio(), rounded(worst->lower)));
   std::vector<std::string> losses;
   const auto add = [&](std::uint64_t count, std::string_view noun, std::string_view more = {}) {
-    if (count > 0) losses.push_back(fmt::format("{} {}{}{}", count, noun, count == 1 ? "" : "s", more));
+    if (count > 0) losses.push_back(counted(count, noun).append(more));
   };
   add(accusations_, "accusation", false_accusations_ > 0 ? fmt::format(" ({} false)", false_accusations_) : "");
   add(repeated_, "repeated execution");
   add(unplaced, "member", " without a place");
   add(fallbacks_, "fallback execution");
-  return losses.empty() ? text : fmt::format("{} · waste: {}", text, join_text(losses, ", "));
+  if (!losses.empty()) figures.add_key("waste: " + join_text(losses, ", "));
 }
 
 }  // namespace conclave

@@ -11,6 +11,7 @@
 
 #include "core/estimate.hpp"
 #include "core/outcome.hpp"
+#include "core/summary_figures.hpp"
 #include "outcomes/values.hpp"
 
 namespace conclave {
@@ -29,8 +30,7 @@ class HierarchyWaste {
 
   /// `unplaced` counts the live members without a role at the end.
   OrderedJson value(std::uint64_t unplaced) const;
-  /// Clauses for the summary, each after a separator.
-  std::string summary(std::uint64_t unplaced) const;
+  void add_figures(SummaryFigures& figures, std::uint64_t unplaced) const;
 
  private:
   struct Job {

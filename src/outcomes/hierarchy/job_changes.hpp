@@ -12,6 +12,7 @@
 
 #include "core/join_text.hpp"
 #include "core/outcome.hpp"
+#include "core/wording.hpp"
 #include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
@@ -38,11 +39,11 @@ class JobChanges {
                           {"rejections", rejections_}, {"preemptions", preemptions_}, {"stopped_by_limit", refused_}};
   }
 
-  /// A part of the summary, with its separator; empty if nothing has changed.
+  /// For the console; empty if nothing has changed.
   std::string summary() const {
     std::vector<std::string> parts;
     const auto add = [&](std::uint64_t count, std::string_view noun, std::string_view rest = {}) {
-      if (count > 0) parts.push_back(fmt::format("{} {}{}{}", count, noun, count == 1 ? "" : "s", rest));
+      if (count > 0) parts.push_back(counted(count, noun).append(rest));
     };
     add(children_, "task", " created");
     add(failures_, "failed attempt");
@@ -50,7 +51,7 @@ class JobChanges {
     add(rejections_, "rejection");
     add(preemptions_, "preemption");
     add(refused_, "task", " stopped by `created_most`");
-    return parts.empty() ? "" : fmt::format(" · {}", join_text(parts, ", "));
+    return join_text(parts, ", ");
   }
 
  private:

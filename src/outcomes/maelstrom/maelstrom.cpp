@@ -8,6 +8,7 @@
 
 #include "core/component.hpp"
 #include "core/outcome.hpp"
+#include "core/wording.hpp"
 #include "observe/keyed_units.hpp"
 #include "observe/maelstrom/final_reads.hpp"
 #include "observe/maelstrom/operation_faults.hpp"
@@ -72,10 +73,16 @@ class MaelstromOutcome final : public Outcome {
     return all;
   }
 
-  std::string summary(const RunEnd&) const override {
+  std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
+
+  SummaryFigures summary_figures(const RunEnd&) const override {
     if (begun_ == 0) return {};
-    return fmt::format("{} operations: {} ok, {} fail, {} info · {:.2f} messages between servers for each", begun_, ok_,
-                       failed_, begun_ - ok_ - failed_, per_operation(between_servers_));
+    SummaryFigures figures;
+    figures.add(
+        fmt::format("{}: {} ok, {} fail, {} info", counted(begun_, "operation"), ok_, failed_, begun_ - ok_ - failed_),
+        fmt::format("{} ok, {} fail, {} info", ok_, failed_, begun_ - ok_ - failed_));
+    figures.add_key(fmt::format("{:.2f} messages between servers per operation", per_operation(between_servers_)));
+    return figures;
   }
 
   std::vector<const WorkAccount*> work_accounts() const override { return {&account_}; }

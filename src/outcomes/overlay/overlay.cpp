@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "core/component.hpp"
-#include "core/join_text.hpp"
 #include "core/outcome.hpp"
+#include "core/wording.hpp"
 #include "outcomes/values.hpp"
 
 namespace conclave {
@@ -36,21 +36,23 @@ class OverlayOutcome final : public Outcome {
     return all;
   }
 
-  std::string summary(const RunEnd&) const override {
-    if (!overlays_) return {};
-    std::vector<std::string> parts;
+  std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
+
+  SummaryFigures summary_figures(const RunEnd&) const override {
+    SummaryFigures figures;
+    if (!overlays_) return figures;
     for (const std::shared_ptr<const Overlay>& overlay : overlays_->all()) {
       const OverlayStatistics& graph = overlay->statistics();
       const std::string degree =
           graph.degree_min == graph.degree_max
               ? std::to_string(graph.degree_max)
               : fmt::format("{} to {}, mean {:.1f}", graph.degree_min, graph.degree_max, graph.degree_mean());
-      parts.push_back(fmt::format("{}: {} members, degree {} · {} component{} · distance {:.2f} mean, {} longest{}",
-                                  overlay->name(), graph.members, degree, graph.components,
-                                  graph.components == 1 ? "" : "s", graph.distance_mean(), graph.diameter,
-                                  graph.sampled ? " (sampled)" : ""));
+      figures.new_line();
+      figures.add_key(fmt::format("{}: {}, degree {} · {} · distance {:.2f} mean, {} longest{}", overlay->name(),
+                                  counted(graph.members, "member"), degree, counted(graph.components, "component"),
+                                  graph.distance_mean(), graph.diameter, graph.sampled ? " (sampled)" : ""));
     }
-    return join_text(parts, "; ");
+    return figures;
   }
 
  private:

@@ -79,10 +79,18 @@ function drawWindow(trace, { group, rounds, cells }, firstRound, firstRank) {
   edges, shown.map((cell) => drawCell(trace, cell, x(cell.round), y(cell.agent - group.first))));
 }
 
-/** A large DAG is shown through a window, which starts at the first conflict, or else at the first trouble. */
+/** The last block that was made before the middle of the stuck work's longest wait. */
+function stalledCell(cells, stuck) {
+  if (!stuck?.waits.length) return undefined;
+  const wait = stuck.waits.reduce((longest, one) => (one.length > longest.length ? one : longest));
+  return cells.findLast((cell) => [...cell.blocks.values()].some((block) => block.time <= wait.from + wait.length / 2));
+}
+
+/** A large DAG is shown through a window. It opens at the first conflict, or else at the stall or the first trouble. */
 function dagFigure(trace, dag, title) {
   const cells = [...dag.cells.values()].sort((a, b) => a.round - b.round || a.agent - b.agent);
-  const notable = cells.find(conflicting) ?? cells.find((cell) => equivocated(cell) || decided(cell, "skipped")) ?? cells[0];
+  const notable = cells.find(conflicting) ?? stalledCell(cells, trace.stuck) ??
+    cells.find((cell) => equivocated(cell) || decided(cell, "skipped")) ?? cells[0];
   const holder = h("div", { class: "picture tree", tabindex: 0, role: "region", "aria-label": title });
   const status = h("output", {});
   const slider = (min, max, value) => h("input", { type: "range", min, max: Math.max(min, max), value: Math.max(min, Math.min(value, max)), oninput: () => show() });

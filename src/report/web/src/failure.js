@@ -1,4 +1,4 @@
-// The sections on a failure: which faults it needs, and the work that was stuck.
+// The sections on a failure: its cause, which faults it needs, and the work that was stuck.
 import { commandLine } from "./command.js";
 import { h, section } from "./dom.js";
 import { duration, moment } from "./units.js";
@@ -10,7 +10,7 @@ const ROLES = {
 };
 
 /** `test` is `cause_test` of verdict.json. Older runs and those of other commands have none. */
-export function testedCauses(test, command) {
+function testedCauses(test, command) {
   const lines = test?.summary ?? ["not tested: which faults the failure needs, because the run was recorded without that test"];
   const row = (line) => {
     const [, label, clause] = line.match(/^(.*?): ([^]*)$/);
@@ -19,6 +19,25 @@ export function testedCauses(test, command) {
   return section("Which faults the failure needs",
     h("dl", { class: "findings", "aria-label": "cause test" }, lines.map(row)),
     !test && [h("p", {}, "This command repeats the run without each fault:"), commandLine(command)]);
+}
+
+const sentences = (label, texts) => h("ul", { class: "findings", "aria-label": label }, texts.map((text) => h("li", {}, text)));
+
+/** The evidence for undone work or a failed check, without what the cause test has ruled out. Older runs have none. */
+export function possibleCauses({ causes = [], cause_test: test }) {
+  const evidence = causes.filter((cause) => !test?.superseded_causes?.includes(cause));
+  return evidence.length > 0 && section("Possible causes", sentences("possible causes", evidence));
+}
+
+/** What the page of a failed run starts with. */
+export function failureCause({ verdict, story, effects, test_causes: command }) {
+  const check = verdict.checks.find((one) => one.name === story.check && one.required);
+  return [
+    check && h("p", { class: "findings" }, "The check ", h("code", {}, check.name), ` requires: ${check.required}`),
+    effects.length > 0 && section("Faults and their effects", sentences("faults and their effects", effects)),
+    possibleCauses(verdict),
+    testedCauses(verdict.cause_test, command),
+  ];
 }
 
 export function stuckWork(stall) {

@@ -130,18 +130,21 @@ const jobName = (id, trace) => (trace ? `${id % 2 ** 32} of ${trace.nameOf(Math.
 
 function hierarchy(outcome, trace, faults) {
   const bars = trace?.hasAll(EXECUTION_RECORDS) ? executionBars(trace) : [];
+  const { reviews, rejections } = outcome.changes ?? {};
   return section("Hierarchy",
+    reviews > 0 && h("p", {}, `Reviews: ${reviews}. Rejections: ${rejections}. The table of jobs counts the reviews of a task as one more task.`),
     whole(trace, ["member_joined", "place_left"], "Reporting structure", () => organisation(trace)),
     whole(trace, EXECUTION_RECORDS, "Task execution", () =>
       [gantt("Task execution", trace, bars, faults), bars.length > 1 && load(bars, faults)]),
     table([
       { name: "job", value: (job) => jobName(job.job, trace) },
-      { name: "tasks completed", value: (job) => job.completed },
+      { name: reviews ? "tasks completed, with reviews" : "tasks completed", value: (job) => job.completed },
       { name: "tasks failed", value: (job) => job.failed },
       ms("predicted makespan", (job) => job.predicted?.makespan),
       ms("measured makespan", (job) => job.measured?.makespan_ns),
       ms("turnaround time", (job) => job.turnaround_ns),
-    ], outcome.jobs, "jobs"));
+    ], outcome.jobs, "jobs"),
+    shortenedNote(outcome, "jobs", "jobs"));
 }
 
 /** How many worked at the same time. */

@@ -1,40 +1,40 @@
-// The intervals in which a host, a link or an agent was faulty. Plots shade them.
-import { KINDS } from "./trace.js";
+// The fault timeline (src/report/fault_periods.hpp): a figure of its own, and the intervals that plots shade.
+import { h, section, svg } from "./dom.js";
+import { count, duration } from "./units.js";
 
-/** Spans [from, until] in ns, in order and apart. */
-export function faultIntervals(trace) {
-  const spans = [];
-  const off = new Map();
-  const near = trace.activeUntil / 200; // single faults closer than that are one span
-  const add = (from, until) => {
-    const last = spans[spans.length - 1];
-    if (last && from <= last[1] + near) last[1] = Math.max(last[1], until);
-    else spans.push([from, until]);
-  };
-  for (let row = 0; row < trace.size; row++) {
-    const kind = KINDS[trace.kind[row]];
-    const time = trace.time[row];
-    const injected = kind === "emitted" && trace.subjectOf(row) === "fault_injected";
-    const what = injected ? trace.record(row).what : "";
-    if (kind === "stopped" || what === "crashed") off.set(trace.agent[row], time);
-    if ((kind === "restarted" || what.startsWith("recovered")) && off.has(trace.agent[row])) {
-      spans.push([off.get(trace.agent[row]), time]);
-      off.delete(trace.agent[row]);
-    }
-    if (what === "stalled" && trace.record(row).behaviour === "disk_stall") off.set(`disk ${trace.agent[row]}`, time);
-    if (what === "resumed" && off.has(`disk ${trace.agent[row]}`)) {
-      spans.push([off.get(`disk ${trace.agent[row]}`), time]);
-      off.delete(`disk ${trace.agent[row]}`);
-    }
-    if (kind === "dropped" || injected) add(time, time + near / 4);
-  }
-  for (const time of off.values()) spans.push([time, trace.end]);
-  spans.sort((a, b) => a[0] - b[0]);
+const FAULTS_MAX = 40;
+const PERIODS_NAMED = 3;
+
+const throughout = ([from, until], end) => from === 0 && (until ?? end) >= end;
+
+/** Spans [from, until] in ns, in order and apart. A fault that lasts the whole run would hide the others, so it has none. */
+export function faultIntervals(faults, end) {
+  const spans = faults.flatMap(({ periods }) => periods).filter((period) => !throughout(period, end))
+    .map(([from, until]) => [from, Math.min(until ?? end, end)]).sort((a, b) => a[0] - b[0]);
   const merged = [];
   for (const span of spans) {
     const last = merged[merged.length - 1];
-    if (last && span[0] <= last[1] + near) last[1] = Math.max(last[1], span[1]);
-    else merged.push(span.slice());
+    if (last && span[0] <= last[1]) last[1] = Math.max(last[1], span[1]);
+    else merged.push(span);
   }
   return merged;
+}
+
+function periodsText(periods, end) {
+  const text = ([from, until]) => `from ${from ? duration(from) : "the start"} until ${(until ?? end) >= end ? "the end" : duration(until)}`;
+  if (throughout(periods[0], end)) return "the whole run";
+  return periods.slice(0, PERIODS_NAMED).map(text).join(", ") + (periods.length > PERIODS_NAMED ? `, and ${count(periods.length - PERIODS_NAMED)} more` : "");
+}
+
+export function faultTimeline(faults, trace) {
+  if (!faults.length) return null;
+  const end = Math.max(trace.end, 1);
+  const x = (time) => (Math.min(time ?? end, end) / end) * 1000;
+  const row = ({ fault, periods }) => h("li", {}, `${fault}: ${periodsText(periods, end)}`,
+    svg("svg", { viewBox: "0 0 1000 10", preserveAspectRatio: "none", "aria-hidden": "true" },
+      periods.map(([from, until]) => svg("rect", { x: x(from), width: Math.max(x(until) - x(from), 1), height: 10 }))));
+  return section("Fault timeline",
+    h("p", { class: "quiet" }, `Each bar is the run of ${duration(end)}. The plots shade these intervals, except those that last the whole run.`),
+    h("ul", { class: "timeline", "aria-label": "fault timeline" }, faults.slice(0, FAULTS_MAX).map(row)),
+    faults.length > FAULTS_MAX && h("p", { class: "note" }, `The first ${FAULTS_MAX} of ${count(faults.length)} faults are listed.`));
 }

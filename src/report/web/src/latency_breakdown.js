@@ -1,6 +1,6 @@
 // The latency breakdown. The causal chain of each result is followed back to its request, and the time along it is
-// attributed to the network, to processing, to disks or to timers. The chain of a consensus request can lead through
-// earlier requests, so it is cut at the time when the request was issued.
+// attributed to the network, to processing, to disks, to model calls or to timers. The chain of a consensus request can
+// lead through earlier requests, so it is cut at the time when the request was issued.
 import { h, section, svg } from "./dom.js";
 import { KINDS } from "./trace.js";
 import { duration } from "./units.js";
@@ -12,6 +12,7 @@ const PARTS = [
   ["processor", "message handling and signatures", "#c25400"],
   ["work", "computations and transfers", "#a87400"],
   ["disk", "waiting for a sync", "#007a5a"],
+  ["model calls", "a provider works on a call", "#b35c90"],
   ["timers", "waiting for a timer to fire", "#777"],
   ["client", "queued in the client behind earlier requests", "#7b4fa3"],
   ["other", "waiting for a later request or a restart", "#444"],
@@ -45,6 +46,18 @@ function issueTimes(trace) {
   return byResult;
 }
 
+/** By the timer at which a provider closed a call: the input at which it had admitted it. */
+function admissions(trace) {
+  const byCall = new Map();
+  const byTimer = new Map();
+  trace.eachSaid(["call_admitted", "call_closed"], (row, { caller, id }) => {
+    const key = `${trace.agent[row]} ${caller} ${JSON.stringify(id)}`;
+    if (trace.subjectOf(row) === "call_admitted") byCall.set(key, trace.cause[row]);
+    else if (byCall.has(key) && trace.is(trace.cause[row], "timer")) byTimer.set(trace.cause[row], byCall.get(key));
+  });
+  return byTimer;
+}
+
 /** Time by part, in ns, along the causal chains of the results; null if there is no result. */
 export function waits(trace, meanClientWait) {
   const all = [];
@@ -54,6 +67,7 @@ export function waits(trace, meanClientWait) {
   const ends = Array.from({ length: sampled }, (_, i) => all[Math.floor((i * all.length) / sampled)]);
   const issued = issueTimes(trace);
   const former = formerInputs(trace);
+  const admitted = admissions(trace);
   const invoking = new Set(); // inputs at which a Maelstrom client began an operation
   trace.eachSaid(["operation_begun"], (row) => invoking.add(trace.cause[row]));
   const synced = new Map(); // the input at which a sync ended, and its event
@@ -72,12 +86,12 @@ export function waits(trace, meanClientWait) {
       const kind = KINDS[trace.kind[at]];
       if (kind === "started" || kind === "requested" || kind === "restarted" || kind === "stopped") break;
       if (invoking.has(at) && steps > 1) break;
-      const before = synced.has(at) ? requestOfSync(at) : kind === "timer" || kind === "worked" ? former[at] : trace.cause[at];
+      const before = synced.has(at) ? requestOfSync(at) : admitted.get(at) ?? (kind === "timer" || kind === "worked" ? former[at] : trace.cause[at]);
       if (before === at) break;
       const time = trace.time[at] - Math.max(trace.time[before], since);
       const held = kind === "delivered" ? Math.min(trace.amount[at], time) : 0;
       spent.faults += held;
-      spent[synced.has(at) ? "disk" : { delivered: "network", timer: "timers", worked: "work" }[kind] || "processor"] += time - held;
+      spent[synced.has(at) ? "disk" : admitted.has(at) ? "model calls" : { delivered: "network", timer: "timers", worked: "work" }[kind] || "processor"] += time - held;
       at = before;
     }
     if (since === -Infinity) continue;

@@ -1,9 +1,9 @@
 // The report of one run.
 import { commandLine } from "./command.js";
 import { h, section } from "./dom.js";
-import { stuckWork, testedCauses } from "./failure.js";
+import { failureCause, possibleCauses, stuckWork } from "./failure.js";
 import { families } from "./families.js";
-import { faultIntervals } from "./fault_intervals.js";
+import { faultIntervals, faultTimeline } from "./fault_intervals.js";
 import { latencyBreakdown } from "./latency_breakdown.js";
 import { legendOf, picture } from "./picture.js";
 import { SpaceTime } from "./space_time.js";
@@ -33,8 +33,14 @@ function checksOf(checks) {
     { name: "check", value: (check) => check.name },
     { name: "verdict", value: (check) => check.verdict, show: mark },
     ...(checks.some((check) => check.judged !== undefined) ? [{ name: "cases checked", value: (check) => check.judged }] : []),
-    { name: "detail", value: (check) => check.detail },
+    { name: "detail", value: (check) => check.shown },
   ], checks, "checks"));
+}
+
+function messageCounts({ messages_sent: sent, messages_duplicated: duplicated = 0, messages_delivered: delivered, messages_dropped: dropped }) {
+  const flying = sent + duplicated - delivered - dropped;
+  return `${count(sent)} sent${duplicated ? ` and ${count(duplicated)} duplicated` : ""}: ${count(delivered)} delivered, ${count(dropped)} dropped` +
+    (flying > 0 ? `, ${count(flying)} in flight` : "");
 }
 
 function numbers(metrics, verdict) {
@@ -43,7 +49,7 @@ function numbers(metrics, verdict) {
   const dropped = Object.entries(metrics.messages_dropped_by_reason || {}).filter(([, value]) => value);
   const facts = [
     ["simulated time", duration(verdict.sim_time_s * 1e9)],
-    ["messages", `${count(metrics.messages_sent)} sent, ${count(metrics.messages_delivered)} delivered, ${count(metrics.messages_dropped)} dropped`],
+    ["messages", messageCounts(metrics)],
     dropped.length && ["dropped, by reason", dropped.map(([reason, value]) => `${reason.replaceAll("_", " ")}: ${count(value)}`).join(", ")],
     latency.count && ["message latency", `median about ${duration(latency.p50)}, 99th percentile about ${duration(latency.p99)}, maximum ${duration(latency.max)}`],
     ["bytes sent", count(metrics.bytes_sent)],
@@ -100,8 +106,9 @@ function noReturn(lost) {
 
 export function runReport(about) {
   const { verdict, story } = about;
+  const failed = verdict.verdict === "fail";
   const trace = about.roster && new Trace(about);
-  const faults = trace ? faultIntervals(trace) : [];
+  const faults = trace ? faultIntervals(about.faults, trace.end) : [];
   let pick = () => {};
   let view;
   let details;
@@ -128,15 +135,17 @@ export function runReport(about) {
   return [
     h("p", { class: "title" }, verdict.title),
     h("h1", {}, h("span", { class: `verdict ${verdict.verdict === "pass" ? "good" : "bad"}` }, WORDS[verdict.verdict] || verdict.verdict), " ", story.sentence),
+    failed && failureCause(about),
     verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${warning}`)),
     (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${note}`)),
-    verdict.verdict === "fail" && testedCauses(verdict.cause_test, about.test_causes),
+    !failed && possibleCauses(verdict),
     story.stuck && stuckWork(story.stuck),
     causes(story, verdict.verdict === "pass", goTo),
     about.lost && noReturn(about.lost),
+    trace && faultTimeline(about.faults, trace),
     workSection(verdict),
     section("Reproduce this run", commandLine(about.command),
-      verdict.verdict === "fail" && [h("p", {}, "Shrink the failure to a minimal scenario:"), commandLine(about.smaller)]),
+      failed && [h("p", {}, "Shrink the failure to a minimal scenario:"), commandLine(about.smaller)]),
     checksOf(verdict.checks),
     trace ? h("div", {}, view.view(about.rows.share), details.element)
       : h("p", { class: "note" }, "This run was recorded without a trace, so the report has no space-time diagram. To get one, run the command above without --no-trace."),

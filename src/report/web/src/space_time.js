@@ -11,6 +11,8 @@ const [LEFT, LEFT_OF_SHARED] = [96, 180];
 const COLOURS = ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c7"];
 const SIGNS = { fault: ["!", "--bad"], decision: ["◆", "--good"], stopped: ["■", "--bad"], restarted: ["▶", "--good"] };
 const DROPPED = KINDS.indexOf("dropped");
+/** The path of the sign for a lost message. */
+const cross = (x, y) => `M${x} ${y}m-4 -4l8 8m0 -8l-8 8`;
 
 export class SpaceTime {
   /** `legend` lists the message kinds whose colours another diagram has fixed. `picked` is called with a selected row. */
@@ -214,22 +216,21 @@ export class SpaceTime {
       pen.moveTo(x1, y1);
       pen.lineTo(x2, y2);
       pen.stroke();
-      if (lost) pen.fillText("×", x2, y2);
+      pen.setLineDash([]);
+      if (lost) pen.stroke(new Path2D(cross(x2, y2)));
       else pen.fillRect(x2 - 2, y2 - 2, 4, 4);
     }
     pen.globalAlpha = 1;
-    pen.setLineDash([]);
   }
 
-  /** From where to where an arrival's arrow goes; what is lost ends on half the way. */
+  /** From where to where an arrival's arrow goes. That of a lost message ends at its intended receiver. */
   wayOf(row) {
     const { trace } = this;
     const x1 = this.x(trace.time[trace.cause[row]]);
     const y1 = this.y(trace.peer[row]);
     const x2 = this.x(trace.time[row]);
     const y2 = this.y(trace.agent[row]);
-    if (trace.kind[row] !== DROPPED) return [x1, y1, x2, y2];
-    return [x1, y1, Math.max((x1 + x2) / 2, x1 + 6), (y1 + y2) / 2];
+    return [x1, y1, x2, y2];
   }
 
   /** How many messages come to the average agent of each lane in each few pixels. */
@@ -413,8 +414,8 @@ export class SpaceTime {
       const [x1, y1, x2, y2] = this.wayOf(row).map((value) => value.toFixed(1));
       const lost = trace.kind[row] === DROPPED;
       const stroke = style.getPropertyValue(lost ? "--bad" : this.colourOf(trace.subject[row])).trim();
-      return svg("line", { x1, y1, x2, y2, stroke, "stroke-dasharray": lost ? "4 3" : null },
-        svg("title", {}, `${moment(trace.time[row])}: ${trace.describe(row)}`));
+      return [svg("line", { x1, y1, x2, y2, stroke, "stroke-dasharray": lost ? "4 3" : null },
+        svg("title", {}, `${moment(trace.time[row])}: ${trace.describe(row)}`)), lost && svg("path", { d: cross(x2, y2), stroke })];
     });
     const axis = ticks(this.from, this.until, this.width / 130).map((time) =>
       text(this.x(time), this.height - 8, duration(time, 6), { "text-anchor": "middle", fill: "#555" }));

@@ -35,6 +35,8 @@ export class Trace {
     this.faulty = new Set(about.roster.faulty);
     /** Null for an older trace, which does not tell Byzantine from benignly faulty agents. */
     this.byzantine = about.roster.byzantine && new Set(about.roster.byzantine);
+    /** The work that a liveness failure is about, or null. */
+    this.stuck = about.story.stuck;
     this.leaders = new Set(about.leaders);
     this.mentioned = [...new Set([...about.story.agents, ...about.story.steps.map((step) => this.agent[step.row])])];
     /** By agent: the periods [from, until] in which it was crashed, paused or on a host that was off. */

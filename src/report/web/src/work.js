@@ -1,4 +1,4 @@
-// The run's work by kind, and the evidence for why some of it is not done.
+// The run's work by kind.
 import { h, section } from "./dom.js";
 import { table } from "./table.js";
 import { duration, rounded } from "./units.js";
@@ -17,20 +17,18 @@ function timingTable(timing) {
   ], rows, "work timing")];
 }
 
-/** `work`, `work_timing`, `causes` and `cause_test` are those of verdict.json. Older runs lack some. */
-export function workSection({ work = {}, work_timing: timing = {}, causes: evidence = [], cause_test: test }) {
-  const causes = evidence.filter((cause) => !test?.superseded_causes?.includes(cause));
+/** `work` and `work_timing` are those of verdict.json. Older runs lack them. */
+export function workSection({ work = {}, work_timing: timing = {} }) {
   const rows = Object.entries(work ?? {}).map(([kind, counts]) => ({ kind: kind.replaceAll("_", " "), ...counts }));
-  if (!rows.length && !causes.length) return null;
+  if (!rows.length) return null;
   const undone = (name) => ({ name, value: (row) => row[name], show: (row) => h("span", { class: row[name] > 0 ? "bad" : null }, String(row[name])) });
   return section("Work",
-    rows.length > 0 && table([
+    table([
       { name: "kind", value: (row) => row.kind },
       { name: "offered", value: (row) => row.offered },
       { name: "completed", value: (row) => row.completed },
       undone("failed"),
       undone("open"),
     ], rows, "work"),
-    timingTable(timing),
-    causes.length > 0 && [h("h3", {}, "Possible causes"), h("ul", { "aria-label": "possible causes" }, causes.map((cause) => h("li", {}, cause)))]);
+    timingTable(timing));
 }
