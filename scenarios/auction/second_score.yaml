@@ -13,8 +13,8 @@ agents:
       risk_aversion: 0
       newcomer_trust: 1
       criteria:
-        - { of: cost, unit: EUR, better: lower, most: 500, weight: 0.5 }
-        - { of: quality, unit: m2, most: 100, weight: 0.5, worth: 20, curve: root }
+        - { of: cost, unit: EUR, better: lower, most: 500 }
+        - { of: quality, unit: m2, most: 100, worth: 20, curve: root }
       tasks: [{ name: pave, reserve: 500 }]
     workload: { requests: 30, every: 500ms }
   - group: bidder

@@ -11,8 +11,8 @@ agents:
       mechanism: first_score
       scoring: quasi_linear
       criteria:
-        - { of: cost, unit: EUR, better: lower, most: 100, weight: 0.5 }
-        - { of: quality, unit: share, most: 1, weight: 0.5, worth: 10 }
+        - { of: cost, unit: EUR, better: lower, most: 100 }
+        - { of: quality, unit: share, most: 1, worth: 10 }
       tasks: [{ name: job, reserve: 100 }]
     workload: { requests: 8, every: 500ms }
   - { group: bidder, count: 4, stack: [bidder], bidder: { capacity: 10, cost_least: 30, cost_most: 50 } }

@@ -8,7 +8,7 @@ agents:
     count: 9
     stack: [hierarchy_member]
     hierarchy_member: { structure: flat, electors: 5, election: lease, lease: 1s }
-    clock: { drift: 500ppm, offset: 500ms }
+    clock: { drift: 500ppm }
   - group: owner
     count: 1
     stack: [job_owner]

@@ -4,6 +4,11 @@ include: study_base.inc
 title: an auction between a cheap and an expensive model
 crypto: { signatures: modelled }
 agents:
+  - group: provider
+    model_provider:
+      models:
+        - { name: small, first_token: 300ms, per_token: 5ms, prices: { input: 0.5, output: 2 }, accuracy: 70% }
+        - { name: large, first_token: 600ms, per_token: 15ms, prices: { input: 3, output: 15 }, accuracy: 90% }
   - group: user
     stack: [auctioneer]
     auctioneer:

@@ -5,6 +5,12 @@ title: a manager with a reviewer
 platform: { star: { cores: 256 } }
 crypto: { signatures: modelled }
 agents:
+  - group: provider
+    model_provider:
+      models:
+        - { name: small, first_token: 300ms, per_token: 5ms, prices: { input: 0.5, output: 2 }, accuracy: 70% }
+        - { name: large, first_token: 600ms, per_token: 15ms, prices: { input: 3, output: 15 }, accuracy: 90%,
+            false_acceptance: 15%, false_rejection: 5% }
   - group: user
     stack: [job_owner]
     job_owner:

@@ -11,7 +11,7 @@ agents:
   - group: member
     count: 7
     stack: [witness, committed, auctioned, hierarchy_member]
-    hierarchy_member: { span: 2, speed: 500Mf, task_timeout: 2s }
+    hierarchy_member: { span: 2, task_timeout: 2s }
     auctioned: { auctioneer: { bidders: contractor, bid_window: 50ms, answer_within: 500ms, grace: 200ms } }
     committed: { messages: [award], consensus_client: { replicas: board } }
   - group: contractor

@@ -9,7 +9,7 @@ agents:
     stack: [exactly_once, causal, traffic]
     traffic: { pattern: turn, answers: 30% }
     workload: { requests: 50, every: 40ms, payload: 100B }
-    clock: { drift: 500ppm, offset: 500ms }
+    clock: { drift: 500ppm }
 swarm:
   of: peer
   victims: 1..3

@@ -4,7 +4,7 @@ title: a hierarchy with failing clocks
 seed: 7
 platform: { star: { hosts: 14, latency: 500us, speed: 1Gf } }
 agents:
-  - { group: member, count: 13, stack: [hierarchy_member], hierarchy_member: { structure: tree }, clock: { drift: 500ppm, offset: 500ms } }
+  - { group: member, count: 13, stack: [hierarchy_member], hierarchy_member: { structure: tree }, clock: { drift: 500ppm } }
   - group: owner
     count: 1
     stack: [job_owner]

@@ -5,7 +5,7 @@ seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 crypto: { signatures: modelled, sign: 20us, verify: 50us }
 agents:
-  - { group: replica, count: 4, stack: [hotstuff], handling: 2us, disk: { sync: 2ms }, clock: { drift: 500ppm, offset: 500ms } }
+  - { group: replica, count: 4, stack: [hotstuff], handling: 2us, disk: { sync: 2ms }, clock: { drift: 500ppm } }
   - group: client
     count: 2
     stack: [consensus_client]

@@ -4,7 +4,7 @@ title: Raft with failing disks and clocks
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }
 agents:
-  - { group: replica, count: 5, stack: [raft], handling: 2us, disk: { sync: 2ms }, clock: { drift: 500ppm, offset: 500ms } }
+  - { group: replica, count: 5, stack: [raft], handling: 2us, disk: { sync: 2ms }, clock: { drift: 500ppm } }
   - group: client
     count: 2
     stack: [consensus_client]
