@@ -29,21 +29,27 @@ else:
 
 
 def results(scenario):
-    """The folder that holds the scenario's `report.json` and its run folder `run`."""
-    folder = FOLDER / scenario.relative_to(PROJECT).with_suffix("")
-    if not (folder / "report.json").exists():
+    """The folder that holds the scenario's console output `summary.txt` and its run folder `run`."""
+    name = scenario.relative_to(PROJECT)
+    folder = FOLDER / name.with_suffix("")
+    if not (folder / "summary.txt").exists():
         folder.mkdir(parents=True, exist_ok=True)
-        finished = subprocess.run([PROGRAM, "run", scenario, "--json", "--no-trace", "--cause-runs=0", "--out", "run"],
-                                  cwd=folder, capture_output=True, text=True, env=clean_environment(), timeout=TIME_LIMIT_S)
+        finished = subprocess.run([PROGRAM, "run", name, "--no-trace", "--cause-runs=0", "--out", folder / "run"],
+                                  cwd=PROJECT, capture_output=True, encoding="utf-8", env=clean_environment(), timeout=TIME_LIMIT_S)
         if finished.returncode not in (OK, CHECK_FAILED):
             raise AssertionError(f"{scenario} ended with {finished.returncode}:\n{finished.stderr}")
-        (folder / "report.json").write_text(finished.stdout)
+        (folder / "summary.txt").write_text(finished.stdout, encoding="utf-8")
     return folder
 
 
+def summary(scenario):
+    """What `conclave run` printed."""
+    return (results(scenario) / "summary.txt").read_text(encoding="utf-8")
+
+
 def report(scenario):
-    """What `conclave run --json` printed."""
-    return json.loads((results(scenario) / "report.json").read_text())
+    """The run's verdict.json."""
+    return json.loads((results(scenario) / "run/verdict.json").read_text(encoding="utf-8"))
 
 
 def resolved(scenario):

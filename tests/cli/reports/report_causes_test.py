@@ -1,0 +1,95 @@
+"""The page of a run starts with the cause, and draws faults when they were in force."""
+
+import re
+import unittest
+from xml.etree import ElementTree
+
+from report_test import Pages
+from support import OK, PROJECT, SMALL
+
+SVG = "{http://www.w3.org/2000/svg}"
+PARTITION = """\
+platform: { star: { hosts: 5, latency: 5ms } }
+crypto: { signatures: modelled }
+agents:
+  - { group: replica, count: 4, stack: [mysticeti] }
+  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 12, every: 100ms } }
+faults:
+  - { link: jitter, mean: 100us }
+  - { link: partition, between: ["replica[0..1]", "replica[2..3]"], from: 1s, until: 5s }
+stop_at: 8s
+checks: [{ progress: { within: 2s } }]
+"""
+REJECTED = """\
+seed: 2
+platform: { star: { hosts: 7 } }
+agents:
+  - { group: member, count: 6, stack: [hierarchy_member] }
+  - group: owner
+    count: 1
+    stack: [job_owner]
+    job_owner: { job: { attempts: 2, tasks: 8, layers: 2, work: 100Mf, review: { work: 20Mf, accept: 40% } } }
+    workload: { requests: 1 }
+stop_at: 3s
+checks: [{ completion: { failed_most: 0 } }]
+"""
+CRASH = SMALL + 'faults: [{ behaviour: crash, agents: "replica[0]", at: 50ms }, ' \
+                '{ behaviour: crash, agents: "replica[1]", at: 70ms }]\n'
+# Keeps the text of the next file that the page saves, instead of downloading it.
+SAVED_SVG = """new Promise(done => {
+    URL.createObjectURL = blob => (blob.text().then(done), "#");
+    HTMLAnchorElement.prototype.click = () => {};
+    const figure = [...document.querySelectorAll("figure")].find(one => one.innerText.includes("Throughput"));
+    [...figure.querySelectorAll("button")].find(button => button.innerText.includes("SVG")).click();
+})"""
+
+
+class Causes(Pages):
+    def timeline(self):
+        return self.text("[aria-label='fault timeline']").split("\n")
+
+    def test_the_cause_comes_first(self):
+        self.open(self.report(self.write("a.yaml", CRASH), "--cause-runs", 0))
+        self.assertEqual("Possible causes", self.text("h2"))
+        self.assertIn("tolerates 1", self.text("[aria-label='possible causes'] li"))
+        self.assertRegex(self.text("h1 + p"), r"progress requires: .*within: 1s")
+        self.assertEqual(["crash of replica[0]: from 50 ms until the end", "crash of replica[1]: from 70 ms until the end"],
+                         self.timeline())
+
+    def test_a_lost_message_ends_at_its_receiver(self):
+        self.expect(OK, self.conclave("report", self.write("a.yaml", CRASH), "-o", "why.svg", "--cause-runs", 0))
+        drawing = ElementTree.parse(self.folder / "why.svg").getroot()
+        lanes = {text.text: float(text.get("y")) - 4 for text in drawing.findall(SVG + "text[@text-anchor='end']")}
+        lost = drawing.findall(SVG + "g[@class='lost']")
+        self.assertTrue(lost)
+        for message in lost:
+            receiver = re.search(r"does not reach (\S+):", message.findtext(SVG + "title"))[1]
+            self.assertEqual(lanes[receiver], float(message.find(SVG + "line").get("y2")))
+            self.assertIsNotNone(message.find(SVG + "path[@class='cross']"))
+        self.assertIn("lost", [text.text for text in drawing.iter(SVG + "text")])
+
+    def test_a_partition_is_one_interval_and_the_dag_opens_there(self):
+        self.open(self.report(self.write("a.yaml", PARTITION), "--cause-runs", 0))
+        self.assertEqual(["jitter: the whole run", "partition between replica[0..1] and replica[2..3]: from 1 s until 5 s"],
+                         self.timeline())
+        plot = ElementTree.fromstring(self.browser.run(SAVED_SVG))
+        (shade,) = plot.findall(f".//{SVG}rect[@fill='#b3261e']")
+        self.assertGreater(float(shade.get("width")), 300)
+        blocks = self.browser.run("[...document.querySelectorAll('[data-dag] title')].map(title => title.textContent).join()")
+        self.assertRegex(blocks, r" at 9\d\d\.\d+ ms")
+        self.assertRegex(blocks, r" at [5-7]\.\d+ s")
+
+    def test_rejections_are_named_and_tasks_add_up(self):
+        self.open(self.report(self.write("a.yaml", REJECTED)))
+        steps = self.text(".causes")
+        self.assertRegex(steps, r"rejects attempt 1 of a task in its review; the job has \d+ rejections")
+        self.assertEqual(8, sum(map(int, re.search(r"(\d+) tasks? done, (\d+) failed", steps).groups())))
+
+    def test_model_calls_have_their_share_of_the_latency(self):
+        self.open(self.report(PROJECT / "scenarios/models/team.yaml"))
+        shares = self.browser.run("document.querySelector('svg.share').getAttribute('aria-label')")
+        self.assertGreater(int(re.search(r"model calls (\d+)%", shares)[1]), 90, shares)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,60 @@
+"""What a user sees first: the console summary of each shipped scenario."""
+
+import re
+import unittest
+
+import shipped
+from support import PROJECT, unwrapped
+
+SCREEN_LINES = 24
+# A count of 1 and a plural, which is any word that ends in s and is not one of these.
+ONE_AND_PLURAL = re.compile(r"(?:^|[:,·(] ?|  |\bof )1 (?:[a-z]+ )?(?!(?:is|was|has|as|its|passes|ms|us|ns|less)\b)[a-z]+s\b",
+                            re.MULTILINE)
+
+
+class ShippedSummaries(unittest.TestCase):
+    def check_each(self, check):
+        for scenario in shipped.SCENARIOS:
+            with self.subTest(str(scenario.relative_to(PROJECT))):
+                check(shipped.summary(scenario), shipped.report(scenario))
+
+    def test_a_passing_run_fits_one_screen(self):
+        def check(summary, report):
+            if report["verdict"] != "pass":
+                return
+            lines = summary.splitlines()
+            self.assertLessEqual(len(lines), SCREEN_LINES, summary)
+            self.assertEqual([], [line for line in lines if len(line) > 120 and not line.startswith("    results ")])
+        self.check_each(check)
+
+    def test_nothing_that_needs_attention_is_left_out(self):
+        def check(summary, report):
+            failed = [each["name"] for each in report["checks"] if each["verdict"] == "fail"]
+            self.assertEqual(failed, re.findall(r"^  ✘ (\w+)", summary, re.MULTILINE))
+            self.assertEqual(len(failed), len(re.findall(r"^ +required: ", summary, re.MULTILINE)))
+            for label, key in (("warning", "warnings"), ("note", "notes"), ("cause", "causes")):
+                self.assertEqual(len(report[key]), len(re.findall(rf"^[ !]+{label}: ", summary, re.MULTILINE)), key)
+        self.check_each(check)
+
+    def test_each_kind_of_work_stands_once_and_counts_add_up(self):
+        def check(summary, report):
+            for kind, work in report["work"].items():
+                (line,) = re.findall(rf"^    {kind.replace('_', ' ')}  +(\d+ of \d+ completed[^·\n]*)", summary, re.MULTILINE)
+                completed, offered, *rest = map(int, re.findall(r"\d+", line))
+                self.assertEqual((work["completed"], work["offered"]), (completed, offered))
+                self.assertEqual(offered, completed + sum(rest))
+            sides = re.search(r"^    network  +([^:]*):([^·\n]*)", summary, re.MULTILINE).groups()
+            self.assertEqual(*(sum(map(int, re.findall(r"\d+", side))) for side in sides))
+        self.check_each(check)
+
+    def test_plurals_are_correct(self):
+        self.check_each(lambda summary, _: self.assertNotRegex(unwrapped(summary), ONE_AND_PLURAL))
+
+    def test_no_setting_is_without_effect(self):
+        def check(_, report):
+            self.assertEqual([], [each["text"] for each in report["advisories"] if each["kind"] == "no_effect"])
+        self.check_each(check)
+
+
+if __name__ == "__main__":
+    unittest.main()
