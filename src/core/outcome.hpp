@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "core/advisory.hpp"
 #include "core/checker.hpp"
 #include "core/summary_figures.hpp"
 
@@ -46,6 +47,8 @@ class Outcome : public Observer {
     figures.add_key(summary(end));
     return figures;
   }
+  /// Advice about the results. It does not fail `--strict`.
+  virtual std::vector<Advisory> notes(const RunEnd&) const { return {}; }
 
   /// Called by the run before the first event. Borrows the argument.
   void set_result_detail(const ResultDetail& wanted) { result_detail_ = &wanted; }

@@ -123,15 +123,13 @@ NamedOutcomes make_outcomes(const Scenario& scenario, const RunFacts& facts, con
   return outcomes;
 }
 
-/// Also names the kinds of users' protocols in the report, and adds the warnings about them.
+/// Also adds the warnings about the work of users' protocols.
 WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work, Report& report) {
   WorkLedger ledger(report.result.end.at);
   for (const auto& [name, outcome] : outcomes)
     for (const WorkAccount* account : outcome->work_accounts())
       if (report.detail.auxiliary_work || account->kind().role != WorkRole::auxiliary) ledger.add(*account);
-  const std::size_t built_in = ledger.entries().size();
   for (const WorkAccount* account : user_work.accounts()) ledger.add(*account);
-  for (std::size_t i = built_in; i < ledger.entries().size(); i++) report.user_work.push_back(ledger.entries()[i].name);
   for (auto& warning : user_work.warnings()) report.warnings.emplace_back(std::move(warning));
   return ledger;
 }
@@ -196,7 +194,8 @@ void add_outcomes(const NamedOutcomes& outcomes, Output* file, Report& report) {
     file->write("\n");
   }
   for (const auto& [name, outcome] : outcomes)
-    report.outcomes.push_back({name, file ? nlohmann::ordered_json() : outcome->value(end), outcome->summary(end)});
+    report.outcomes.push_back(
+        {name, file ? nlohmann::ordered_json() : outcome->value(end), outcome->summary_figures(end)});
 }
 
 /// Files that are written while the outcomes still exist. Either may be null.

@@ -190,6 +190,8 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
     }
   report.work_timing = ledger.timing_value();
   note_saturation(ledger, report);
+  for (const Outcome* outcome : outcomes)
+    for (Advisory& note : outcome->notes(end)) report.notes.push_back(std::move(note));
   if (end.interrupted) return;
   warn_of_empty_period(report);
 

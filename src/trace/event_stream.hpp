@@ -110,7 +110,12 @@ class EventStream {
                .type = type});
   }
   void timer(EventLog& log, AgentId self, Time time, TimerKey key) {
-    note(log, {.time = time, .agent = self, .kind = EventKind::timer, .message = key.id, .amount = key.name});
+    note(log, {.time = time,
+               .agent = self,
+               .kind = EventKind::timer,
+               .message = key.id,
+               .amount = key.name,
+               .copy = key.layer});
   }
   void worked(EventLog& log, AgentId self, Time time, WorkKey key, bool completed) {
     note(log, {.time = time, .agent = self, .kind = EventKind::worked, .message = key.id, .amount = completed});
@@ -122,6 +127,11 @@ class EventStream {
   EventStream* another();
   /// Takes over the events of the other streams.
   void collect();
+  /// From now on, no other kinds are built for observers. Requires that no agent is running.
+  void build_only(EventKinds kinds) {
+    wanted_ = kinds;
+    for (const auto& other : others_) other->wanted_ = kinds;
+  }
 
   /// True when enough events wait that settle() is worth a call.
   bool crowded() const { return waiting_.size() >= batch_; }

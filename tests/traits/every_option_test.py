@@ -59,7 +59,7 @@ def dotted(path):
 
 
 def shown_elsewhere(name, path):
-    return any(section in path[:-1] and name != owner and path[path.index(section) + 1:] != (shown,)
+    return any(section in path[:-1] and (name, path[0]) != (owner, section) and path[path.index(section) + 1:] != (shown,)
                for section, (owner, shown) in EMBEDDED.items())
 
 

@@ -95,8 +95,9 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
     for (const auto& [agent, outside] : outside_)
       if (const std::string problem = judge_outside(agent, outside, end.at); !problem.empty())
         return {false, problem, places_.size(), {{agent}, {}, {outside.left}}};
-    return {true, fmt::format("{} members in one tree, at most {} reports each", inside, most_reports_),
-            places_.size()};
+    return {.detail = fmt::format("{} members in one tree, at most {} reports each", inside, most_reports_),
+            .judged = places_.size(),
+            .reworded = fmt::format("{} members in one tree, at most {} subordinates each", inside, most_reports_)};
   }
 
   struct Place {

@@ -42,6 +42,7 @@
 #include "outcomes/consensus/issued_requests.hpp"
 #include "outcomes/consensus/request_summary.hpp"
 #include "outcomes/consensus/stake_results.hpp"
+#include "outcomes/consensus/timer_costs.hpp"
 #include "outcomes/values.hpp"
 #include "words/consensus/events.hpp"
 
@@ -60,11 +61,14 @@ constexpr std::size_t kAccusationsListed = 1000;
 class ConsensusOutcome final : public StreamedOutcome {
  public:
   ConsensusOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), workload_(facts), diagnosis_(facts, workload_.timeline()) {}
+      : roster_(facts.roster), workload_(facts), diagnosis_(facts, workload_.timeline()), timers_(facts) {}
 
-  EventKinds interests() const override { return RequestLedger::kInterests; }
+  EventKinds interests() const override {
+    return RequestLedger::kInterests | (timers_.needs_timer_events() ? EventKinds{EventKind::timer} : EventKinds{});
+  }
 
   void observe(const Event& event) override {
+    if (event.kind == EventKind::timer) return timers_.observe(event);
     workload_.observe(event);
     if (event.kind != EventKind::emitted) return;
     const Record& record = *event.record;
@@ -78,6 +82,8 @@ class ConsensusOutcome final : public StreamedOutcome {
       diagnosis_.observe(event);
       observe_replica(event);
     }
+    timers_.set_open(!requests_.open().empty(), event.time);
+    timers_.observe(event);
   }
 
   bool empty() const override { return requests_.issued() == 0 && figures_.empty(); }
@@ -93,6 +99,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     out["rounds_listed"] = listed_.size();
     out["round_latency_ns"] = round_latency(false).value();
     out["highest_view"] = views_;
+    out["timers"] = timers_.value();
     out["accusations"] = accused_total_;
     out["recall"] = recall();
     if (OrderedJson stake = stake_results(roster_, caught_, result_detail()); !stake.empty())
@@ -141,6 +148,11 @@ class ConsensusOutcome final : public StreamedOutcome {
   }
 
   std::vector<const WorkAccount*> work_accounts() const override { return {&workload_.account()}; }
+
+  std::vector<Advisory> notes(const RunEnd& end) const override {
+    if (std::optional<Advisory> note = timers_.note(end.at)) return {std::move(*note)};
+    return {};
+  }
 
   std::vector<std::string> causes(const RunEnd& end) const override {
     if (empty() && workload_.account().count(end.at).offered == 0) return {};
@@ -494,6 +506,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   const Roster& roster_;
   RequestSummary workload_;
   ConsensusDiagnosis diagnosis_;
+  TimerCosts timers_;
   IssuedRequests requests_;
   std::map<Digest, std::string> refused_;            ///< requests that replicas would not keep, and the first reason
   std::map<AgentId, PackedTable<Figures>> figures_;  ///< by the first agent of the group, and slot

@@ -12,6 +12,7 @@
 #include "core/outcome.hpp"
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
+#include "core/run_end.hpp"
 #include "core/units.hpp"
 #include "core/wording.hpp"
 #include "observe/work_recorder.hpp"
@@ -61,7 +62,7 @@ std::string coverage_text(double coverage) {
   return fmt::format("{:g}%", static_cast<double>(static_cast<std::int64_t>(coverage * 10'000)) / 100);
 }
 
-class GossipOutcome final : public Outcome {
+class GossipOutcome final : public Outcome, public TimeDemand {
  public:
   GossipOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster), source_(facts), work_(facts, *source_, [this](Time end) -> const GossipSpread& {
@@ -72,6 +73,12 @@ class GossipOutcome final : public Outcome {
     return CoverageLedger::kInterests | EventKinds{EventKind::sent, EventKind::requested};
   }
   std::vector<const WorkAccount*> work_accounts() const override { return {&work_.messages(), &work_.receipts()}; }
+
+  /// A message that has stalled counts as failed, but a later round can still repair it.
+  bool needs_time(Time stop_at) const override {
+    const GossipSpread& so_far = spread({stop_at, false});
+    return so_far.complete() < so_far.messages.size();
+  }
 
   void observe(const Event& event) override {
     source_.observe(event);

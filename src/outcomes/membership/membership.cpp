@@ -16,6 +16,8 @@
 #include "core/outcome.hpp"
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
+#include "core/run_end.hpp"
+#include "core/wording.hpp"
 #include "observe/keyed_units.hpp"
 #include "observe/membership/model.hpp"
 #include "observe/work_account.hpp"
@@ -56,11 +58,7 @@ OrderedJson duration_statistics(const DurationSummary& summary) {
   return {{"count", all["count"]}, {"mean", all["mean"]}, {"median", all["p50"]}, {"max", all["max"]}};
 }
 
-std::string counted(std::uint64_t count, std::string_view noun) {
-  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
-}
-
-class MembershipOutcome final : public Outcome, private MembershipModel {
+class MembershipOutcome final : public Outcome, public TimeDemand, private MembershipModel {
  public:
   MembershipOutcome(const NoOptions&, const RunFacts& facts)
       : MembershipModel(facts),
@@ -82,6 +80,9 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
   }
 
   EventKinds interests() const override { return kInterests | EventKinds{EventKind::sent}; }
+
+  /// Its rates are those of the periodic probes.
+  bool needs_time(Time) const override { return true; }
 
   void observe(const Event& event) override {
     while (event.time > step_start(steps_.size() + 1)) {
@@ -122,11 +123,14 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
     return out;
   }
 
-  std::string summary(const RunEnd& end) const override {
+  std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
+
+  SummaryFigures summary_figures(const RunEnd& end) const override {
     if (clusters().empty()) return {};
     const DurationSummary informed = detection_account_.latency(end.at);
-    std::string text = fmt::format("{} · {} of {} detected by all", counted(member_count(), "member"), informed.count,
-                                   counted(failures_.size(), "failure"));
+    SummaryFigures figures;
+    figures.add(counted(member_count(), "member"));
+    figures.add_key(fmt::format("{} of {} detected by all", informed.count, counted(failures_.size(), "failure")));
     std::vector<std::string> medians;
     const auto add_median = [&](std::string_view name, const DurationSummary& all) {
       if (all.count > 0) medians.push_back(fmt::format("{} {}", name, rounded(all.p50)));
@@ -135,12 +139,15 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
     add_median("first declaration", durations(&Failure::first_declaration));
     add_median("all informed", informed);
     add_median("rejoin", rejoin_account_.latency(end.at));
-    if (!medians.empty()) text += fmt::format("\nmedian time to {}", join_text(medians, ", "));
+    figures.new_line();
+    if (!medians.empty()) figures.add_key("median time to " + join_text(medians, ", "));
     const Step total = totals();
-    return text + fmt::format("\n{}, {} · {:.2f} messages and {:.0f} B per member and period",
-                              counted(total.false_suspicions, "false suspicion"),
-                              counted(total.false_deaths, "false death"), per_member_period(total.messages, end),
-                              per_member_period(total.bytes, end));
+    figures.new_line();
+    figures.add_key(fmt::format("{}, {}", counted(total.false_suspicions, "false suspicion"),
+                                counted(total.false_deaths, "false death")));
+    figures.add_key(fmt::format("{:.2f} messages and {:.0f} B per member and period",
+                                per_member_period(total.messages, end), per_member_period(total.bytes, end)));
+    return figures;
   }
 
   std::vector<const WorkAccount*> work_accounts() const override {

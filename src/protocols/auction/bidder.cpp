@@ -533,7 +533,7 @@ class Bidder final : public Protocol {
     commitments_.begin(number);
     if (job.task.calls) {
       say_begun(job, out);
-      return model_->begin(view, number, job.task, out);
+      return model_->begin(view, number, job.auctioneer, job.task, out);
     }
     if (job.task.operations == 0) return deliver(number, out);
     auto place = waiting_.end();

@@ -11,6 +11,10 @@ Conversation conversation_of(const AuctionedCalls& calls) {
   conversation.plan.kind = calls.kind;
   conversation.plan.cache_context = calls.cache_context;
   if (calls.budget_picos) conversation.plan.budget = Money{*calls.budget_picos};
+  if (calls.terms) {
+    conversation.plan.max_tokens = calls.terms->max_tokens;
+    conversation.tool_times = calls.terms->tool_times;
+  }
   return conversation;
 }
 
@@ -27,9 +31,12 @@ bool well_formed(const AuctionedCalls& calls) {
 std::optional<DoneSo> ModelBidding::ability(const AuctionTask& task) const {
   if (!task.calls || !well_formed(*task.calls)) return std::nullopt;
   const ModelOptions& model = *caller_.model();
-  for (const TokenUsage& turn : task.calls->turns)
-    if (model.context_window && turn.input + turn.output > *model.context_window) return std::nullopt;
-  const Money cost = caller_.estimate(conversation_of(*task.calls)).cost;
+  const Conversation conversation = conversation_of(*task.calls);
+  const std::uint64_t output_most = conversation.plan.max_tokens.value_or(kCallTokensMax);
+  for (const TokenUsage& turn : conversation.turns)
+    if (model.context_window && turn.input + std::min(turn.output, output_most) > *model.context_window)
+      return std::nullopt;
+  const Money cost = caller_.estimate(conversation).cost;
   if (task.calls->budget_picos && cost.picos > *task.calls->budget_picos) return std::nullopt;
   constexpr std::uint64_t kPicosPerMillionth = Money::kUnit / kOne;
   const std::uint64_t price = cost.picos / kPicosPerMillionth + (cost.picos % kPicosPerMillionth != 0);
@@ -43,8 +50,11 @@ Duration ModelBidding::duration(const AuctionTask& task) const {
   return well_formed(*task.calls) ? caller_.estimate(conversation_of(*task.calls)).duration : Duration();
 }
 
-void ModelBidding::begin(const View& view, std::uint64_t job, const AuctionTask& task, Outbox& out) {
-  caller_.begin(view, job, conversation_of(*task.calls), out);
+void ModelBidding::begin(const View& view, std::uint64_t job, AgentId auctioneer, const AuctionTask& task,
+                         Outbox& out) {
+  Conversation conversation = conversation_of(*task.calls);
+  conversation.part_of.owner = auctioneer;
+  caller_.begin(view, job, std::move(conversation), out);
 }
 
 }  // namespace conclave

@@ -20,7 +20,7 @@ class ModelBidding {
   /// The mean time of the conversation, without refusals. Requires a task with calls.
   Duration duration(const AuctionTask& task) const;
 
-  void begin(const View& view, std::uint64_t job, const AuctionTask& task, Outbox& out);
+  void begin(const View& view, std::uint64_t job, AgentId auctioneer, const AuctionTask& task, Outbox& out);
   ModelCaller& caller() { return caller_; }
 
  private:

@@ -112,6 +112,9 @@ void ModelTasks::prepare(AuctionTask& task, const TaskOptions& plan, Outbox& out
                 .turns = draw_turns(with_tokens(*plan.calls, replayed), {}, seed_, subject),
                 .cache_context = plan.calls->cache_context,
                 .budget_picos = plan.calls->budget ? std::optional(plan.calls->budget->picos) : std::nullopt};
+  if (plan.calls->max_tokens || plan.calls->tool_time)
+    task.calls->terms = {plan.calls->max_tokens,
+                         draw_tool_times(*plan.calls, task.calls->turns.size(), seed_, subject)};
   out.emit(ResultWanted{.task = subject.task});
 }
 
@@ -119,6 +122,8 @@ Duration ModelTasks::time_limit(const AuctionedCalls& calls) const {
   Duration limit{};
   for (const BidderGroup& group : bidders_) {
     Duration sum = repeated(group.margin, 2 * calls.turns.size());
+    if (calls.terms)
+      for (const Duration tool : calls.terms->tool_times) sum = capped_sum(sum, tool);
     for (const Route& route : group.routes)
       for (const TokenUsage& turn : calls.turns) {
         const Duration call = route.provider->find(route.model)->mean_duration(turn.output);

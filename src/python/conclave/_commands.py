@@ -33,7 +33,7 @@ def run(scenario: Path | Settings, *, seed: int | None = None, set: Settings | N
     temporary = None if out else tempfile.mkdtemp(prefix="conclave-")
     folder = pathlib.Path(out or os.path.join(temporary or "", "run")).absolute()
     try:
-        options = _options(json=True, out=folder, no_trace=not trace, tables=tables)
+        options = _options(json=True, out=folder, trace=trace, no_trace=not trace, tables=tables)
         done = call([arguments[0], *options, *arguments[1:]], _yaml(scenario) if given == "-" else "")
         result = Run(json.loads(done.stdout), folder, shlex.join(["conclave", *arguments]), done.returncode == 0, done.stderr)
     except BaseException:

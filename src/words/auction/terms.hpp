@@ -104,6 +104,16 @@ struct Place {
 /// The name of a task that has none of its own.
 inline constexpr std::string_view kUnnamedTask = "task";
 
+/// Of a conversation with `max_tokens` or `tool_time`.
+struct AuctionedCallTerms {
+  std::optional<std::uint64_t> max_tokens;
+  std::vector<Duration> tool_times;
+  static void fields(auto& self, auto& field) {
+    field("max_tokens", self.max_tokens);
+    field("tool_times", self.tool_times);
+  }
+};
+
 /// A conversation with a language model, which a task can have instead of operations.
 struct AuctionedCalls {
   std::uint64_t key = 0;  ///< as task_key() in words/models/answer_events.hpp
@@ -111,12 +121,14 @@ struct AuctionedCalls {
   std::vector<TokenUsage> turns;
   bool cache_context = false;
   std::optional<std::uint64_t> budget_picos;
+  std::optional<AuctionedCallTerms> terms{};
   static void fields(auto& self, auto& field) {
     field("key", self.key);
     field("kind", self.kind);
     field("turns", self.turns);
     field("cache_context", self.cache_context);
     field("budget_picos", self.budget_picos);
+    optional_part(field, "terms", self.terms);
   }
 };
 
