@@ -1,6 +1,7 @@
-"""Six laws of a system under sustained load. They hold for every family, and need no expected value.
+"""Laws of a system under sustained load. They need no expected value, and all but the last two hold for every family.
 
-They read only the work ledger, the verdict and the bytes sent. Each returns a sentence if it is broken, and otherwise None.
+They read the work ledger, the verdict, the bytes sent and the timers that expired.
+Each returns a sentence if it is broken, and otherwise None.
 """
 
 import collections
@@ -11,7 +12,7 @@ from typing import NamedTuple, Optional, Sequence
 
 from sustained_systems import Conditions, System
 
-LAWS = ("done", "stable", "recovers", "rate", "honest", "inert")
+LAWS = ("done", "stable", "recovers", "rate", "honest", "inert", "timers", "degrades")
 # `honest` runs with this share of the worst latency as the bound. At 0.5, a checker could miss one wait in four and still fail.
 TIGHT_BOUND = 0.9
 
@@ -29,6 +30,7 @@ class Run:
     units: list[Unit]  # in the order of their offers
     rate: float
     bytes_sent: int
+    timers: dict[str, float] = dataclasses.field(default_factory=dict)  # that expired, by option, in seconds
 
     def completions(self) -> list[float]:
         return [unit.offered + unit.latency for unit in self.units if unit.state == "completed"]
@@ -120,3 +122,26 @@ def inert(run: Run, calm: Run) -> Optional[str]:
     """A fault that begins in the last nanosecond changes no latency."""
     changed = (collections.Counter(calm.units) - collections.Counter(run.units)).total()
     return f"a fault in the last nanosecond changes {changed} of {len(calm.units)} latencies" if changed else None
+
+
+def timers(system: System, run: Run, calm: Run) -> Optional[str]:
+    """No timer that expires is above its plain default by more than 4 times the fault-free latency."""
+    bound = system.timeout + 4 * max(median(calm.units), system.unqueued)
+    return next((f"{option} is {value:.3g} s, and the bound is {bound:.3g} s" for option, value in run.timers.items()
+                 if value > bound), None)
+
+
+def degrades(system: System, given: Conditions, timeouts: int, run: Run, calm: Run) -> Optional[str]:
+    """A lasting fault costs so many timeouts at a time, and the backlog that they leave. That backlog does not grow."""
+    stall = timeouts * max([system.timeout, *run.timers.values()])
+    bound = stall / (1 - given.load) + 4 * max(calm.worst(), system.unqueued) + system.timeout
+    if run.worst() > bound:
+        return f"the worst latency is {run.worst():.3g} s, {calm.worst():.3g} s without the fault, and the bound is {bound:.3g} s"
+    third = len(run.units) // 3
+    middle, late = median(run.units[third:2 * third]), median(run.units[2 * third:])
+    if late > middle + stall:
+        return f"the median latency grows from {middle:.3g} s to {late:.3g} s"
+    most = 2 if given.fault in ("twins", "two_faced") else 1.5  # a second instance sends and receives too
+    if run.bytes_sent > most * calm.bytes_sent:
+        return f"{run.bytes_sent / 1e6:.0f} MB are sent instead of {calm.bytes_sent / 1e6:.0f} MB"
+    return None

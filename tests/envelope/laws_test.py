@@ -33,6 +33,16 @@ class LawsTest(unittest.TestCase):
         for run in (without(12, "open"), without(15, "failed"), run_with(failed_checks={"agreement": "two values"})):
             self.assertIsNotNone(laws.done(run, RESTART))
 
+    def test_timers(self) -> None:
+        self.assertIsNone(laws.timers(SYSTEM, run_with(timers={"timeout": 3}), CALM))
+        self.assertIn("timeout is 11 s", laws.timers(SYSTEM, run_with(timers={"resend": 1, "timeout": 11}), CALM))
+
+    def test_degrades(self) -> None:
+        self.assertIsNone(laws.degrades(SYSTEM, GIVEN, 2, run_with(lambda offered: 0.5 + offered % 4), CALM))
+        self.assertIn("worst", laws.degrades(SYSTEM, GIVEN, 2, run_with(lambda offered: 8), CALM))
+        self.assertIn("grows", laws.degrades(SYSTEM, GIVEN, 2, run_with(lambda offered: offered / 9), CALM))
+        self.assertIn("are sent", laws.degrades(SYSTEM, GIVEN, 2, run_with(bytes_sent=1600), CALM))
+
     def test_stable(self) -> None:
         self.assertIsNone(laws.stable(SYSTEM, CALM))
         self.assertIn("grows", laws.stable(SYSTEM, run_with(lambda offered: offered / 10)))

@@ -3,7 +3,7 @@
 
 A seed chooses a system, a LAN or WAN, TCP or not, and Poisson arrivals at 30% to 75% of the bottleneck. It also chooses no fault,
 1% loss, or a restart, pause or partition of 1 s or 4 s. Each scenario runs without its fault first.
-The exit code is 1 if a law is broken that is enforced for its family. Other broken laws are only printed.
+The exit code is 1 if a law is broken.
 """
 
 import argparse
@@ -17,7 +17,7 @@ import pathlib
 import random
 import sys
 import tempfile
-from typing import Iterator, Optional
+from typing import Iterator, Optional, Sequence
 
 import judge
 import laws
@@ -25,10 +25,6 @@ from draft import Json
 from envelope import positive
 from sustained_systems import FAMILIES, LOSS, Conditions, duration_of
 
-# The laws that a family is known to break in some scenarios. Delete an entry together with its defect.
-NOT_ENFORCED: dict[str, set[str]] = {
-    "consensus": {"recovers"},
-}
 # The one-way delay between two hosts in seconds, and the access bandwidth in bits per second.
 NETWORKS = {"lan": (0.0005, 1e8), "wan": (0.04, 2e7)}
 TRANSIENT = ("restart", "pause", "partition")
@@ -50,7 +46,8 @@ def execute(program: pathlib.Path, scenario: Json, kind: str) -> laws.Run:
     if not units:
         raise NoResult(f"the ledger has no {kind}")
     failed = {check["name"]: check["detail"] for check in report["checks"] if check["verdict"] == "fail"}
-    return laws.Run(failed, units, report["work_timing"][kind]["completed_per_s"], report["metrics"]["bytes_sent"])
+    timers = {timer["option"]: timer["value_ns"] / 1e9 for timer in report["outcome"].get("consensus", {}).get("timers", [])}
+    return laws.Run(failed, units, report["work_timing"][kind]["completed_per_s"], report["metrics"]["bytes_sent"], timers)
 
 
 class Trial:
@@ -125,12 +122,13 @@ class Trial:
         return results
 
 
-def parse_arguments() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+def parse_arguments(description: str, count: int, families: Sequence[str] = ()) -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program", type=pathlib.Path, help="the conclave binary")
-    parser.add_argument("--count", type=positive, default=70, help="seeds in total; they take the families in turn")
+    parser.add_argument("--count", type=positive, default=count, help="seeds in total")
     parser.add_argument("--first", type=positive, default=1, metavar="SEED", help="the first seed")
-    parser.add_argument("--family", choices=FAMILIES, help="give all seeds this family")
+    if families:
+        parser.add_argument("--family", choices=families, help="give all seeds this family, instead of each in turn")
     parser.add_argument("--keep", type=pathlib.Path, metavar="DIR", help="save the scenarios of the seeds that break a law")
     parser.add_argument("--jobs", type=positive, default=os.cpu_count(), help="simulations that run at the same time")
     arguments = parser.parse_args()
@@ -139,10 +137,8 @@ def parse_arguments() -> argparse.Namespace:
     return arguments
 
 
-def main() -> int:
-    arguments = parse_arguments()
-    seeds = range(arguments.first, arguments.first + arguments.count)
-    trials = [Trial(arguments.family or list(FAMILIES)[seed % len(FAMILIES)], seed) for seed in seeds]
+def check_trials(trials: Sequence[Trial], arguments: argparse.Namespace) -> int:
+    """Prints the broken laws and a summary, and returns the exit code."""
     held: dict[str, list[bool]] = collections.defaultdict(list)
     failed = 0
     with concurrent.futures.ThreadPoolExecutor(arguments.jobs) as pool:
@@ -152,18 +148,23 @@ def main() -> int:
             broken = {law: problem for law, problem in results.items() if problem}
             if not broken:
                 continue
-            enforced = bool(set(broken) - NOT_ENFORCED.get(trial.family, set()))
-            failed += enforced
-            print(f"{'FAIL' if enforced else 'known defect'} {trial.family} {trial.seed}  {trial.title}",
+            failed += 1
+            print(f"FAIL {trial.family} {trial.seed}  {trial.title}",
                   *(f"{law}: {problem}" for law, problem in broken.items()), sep="\n    ", flush=True)
             if arguments.keep:
                 arguments.keep.mkdir(parents=True, exist_ok=True)
                 for name, scenario in trial.scenarios.items():
                     file = arguments.keep / f"{trial.family}_{trial.seed}_{name}.yaml"
                     file.write_text(json.dumps(scenario, indent=1) + "\n", encoding="utf-8")
-    print(", ".join(f"{law} {sum(held[law])}/{len(held[law])}" for law in laws.LAWS))
+    print(", ".join(f"{law} {sum(held[law])}/{len(held[law])}" for law in laws.LAWS if law in held))
     print(f"{len(trials)} seeds: {failed} failed")
     return 1 if failed else 0
+
+
+def main() -> int:
+    arguments = parse_arguments(__doc__, 70, list(FAMILIES))
+    seeds = range(arguments.first, arguments.first + arguments.count)
+    return check_trials([Trial(arguments.family or list(FAMILIES)[seed % len(FAMILIES)], seed) for seed in seeds], arguments)
 
 
 if __name__ == "__main__":
