@@ -2,6 +2,7 @@
 // all, its own timers included. The step that it is in at that moment is still finished.
 //
 // With `when` it crashes as it is about to say something of that moment of the protocol, which is not said any more.
+// With `after` it finishes that step first.
 
 #include "core/behaviour.hpp"
 
@@ -13,22 +14,28 @@ class Crash final : public Behaviour {
   struct Options {
     std::optional<Duration> at;
     std::optional<Moment> when;
+    std::optional<AfterStep> after;
     /// Where it hangs on the protocol, it can be at any time.
-    TimeWindow window() const { return {at ? Time(*at) : when ? kStartOfRun : kNever, kNever}; }
+    TimeWindow window() const { return {at ? Time(*at) : when || after ? kStartOfRun : kNever, kNever}; }
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
               .add("at", &Options::at, "when the agent crashes")
-              .add("when", &Options::when, "instead of `at`: crash before sending a message of this protocol step");
+              .add("when", &Options::when, "instead of `at`: crash before sending a message of this protocol step")
+              .add("after", &Options::after,
+                   "instead of `at`: crash after the step that sends this message or emits this event");
       return table;
     }
   };
   Crash(const Options& options, const Deployment& deployment)
-      : Behaviour("crash", deployment, {{}, {}, Probability::of(1), options.when}), at_(options.at) {}
+      : Behaviour("crash", deployment, {{}, {}, Probability::of(1), options.when}),
+        tied_(options.when),
+        trigger_(options.after),
+        at_(options.at) {}
 
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
-    if (options.at.has_value() == options.when.has_value())
-      diagnostics.error(written.at, "`crash` needs exactly one of `at` and `when`",
+    if (options.at.has_value() + options.when.has_value() + options.after.has_value() != 1)
+      diagnostics.error(written.at, "`crash` needs exactly one of `at`, `when` and `after`",
                         "expected a time, such as `at: 2s`, or a protocol step, such as `when: { view: 2 }`");
   }
 
@@ -42,7 +49,11 @@ class Crash final : public Behaviour {
   void on_timer(const View&, TimerKey, Outbox& out) override { crash(out); }
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
-    const std::optional<Outgoing> message = at_ || crashed_ ? std::nullopt : outgoing(view, wanted);
+    if (const std::optional<Duration> wait = trigger_.fires(wanted)) {
+      at_ = view.now + *wait - kStartOfRun;
+      out.set_timer(timer(0), *wait);
+    }
+    const std::optional<Outgoing> message = !tied_ || crashed_ ? std::nullopt : outgoing(view, wanted);
     if (message && strikes(view, *message->body)) crash(out);
     if (!crashed_ || std::holds_alternative<Emit>(wanted)) out.put(wanted);  // what it has done, it has done
   }
@@ -53,7 +64,9 @@ class Crash final : public Behaviour {
     inject(out, "crashed");
   }
 
-  const std::optional<Duration> at_;
+  const bool tied_;  ///< by `when`
+  StepTrigger trigger_;
+  std::optional<Duration> at_;
   bool crashed_ = false;
 };
 

@@ -2,7 +2,8 @@
 // the timers and the work that were pending.
 //
 // With `when` it crashes as it is about to say something of that moment of the protocol, which is not said any more,
-// and is down for as long as `lasts` says. What it has done by then it has done: that stands in the trace.
+// and is down for as long as `lasts` says. What it has done by then it has done: that stands in the trace. With `after`
+// it finishes that step first.
 //
 // With `state: lost` it forgets what it has voted for, so it may vote otherwise: amnesia, which protocols have to count
 // among the Byzantine faults.
@@ -18,11 +19,12 @@ class CrashRecover final : public Restarting {
     std::optional<Duration> at;
     std::optional<Duration> until;
     std::optional<Moment> when;
+    std::optional<AfterStep> after;
     std::optional<Duration> lasts;
     RestartState state = RestartState::kept;
     /// Where it hangs on the protocol, it can be at any time.
     TimeWindow window() const {
-      if (!at) return {when ? kStartOfRun : kNever, kNever};
+      if (!at) return {when || after ? kStartOfRun : kNever, kNever};
       return {Time(*at), until ? Time(*until) : Time(*at + lasts.value_or(Duration::zero()))};
     }
     static const ParamTable& params() {
@@ -31,6 +33,8 @@ class CrashRecover final : public Restarting {
               .add("at", &Options::at, "when the agent crashes")
               .add("until", &Options::until, "when the agent restarts")
               .add("when", &Options::when, "instead of `at`: crash before sending a message of this protocol step")
+              .add("after", &Options::after,
+                   "instead of `at`: crash after the step that sends this message or emits this event")
               .add("lasts", &Options::lasts, "instead of `until`: how long the agent is down")
               .add("state", &Options::state,
                    "whether the agent restarts with all of its state, with none, or from its disk");
@@ -40,6 +44,7 @@ class CrashRecover final : public Restarting {
   CrashRecover(const Options& options, const Deployment& deployment)
       : Restarting("crash_recover", deployment, {{}, {}, Probability::of(1), options.when}, options.state),
         tied_(options.when),
+        trigger_(options.after),
         lasts_(options.lasts.value_or(Duration::zero())),
         down_from_(options.at ? Time(*options.at) : kNever),
         down_until_(options.until ? Time(*options.until)
@@ -47,21 +52,29 @@ class CrashRecover final : public Restarting {
                                   : kNever) {}
 
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
-    if (options.at.has_value() == options.when.has_value())
-      diagnostics.error(written.at, "`crash_recover` needs exactly one of `at` and `when`",
+    if (options.at.has_value() + options.when.has_value() + options.after.has_value() != 1)
+      diagnostics.error(written.at, "`crash_recover` needs exactly one of `at`, `when` and `after`",
                         "expected a time, such as `at: 2s`, or a protocol step, such as `when: { view: 2 }`");
-    if (options.until.has_value() == options.lasts.has_value() || (options.when && options.until))
+    const bool triggered = options.when || options.after;
+    if (triggered && (options.until || !options.lasts))
+      diagnostics.error(written.at,
+                        std::string("`crash_recover` with ") + (options.when ? "`when`" : "`after`") +
+                            " needs `lasts`, and cannot have `until`",
+                        "expected the length of the downtime, such as `lasts: 1s`");
+    if (!triggered && options.until.has_value() == options.lasts.has_value())
       diagnostics.error(
-          written.at,
-          options.when ? "`crash_recover` with `when` needs `lasts`, and cannot have `until`"
-                       : "`crash_recover` needs exactly one of `until` and `lasts`",
-          options.when
-              ? "expected the length of the downtime, such as `lasts: 1s`"
-              : "expected the restart time, such as `until: 3s`, or the length of the downtime, such as `lasts: 1s`");
+          written.at, "`crash_recover` needs exactly one of `until` and `lasts`",
+          "expected the restart time, such as `until: 3s`, or the length of the downtime, such as `lasts: 1s`");
   }
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
+    if (const std::optional<Duration> wait = trigger_.fires(wanted)) {
+      down_from_ = view.now + *wait;
+      down_until_ = down_from_ + lasts_;
+      out.set_timer(timer(kCrash), *wait);
+      out.set_timer(timer(kReturn), *wait + lasts_);
+    }
     const std::optional<Outgoing> message = tied_ && !crashed_ ? outgoing(view, wanted) : std::nullopt;
     if (message && strikes(view, *message->body)) {
       down_until_ = view.now + lasts_;
@@ -84,14 +97,15 @@ class CrashRecover final : public Restarting {
   void skip_past(Time now) override { crashed_ = now >= down_until_; }
 
   void set_alarms(const View& view, Outbox& out) {
-    if (view.now < down_from_ && !tied_) out.set_timer(timer(kCrash), down_from_ - view.now);
+    if (view.now < down_from_ && down_from_ != kNever) out.set_timer(timer(kCrash), down_from_ - view.now);
     if (view.now < down_until_ && down_until_ != kNever) out.set_timer(timer(kReturn), down_until_ - view.now);
   }
 
   const bool tied_;  ///< to a moment of the protocol
+  StepTrigger trigger_;
   const Duration lasts_;
-  const Time down_from_;  ///< kNever where it is tied to a moment
-  Time down_until_;       ///< likewise, until that has come
+  Time down_from_;        ///< kNever where it is tied to a moment, and until the trigger has fired
+  Time down_until_;       ///< kNever until that moment or step has come
   bool crashed_ = false;  ///< now or earlier
 };
 

@@ -11,7 +11,9 @@
 #include "cli/style.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
+#include "explorer/exact_counterexample.hpp"
 #include "explorer/exploration.hpp"
+#include "explorer/generators.hpp"
 #include "explorer/schedule_runner.hpp"
 #include "process/interrupt.hpp"
 
@@ -79,8 +81,7 @@ std::string time_text(const Json& model) {
   return text;
 }
 
-void print(const Json& report) {
-  const Style style(colour_allowed(stdout));
+void print_search(const Json& report) {
   fmt::print("{} schedules in {:.1f} s: {}{} with one deviation, the others random with up to {}\n",
              report["schedules"].get<std::uint64_t>(), report["search_s"].get<double>(),
              report["all_single"] ? "all " : "", report["single"].get<std::uint64_t>(), kDeviationsMax);
@@ -89,22 +90,34 @@ void print(const Json& report) {
   if (!report.contains("found")) fmt::print("{}\n", not_tried_text(report));
   if (!report.contains("found") && !report["relaxed"].empty())
     fmt::print("not enforced: {}\n", join_text(report["relaxed"].get<std::vector<std::string>>(), ", "));
+  if (!report.contains("found") && !report["changed"].empty())
+    fmt::print("changed: {}\n", join_text(report["changed"].get<std::vector<std::string>>(), "; "));
   std::size_t goal = 0;
   if (!report["fault_model"]["f"].is_null())  // the situations are those of consensus
     for (const Json& count : report["situations"])
       fmt::print("  {:>10}  {}\n", count.get<std::uint64_t>(), kGoalLabels.at(goal++));
+}
+
+void print(const Json& report) {
+  const Style style(colour_allowed(stdout));
+  const bool as_written = report.contains("found") && report["found"]["workload"] == "as_written";
+  as_written ? fmt::print("the scenario fails as it is written, without a search\n") : print_search(report);
   for (const Json& warning : report["warnings"])
     fmt::print("{} warning: {}\n", style.red("!"), warning.get<std::string>());
   if (!report.contains("found")) return fmt::print("{} nothing found within these bounds\n", style.green("✔"));
   const Json& found = report["found"];
   fmt::print("\n{} {}: {}\n", style.red("✘"), found["check"].get<std::string>(), found["detail"].get<std::string>());
-  for (const Json& fault : found["faults"]) fmt::print("    {}\n", fault.get<std::string>());
+  for (std::size_t i = 0; i < found["faults"].size(); i++) {
+    fmt::print("    {}\n", found["faults"][i].get<std::string>());
+    if (i < found["causes"].size()) fmt::print("      {}\n", found["causes"][i].get<std::string>());
+  }
   if (found.contains("seed")) fmt::print("    with seed {}\n", found["seed"].get<std::uint64_t>());
   if (found.contains("no_return_s"))
     fmt::print("    point of no return at {:.6f} s: all {} fault-free continuations fail\n",
                found["no_return_s"].get<double>(), found["continuations"].get<std::uint64_t>());
   for (const Json& sentence : found.value("no_return", Json::array()))
     fmt::print("      {}\n", sentence.get<std::string>());
+  fmt::print("    {}\n", robustness_text(found["held"]));
   fmt::print("    reproduce: {}\n", found["repeat"].get<std::string>());
   if (found.contains("compare"))
     fmt::print("    a run passes if the faults end at {:.6f} s: {}\n", found["last_good_s"].get<double>(),
@@ -164,6 +177,11 @@ void add_explore(const Command& app) {
   explore.changes("--without", command->faults.without, "leave out a kind of fault that the protocol need not tolerate")
       .one_of({kSearchedFaults.begin(), kSearchedFaults.end()})
       .of("KIND");
+  explore
+      .changes("--without-generator", command->faults.without_generators,
+               "leave out one generator of schedules, to measure what it finds")
+      .one_of(generator_names())
+      .of("NAME");
   explore.option("--state", command->state, "save progress to FILE, and resume from it if it exists").of("FILE");
   explore.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   explore.option("-o,--out,--output", command->out, "write the counterexample here (default: found.yaml)").of("FILE");

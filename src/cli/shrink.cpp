@@ -11,6 +11,7 @@
 #include "cli/run_sources.hpp"
 #include "cli/style.hpp"
 #include "core/json.hpp"
+#include "explorer/exact_counterexample.hpp"
 #include "explorer/failure_shrinker.hpp"
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
@@ -37,14 +38,21 @@ void print(const ShrinkCommand& command, const ShrunkScenario& small) {
                                   {"faults_before", small.faults_before},
                                   {"faults", small.faults},
                                   {"runs", small.runs},
+                                  {"shrunk", small.complete},
+                                  {"causes", small.causes},
+                                  {"held", small.held},
                                   {"scenario", command.out},
                                   {"repeat", reproduce}}));
     return;
   }
   fmt::print("{} {}: {}\n", Style(colour_allowed(stdout)).red("✘"), small.check, small.detail);
-  fmt::print("    {} of {} faults are left after {} runs\n", small.faults, small.faults_before, small.runs);
-  if (const Value* left = small.document.find("faults"))
-    for (const Value& fault : left->items) fmt::print("    {}\n", flow_text(fault));
+  fmt::print("    {} faults instead of {}, after {} runs\n", small.faults, small.faults_before, small.runs);
+  for (std::size_t i = 0; i < small.faults; i++) {
+    fmt::print("    {}\n", flow_text(small.document.find("faults")->items[i]));
+    if (i < small.causes.size()) fmt::print("      {}\n", small.causes[i]);
+  }
+  if (!small.complete) fmt::print("    a limit of time or work ended the shrinking; shrink the result to continue\n");
+  fmt::print("    {}\n", robustness_text(small.held));
   fmt::print("    reproduce: {}\n", reproduce);
 }
 
@@ -65,9 +73,10 @@ int execute(const ShrinkCommand& command) {
                                 suggestion(command.check, checks)));
   hear_interrupts();
   Progress progress(std::chrono::seconds(1));
+  const auto show = [&](std::uint64_t runs) { progress.show([&] { return fmt::format("{} runs", runs); }); };
+  const ExplorationMonitor monitor{[&] { return progress.seconds(); }, show};
   const std::optional<ShrunkScenario> small =
-      shrink_failure(*loaded.scenario, inputs, command,
-                     [&](std::uint64_t runs) { progress.show([&] { return fmt::format("{} runs", runs); }); });
+      shrink_failure(*loaded.scenario, inputs, command, SearchControl(monitor, 0));
   progress.clear();
   if (!small && interrupt_asked) return kExitInterrupted;
   if (!small) {

@@ -33,6 +33,29 @@ Value ParamType<MessageKinds>::write(const MessageKinds& kinds) {
   return list;
 }
 
+const ParamTable& AfterStep::params() {
+  static const auto table =
+      Params<AfterStep>()
+          .add("kinds", &AfterStep::kinds, "kinds of the messages that the agent sends, or of the events that it emits")
+          .add("when", &AfterStep::when, "only these of them, such as `{ view: 2, nth: 3 }`")
+          .add("wait", &AfterStep::wait, "time from the beginning of that step");
+  return table;
+}
+
+std::optional<Duration> StepTrigger::fires(const Effect& effect) {
+  if (!step_) return std::nullopt;
+  const Record* record = nullptr;
+  if (const auto* send = std::get_if<Send>(&effect)) record = send->body.get();
+  if (const auto* transfer = std::get_if<Transfer>(&effect)) record = transfer->body.get();
+  if (const auto* emit = std::get_if<Emit>(&effect)) record = emit->event.get();
+  if (!record || !step_->selects(*record)) return std::nullopt;
+  met_++;
+  if (step_->when && step_->when->nth && !step_->when->nth->contains(met_)) return std::nullopt;
+  const Duration wait = step_->wait;
+  step_.reset();
+  return wait;
+}
+
 Behaviour::Behaviour(std::string_view name, const Deployment& deployment, TimeWindow window)
     : name_(name),
       window_(window),
@@ -103,5 +126,6 @@ Effect Behaviour::with_body(const Effect& effect, RecordPtr body) {
 }
 
 template struct ParamKindOf<MessageKinds>;
+template struct ParamKindOf<std::optional<AfterStep>>;
 
 }  // namespace conclave

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/catalog.hpp"
@@ -62,6 +63,31 @@ Params<Options> message_params() {
       .add("when", &Options::when, "only messages of this protocol step, such as `{ view: 2, phase: prepare }`")
       .add("probability", &Options::probability, "probability that it applies, sampled each time");
 }
+
+/// The option `after`: the step in which an agent sends a certain message, or emits a certain event.
+struct AfterStep {
+  MessageKinds kinds;
+  std::optional<Moment> when;
+  Duration wait{};
+  static const ParamTable& params();
+
+  /// Ignores `nth`.
+  bool selects(const Record& record) const { return kinds.matches(record) && (!when || when->matches(record)); }
+};
+extern template struct ParamKindOf<std::optional<AfterStep>>;
+
+/// Watches the effects of an agent for the step of an option `after`.
+class StepTrigger {
+ public:
+  /// Without a step it never fires.
+  explicit StepTrigger(std::optional<AfterStep> step) : step_(std::move(step)) {}
+  /// Takes each effect. Returns `wait` for the first that it selects, and nothing for all others.
+  std::optional<Duration> fires(const Effect& effect);
+
+ private:
+  std::optional<AfterStep> step_;  ///< until it has fired
+  std::uint64_t met_ = 0;
+};
 
 /// A message that an effect would send.
 struct Outgoing {

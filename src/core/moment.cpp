@@ -6,6 +6,8 @@
 #include <charconv>
 #include <limits>
 
+#include "core/field_access.hpp"
+
 namespace conclave {
 
 namespace {
@@ -35,7 +37,79 @@ bool same_phase(std::string_view a, std::string_view b) {
                     [](char x, char y) { return x == y || (x == '_' && y == '-') || (x == '-' && y == '_'); });
 }
 
+template <class Byte, class Short, class Word, class Long>
+std::string integer_text(FieldReference field) {
+  switch (field.type->shape.size) {
+    case 1: return std::to_string(*static_cast<const Byte*>(field.address));
+    case 2: return std::to_string(*static_cast<const Short*>(field.address));
+    case 4: return std::to_string(*static_cast<const Word*>(field.address));
+    default: return std::to_string(*static_cast<const Long*>(field.address));
+  }
+}
+
+std::optional<std::string> plain_field_text(FieldReference field) {
+  using Kind = codec::FieldKind;
+  switch (field.type->shape.kind) {
+    case Kind::flag: return *static_cast<const bool*>(field.address) ? "true" : "false";
+    case Kind::unsigned_integer: return integer_text<std::uint8_t, std::uint16_t, std::uint32_t, std::uint64_t>(field);
+    case Kind::signed_integer: return integer_text<std::int8_t, std::int16_t, std::int32_t, std::int64_t>(field);
+    case Kind::text: return *static_cast<const std::string*>(field.address);
+    default: return std::nullopt;
+  }
+}
+
+/// Whether some field has a different value in each.
+bool contradict(const FieldValues& some, const FieldValues& others) {
+  for (const auto& [name, value] : some.values)
+    for (const auto& [other_name, other_value] : others.values)
+      if (name == other_name && value != other_value) return true;
+  return false;
+}
+
 }  // namespace
+
+FieldValues FieldValues::of(const Record& record) {
+  FieldValues fields;
+  FieldCallback collect([&fields](std::string_view name, FieldReference field) {
+    if (std::optional<std::string> value = plain_field_text(field)) fields.values.emplace_back(name, std::move(*value));
+  });
+  record.type->show(const_cast<Record&>(record), collect);
+  return fields;
+}
+
+bool FieldValues::match(const Record& record) const {
+  std::size_t matching = 0;
+  FieldCallback compare([&](std::string_view name, FieldReference field) {
+    for (const auto& [wanted, value] : values) matching += wanted == name && plain_field_text(field) == value;
+  });
+  record.type->show(const_cast<Record&>(record), compare);
+  return matching == values.size();
+}
+
+std::string ParamType<FieldValues>::schema() {
+  return R"({"type":"object","minProperties":1,"additionalProperties":{"type":["string","integer","boolean"]}})";
+}
+
+std::optional<FieldValues> ParamType<FieldValues>::read(const Value& value, Diagnostics& diagnostics) {
+  if (value.entries.empty()) {
+    params_detail::wrong_type(value, "fields with their values, such as `{ order: 5 }`", diagnostics);
+    return std::nullopt;
+  }
+  FieldValues fields;
+  for (const Value::Entry& entry : value.entries) {
+    if (!entry.value.is_scalar())
+      params_detail::wrong_type(entry.value, "an integer, a text, `true` or `false`", diagnostics);
+    fields.values.emplace_back(entry.key, entry.value.text);
+  }
+  return fields;
+}
+
+Value ParamType<FieldValues>::write(const FieldValues& fields) {
+  Value map = Value::map();
+  for (const auto& [name, value] : fields.values)
+    map.set(name, Value::scalar(value, !number(value) && value != "true" && value != "false"));
+  return map;
+}
 
 bool NumberRanges::contains(std::uint64_t number) const {
   return std::any_of(ranges.begin(), ranges.end(),
@@ -87,7 +161,7 @@ bool Moment::covers(const Meaning& meaning) const {
 
 bool Moment::matches(const Record& message) const {
   for (const Record* part = &message; part; part = part->enclosed())
-    if (covers(part->meaning())) return true;
+    if (covers(part->meaning()) && (!fields || fields->match(*part))) return true;
   return false;
 }
 
@@ -102,7 +176,8 @@ bool Moment::overlaps(const Moment& other) const {
   return (!role || !other.role || *role == *other.role) &&
          (!phase || !other.phase || same_phase(*phase, *other.phase)) &&
          (!view || !other.view || view->overlaps(*other.view)) &&
-         (!slot || !other.slot || slot->overlaps(*other.slot)) && (!nth || !other.nth || nth->overlaps(*other.nth));
+         (!slot || !other.slot || slot->overlaps(*other.slot)) && (!nth || !other.nth || nth->overlaps(*other.nth)) &&
+         !(fields && other.fields && contradict(*fields, *other.fields));
 }
 
 const ParamTable& Moment::params() {
@@ -112,7 +187,10 @@ const ParamTable& Moment::params() {
           .add("phase", &Moment::phase, "the phase as the protocol's paper calls it, such as `prepare`")
           .add("view", &Moment::view, "views, rounds or terms: `2`, `2..4`, `5..`, `[1, 3..7]`")
           .add("slot", &Moment::slot, "slots, heights or log indices, written like `view`")
-          .add("nth", &Moment::nth, "which of these messages, counted from 1 for each sender");
+          .add("fields", &Moment::fields, "values of integer, text or flag fields, such as `{ step: try, order: 5 }`")
+          .add("nth", &Moment::nth, "which of these messages, counted from 1 for each sender")
+          .add("nth_on_link", &Moment::nth_on_link,
+               "for link faults: which of these messages, counted from 1 for each sender and receiver");
   return table;
 }
 

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/params.hpp"
@@ -37,6 +38,23 @@ struct ParamType<NumberRanges> {
 extern template struct ParamKindOf<std::optional<NumberRanges>>;
 extern template struct ParamKindOf<std::optional<MessageRole>>;
 
+/// Fields of a record by name, each with its value as text: `{ step: try, order: 5 }`.
+struct FieldValues {
+  std::vector<std::pair<std::string, std::string>> values;
+
+  /// Those that hold a flag, an integer or a text, in the order of their declaration.
+  static FieldValues of(const Record& record);
+  bool match(const Record& record) const;
+};
+
+template <>
+struct ParamType<FieldValues> {
+  static std::string name() { return "map of fields"; }
+  static std::string schema();
+  static std::optional<FieldValues> read(const Value& value, Diagnostics& diagnostics);
+  static Value write(const FieldValues& fields);
+};
+
 /// Messages that say all that is asked for: one that says nothing of a view is in none.
 struct Moment {
   std::optional<MessageRole> role;
@@ -45,9 +63,12 @@ struct Moment {
   std::optional<NumberRanges> slot;
   /// Which of them, counted from 1 for each sender. Whoever asks covers() does the counting.
   std::optional<NumberRanges> nth;
+  std::optional<FieldValues> fields{};
+  /// Like `nth`, but counted for each sender and receiver. Only link faults can count so.
+  std::optional<NumberRanges> nth_on_link{};
 
   bool covers(const Meaning& meaning) const;
-  /// True if it covers the meaning of the message, or of one that the message encloses.
+  /// True if it covers the meaning and the fields of the message, or of one that the message encloses.
   bool matches(const Record& message) const;
   /// False if no message can be of both.
   bool overlaps(const Moment& other) const;

@@ -49,6 +49,11 @@ class Roster {
   /// Raises the agent's class to at least this one.
   void mark(AgentId id, FaultClass fault);
   void plan_fault(AgentId id, PlannedFault fault) { planned_[id].push_back(std::move(fault)); }
+  /// Undoes mark() and plan_fault() for all agents.
+  void clear_faults() {
+    faulty_.assign(faulty_.size(), FaultClass::none);
+    planned_.clear();
+  }
 
   std::uint32_t size() const { return static_cast<std::uint32_t>(faulty_.size()); }
   const std::vector<Group>& groups() const { return groups_; }

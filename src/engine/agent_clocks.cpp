@@ -22,6 +22,8 @@ AgentClocks::AgentClocks(const Simulation& simulation)
     if (!is_clock_fault(fault.behaviour.name)) continue;
     const ClockChange change = clock_change(fault.behaviour);
     for (const AgentId id : fault.agents) faults_[id].push_back({change, gate});
+    if (const std::optional<ClockError> error = fixed_clock_error(fault.behaviour))
+      for (const AgentId id : fault.agents) fixed_errors_[id] = *error;
   }
 }
 
@@ -31,6 +33,7 @@ std::shared_ptr<const StackPlan> AgentClocks::plan(AgentId id, const GroupSectio
   if (!group.clock && own == faults_.end()) return stack;
   ClockPlan clock;
   if (group.clock) clock.error = group.clock->sample(seed_, roster_.random_key(id));
+  if (const auto fixed = fixed_errors_.find(id); fixed != fixed_errors_.end()) clock.error = fixed->second;
   if (own != faults_.end()) clock.faults = own->second;
   auto clocked = std::make_shared<const StackPlan>(with_clock(*stack, std::move(clock)));
   if (clocked->layers.size() > kLayersMax)

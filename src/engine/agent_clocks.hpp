@@ -26,6 +26,7 @@ class AgentClocks {
   const Roster& roster_;
   std::uint64_t seed_;
   std::map<AgentId, std::vector<ClockPlan::Fault>> faults_;
+  std::map<AgentId, ClockError> fixed_errors_;
 };
 
 }  // namespace conclave

@@ -39,7 +39,8 @@ bool is_transient(const BehaviourCatalog::Chosen& behaviour, Time heal_at) {
   const Value* when = behaviour.options.find("when");
   const Value* lasts = behaviour.options.find("lasts");
   const Value* write = behaviour.options.find("after_write");
-  const bool triggered = (when && when->is_map()) || (write && write->is_scalar());
+  const Value* after = behaviour.options.find("after");
+  const bool triggered = (when && when->is_map()) || (after && after->is_map()) || (write && write->is_scalar());
   return behaviour.window.until <= heal_at || (triggered && lasts && lasts->is_scalar());
 }
 
@@ -146,6 +147,11 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
   exclude({disk_faults}, agents_with_disks(scenario) == 0, "no group has a `disk`");
   exclude({losses, duplicates, partitions, one_way_partitions, restarts, disk_faults},
           adversary.links != LinkAssumption::lossy, timely ? "timely links" : "reliable links");
+  AgentSet with_clock = 0;
+  for (const GroupSection& group : scenario.groups)
+    if (group.clock) with_clock |= set_of(scenario.roster.find(group.name)->agents);
+  exclude({clock_faults}, with_clock == 0, "no group has a `clock`");
+  if (adversary.allows(clock_faults)) adversary.with_clock = with_clock;
   exclude({pauses}, timely, "timely links");
   exclude({duplicates}, scenario.network.tcp(), "TCP discards them");
   exclude({restarts, pauses}, adversary.restartable == 0, "every agent has a behaviour");
@@ -249,17 +255,17 @@ bool Adversary::confine_timed_fault(Deviation& deviation, const Schedule& earlie
 }
 
 void Adversary::confine(Schedule& schedule, Duration hop) const {
-  AgentSet liars = 0, colluders = 0;
+  AgentSet chosen = 0, colluders = 0;
   Schedule kept;
   for (Deviation deviation : schedule) {
-    if (deviation.lies()) {
-      const AgentSet with = liars | only(deviation.agent);
+    if (deviation.byzantine()) {
+      const AgentSet with = chosen | only(deviation.agent);
       if (!is_candidate(deviation.agent) || !admits(with)) continue;
       // An agent has one Byzantine behaviour.
       const bool colludes = deviation.act == Deviation::Act::collude;
-      if (((colludes ? liars : colluders) & only(deviation.agent)) != 0) continue;
+      if (((colludes ? chosen : colluders) & only(deviation.agent)) != 0) continue;
       if (colludes) colluders |= only(deviation.agent);
-      liars = with;
+      chosen = with;
     }
     if (deviation.timed() && !confine_timed_fault(deviation, kept)) continue;
     if (deviation.of_link() && !confine_link_fault(deviation, hop)) continue;
@@ -294,10 +300,12 @@ Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options
   adversary.layered = !group.layers.empty();
   adversary.links = options.links.value_or(assumed_links(scenario));
   adversary.restartable = without_behaviours(scenario);
-  // Another seed would generate another overlay. Over timely links, it would only test the protocol's luck.
-  adversary.reseeds =
-      adversary.links != LinkAssumption::timely &&
-      std::ranges::none_of(scenario.groups, [](const GroupSection& each) { return each.overlay != nullptr; });
+  adversary.without_generators = options.without_generators;
+  // Overlays and sizes are sampled once for all executions. Over timely links, another seed would only test luck.
+  const auto sampled_once = [](const GroupSection& each) {
+    return each.overlay || (each.workload && each.workload->sizes);
+  };
+  adversary.reseeds = adversary.links != LinkAssumption::timely && std::ranges::none_of(scenario.groups, sampled_once);
   count_faulty(scenario, hosts_down, adversary);
   const std::uint32_t tolerated = protocol_info(group).crash_faults_only ? 0 : adversary.f.value_or(0);
   adversary.byzantine = std::min(options.byzantine.value_or(tolerated - std::min(tolerated, adversary.faulty)),

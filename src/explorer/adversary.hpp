@@ -18,6 +18,7 @@ struct AdversaryOptions {
   std::optional<std::uint32_t> byzantine;
   std::optional<LinkAssumption> links;
   std::vector<std::string> without;  ///< names of kSearchedFaults
+  std::vector<std::string> without_generators;
 
   bool leaves_out(SearchedFault fault) const;
 };
@@ -38,13 +39,15 @@ struct Adversary {
   /// Set if the group has stake. `f` is then the largest number of members within the tolerated stake.
   std::optional<StakeBudget> stake;
   AgentSet restartable = 0;
-  AgentSet with_disk = 0;  ///< the agents that may lose power, in any number
+  AgentSet with_disk = 0;   ///< the agents that may lose power, in any number
+  AgentSet with_clock = 0;  ///< the agents whose clocks may be put at their declared bounds
   LinkAssumption links = LinkAssumption::lossy;
   Time heal_at;
   bool layered = false;                   ///< the group's protocol runs inside layers
   bool reseeds = false;                   ///< a schedule may change the seed
   std::vector<Duration> timeouts;         ///< see TimerSurvey
   BySearchedFault<std::string> excluded;  ///< the reason why a kind is not searched; empty if it is
+  std::vector<std::string> without_generators;
 
   bool allows(SearchedFault fault) const { return excluded[index(fault)].empty(); }
   bool is_candidate(AgentId id) const;

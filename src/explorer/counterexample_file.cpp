@@ -61,13 +61,15 @@ void move_document(Value& document, const Scenario& scenario, const InputRecord&
   }
 }
 
-void expect_failure(Value& document, const std::string& check, const std::string& detail) {
+void expect_failure(Value& document, const std::string& check, const std::string& detail,
+                    const std::vector<std::string>& causes) {
   Value checks = Value::map();
   checks.set(check, Value::scalar("fail"));
   Value expect = Value::map();
   expect.set("verdict", Value::scalar("fail"));
   expect.set("because", Value::scalar(detail, true));
   expect.set("checks", std::move(checks));
+  if (!causes.empty()) expect.set("causes", ParamType<std::vector<std::string>>::write(causes));
   document.set("expect", std::move(expect));
 }
 

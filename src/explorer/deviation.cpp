@@ -7,7 +7,9 @@
 #include <map>
 #include <string>
 
+#include "core/drift.hpp"
 #include "core/units.hpp"
+#include "scenario/scenario.hpp"
 
 namespace conclave {
 
@@ -106,6 +108,28 @@ Value collusion(const Deviation& deviation, const Roster& roster) {
   return entry;
 }
 
+void add_clock_errors(const Deviation& skew, const Scenario& scenario, Value& faults) {
+  for (const Value& group : scenario.resolved.find("agents")->items) {
+    const Value* clock = group.find("clock");
+    if (!clock || !clock->is_map()) continue;
+    Diagnostics none;
+    const std::uint64_t ppm = ParamType<Drift>::read(*clock->find("drift"), none).value_or(Drift{}).ppm;
+    const Duration offset = ParamType<Duration>::read(*clock->find("offset"), none).value_or(Duration{});
+    const AgentSet members = set_of(scenario.roster.find(group.find("group")->text)->agents);
+    for (const bool fast : {true, false}) {
+      const AgentSet agents = members & (fast ? skew.others : ~skew.others);
+      if (agents == 0) continue;
+      Value entry = Value::map();
+      entry.set("behaviour", Value::scalar("clock_error"));
+      entry.set("agents", selection(agents, scenario.roster));
+      if (ppm > 0) entry.set("speed", Value::scalar(text(Factor{fast ? Factor::kOne + ppm : Factor::kOne - ppm})));
+      if (offset > Duration::zero())
+        entry.set("offset", Value::scalar((fast == skew.nth.any() ? "" : "-") + text(offset)));
+      faults.items.push_back(std::move(entry));
+    }
+  }
+}
+
 Value part(const Deviation& deviation, const Roster& roster) {
   Value entry = Value::map();
   if ((deviation.others | only(deviation.agent)) != everybody(roster))
@@ -145,11 +169,11 @@ AgentSet far_side(const Deviation& partition, const Roster& roster) {
   return set_of(roster.group_of(partition.agent).agents) & ~partition.others;
 }
 
-AgentSet liars_of(const Schedule& schedule) {
-  AgentSet liars = 0;
+AgentSet byzantine_agents(const Schedule& schedule) {
+  AgentSet byzantine = 0;
   for (const Deviation& deviation : schedule)
-    if (deviation.lies()) liars |= only(deviation.agent);
-  return liars;
+    if (deviation.byzantine()) byzantine |= only(deviation.agent);
+  return byzantine;
 }
 
 std::optional<std::uint64_t> seed_of(const Schedule& schedule) {
@@ -170,30 +194,35 @@ std::pair<std::string_view, Value> link_rule_of(const Deviation& deviation) {
   return with("duplicate", "within");
 }
 
-Value as_faults(const Schedule& schedule, const Roster& roster, bool layered) {
+Value as_faults(const Schedule& schedule, const Scenario& scenario, bool layered) {
+  const Roster& roster = scenario.roster;
   Value faults = Value::list();
-  std::map<AgentId, Value> liars;
+  std::map<AgentId, Value> twins;
   for (const Deviation& deviation : schedule) {
     if (deviation.act == Deviation::Act::reseed) continue;
+    if (deviation.act == Deviation::Act::skew) {
+      add_clock_errors(deviation, scenario, faults);
+      continue;
+    }
     if (deviation.act == Deviation::Act::collude) {
       faults.items.push_back(collusion(deviation, roster));
       continue;
     }
-    if (!deviation.lies()) {
+    if (!deviation.byzantine()) {
       faults.items.push_back(deviation.timed() ? timed_fault(deviation, roster) : link_fault(deviation, roster));
       continue;
     }
-    const auto [liar, fresh] = liars.try_emplace(deviation.agent, Value::map());
+    const auto [twin, fresh] = twins.try_emplace(deviation.agent, Value::map());
     if (fresh) {
-      liar->second.set("behaviour", Value::scalar("second_self"));
-      liar->second.set("agents", selection(only(deviation.agent), roster));
-      if (layered) liar->second.set("wraps", Value::scalar("protocol"));
+      twin->second.set("behaviour", Value::scalar("second_self"));
+      twin->second.set("agents", selection(only(deviation.agent), roster));
+      if (layered) twin->second.set("wraps", Value::scalar("protocol"));
     }
     const std::string_view key = list_of(deviation.act);
-    if (!liar->second.find(key)) liar->second.set(std::string(key), Value::list());
-    liar->second.find(key)->items.push_back(part(deviation, roster));
+    if (!twin->second.find(key)) twin->second.set(std::string(key), Value::list());
+    twin->second.find(key)->items.push_back(part(deviation, roster));
   }
-  for (auto& [id, entry] : liars) faults.items.push_back(std::move(entry));
+  for (auto& [id, entry] : twins) faults.items.push_back(std::move(entry));
   return faults;
 }
 

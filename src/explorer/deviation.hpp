@@ -18,6 +18,8 @@
 
 namespace conclave {
 
+struct Scenario;
+
 /// A set of agents, bit i for agent i.
 using AgentSet = std::uint64_t;
 inline constexpr std::uint32_t kExploredAgentsMax = 64;
@@ -35,6 +37,9 @@ struct NumberFilter {
   bool any() const { return number == kAny; }
   auto operator<=>(const NumberFilter&) const = default;
 };
+
+/// What an altered field can say instead, as `second_self` has it.
+inline constexpr std::array<std::string_view, 5> kFalseWords{"nothing", "one", "earlier", "next", "invented"};
 
 /// A field of a message, or of records inside it, as in `proposals.digest`. It holds its text.
 class FieldPath {
@@ -73,6 +78,8 @@ struct Deviation {
     pause,          ///< the agent handles no input for a time
     reseed,         ///< the run has the seed `nth`
     collude,        ///< the Byzantine agent is `two_faced`, and `nth` honest agents hear its first instance
+    skew,  ///< the clocks of `others` are fast and ahead, and all other clocks slow and behind, each at the bounds of
+           ///< its group; with an `nth`, the offsets are reversed
   };
   Act act{};
   AgentId agent = kNobody;           ///< the sender, or kNobody for all; for `part` see far_side()
@@ -92,7 +99,7 @@ struct Deviation {
   std::uint8_t percent = 100;  ///< of the selected messages, at random
 
   bool loses() const { return act == Act::lose || act == Act::part; }
-  bool lies() const { return (act >= Act::miss && act <= Act::withhold) || act == Act::collude; }
+  bool byzantine() const { return (act >= Act::miss && act <= Act::withhold) || act == Act::collude; }
   bool of_disk() const { return act >= Act::power_failure && act <= Act::disk_stall; }
   bool of_link() const { return act <= Act::part || act == Act::duplicate || act == Act::reorder; }
   /// It affects agents from `at` on for the time `by`, and does not select messages.
@@ -112,7 +119,7 @@ AgentSet everybody(const Roster& roster);
 AgentSet far_side(const Deviation& partition, const Roster& roster);
 
 /// The agents that are Byzantine in it.
-AgentSet liars_of(const Schedule& schedule);
+AgentSet byzantine_agents(const Schedule& schedule);
 
 /// The seed that it gives the run, if any.
 std::optional<std::uint64_t> seed_of(const Schedule& schedule);
@@ -121,6 +128,6 @@ std::optional<std::uint64_t> seed_of(const Schedule& schedule);
 std::pair<std::string_view, Value> link_rule_of(const Deviation& deviation);
 
 /// The schedule as entries of a scenario's `faults`. With `layered`, Byzantine behaviour goes inside the layers.
-Value as_faults(const Schedule& schedule, const Roster& roster, bool layered);
+Value as_faults(const Schedule& schedule, const Scenario& scenario, bool layered);
 
 }  // namespace conclave

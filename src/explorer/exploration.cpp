@@ -6,12 +6,15 @@
 #include <bit>
 #include <filesystem>
 #include <stdexcept>
+#include <utility>
 
 #include "core/hash.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
 #include "core/stake.hpp"
 #include "explorer/counterexample_file.hpp"
+#include "explorer/exact_counterexample.hpp"
+#include "explorer/failure_shrinker.hpp"
 #include "explorer/search.hpp"
 #include "explorer/shrink.hpp"
 #include "explorer/survey.hpp"
@@ -49,13 +52,11 @@ struct Exploration {
   const Adversary& adversary;
 };
 
-/// The scenario as it was searched, with these faults besides its own.
-/// An execution that would not terminate ends where the search stopped it.
-Value with_faults(const Exploration& exploration, SearchWorkload workload, Value added,
-                  std::optional<Time> cut_at = std::nullopt) {
-  const ExplorationOptions& request = exploration.request;
-  const SearchVariant& searched = exploration.searched.of(workload);
-  std::vector<std::string> set = searched.set;
+/// The scenario as it was searched, for a run of this length. An execution that would not terminate ends at `cut_at`,
+/// where the search stopped it.
+Value searched_document(const ExplorationOptions& request, const InputRecord& inputs, const SearchVariant& searched,
+                        Duration stop_at, std::optional<Time> cut_at = std::nullopt) {
+  std::vector<std::string> set = searched.overrides(stop_at);
   if (cut_at) {
     const Duration end = *cut_at - kStartOfRun;
     set.push_back(fmt::format("stop_at={}", text(end)));
@@ -63,23 +64,29 @@ Value with_faults(const Exploration& exploration, SearchWorkload workload, Value
   }
   Value document = own_document(request.file, set);
   pin_stake(document, searched.quick);  // the file may get another seed
-  move_document(document, searched.quick, exploration.inputs, request.out);
-  const Value* written = document.find("faults");
-  Value faults = written && written->is_list() ? *written : Value::list();
-  for (Value& fault : added.items) faults.items.push_back(std::move(fault));
-  document.set("faults", std::move(faults));
+  move_document(document, searched.quick, inputs, request.out);
   if (const Value* title = document.find("title"))
     document.set("title", Value::scalar(title->text + ", with the faults that a search found", true));
   return document;
 }
 
-Value with_schedule(const Exploration& exploration, SearchWorkload workload, const Schedule& schedule,
-                    std::optional<Time> cut_at = std::nullopt) {
-  const Roster& roster = exploration.searched.of(workload).quick.roster;
-  Value document =
-      with_faults(exploration, workload, as_faults(schedule, roster, exploration.adversary.layered), cut_at);
-  if (const auto seed = seed_of(schedule)) document.set("seed", Value::scalar(fmt::format("{}", *seed)));
+FaultList faults_in(const Value& document) {
+  const Value* written = document.find("faults");
+  return written ? written->items : FaultList();
+}
+
+Value with_case(Value document, const FaultCase& faults) {
+  document.set("seed", Value::scalar(fmt::format("{}", faults.seed)));
+  document.set("faults", Value::list(faults.faults));
   return document;
+}
+
+/// The document's own faults, and then those of the schedule.
+FaultCase case_with(const Value& document, const Schedule& schedule, const Scenario& scenario, bool layered) {
+  FaultCase all{faults_in(document), seed_of(schedule).value_or(scenario.seed)};
+  Value added = as_faults(schedule, scenario, layered);
+  for (Value& fault : added.items) all.faults.push_back(std::move(fault));
+  return all;
 }
 
 std::string page(const ExplorationOptions& request, const Value& document) {
@@ -87,9 +94,9 @@ std::string page(const ExplorationOptions& request, const Value& document) {
 }
 
 SearchName name_of_search(const ExplorationOptions& request, const Scenario& scenario, const Adversary& adversary) {
-  const std::string settings =
-      fmt::format("{} {} {} {} {}", write_yaml(scenario.resolved), static_cast<int>(adversary.links), request.method,
-                  adversary.group.name, join_text(adversary.excluded, ","));
+  const std::string settings = fmt::format(
+      "{} {} {} {} {} {}", write_yaml(scenario.resolved), static_cast<int>(adversary.links), request.method,
+      adversary.group.name, join_text(adversary.excluded, ","), join_text(adversary.without_generators, ","));
   return {CONCLAVE_VERSION, adversary.byzantine, request.seed, hash128(settings + scenario.python_hash).text()};
 }
 
@@ -124,66 +131,57 @@ std::size_t count_faults(const Schedule& schedule) {
   return schedule.size() - (seed_of(schedule) ? 1 : 0);
 }
 
-/// Shrinks the counterexample and finds its point of no return, as far as time allows.
-Json describe(const Exploration& exploration, Counterexample found) {
-  const ExplorationOptions& request = exploration.request;
+/// Shrinks the schedule as far as time allows. `faults` has the entries of the file as one text.
+Json shrink_schedule(const Exploration& exploration, Counterexample found) {
   const SearchVariant& variant = exploration.searched.of(found.workload);
   const Scenario& scenario = variant.quick;
   const Run run(scenario);
-  ScheduleRunner runner(scenario, variant.extended, run, exploration.adversary.layered);
+  ScheduleRunner runner(variant, run, exploration.adversary.layered);
   const std::size_t before = count_faults(found.schedule);
-  const Schedule& schedule = found.schedule;
-  bool shrunk = false;
-  std::optional<NoReturn> no_return;
+  bool shrunk = true;
   runner.stop_when([&control = exploration.control] { return control.should_stop(kShrinkGraceSeconds); });
   try {
     shrink(runner, found);
-    shrunk = true;
-    no_return = point_of_no_return(runner, schedule);
   } catch (const ExecutionStopped&) {
-    no_return.reset();
+    shrunk = false;
   }
-  const std::string& check = scenario.checks[found.check].name;
-  const Value faults = as_faults(schedule, scenario.roster, exploration.adversary.layered);
-  Json out{{"check", check},
+  const Value document = searched_document(exploration.request, exploration.inputs, variant, variant.extended_stop);
+  const FaultCase failing = case_with(document, found.schedule, scenario, exploration.adversary.layered);
+  Json out{{"check", scenario.checks[found.check].name},
            {"detail", found.detail},
-           {"deviations", count_faults(schedule)},
+           {"deviations", count_faults(found.schedule)},
            {"before_shrinking", before},
            {"shrunk", shrunk},
-           {"faults", Json::array()}};
-  for (const Value& fault : faults.items) out["faults"].push_back(flow_text(fault));
-  Value document = with_schedule(exploration, found.workload, schedule, found.cut_at);
-  if (const auto seed = seed_of(schedule)) out["seed"] = *seed;
-  out["workload"] = kSearchWorkloadNames[index(found.workload)];
-  expect_failure(document, check, found.detail);
-  if (no_return) {
-    Value& expect = *document.find("expect");
-    expect.set("lost_from", Value::scalar(text(no_return->at - kStartOfRun)));
-    out["no_return_s"] = seconds(no_return->at);
-    out["no_return_ns"] = (no_return->at - kStartOfRun).count();
-    out["continuations"] = no_return->continuations;
-    if (no_return->last_good) {
-      const Time end = *no_return->last_good + Duration(1);
-      Value good = with_faults(exploration, found.workload, runner.faults_until(schedule, end, no_return->good_number));
-      good.set("seed", Value::scalar(fmt::format("{}", runner.seed_until(schedule, no_return->good_number))));
-      out["last_good_s"] = seconds(*no_return->last_good);
-      out["good_scenario"] = page(request, good);
-      expect.set("good", Value::scalar(std::filesystem::path(good_file(request.out)).filename(), true));
-    }
-  }
-  out["scenario"] = page(request, document);
+           {"generator", found.generator.empty() ? Json() : Json(found.generator)},
+           {"workload", kSearchWorkloadNames[index(found.workload)]}};
+  out["execution"] = {{"check", found.check},
+                      {"workload", index(found.workload)},
+                      {"faults", flow_text(Value::list(failing.faults))},
+                      {"seed", failing.seed},
+                      {"stop_ns", found.stop_at.count()}};
+  if (found.cut_at) out["execution"]["cut_ns"] = nanoseconds(*found.cut_at);
   return out;
 }
 
-/// Writes the scenario of the execution that crashed, if it is known, and throws std::runtime_error.
+/// Writes the scenario of an execution that crashed, and throws std::runtime_error.
+[[noreturn]] void report_crash(const ExplorationOptions& request, const std::string& message, const Value& document) {
+  write_file(request.out, page(request, document));
+  throw std::runtime_error(
+      fmt::format("{}\n      = reproduce: {} run {}", message, program_name(), shell_word(request.out)));
+}
+
 [[noreturn]] void report_crash(const Exploration& exploration, const SearchCrash& crash, std::uint64_t schedules) {
-  std::string message = fmt::format("an execution crashed after {} schedules: {}", schedules, crash.cause);
-  if (crash.schedule) {
-    const ExplorationOptions& request = exploration.request;
-    write_file(request.out, page(request, with_schedule(exploration, crash.workload, *crash.schedule)));
-    message += fmt::format("\n      = reproduce: {} run {}", program_name(), shell_word(request.out));
-  }
-  throw std::runtime_error(message);
+  const std::string message = fmt::format("an execution crashed after {} schedules: {}", schedules, crash.cause);
+  if (!crash.schedule) throw std::runtime_error(message);
+  const SearchVariant& variant = exploration.searched.of(crash.workload);
+  const Value document = searched_document(exploration.request, exploration.inputs, variant, variant.extended_stop);
+  report_crash(exploration.request, message,
+               with_case(document, case_with(document, *crash.schedule, variant.quick, exploration.adversary.layered)));
+}
+
+[[noreturn]] void report_early_crash(const ExplorationOptions& request, const std::exception& cause,
+                                     const Value& document) {
+  report_crash(request, fmt::format("an execution crashed before the search: {}", cause.what()), document);
 }
 
 Json fault_model_json(const Adversary& adversary) {
@@ -205,16 +203,10 @@ Json fault_model_json(const Adversary& adversary) {
   return model;
 }
 
-/// Runs in a child process, because the run that confirms a counterexample needs another SimGrid engine. Returns the
-/// result as JSON.
-std::string run_search(const Exploration& exploration, const SearchOptions& options) {
+/// Without `found`.
+Json search_report(const Exploration& exploration, const SearchResult& result) {
   const auto& [request, inputs, searched, control, survey, adversary] = exploration;
-  hear_interrupts();
   const Scenario& scenario = searched.concurrent.quick;
-  const SearchResult result = search({searched, adversary, control}, options);
-  const double seconds_taken = control.elapsed_s();
-  if (result.crash) report_crash(exploration, *result.crash, result.state.schedules);
-
   Json situations = Json::object();
   for (std::size_t i = 0; i < kSituations; i++)
     situations[std::string(describe(static_cast<CoverageGoal>(i)))] = result.state.situations[i];
@@ -233,39 +225,50 @@ std::string run_search(const Exploration& exploration, const SearchOptions& opti
               {"tried", std::move(tried)},
               {"not_tried", std::move(not_tried)},
               {"relaxed", searched.relaxed},
-              {"search_s", seconds_taken},
+              {"changed", searched.changed},
+              {"search_s", control.elapsed_s()},
               {"warnings", search_warnings(scenario, survey, adversary, result)},
               {"interrupted", interrupt_asked.load()}};
   if (searched.losses_removed)
     report["warnings"].push_back(
         fmt::format("the scenario's `loss` and `partition` faults were left out, because {}; --lossy keeps them",
                     needs_timely_gossip(scenario).value_or(needs_reliable_links(scenario).value_or(""))));
-  if (result.found) report["found"] = describe(exploration, *result.found);
+  return report;
+}
+
+/// Runs in a child process, because the run that confirms a counterexample needs another SimGrid engine. Returns the
+/// result as JSON.
+std::string run_search(const Exploration& exploration, const SearchOptions& options) {
+  hear_interrupts();
+  const SearchResult result = search({exploration.searched, exploration.adversary, exploration.control}, options);
+  if (result.crash) report_crash(exploration, *result.crash, result.state.schedules);
+  Json report = search_report(exploration, result);
+  if (result.found) report["found"] = shrink_schedule(exploration, *result.found);
   return json_line(report);
 }
 
-/// Checks that the counterexample fails on the timed engine, and adds the events at the point of no return. Returns
-/// false if an interrupt or the time limit came first.
-bool confirm(const std::string& file, const SearchControl& control, Json& found) {
+/// Whether the check fails on the timed engine; nothing if an interrupt or the time limit came first. If it does, and
+/// there is a point of no return, adds the events at that point.
+std::optional<bool> confirm(const std::string& text, const std::string& file, const SearchControl& control,
+                            Json& found) {
   const Scratch scratch;
   const std::filesystem::path folder = scratch.path() / "run";
   const bool explains = found.contains("no_return_ns");
   const auto run_and_explain = [&] {
     // Not from the file: an earlier one at that path was read before, and the input record would return its content.
-    const Loaded loaded = load_scenario_text(found["scenario"].get<std::string>(), file);
+    const Loaded loaded = load_scenario_text(text, file);
     if (!loaded.scenario) throw std::runtime_error(loaded.errors);
     Json run = run_scenario(*loaded.scenario, {explains ? folder : std::filesystem::path(), Recording::Trace::plain});
     if (explains) run["no_return"] = what_happened(CausalTrace(folder / kTraceFile), found["no_return_ns"]);
     return json_line(run);
   };
   const auto answer = control.in_child(run_and_explain, kConfirmGraceSeconds);
-  if (!answer) return false;
+  if (!answer) return std::nullopt;
   const Json run = parse_json<Json>(*answer);
   const auto& checks = run["checks"];
   if (std::none_of(checks.begin(), checks.end(),
                    [&](const Json& check) { return check["name"] == found["check"] && check["verdict"] == "fail"; }))
-    throw std::logic_error(
-        fmt::format("{} fails `{}` in the search but not in a timed run", file, found["check"].get<std::string>()));
+    return false;
   if (explains) found["no_return"] = run["no_return"];
   return true;
 }
@@ -281,71 +284,180 @@ void check_outputs(const ExplorationOptions& request, const Scenario& scenario, 
   check_output_of(scenario, inputs, request.state, OutputKind::search_state, "--state");
 }
 
-/// Writes the files of the report's counterexample and confirms it. Returns false after an interrupt.
-bool publish(const ExplorationOptions& request, const SearchControl& control, Json& report) {
-  Json& found = report["found"];
-  const std::string& out = request.out;
-  write_file(out, found["scenario"].get<std::string>());
-  const bool confirmed = confirm(out, control, found);
-  const std::string unconfirmed = out + " holds a counterexample that no timed run has confirmed yet";
+/// Adds to `found` what every counterexample has.
+void describe_file(const ExplorationOptions& request, const FaultList& faults, const std::vector<std::string>& causes,
+                   Json& found) {
+  found["faults"] = Json::array();
+  for (const Value& fault : faults) found["faults"].push_back(flow_text(fault));
+  found["causes"] = causes;
+  found["scenario"] = request.out;
+  found["repeat"] = fmt::format("{} run {}", program_name(), shell_word(request.out));
+}
+
+/// Writes the counterexample and returns its text. `found` gets its description.
+std::string write_counterexample(const Exploration& exploration, const SearchVariant& variant,
+                                 const ExactCounterexample& exact, Json& found) {
+  const ExplorationOptions& request = exploration.request;
+  Value document =
+      with_case(searched_document(request, exploration.inputs, variant, exact.stop_at, exact.cut_at), exact.failing);
+  found["detail"] = exact.detail;
+  if (exact.failing.seed != variant.quick.seed) found["seed"] = exact.failing.seed;
+  describe_file(request, exact.failing.faults, exact.causes, found);
+  expect_failure(document, found["check"], exact.detail, exact.causes);
+  if (const std::optional<NoReturn>& no_return = exact.no_return) {
+    Value& expect = *document.find("expect");
+    expect.set("lost_from", Value::scalar(text(no_return->at - kStartOfRun)));
+    found["no_return_s"] = seconds(no_return->at);
+    found["no_return_ns"] = nanoseconds(no_return->at);
+    found["continuations"] = kContinuations;
+    if (no_return->last_good) {
+      const std::string good = good_file(request.out);
+      const Value searched = searched_document(request, exploration.inputs, variant, exact.stop_at);
+      write_file(good, page(request, with_case(searched, no_return->good)));
+      expect.set("good", Value::scalar(std::filesystem::path(good).filename(), true));
+      found["last_good_s"] = seconds(*no_return->last_good);
+      found["good_scenario"] = good;
+      found["compare"] = fmt::format("{} report {} {}", program_name(), shell_word(request.out), shell_word(good));
+    }
+  }
+  std::string written = page(request, document);
+  write_file(request.out, written);
+  return written;
+}
+
+/// The `execution` of shrink_schedule().
+ExactCounterexample as_found(const Json& execution, const std::string& detail) {
+  Diagnostics none;
+  ExactCounterexample found;
+  found.failing = {parse_yaml(execution["faults"].get<std::string>(), none).value_or(Value()).items, execution["seed"]};
+  found.detail = detail;
+  found.stop_at = Duration(execution["stop_ns"].get<Duration::rep>());
+  if (execution.contains("cut_ns")) found.cut_at = Time(Duration(execution["cut_ns"].get<Duration::rep>()));
+  return found;
+}
+
+void warn_of_unfinished_shrinking(const std::string& out, Json& report) {
+  if (report["found"]["shrunk"] == false)
+    report["warnings"].push_back(fmt::format(
+        "a limit of time or work ended the shrinking; continue with `{} shrink {}`", program_name(), shell_word(out)));
+}
+
+/// Makes the report's counterexample exact, writes its files and confirms it. Returns false after an interrupt.
+bool publish(const Exploration& exploration, Json& report) {
+  const auto& [request, inputs, searched, control, survey, adversary] = exploration;
+  Json schedule = std::move(report["found"]);
+  const Json execution = std::move(schedule["execution"]);
+  schedule.erase("execution");
+  const SearchVariant& variant = searched.of(static_cast<SearchWorkload>(execution["workload"].get<int>()));
+  const ExactCounterexample inexact = as_found(execution, schedule["detail"]);
+  const FaultList own = faults_in(searched_document(request, inputs, variant, variant.extended_stop));
+  const std::optional<ExactCounterexample> exact =
+      make_exact({variant.quick, execution["check"], &variant}, inexact.failing,
+                 {adversary.links != LinkAssumption::timely, &own, control.time_left(kShrinkGraceSeconds)}, control);
+  Json found;
+  std::string written;
+  std::optional<bool> confirmed = false;
+  for (const ExactCounterexample* tried : {exact ? &*exact : nullptr, &inexact}) {
+    if (!tried || confirmed != false) continue;
+    found = schedule;
+    found["shrunk"] = schedule["shrunk"] == true && tried->complete;
+    written = write_counterexample(exploration, variant, *tried, found);
+    confirmed = confirm(written, request.out, control, found);
+  }
+  const std::string check = found["check"];
+  if (confirmed == false)
+    throw std::logic_error(fmt::format("{} fails `{}` in the search but not in a timed run", request.out, check));
+  const std::string unconfirmed = request.out + " holds a counterexample that no timed run has confirmed yet";
   if (!confirmed && interrupt_asked) {
     fmt::print(stderr, "{}\n", unconfirmed);
     return false;
   }
-  if (found["shrunk"] == false)
-    report["warnings"].push_back(fmt::format("the time limit ended the shrinking; continue with `{} shrink {}`",
-                                             program_name(), shell_word(out)));
+  found["confirmed"] = confirmed.has_value();
+  found["held"] = test_robustness(written, request.out, check, control.time_left(kConfirmGraceSeconds));
+  report["found"] = std::move(found);
+  warn_of_unfinished_shrinking(request.out, report);
   if (!confirmed) report["warnings"].push_back(unconfirmed);
-  found["confirmed"] = confirmed;
-  found["scenario"] = out;
-  found["repeat"] = fmt::format("{} run {}", program_name(), shell_word(out));
-  if (found.contains("good_scenario")) {
-    const std::string good = good_file(out);
-    write_file(good, found["good_scenario"].get<std::string>());
-    found["good_scenario"] = good;
-    found["compare"] = fmt::format("{} report {} {}", program_name(), shell_word(out), shell_word(good));
-  }
   return true;
+}
+
+/// The report for a scenario that fails without a search. Returns nothing after an interrupt.
+std::optional<Json> report_written_failure(const Exploration& exploration, const Scenario& scenario,
+                                           const std::string& check) {
+  const ExplorationOptions& request = exploration.request;
+  SearchResult none;
+  none.found.emplace();
+  Json report = search_report(exploration, none);
+  const ShrinkOptions options{.file = request.file,
+                              .overrides = {.set = request.set},
+                              .check = check,
+                              .jobs = request.jobs,
+                              .out = request.out};
+  const std::optional<ShrunkScenario> small =
+      shrink_failure(scenario, exploration.inputs, options, exploration.control);
+  if (!small && interrupt_asked) return std::nullopt;
+  if (!small)
+    throw UserError(fmt::format("{} fails `{}` without a search; use `{} run`", request.file, check, program_name()));
+  write_file(request.out, page(request, small->document));
+  Json& found = report["found"] = {{"check", check},           {"detail", small->detail},   {"deviations", 0},
+                                   {"before_shrinking", 0},    {"shrunk", small->complete}, {"generator", nullptr},
+                                   {"workload", "as_written"}, {"confirmed", true},         {"held", small->held}};
+  describe_file(request, faults_in(small->document), small->causes, found);
+  warn_of_unfinished_shrinking(request.out, report);
+  return report;
+}
+
+/// Returns nothing after an interrupt.
+std::optional<WrittenRun> check_as_written(const ExplorationOptions& request, const InputRecord& inputs,
+                                           const Scenario& scenario, const SearchControl& control) {
+  try {
+    return run_as_written(scenario, control);
+  } catch (const std::runtime_error& error) {
+    Value document = own_document(request.file, request.set);
+    move_document(document, scenario, inputs, request.out);
+    report_early_crash(request, error, document);
+  }
+}
+
+/// The execution of the survey of timers that crashed.
+Value survey_document(const ExplorationOptions& request, const InputRecord& inputs, const SearchVariant& variant,
+                      const SurveyCrash& crash) {
+  const Duration stop_at = std::clamp(2 * (crash.at - kStartOfRun), variant.quick.stop_at, kLongestDuration);
+  const Value document = searched_document(request, inputs, variant, stop_at);
+  Schedule deaf;
+  if (crash.cut_off != 0) deaf.push_back({.act = Deviation::Act::lose, .others = crash.cut_off});
+  Value crashing = with_case(document, case_with(document, deaf, variant.quick, false));
+  // Losses end at `heal_at`, and those of the survey never do.
+  if (crash.cut_off != 0 && crash.at >= Time(variant.quick.heal_at)) remove_key(crashing, "heal_at");
+  return crashing;
 }
 
 /// Loads the scenario again with all workloads, and with time for its timers. Returns nothing after an interrupt.
 std::optional<SearchScenario> load_with_timers(const ExplorationOptions& request, const SearchControl& control,
-                                               const InputRecord& inputs, std::vector<Duration>& timeouts) {
-  SearchScenarioOptions loading{request.set, request.requests, request.faults.links == LinkAssumption::lossy};
-  const Scenario scenario = load_for_search(request.file, loading).concurrent.quick;
-  check_outputs(request, scenario, inputs);
-  const std::string group = attacked_group(scenario, request.faults.group).name;
-  hear_interrupts();
-  const std::optional<TimerSurvey> timers = survey_timers(scenario, group, control);
+                                               const InputRecord& inputs, const SearchVariant& first,
+                                               std::vector<Duration>& timeouts) {
+  std::optional<TimerSurvey> timers;
+  try {
+    timers = survey_timers(first, attacked_group(first.quick, request.faults.group).name, control);
+  } catch (const SurveyCrash& crash) {
+    report_early_crash(request, crash, survey_document(request, inputs, first, crash));
+  }
   if (interrupt_asked) return std::nullopt;
   if (!timers)
     throw UserError(request.file + ": one execution takes longer than --seconds allows for the whole search");
   timeouts = timers->timeouts;
+  SearchScenarioOptions loading{request.set, request.requests, request.faults.links == LinkAssumption::lossy};
   // Over timely links no fault outlasts a timer anyway.
-  if (adversary_of(scenario, request.faults, 0).links != LinkAssumption::timely)
+  if (adversary_of(first.quick, request.faults, 0).links != LinkAssumption::timely)
     loading.least_heal_at = timers->heal_at;
   loading.paced = !request.faults.leaves_out(SearchedFault::late_requests);
   return load_for_search(request.file, loading);
 }
 
-}  // namespace
-
-std::optional<Json> explore(const ExplorationOptions& request, const ExplorationMonitor& monitor) {
-  const InputRecord inputs;
-  require_scenario(request.file);
-  const SearchControl control(monitor, request.seconds);
-  std::vector<Duration> timeouts;
-  const std::optional<SearchScenario> searched = load_with_timers(request, control, inputs, timeouts);
-  if (!searched) return std::nullopt;
-  const Scenario& scenario = searched->concurrent.quick;
-  const std::optional<Survey> survey = survey_scenario(searched->concurrent, request.set, control);
-  if (!survey) return std::nullopt;
-  Adversary adversary = adversary_of(scenario, request.faults, survey->hosts_down);
-  adversary.timeouts = std::move(timeouts);
-  if (!searched->paced && adversary.allows(SearchedFault::late_requests))
-    adversary.excluded[index(SearchedFault::late_requests)] = "no workload has several requests before `heal_at`";
-
-  SearchOptions options{.has_views = survey->has_views, .seed = request.seed, .jobs = request.jobs};
+/// Returns nothing after an interrupt.
+std::optional<Json> search_and_publish(const Exploration& exploration) {
+  const auto& [request, inputs, searched, control, survey, adversary] = exploration;
+  const Scenario& scenario = searched.concurrent.quick;
+  SearchOptions options{.has_views = survey.has_views, .seed = request.seed, .jobs = request.jobs};
   options.method =
       static_cast<SearchMethod>(std::ranges::find(kSearchMethods, request.method) - kSearchMethods.begin());
   if (request.schedules > 0) options.schedules = request.schedules;
@@ -353,8 +465,9 @@ std::optional<Json> explore(const ExplorationOptions& request, const Exploration
   const std::optional<SearchState> known = saved_state(request, name, scenario.roster.size());
   if (known) options.known = &*known;
   if (!request.state.empty())
-    options.remember = [&](const SearchState& state) { write_file(request.state, write_state(state, name)); };
-  const Exploration exploration{request, inputs, *searched, control, *survey, adversary};
+    options.remember = [&file = request.state, &name](const SearchState& state) {
+      write_file(file, write_state(state, name));
+    };
   const auto search_or_output_error = [&] {
     try {
       return run_search(exploration, options);
@@ -367,8 +480,48 @@ std::optional<Json> explore(const ExplorationOptions& request, const Exploration
   if (!answer) throw UserError(request.file + ": an execution was still running well after --seconds, and was killed");
   Json report = parse_json<Json>(*answer);
   if (report.contains("output_error")) throw UserError(report["output_error"].get<std::string>());
-  if (report.contains("found") && !publish(request, control, report)) return std::nullopt;
+  if (report.contains("found") && !publish(exploration, report)) return std::nullopt;
   return report;
+}
+
+}  // namespace
+
+std::optional<Json> explore(const ExplorationOptions& request, const ExplorationMonitor& monitor) {
+  const InputRecord inputs;
+  require_scenario(request.file);
+  const SearchControl control(monitor, request.seconds);
+  const SearchScenario first =
+      load_for_search(request.file, {request.set, request.requests, request.faults.links == LinkAssumption::lossy});
+  check_outputs(request, first.concurrent.quick, inputs);
+  const Adversary planned = adversary_of(first.concurrent.quick, request.faults, 0);
+  hear_interrupts();
+  const std::optional<WrittenRun> written = check_as_written(request, inputs, first.written, control);
+  if (!written) return std::nullopt;
+  if (!written->violated.empty()) {
+    Survey none;
+    none.warnings = written->warnings;
+    return report_written_failure({request, inputs, first, control, none, planned}, first.written, written->violated);
+  }
+  std::vector<Duration> timeouts;
+  const std::optional<SearchScenario> searched = load_with_timers(request, control, inputs, first.concurrent, timeouts);
+  if (!searched) return std::nullopt;
+  const SearchVariant& variant = searched->concurrent;
+  const Scenario& scenario = variant.quick;
+  std::optional<Survey> survey;
+  try {
+    survey = survey_scenario(variant, *written, control);
+  } catch (const UserError&) {
+    throw;
+  } catch (const std::runtime_error& error) {
+    report_early_crash(request, error, searched_document(request, inputs, variant, scenario.stop_at));
+  }
+  if (!survey) return std::nullopt;
+  Adversary adversary = adversary_of(scenario, request.faults, survey->hosts_down);
+  adversary.timeouts = std::move(timeouts);
+  if (!searched->paced && adversary.allows(SearchedFault::late_requests))
+    adversary.excluded[index(SearchedFault::late_requests)] = "no workload has several requests before `heal_at`";
+
+  return search_and_publish({request, inputs, *searched, control, *survey, adversary});
 }
 
 }  // namespace conclave

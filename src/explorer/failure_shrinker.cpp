@@ -7,8 +7,8 @@
 
 #include "core/json.hpp"
 #include "explorer/counterexample_file.hpp"
+#include "explorer/exact_counterexample.hpp"
 #include "explorer/shrink_scenario.hpp"
-#include "process/interrupt.hpp"
 #include "process/jobs.hpp"
 #include "run/judged_run.hpp"
 #include "scenario/yaml.hpp"
@@ -18,6 +18,9 @@ namespace conclave {
 namespace {
 
 using Json = nlohmann::ordered_json;
+
+/// How long the last stages may outlast the time limit of the control.
+constexpr double kLastStagesGraceSeconds = 2;
 
 /// The check and its subject, without the event numbers, which differ from run to run.
 Json reason_of(const Json& check) {
@@ -33,8 +36,7 @@ std::size_t fault_count(const Value& document) {
 
 class FailureShrinker {
  public:
-  FailureShrinker(const ShrinkOptions& options, const std::function<void(std::uint64_t)>& progress)
-      : options_(options), progress_(progress) {}
+  FailureShrinker(const ShrinkOptions& options, const SearchControl& control) : options_(options), control_(control) {}
 
   std::optional<ShrunkScenario> shrink(const Scenario& scenario, const InputRecord& inputs) {
     Value document = own_document(options_.file, options_.overrides.set);
@@ -48,13 +50,40 @@ class FailureShrinker {
     if (check_.is_null()) return std::nullopt;
     reason_ = reason_of(check_);
     Value small = shrink_document(document, scenario.roster, [this](const auto& all) { return first_that_fails(all); });
-    const std::string name = check_["name"], detail = check_["detail"];
-    const std::size_t faults = fault_count(small);
-    expect_failure(small, name, detail);
-    return ShrunkScenario{std::move(small), name, detail, fault_count(document), faults, runs_};
+    ShrunkScenario shrunk{std::move(small), check_["name"], check_["detail"], fault_count(document)};
+    shrunk.complete = !control_.should_stop();
+    make_faults_exact(shrunk);
+    shrunk.faults = fault_count(shrunk.document);
+    shrunk.runs = runs_;
+    shrunk.held = test_robustness(write_yaml(shrunk.document), options_.out, shrunk.check, time_left());
+    expect_failure(shrunk.document, shrunk.check, shrunk.detail, shrunk.causes);
+    return shrunk;
   }
 
  private:
+  Duration time_left() const { return std::min(options_.time_limit, control_.time_left(kLastStagesGraceSeconds)); }
+
+  /// Changes nothing unless a timed run confirms the result.
+  void make_faults_exact(ShrunkScenario& shrunk) {
+    const Loaded loaded = load_scenario_text(write_yaml(shrunk.document), options_.out);
+    if (!loaded.scenario || fault_count(shrunk.document) == 0 || control_.should_stop()) return;
+    const Scenario& scenario = *loaded.scenario;
+    const auto check = std::ranges::find(scenario.checks, shrunk.check, &CheckerCatalog::Chosen::name);
+    if (check == scenario.checks.end()) return;
+    const std::optional<ExactCounterexample> exact =
+        make_exact({scenario, static_cast<std::uint32_t>(check - scenario.checks.begin())},
+                   {shrunk.document.find("faults")->items, scenario.seed}, {.time_limit = time_left()}, control_);
+    if (!exact) return;
+    Value document = shrunk.document;
+    document.set("faults", Value::list(exact->failing.faults));
+    const Json confirmed = failing_check(document);
+    if (confirmed.is_null()) return;
+    shrunk.document = std::move(document);
+    shrunk.detail = confirmed["detail"];
+    shrunk.causes = exact->causes;
+    shrunk.complete = exact->complete;
+  }
+
   Json failing_check(const Value& document) {
     const auto run = run_job([&] { return judge(document); }, {.time_limit = options_.time_limit});
     return run ? failing(*run) : Json();
@@ -85,9 +114,9 @@ class FailureShrinker {
 
   /// Runs the candidates in parallel batches. The first in their order wins, so the number of jobs changes nothing.
   std::optional<std::size_t> first_that_fails(const std::vector<Value>& documents) {
-    progress_(runs_);
+    control_.show_progress(runs_);
     std::optional<std::size_t> first;
-    for (std::size_t next = 0; next < documents.size() && !first && !interrupt_asked; next += options_.jobs) {
+    for (std::size_t next = 0; next < documents.size() && !first && !control_.should_stop(); next += options_.jobs) {
       const auto job = [&](std::size_t number) { return judge(documents[next + number]); };
       const std::size_t batch = std::min<std::size_t>(options_.jobs, documents.size() - next);
       run_jobs(batch, {options_.jobs, options_.time_limit}, job, [&](JobResult&& ended) {
@@ -101,7 +130,7 @@ class FailureShrinker {
   }
 
   const ShrinkOptions& options_;
-  const std::function<void(std::uint64_t)>& progress_;
+  const SearchControl& control_;
   Json reason_;  ///< null until the original scenario has failed
   Json check_;   ///< of the last accepted candidate
   std::uint64_t runs_ = 0;
@@ -110,9 +139,8 @@ class FailureShrinker {
 }  // namespace
 
 std::optional<ShrunkScenario> shrink_failure(const Scenario& scenario, const InputRecord& inputs,
-                                             const ShrinkOptions& options,
-                                             const std::function<void(std::uint64_t)>& progress) {
-  return FailureShrinker(options, progress).shrink(scenario, inputs);
+                                             const ShrinkOptions& options, const SearchControl& control) {
+  return FailureShrinker(options, control).shrink(scenario, inputs);
 }
 
 }  // namespace conclave

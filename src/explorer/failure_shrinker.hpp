@@ -4,10 +4,12 @@
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
-#include <functional>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "explorer/search_control.hpp"
 #include "scenario/input_files.hpp"
 #include "scenario/load.hpp"
 
@@ -29,13 +31,15 @@ struct ShrunkScenario {
   std::size_t faults_before = 0;
   std::size_t faults = 0;
   std::uint64_t runs = 0;
+  bool complete = true;  ///< no limit ended the shrinking
+  std::vector<std::string> causes{};
+  nlohmann::ordered_json held{};  ///< see test_robustness()
 };
 
-/// `scenario` is the file, loaded with the overrides while `inputs` recorded. Calls `progress` with the number of runs.
-/// After an interrupt it returns the smallest scenario so far. Returns nothing if the scenario does not fail, or if an
-/// interrupt came first.
+/// `scenario` is the file, loaded with the overrides while `inputs` recorded. The control's progress counts runs. After
+/// an interrupt or its time limit, it returns the smallest scenario so far. Returns nothing if the scenario does not
+/// fail, or if an interrupt came first.
 std::optional<ShrunkScenario> shrink_failure(const Scenario& scenario, const InputRecord& inputs,
-                                             const ShrinkOptions& options,
-                                             const std::function<void(std::uint64_t)>& progress);
+                                             const ShrinkOptions& options, const SearchControl& control);
 
 }  // namespace conclave

@@ -5,7 +5,8 @@ namespace conclave {
 std::optional<SearchedFault> fault_of(const Deviation& deviation) {
   using Act = Deviation::Act;
   if (deviation.act == Act::reseed) return std::nullopt;
-  if (deviation.lies()) return SearchedFault::byzantine;
+  if (deviation.act == Act::skew) return SearchedFault::clock_faults;
+  if (deviation.byzantine()) return SearchedFault::byzantine;
   if (deviation.of_disk()) return SearchedFault::disk_faults;
   if (deviation.act == Act::restart) return SearchedFault::restarts;
   if (deviation.act == Act::pause) return SearchedFault::pauses;

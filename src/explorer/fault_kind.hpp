@@ -22,10 +22,11 @@ enum class SearchedFault : std::uint8_t {
   disk_faults,
   byzantine,
   late_requests,  ///< the paced workload
+  clock_faults,
 };
-inline constexpr std::array<std::string_view, 10> kSearchedFaults{
-    "losses",   "delays", "duplicates",  "partitions", "one_way_partitions",
-    "restarts", "pauses", "disk_faults", "byzantine",  "late_requests"};
+inline constexpr std::array<std::string_view, 11> kSearchedFaults{
+    "losses", "delays",      "duplicates", "partitions",    "one_way_partitions", "restarts",
+    "pauses", "disk_faults", "byzantine",  "late_requests", "clock_faults"};
 
 /// Indexed by SearchedFault.
 template <class T>

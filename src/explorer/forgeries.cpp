@@ -1,11 +1,12 @@
 #include "explorer/forgeries.hpp"
 
 #include <algorithm>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "core/field_transplant.hpp"
-#include "explorer/schedule_generator.hpp"
+#include "explorer/sampler.hpp"
 #include "explorer/timed_faults.hpp"
 
 namespace conclave {
@@ -52,12 +53,13 @@ std::string_view draw_false_word(codec::FieldKind kind, Random& random) {
 }
 
 /// An even choice among kinds, or one of the last to appear, because only faults cause those.
-const InjectionPoint* draw_forged_message(std::span<const InjectionPoint> points, AgentSet liars,
+const InjectionPoint* draw_forged_message(std::span<const InjectionPoint> points, AgentSet byzantine,
                                           const Adversary& adversary, Random& random) {
   std::vector<const InjectionPoint*> left;
   std::vector<const RecordType*> kinds;
   for (const InjectionPoint& point : points) {
-    if (point.of_layer || !adversary.is_candidate(point.from) || !adversary.admits(liars | only(point.from))) continue;
+    if (point.of_layer || !adversary.is_candidate(point.from) || !adversary.admits(byzantine | only(point.from)))
+      continue;
     left.push_back(&point);
     if (std::ranges::find(kinds, point.kind) == kinds.end()) kinds.push_back(point.kind);
   }
@@ -71,33 +73,35 @@ const InjectionPoint* draw_forged_message(std::span<const InjectionPoint> points
 
 }  // namespace
 
-std::optional<Schedule> with_forgery(const Schedule& schedule, std::span<const InjectionPoint> points,
-                                     const Roster& roster, const Adversary& adversary, Duration hop, Random& random) {
-  const auto chance = [&random](std::uint64_t percent) { return random.below(100) < percent; };
-  Schedule forged = schedule;
+std::optional<Schedule> with_forgery(const GeneratorInput& input) {
+  const auto& [parent, execution, roster, adversary, hop, random] = input;
+  if (adversary.byzantine == 0) return std::nullopt;
+  Sampler sampler(random);
+  Schedule forged = parent;
   // An earlier forgery would fix the choice of the Byzantine agent, and may be what receivers reject.
-  if (chance(70)) std::erase_if(forged, [](const Deviation& each) { return each.act == Deviation::Act::alter; });
-  AgentSet liars = liars_of(forged);
-  const InjectionPoint* point = draw_forged_message(points, liars, adversary, random);
+  if (sampler.chance(70))
+    std::erase_if(forged, [](const Deviation& each) { return each.act == Deviation::Act::alter; });
+  AgentSet byzantine = byzantine_agents(forged);
+  const InjectionPoint* point = draw_forged_message(execution.injection_points, byzantine, adversary, random);
   if (!point) return std::nullopt;
   std::vector<ForgedField> fields;
   list_fields(*point->sample, "", 0, fields);
   if (fields.empty()) return std::nullopt;
-  const ForgedField& field = fields[random.below(fields.size())];
+  const ForgedField& field = sampler.any(fields);
   Deviation alteration{.act = Deviation::Act::alter,
                        .kind = point->kind,
-                       .view = chance(50) ? point->view : NumberFilter{},
+                       .view = sampler.chance(50) ? point->view : NumberFilter{},
                        .field = FieldPath(field.path),
                        .says = draw_false_word(field.kind, random)};
-  const AgentSet receivers = chance(75) ? everybody(roster) : draw_some(everybody(roster), random);
+  const AgentSet receivers = sampler.chance(75) ? everybody(roster) : sampler.some(everybody(roster));
   AgentSet forgers = only(point->from);
-  liars |= forgers;
+  byzantine |= forgers;
   for (const AgentId id : adversary.candidates) {
-    if (!adversary.admits(liars | only(id)) || !chance(75)) continue;
-    liars |= only(id);
+    if (!adversary.admits(byzantine | only(id)) || !sampler.chance(75)) continue;
+    byzantine |= only(id);
     forgers |= only(id);
   }
-  const bool rushes = chance(35);  // the forgeries arrive before the honest messages of their kind
+  const bool rushes = sampler.chance(35);  // the forgeries arrive before the honest messages of their kind
   for (const AgentId id : adversary.group.agents) {
     alteration.agent = id;
     alteration.others = receivers & ~only(id);

@@ -2,16 +2,12 @@
 #pragma once
 
 #include <optional>
-#include <span>
 
-#include "core/random.hpp"
-#include "explorer/adversary.hpp"
-#include "explorer/schedule_runner.hpp"
+#include "explorer/generators.hpp"
 
 namespace conclave {
 
-/// Forges one of the messages of the schedule's execution. Returns nothing if no agent that may be Byzantine sent any.
-std::optional<Schedule> with_forgery(const Schedule& schedule, std::span<const InjectionPoint> points,
-                                     const Roster& roster, const Adversary& adversary, Duration hop, Random& random);
+/// Forges one of the messages of the parent's execution. Returns nothing if no agent that may be Byzantine sent any.
+std::optional<Schedule> with_forgery(const GeneratorInput& input);
 
 }  // namespace conclave

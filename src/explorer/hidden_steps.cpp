@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "explorer/schedule_generator.hpp"
+#include "explorer/sampler.hpp"
 #include "explorer/timed_faults.hpp"
 
 namespace conclave {
@@ -17,17 +17,16 @@ constexpr std::size_t kHiddenStepsMax = 12;
 /// An agent that returns sooner has missed little.
 constexpr std::int64_t kBehindHops = 20;
 
-class StepHiding {
+class StepHiding : Sampler {
  public:
-  StepHiding(Schedule schedule, const Execution& execution, const Roster& roster, const Adversary& adversary,
-             Duration hop, Random& random)
-      : schedule_(std::move(schedule)),
-        execution_(execution),
-        adversary_(adversary),
-        group_(set_of(adversary.group.agents)),
-        hop_(positive_hop(hop)),
-        random_(random),
-        timed_(execution, roster, adversary, hop, random) {}
+  explicit StepHiding(const GeneratorInput& input)
+      : Sampler(input.random),
+        schedule_(input.parent),
+        execution_(input.execution),
+        adversary_(input.adversary),
+        group_(set_of(input.adversary.group.agents)),
+        hop_(positive_hop(input.hop)),
+        timed_(input) {}
 
   std::optional<Schedule> draw() {
     const NotableStep* step = draw_step();
@@ -38,7 +37,7 @@ class StepHiding {
     if (chance(70)) reconnect();
     cut_off();
     if (chance(35)) withhold_cause();
-    if (adversary_.byzantine > 0 && liars_of(schedule_) == 0 && chance(60)) add_forgetful_twin();
+    if (adversary_.byzantine > 0 && byzantine_agents(schedule_) == 0 && chance(60)) add_forgetful_twin();
     if (chance(adversary_.with_disk != 0 ? 60 : 25)) restart_others();
     return std::move(schedule_);
   }
@@ -96,12 +95,12 @@ class StepHiding {
 
   /// The other agents hear the twin of a Byzantine agent, which has missed something that led to the step.
   void add_forgetful_twin() {
-    const AgentId liar = any(adversary_.candidates);
-    const AgentSet told = others_ & ~only(liar);
-    if (liar == step_.agent || told == 0) return;
+    const AgentId byzantine = any(adversary_.candidates);
+    const AgentSet told = others_ & ~only(byzantine);
+    if (byzantine == step_.agent || told == 0) return;
     const InjectionPoint* cause = latest_message();
     const NumberFilter view = cause ? cause->view : NumberFilter{};
-    Deviation tell{.act = Act::tell, .agent = liar, .others = told};
+    Deviation tell{.act = Act::tell, .agent = byzantine, .others = told};
     if (!view.any() && chance(40)) {
       tell.view.number = view.number + 1;
       tell.further_views = Deviation::kAllFurther;
@@ -112,15 +111,16 @@ class StepHiding {
       if (point.first <= step_.at && point.view == view && !point.of_layer &&
           std::ranges::find(phases, point.kind) == phases.end())
         phases.push_back(point.kind);
-    Deviation miss{.act = Act::miss, .agent = liar, .others = only(step_.agent)};
+    Deviation miss{.act = Act::miss, .agent = byzantine, .others = only(step_.agent)};
     if (!phases.empty() && chance(65))
-      miss = {.act = Act::miss, .agent = liar, .others = group_ & ~only(liar), .kind = any(phases), .view = view};
+      miss = {
+          .act = Act::miss, .agent = byzantine, .others = group_ & ~only(byzantine), .kind = any(phases), .view = view};
     schedule_.push_back(miss);
   }
 
   /// With disks, they lose power instead. If the disks have stalled, that loses every write since then.
   void restart_others() {
-    const AgentSet agents = (chance(75) ? others_ : draw_some(group_, random_)) & ~liars_of(schedule_);
+    const AgentSet agents = (chance(75) ? others_ : some(group_)) & ~byzantine_agents(schedule_);
     const Time at = step_.at + (chance(60) ? hop_ * static_cast<std::int64_t>(1 + random_.below(8))
                                            : timed_.draw_wait(step_.at) / 2);
     if ((agents & adversary_.with_disk) == 0) {
@@ -144,18 +144,11 @@ class StepHiding {
     return latest;
   }
 
-  template <class T>
-  const T& any(const std::vector<T>& list) {
-    return list[random_.below(list.size())];
-  }
-  bool chance(std::uint32_t percent) { return random_.below(100) < percent; }
-
   Schedule schedule_;
   const Execution& execution_;
   const Adversary& adversary_;
   const AgentSet group_;
   const Duration hop_;
-  Random& random_;
   TimedFaults timed_;
   NotableStep step_;
   AgentSet others_ = 0;  ///< the group without the step's agent
@@ -163,9 +156,8 @@ class StepHiding {
 
 }  // namespace
 
-std::optional<Schedule> with_hidden_step(const Schedule& schedule, const Execution& execution, const Roster& roster,
-                                         const Adversary& adversary, Duration hop, Random& random) {
-  return StepHiding(schedule, execution, roster, adversary, hop, random).draw();
+std::optional<Schedule> with_hidden_step(const GeneratorInput& input) {
+  return StepHiding(input).draw();
 }
 
 }  // namespace conclave

@@ -4,15 +4,12 @@
 
 #include <optional>
 
-#include "core/random.hpp"
-#include "explorer/adversary.hpp"
-#include "explorer/schedule_runner.hpp"
+#include "explorer/generators.hpp"
 
 namespace conclave {
 
-/// Hides a step that comes after the schedule's faults have begun, mostly a certificate or a decision. `execution` is
-/// that of the schedule. Returns nothing if there is no such step before `heal_at`.
-std::optional<Schedule> with_hidden_step(const Schedule& schedule, const Execution& execution, const Roster& roster,
-                                         const Adversary& adversary, Duration hop, Random& random);
+/// Hides a step that comes after the parent's faults have begun, mostly a certificate or a decision. Returns nothing if
+/// there is no such step before `heal_at`.
+std::optional<Schedule> with_hidden_step(const GeneratorInput& input);
 
 }  // namespace conclave

@@ -7,7 +7,8 @@
 
 #include "core/disk_events.hpp"
 #include "core/fault_events.hpp"
-#include "explorer/schedule_generator.hpp"
+#include "explorer/generators.hpp"
+#include "explorer/sampler.hpp"
 
 namespace conclave {
 
@@ -93,32 +94,36 @@ std::vector<Deviation> single_power_failures(std::span<const CrashPoint> points,
   return all;
 }
 
-void add_disk_fault(Schedule& schedule, std::span<const CrashPoint> points, const Roster& roster,
-                    const Adversary& adversary, Duration hop, Random& random) {
-  const CrashPoint* point = draw_crash_point(points, adversary.heal_at, random);
-  if (!point) return;
-  const auto chance = [&random](std::uint64_t percent) { return random.below(100) < percent; };
+std::optional<Schedule> with_disk_fault(const GeneratorInput& input) {
+  const auto& [parent, execution, roster, adversary, hop, random] = input;
+  if (adversary.with_disk == 0) return std::nullopt;
+  const CrashPoint* point = draw_crash_point(execution.crash_points, adversary.heal_at, random);
+  if (!point) return std::nullopt;
+  Sampler sampler(random);
+  Schedule schedule = parent;
   const AgentSet peers = disks_of_group(point->agent, roster, adversary) & ~only(point->agent);
   constexpr std::int64_t kHopsDown[] = {1, 3, 30, 300, 3000};
   Deviation failure{.act = Deviation::Act::power_failure, .others = only(point->agent), .at = point->at};
-  if (chance(40)) failure.others |= draw_some(peers, random);
+  if (sampler.chance(40)) failure.others |= sampler.some(peers);
   failure.by = short_downtime(hop) * kHopsDown[random.below(std::size(kHopsDown))];
-  if (chance(20)) {  // it keeps a write unsynced while the other agents continue
+  if (sampler.chance(20)) {  // it keeps a write unsynced while the other agents continue
     failure.act = Deviation::Act::disk_stall;
-    return schedule.push_back(failure);
+    schedule.push_back(failure);
+    return schedule;
   }
-  if (chance(15)) {
+  if (sampler.chance(15)) {
     failure.act = Deviation::Act::process_kill;
   } else {
-    failure.nth.number = chance(60) ? 0 : random.below(point->unsynced + 1);
+    failure.nth.number = sampler.chance(60) ? 0 : random.below(point->unsynced + 1);
   }
   schedule.push_back(failure);
   // Forgetting matters if a peer has missed what was forgotten, and asks again. That peer must not catch up first.
-  if (peers == 0 || point->view.any() || schedule.size() >= kDeviationsMax || !chance(50)) return;
-  const AgentSet behind = draw_some(peers, random);
+  if (peers == 0 || point->view.any() || schedule.size() >= kDeviationsMax || !sampler.chance(50)) return schedule;
+  const AgentSet behind = sampler.some(peers);
   for (const AgentId sender : roster.group_of(point->agent).agents)
     if ((peers & ~behind & only(sender)) != 0 && schedule.size() < kDeviationsMax)
       schedule.push_back({.act = Deviation::Act::lose, .agent = sender, .others = behind, .view = point->view});
+  return schedule;
 }
 
 }  // namespace conclave

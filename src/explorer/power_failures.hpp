@@ -49,8 +49,9 @@ class CrashPoints {
 std::vector<Deviation> single_power_failures(std::span<const CrashPoint> points, const Roster& roster,
                                              const Adversary& adversary, Duration hop);
 
-/// Appends a random stall, process kill or power failure; the last two sometimes with losses in the same view.
-void add_disk_fault(Schedule& schedule, std::span<const CrashPoint> points, const Roster& roster,
-                    const Adversary& adversary, Duration hop, Random& random);
+struct GeneratorInput;
+
+/// Adds a stall, process kill or power failure; the last two sometimes with losses in the same view.
+std::optional<Schedule> with_disk_fault(const GeneratorInput& input);
 
 }  // namespace conclave

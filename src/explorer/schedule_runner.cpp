@@ -5,12 +5,10 @@
 #include <map>
 
 #include "core/hash.hpp"
-#include "core/overlay.hpp"
 #include "core/own_statement.hpp"
-#include "observe/fault_recorder.hpp"
 #include "run/checker_set.hpp"
-#include "run/fault_coverage.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/selection.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -177,22 +175,6 @@ LinkSide side(AgentSet agents, std::uint32_t count) {
   return all;
 }
 
-/// Such faults are tied to the time of one step, or drawn at random. Another seed would move them, so the continuations
-/// of the schedule differ in the size of their jitter instead.
-bool needs_its_seed(const Schedule& schedule) {
-  return std::ranges::any_of(schedule, [](const Deviation& deviation) {
-    return deviation.at != kStartOfRun || deviation.percent < 100 || deviation.act >= Deviation::Act::power_failure;
-  });
-}
-
-/// Without the faults that begin at or after this time. Link faults end there.
-Schedule ended_at(Schedule schedule, Time end) {
-  if (end == kNever) return schedule;
-  std::erase_if(schedule, [end](const Deviation& deviation) { return deviation.at >= end; });
-  for (Deviation& deviation : schedule) deviation.until = std::min(deviation.until, end);
-  return schedule;
-}
-
 AgentSet agents_with_layers(const Scenario& scenario) {
   AgentSet agents = 0;
   for (const GroupSection& group : scenario.groups)
@@ -219,45 +201,54 @@ std::uint32_t Execution::fitness() const {
   return came_to(CoverageGoal::rival_votes) || came_to(CoverageGoal::lonely_decision) ? 1 : 0;
 }
 
-bool Failure::same_as(const Failure& other) const {
-  return check == other.check && verdict.subject.agents == other.verdict.subject.agents &&
-         verdict.subject.things == other.verdict.subject.things;
+ScheduleRunner::ScheduleRunner(const SearchVariant& searched, const Run& run, bool layered)
+    : searched_(searched),
+      scenario_(searched.quick),
+      run_(run),
+      layered_(layered),
+      variant_(scenario_),
+      hop_(longest_latency(run, scenario_.roster)) {
+  variant_.crypto.signatures = SignatureScheme::modelled;  // as large, as slow and as safe, and quicker to compute
 }
 
-ScheduleRunner::ScheduleRunner(const Scenario& scenario, const Scenario& extended, const Run& run, bool layered)
-    : scenario_(scenario), extended_(extended), run_(run), layered_(layered), variant_(scenario) {
-  variant_.crypto.signatures = SignatureScheme::modelled;  // as large, as slow and as safe, and quicker to compute
-  for (std::uint32_t from = 0; from < scenario.roster.size(); from++)
-    for (std::uint32_t to = 0; to < from; to++) hop_ = std::max(hop_, run.latency(agent(from), agent(to)));
+void ScheduleRunner::end_when_quiet(const std::vector<Duration>& timeouts) {
+  // Time for the longest timer to expire, to back off once and to expire again, and for the messages that follow.
+  constexpr std::int64_t kTimeouts = 3, kHops = 100;
+  if (!timeouts.empty()) quiet_ = kTimeouts * timeouts.back() + kHops * hop_;
 }
 
 Execution ScheduleRunner::observe(Observer& observer) {
-  change({}, kNever);
-  return execute(scenario_, &observer);
+  change({});
+  return execute(&observer, std::nullopt);
 }
 
 Execution ScheduleRunner::run(const Schedule& schedule) {
-  change(schedule, kNever);
-  return execute();
+  change(schedule);
+  Execution execution = execute(nullptr, quiet_);
+  if (!execution.failure) return execution;
+  Judgement extended = judge_extended(run_, variant_, searched_, stop_);
+  execution.failure = std::move(extended.failure);
+  execution.cut_at = extended.cut_at;
+  execution.stop_at = extended.stop_at;
+  return execution;
 }
 
 Execution ScheduleRunner::run_with_timers(const Schedule& schedule) {
-  change(schedule, kNever);
+  change(schedule);
   TimerProbe probe;
   probe.attach(variant_);
-  Execution execution = execute(scenario_);
+  Execution execution = execute(nullptr, quiet_);
   execution.timers = probe.take();
   return execution;
 }
 
-Execution ScheduleRunner::timers_until(Duration end, AgentSet cut_off) {
-  change({}, kNever);
+Execution ScheduleRunner::timers_until(Duration end, AgentSet cut_off, TimerProbe probe) {
+  change({});
   variant_.stop_at = end;
   if (cut_off != 0) {
     variant_.link_faults.push_back(link_fault({.act = Deviation::Act::lose, .others = cut_off}));
     variant_.link_faults.back().until = kNever;
   }
-  TimerProbe probe;
   probe.attach(variant_);
   const CheckerSet checkers(
       scenario_, {variant_.roster, variant_.seed, Time(variant_.heal_at), Time(scenario_.stop_at),
@@ -271,89 +262,30 @@ Execution ScheduleRunner::timers_until(Duration end, AgentSet cut_off) {
   return execution;
 }
 
-Execution ScheduleRunner::run_until(const Schedule& schedule, Time faults_end, std::uint64_t number) {
-  change(schedule, faults_end);
-  variant_.link_faults.push_back({.rule = rule("jitter", jitter(schedule, number)),
-                                  .directions = {},
-                                  .kinds = {},
-                                  .when = {},
-                                  .from = faults_end,
-                                  .until = kNever,
-                                  .probability = Probability::of(1)});
-  variant_.seed = seed_until(schedule, number);
-  reseed_overlays(variant_.roster, variant_.seed);
-  return execute(number);
-}
-
-std::uint64_t ScheduleRunner::seed_until(const Schedule& schedule, std::uint64_t number) const {
-  return seed_of(schedule).value_or(scenario_.seed) + (needs_its_seed(schedule) ? 0 : number);
-}
-
-Value ScheduleRunner::jitter(const Schedule& schedule, std::uint64_t number) const {
-  constexpr std::int64_t kMeans = 100;
-  Duration mean = hop_ / 4;  // delays are up to twice the mean
-  if (needs_its_seed(schedule)) mean -= mean / kMeans * static_cast<std::int64_t>(number % kMeans);
-  Value options = Value::map();
-  options.set("mean", Value::scalar(text(std::max(mean, Duration(1)))));
-  return options;
-}
-
-Value ScheduleRunner::faults_until(const Schedule& schedule, Time faults_end, std::uint64_t number) const {
-  const Value end = Value::scalar(text(faults_end - kStartOfRun));
-  const Time heal = std::min(faults_end, Time(scenario_.heal_at));
-  Value faults = as_faults(ended_at(schedule, heal), scenario_.roster, layered_);
-  for (Value& fault : faults.items)
-    if (!fault.find("until")) fault.set("until", end);
-  Value calm = Value::map();
-  calm.set("link", Value::scalar("jitter"));
-  const Value delays = jitter(schedule, number);
-  for (const Value::Entry& option : delays.entries) calm.set(option.key, option.value);
-  calm.set("from", end);
-  faults.items.push_back(std::move(calm));
-  return faults;
-}
-
-void ScheduleRunner::change(const Schedule& schedule, Time faults_end) {
+void ScheduleRunner::change(const Schedule& schedule) {
   variant_.seed = seed_of(schedule).value_or(scenario_.seed);
   variant_.link_faults = scenario_.link_faults;
   variant_.faults = scenario_.faults;
   variant_.roster = scenario_.roster;
-  for (const Deviation& deviation : ended_at(schedule, faults_end)) {
-    if (deviation.timed()) add_timed_fault(deviation);
-    if (deviation.of_link()) variant_.link_faults.push_back(link_fault(deviation));
-  }
-  const AgentSet liars = liars_of(schedule);
-  if (liars == 0) return;
-  const Value written = as_faults(schedule, scenario_.roster, layered_);
-  for (const Value& entry : written.items) {
-    const Value* behaviour = entry.find("behaviour");
-    if (!behaviour || (behaviour->text != "second_self" && behaviour->text != "two_faced")) continue;
-    Value options = Value::map();
-    for (const char* key : {"wraps", "misses", "tells", "alters", "withholds", "first_part"})
-      if (const Value* parts = entry.find(key)) options.set(key, *parts);
-    if (faults_end != kNever) options.set("until", Value::scalar(text(faults_end - kStartOfRun)));
-    const AgentId liar = *scenario_.roster.agent_called(entry.find("agents")->text);
-    Diagnostics none;
-    variant_.faults.push_back({BehaviourCatalog::configure(behaviour->text, options, none), {liar}, {}});
-    variant_.roster.plan_fault(liar, {variant_.faults.back().behaviour.name, variant_.faults.back().behaviour.window});
-    variant_.roster.mark_faulty(liar);
-  }
+  Schedule of_agents;
+  for (const Deviation& deviation : schedule)
+    deviation.of_link() ? variant_.link_faults.push_back(link_fault(deviation)) : of_agents.push_back(deviation);
+  Value behaviours = as_faults(of_agents, scenario_, layered_);
+  for (Value& entry : behaviours.items) add_behaviour(std::move(entry));
 }
 
-void ScheduleRunner::add_timed_fault(const Deviation& deviation) {
-  const Value written = as_faults({deviation}, scenario_.roster, layered_);
-  const Value& entry = written.items.front();
-  Value options = Value::map();
-  for (const char* key : {"at", "from", "until", "state", "keeps"})
-    if (const Value* option = entry.find(key)) options.set(key, *option);
+void ScheduleRunner::add_behaviour(Value entry) {
   Diagnostics none;
-  BehaviourFault fault{BehaviourCatalog::configure(entry.find("behaviour")->text, options, none), {}, {}};
-  const AgentSet agents = deviation.of_disk() ? deviation.others : only(deviation.agent);
-  for (const AgentId id : AgentRange{agent(0), scenario_.roster.size()}) {
-    if ((agents & only(id)) == 0) continue;
-    fault.agents.push_back(id);
-    variant_.roster.plan_fault(id, {fault.behaviour.name, fault.behaviour.window});
-    if (!stays_honest(fault.behaviour, scenario_.roster.group_of(id))) variant_.roster.mark(id, FaultClass::benign);
+  const std::string name = entry.find("behaviour")->text;
+  const std::vector<AgentRange> chosen = select_agents(*entry.find("agents"), scenario_.roster, none);
+  std::erase_if(entry.entries, [](const Value::Entry& key) { return key.key == "behaviour" || key.key == "agents"; });
+  BehaviourFault fault{BehaviourCatalog::configure(name, entry, none), {}, {}};
+  for (const AgentRange range : chosen) {
+    for (const AgentId id : range) {
+      fault.agents.push_back(id);
+      variant_.roster.plan_fault(id, {name, fault.behaviour.window});
+      if (!stays_honest(fault.behaviour, scenario_.roster.group_of(id))) variant_.roster.mark(id, fault_class_of(name));
+    }
   }
   variant_.faults.push_back(std::move(fault));
 }
@@ -387,62 +319,17 @@ LinkFault ScheduleRunner::link_fault(const Deviation& deviation) const {
   return fault;
 }
 
-/// Extensions would be most of the cost of continuations. So only some are extended, and none that violates safety.
-Execution ScheduleRunner::execute(std::optional<std::uint64_t> continuation) {
-  constexpr std::uint64_t kExtendedEvery = 25;
-  Execution execution = execute(scenario_);
-  if (!execution.failure) return execution;
-  const std::string& check = scenario_.checks[execution.failure->check].name;
-  const bool safety = traits_of(CheckerKind::kName, check).checker.property == PropertyKind::safety;
-  if (continuation && (safety || *continuation % kExtendedEvery != 0)) return execution;
-  const Execution extended = execute(extended_);
-  execution.failure = extended.failure;
-  execution.cut_at = extended.cut_at;
-  return execution;
-}
-
-Execution ScheduleRunner::execute(const Scenario& timed, Observer* observer) {
-  if (stop_()) throw ExecutionStopped();
-  executed_++;
-  variant_.stop_at = timed.stop_at;
-  RunOptions options;
-  // As in a timed run, a suspect is faulty from the moment that its fault triggers.
-  std::optional<Roster> changing;
-  std::optional<FaultCoverage> triggers;
-  if (!variant_.suspects.empty())
-    options.observers.push_back(&triggers.emplace(variant_, changing.emplace(variant_.roster)));
-  const Roster& roster = changing ? *changing : variant_.roster;
-  FaultRecorder recorder(roster);
-  options.observers.insert(options.observers.begin(), &recorder);
-  const RunFacts facts{
-      roster,          variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at), variant_.crypto.signatures,
-      run_.estimate(), &recorder};
-  CoverageObserver coverage(roster, agents_with_layers(scenario_), agents_with_disks(scenario_));
-  StateCoverage states(roster);
-  options.observers.insert(options.observers.end(), {&coverage, &states});
-  if (observer) options.observers.push_back(observer);
-  CheckerSet checkers(timed, facts);
-  checkers.subscribe(options.observers);
-  std::uint64_t polls = 0;
-  bool stopped = false;
-  options.poll = [&](Time) {
-    stopped = stop_();
-    return stopped || ++polls * 4096 > kExecutionEventsMax;
-  };
-  const RunEnd end = run_.rehearse(variant_, options);
-  if (stopped) throw ExecutionStopped();
+Execution ScheduleRunner::execute(Observer* observer, std::optional<Duration> quiet) {
+  CheckedExecution checked(run_, variant_, scenario_);
+  if (quiet) checked.end_when_quiet(*quiet);
+  CoverageObserver coverage(checked.roster(), agents_with_layers(scenario_), agents_with_disks(scenario_));
+  StateCoverage states(checked.roster());
+  std::vector<Observer*> observers{&coverage, &states};
+  if (observer) observers.push_back(observer);
   Execution execution;
+  static_cast<Judgement&>(execution) = checked.run(observers, stop_);
   coverage.conclude(execution);
   execution.states = states.conclude();
-  if (end.interrupted) execution.cut_at = end.at;
-  std::vector<CheckResult> results = checkers.conclude(end);
-  for (std::uint32_t i = 0; i < results.size(); i++) {
-    if (results[i].vacuity == Vacuity::failed || results[i].vacuity == Vacuity::family_absent)
-      execution.vacuous.push_back(i);
-    // An exception in a user's module is the cause of whatever else fails.
-    if (results[i].violated() && (!execution.failure || results[i].name == "no_exceptions"))
-      execution.failure = Failure{i, std::move(results[i].verdict)};
-  }
   return execution;
 }
 

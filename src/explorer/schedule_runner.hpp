@@ -3,14 +3,12 @@
 #pragma once
 
 #include <cstdint>
-#include <exception>
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "core/checker.hpp"
 #include "engine/run.hpp"
+#include "explorer/checked_execution.hpp"
 #include "explorer/deviation.hpp"
 #include "explorer/power_failures.hpp"
 #include "explorer/search_scenario.hpp"
@@ -42,7 +40,7 @@ enum class CoverageGoal : std::uint8_t {
   later_view,       ///< somebody proposed in a view that is not the first
   decided_earlier,  ///< and something had been decided before
   lonely_decision,  ///< and it was one agent alone that had decided
-  double_proposal,  ///< two proposals of a liar for one view and slot
+  double_proposal,  ///< two proposals of a Byzantine agent for one view and slot
   rival_votes,      ///< honest agents voted for two values of one slot
   vote_against,     ///< one of them though another knew that a quorum was for the other value
   rival_quorums,    ///< honest agents saw a quorum for each
@@ -51,25 +49,18 @@ inline constexpr std::size_t kSituations = 8;
 std::string_view describe(CoverageGoal situation);
 inline constexpr std::uint32_t kFitnessMax = 3;
 
-struct Failure {
-  std::uint32_t check = 0;  ///< index into the scenario's checks
-  Verdict verdict;
-  /// The same checker has failed on the same things and agents.
-  bool same_as(const Failure& other) const;
-};
-
 /// A schedule under which a check fails.
 struct Counterexample {
   Schedule schedule;
   std::uint32_t check = 0;  ///< index into the scenario's checks
   std::string detail;
-  std::optional<Time> cut_at;  ///< see Execution
+  std::optional<Time> cut_at;  ///< see Judgement
+  Duration stop_at{};          ///< likewise
   SearchWorkload workload = SearchWorkload::concurrent;
+  std::string generator;  ///< that drew it; empty for a single deviation
 };
 
-struct Execution {
-  std::optional<Failure> failure;
-  std::vector<std::uint32_t> vacuous;            ///< checks that examined nothing, by index
+struct Execution : Judgement {
   std::vector<InjectionPoint> injection_points;  ///< in the order in which they came
   std::vector<CrashPoint> crash_points;          ///< likewise; empty without disks
   std::uint8_t situations = 0;                   ///< a bit for each
@@ -78,8 +69,7 @@ struct Execution {
   std::uint32_t fitness() const;
   /// What each agent has said and decided, whoever it was: equal for executions that differ in names only.
   std::uint64_t coverage_hash = 0;
-  std::vector<Time> moments;   ///< at which something was said, ascending
-  std::optional<Time> cut_at;  ///< it had kExecutionEventsMax events by then, and was stopped
+  std::vector<Time> moments;  ///< at which something was said, ascending
   ReachedStates states;
   std::vector<TimerSetting> timers;  ///< only of ScheduleRunner::run_with_timers()
 };
@@ -87,56 +77,43 @@ struct Execution {
 /// What can go wrong within a view or a few can go wrong in the first ones: a search looks no further.
 inline constexpr std::uint64_t kViewsOfInterest = 12;
 
-/// Events that one execution may have at most: a protocol that runs in circles is stopped there.
-inline constexpr std::uint64_t kExecutionEventsMax = 1u << 20;
-
-/// An execution was abandoned, because the condition of ScheduleRunner::stop_when() became true.
-struct ExecutionStopped : std::exception {};
-
 class ScheduleRunner {
  public:
-  /// `extended` is the same scenario with more time: what fails must fail there too, or it was only late. Borrows all.
-  /// Requires at most kExploredAgentsMax agents. See as_faults() for `layered`.
-  ScheduleRunner(const Scenario& scenario, const Scenario& extended, const Run& run, bool layered);
+  /// Borrows all. Requires at most kExploredAgentsMax agents. See as_faults() for `layered`.
+  ScheduleRunner(const SearchVariant& searched, const Run& run, bool layered);
 
   /// The condition is evaluated before each execution, and repeatedly during a long one.
-  void stop_when(std::function<bool()> condition) { stop_ = std::move(condition); }
+  void stop_when(StopCondition condition) { stop_ = std::move(condition); }
+  /// From now on, run() skips the quiet end of an execution. `timeouts` are those of the TimerSurvey.
+  void end_when_quiet(const std::vector<Duration>& timeouts);
 
   /// One execution without deviations, which is not extended.
   Execution observe(Observer& observer);
+  /// A failure counts only if judge_extended() confirms it.
   Execution run(const Schedule& schedule);
   /// One execution that is not extended, and records the timers.
   Execution run_with_timers(const Schedule& schedule);
   /// The timers of an execution without checks or deviations, in which the agents of `cut_off` hear nothing. It
   /// ends at `end`, or is cut after a few thousand events. Sets only `timers` and `cut_at`.
-  Execution timers_until(Duration end, AgentSet cut_off);
-  /// The schedule up to a time; from there on no faults, and every message takes up to half a hop longer, as drawn from
-  /// this number.
-  Execution run_until(const Schedule& schedule, Time faults_end, std::uint64_t number);
-  /// The faults and the seed of a scenario that does the same as run_until().
-  Value faults_until(const Schedule& schedule, Time faults_end, std::uint64_t number) const;
-  std::uint64_t seed_until(const Schedule& schedule, std::uint64_t number) const;
+  Execution timers_until(Duration end, AgentSet cut_off, TimerProbe probe);
 
   const Scenario& scenario() const { return scenario_; }
-  std::uint64_t executed() const { return executed_; }
   Duration hop() const { return hop_; }
 
  private:
-  void change(const Schedule& schedule, Time faults_end);
-  void add_timed_fault(const Deviation& deviation);
+  void change(const Schedule& schedule);
+  void add_behaviour(Value entry);
   LinkFault link_fault(const Deviation& deviation) const;
-  Value jitter(const Schedule& schedule, std::uint64_t number) const;
-  Execution execute(std::optional<std::uint64_t> continuation = std::nullopt);
-  Execution execute(const Scenario& timed, Observer* observer = nullptr);
+  Execution execute(Observer* observer, std::optional<Duration> quiet);
 
+  const SearchVariant& searched_;
   const Scenario& scenario_;
-  const Scenario& extended_;
   const Run& run_;
   const bool layered_;
-  std::function<bool()> stop_ = [] { return false; };
+  StopCondition stop_ = [] { return false; };
   Scenario variant_;
   Duration hop_{};  ///< the longest latency between two agents
-  std::uint64_t executed_ = 0;
+  std::optional<Duration> quiet_;
 };
 
 }  // namespace conclave

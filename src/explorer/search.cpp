@@ -35,13 +35,17 @@ constexpr std::uint64_t kGenerationsPerWalkRound = 4;
 /// A job with the sustained workload has this many times fewer schedules, because they take longer.
 constexpr std::uint64_t kSustainedDivisor = 3;
 
-/// The methods of the jobs, repeated to fill a generation. While single deviations remain, they take 3 of 8 jobs, and
-/// the search counts as early. So without Byzantine agents, at least 3 of 8 jobs are always random.
+/// Which of each 8 jobs try single deviations, while any remain.
+constexpr std::array kSingleJobs{true, false, false, true, false, false, true, false};
+
+/// The methods of the jobs, repeated to fill a generation. While single deviations remain, they take the jobs of
+/// kSingleJobs, and the search counts as early. So without Byzantine agents, at least 3 of 8 jobs are always random.
 std::span<const SearchMethod> portfolio(bool early, bool has_views, bool byzantine) {
   using enum SearchMethod;
-  static constexpr std::array kByzantine{all, random, timed, all, timed, all, timed, all};
-  static constexpr std::array kEarly{random, timed, random, random, all, random, timed, random};
-  static constexpr std::array kViews{random, timed, all, timed, random, timed, random, timed};
+  static constexpr std::array kByzantine{
+      varied_or_by_view, random, timed, varied_or_by_view, timed, varied_or_by_view, timed, varied_or_by_view};
+  static constexpr std::array kEarly{random, timed, random, random, varied_or_by_view, random, timed, random};
+  static constexpr std::array kViews{random, timed, varied_or_by_view, timed, random, timed, random, timed};
   static constexpr std::array kPlain{random, timed, varied, timed, random, timed, random, timed};
   if (has_views && byzantine) return kByzantine;
   return early ? kEarly : has_views ? kViews : kPlain;
@@ -59,7 +63,7 @@ class Search {
   SearchResult run() {
     begin();
     control_.schedules() = state_.schedules;
-    while (!over()) breed();
+    while (!over()) run_generation();
     if (!cut_short_) remember();
     result_.state = std::move(state_);
     return std::move(result_);
@@ -69,14 +73,14 @@ class Search {
   /// Executes the empty schedule.
   void begin() {
     const SearchJob job;
-    std::vector<SearchJobResult> results = carry_out({&job, 1});
+    std::vector<SearchJobResult> results = execute_jobs({&job, 1});
     if (results.empty() || results.front().stopped) {
       cut_short_ = true;  // nothing was executed, so there is nothing new to save
       return;
     }
     singles_ = results.front().singles;
     state_.all_single = state_.next_single >= singles_;
-    if (state_.schedules == 0) return take_in(job, std::move(results.front()));
+    if (state_.schedules == 0) return merge_result(job, std::move(results.front()));
     result_.found = std::move(results.front().failing);
   }
 
@@ -97,18 +101,18 @@ class Search {
   }
 
   /// One generation: each job adds to some of what is known.
-  void breed() {
+  void run_generation() {
     std::vector<SearchJob> jobs = plan();
     fit_budget(jobs);
-    std::vector<SearchJobResult> results = carry_out(jobs);
+    std::vector<SearchJobResult> results = execute_jobs(jobs);
     // The state is saved without an incomplete generation, so that it does not depend on when the search stopped.
     // If no generation completed, that would lose all progress.
-    if (bred_ && std::ranges::any_of(results, &SearchJobResult::stopped)) cut_short();
-    bred_ = true;
+    if (ran_generation_ && std::ranges::any_of(results, &SearchJobResult::stopped)) cut_short();
+    ran_generation_ = true;
     state_.generation++;
     for (const SearchJob& job : jobs)
       for (const std::size_t parent : job.parents) state_.entries[parent].chosen++;
-    for (std::size_t i = 0; i < results.size() && !result_.found; i++) take_in(jobs[i], std::move(results[i]));
+    for (std::size_t i = 0; i < results.size() && !result_.found; i++) merge_result(jobs[i], std::move(results[i]));
   }
 
   std::vector<SearchJob> plan() const {
@@ -127,7 +131,7 @@ class Search {
     for (std::size_t i = 0; i < kJobs; i++) {
       SearchJob job{.schedules = parents * kChildren, .first_single = next_single, .draws = draws.child(i)};
       if (next_single < singles_ &&
-          (chosen == SearchMethod::single || (chosen == SearchMethod::all && i % 8 % 3 == 0))) {
+          (chosen == SearchMethod::single || (chosen == SearchMethod::all && kSingleJobs[i % kSingleJobs.size()]))) {
         job.schedules = std::min(job.schedules, singles_ - next_single);
         next_single += job.schedules;
       } else if (chosen == SearchMethod::single) {
@@ -187,7 +191,7 @@ class Search {
 
   /// Runs the jobs, each in a process of its own. Returns their results in order, up to the first job that found a
   /// counterexample or crashed. A job that gave no result before the search stopped counts as stopped.
-  std::vector<SearchJobResult> carry_out(std::span<const SearchJob> planned) {
+  std::vector<SearchJobResult> execute_jobs(std::span<const SearchJob> planned) {
     std::size_t jobs = planned.size();
     std::vector<SearchJobResult> results(jobs);
     for (SearchJobResult& result : results) result.stopped = true;
@@ -224,7 +228,7 @@ class Search {
     return results;
   }
 
-  void take_in(const SearchJob& job, SearchJobResult&& seen) {
+  void merge_result(const SearchJob& job, SearchJobResult&& seen) {
     state_.schedules += seen.executions;
     if (job.method == SearchMethod::single && job.schedules > 0) {
       state_.single += seen.executions;
@@ -248,7 +252,7 @@ class Search {
   Corpus corpus_;
   std::uint64_t singles_ = 0;  ///< the number of schedules with one deviation
   bool cut_short_ = false;
-  bool bred_ = false;  ///< this call has run a generation
+  bool ran_generation_ = false;  ///< this call has run a generation
   SearchResult result_;
 };
 

@@ -1,5 +1,7 @@
 #include "explorer/search_control.hpp"
 
+#include <algorithm>
+#include <chrono>
 #include <stdexcept>
 #include <utility>
 
@@ -17,6 +19,12 @@ SearchControl::SearchControl(const ExplorationMonitor& monitor, std::uint64_t li
 
 bool SearchControl::should_stop(double grace_s) const {
   return interrupt_asked || past_limit(grace_s);
+}
+
+Duration SearchControl::time_left(double grace_s) const {
+  if (limit_s_ == 0) return kNoTimeLimit;
+  const std::chrono::duration<double> left(limit_s_ + grace_s - elapsed_s());
+  return std::max(std::chrono::duration_cast<Duration>(left), Duration(1));
 }
 
 std::optional<std::string> SearchControl::in_child(const Workers::Job& job, double grace_s) const {

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "core/time.hpp"
 #include "explorer/shared_memory.hpp"
 #include "process/workers.hpp"
 
@@ -28,6 +29,11 @@ class SearchControl {
   double elapsed_s() const { return monitor_.elapsed_s(); }
   /// True after an interrupt, and from `grace_s` after the time limit on.
   bool should_stop(double grace_s = 0) const;
+  /// Until `grace_s` after the time limit, and at least 1 ns; kNoTimeLimit without one.
+  Duration time_left(double grace_s) const;
+  /// 0 for none.
+  double limit_s() const { return limit_s_; }
+  void show_progress(std::uint64_t count) const { monitor_.progress(count); }
   /// Executed so far, in any process.
   std::atomic<std::uint64_t>& schedules() const { return *schedules_; }
 

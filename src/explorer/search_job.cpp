@@ -5,8 +5,9 @@
 #include <type_traits>
 #include <utility>
 
-#include "explorer/schedule_generator.hpp"
-#include "explorer/timed_faults.hpp"
+#include "explorer/generators.hpp"
+#include "explorer/sampler.hpp"
+#include "explorer/variations.hpp"
 #include "explorer/walk.hpp"
 
 namespace conclave {
@@ -65,6 +66,8 @@ void transfer_counterexample(auto& found, auto& stream) {
   stream.value(found.check);
   stream.list(found.detail);
   stream.value(found.cut_at);
+  stream.value(found.stop_at);
+  stream.list(found.generator);
   stream.value(found.workload);
 }
 
@@ -88,7 +91,9 @@ class JobRun {
         running_(running),
         variant_(context.scenario.of(job.workload)),
         run_(variant_.quick),
-        runner_(variant_.quick, variant_.extended, run_, context.adversary.layered) {
+        runner_(variant_, run_, context.adversary.layered),
+        clock_draws_(job.draws.child(kClockDraws)) {
+    runner_.end_when_quiet(context.adversary.timeouts);
     runner_.stop_when([&control = context.control] { return control.should_stop(); });
   }
 
@@ -106,6 +111,9 @@ class JobRun {
   }
 
  private:
+  /// Of the job's stream; parents have the numbers from 0 on.
+  static constexpr std::uint64_t kClockDraws = std::uint64_t{1} << 32;
+
   bool done() const { return result_.failing || result_.executions == job_.schedules; }
 
   void try_singles() {
@@ -113,8 +121,11 @@ class JobRun {
     const std::vector<Deviation> all =
         single_deviations(baseline, variant_.quick.roster, context_.adversary, runner_.hop());
     result_.singles = all.size();
-    if (job_.schedules == 0) return note({}, baseline.failure ? runner_.run({}) : baseline);
-    for (std::uint64_t i = job_.first_single; i < all.size() && !done(); i++) try_out({all[i]});
+    if (job_.schedules == 0) return note({}, baseline.failure ? runner_.run({}) : baseline, {});
+    for (std::uint64_t i = job_.first_single; i < all.size() && !done(); i++) {
+      Generated single{{all[i]}, {}};
+      try_out(single);
+    }
   }
 
   void try_children() {
@@ -122,28 +133,23 @@ class JobRun {
     for (std::size_t i = 0; !done(); i++) {
       const Schedule& parent = job_.parents.empty() ? empty : state_.entries[job_.parents[i]].schedule;
       const Execution execution = runner_.run_with_timers(parent);
-      ScheduleGenerator drawing(execution, variant_.quick.roster, context_.adversary, runner_.hop(),
-                                Random(job_.draws.child(i)));
-      for (std::size_t child = 0; (child < kChildren || job_.parents.empty()) && !done(); child++)
-        try_out(child_of(parent, drawing, child));
+      Random random(job_.draws.child(i));
+      const GeneratorInput input{parent, execution, variant_.quick.roster, context_.adversary, runner_.hop(), random};
+      for (std::size_t child = 0; (child < kChildren || job_.parents.empty()) && !done(); child++) {
+        Generated generated = with_clocks(generate(mix(), input));
+        try_out(generated);
+      }
     }
   }
 
-  Schedule child_of(const Schedule& parent, ScheduleGenerator& drawing, std::size_t child) const {
+  Mix mix() const {
     switch (job_.method) {
-      case SearchMethod::varied: return drawing.vary(parent);
-      case SearchMethod::by_view: return child % 2 == 0 ? drawing.go_on(parent) : drawing.draw(Vocabulary::all);
-      case SearchMethod::twins: return drawing.draw(Vocabulary::twins);
-      case SearchMethod::random: return drawing.timed().draw();
-      case SearchMethod::timed:
-        if (context_.adversary.byzantine == 0)
-          return child % 4 == 3 ? drawing.timed().deliver_late(parent) : drawing.timed().extend(parent);
-        if (child % 3 == 2) return drawing.vary(parent);
-        if (child % 6 == 3) return drawing.conceal(parent);
-        return child == 1 ? drawing.stall(parent) : drawing.timed().extend(parent);
-      default:
-        if (child % 3 == 0) return drawing.vary(parent);
-        return child % 3 == 1 ? drawing.go_on(parent) : drawing.draw(Vocabulary::all);
+      case SearchMethod::varied: return Mix::varied;
+      case SearchMethod::by_view: return Mix::by_view;
+      case SearchMethod::twins: return Mix::twins;
+      case SearchMethod::random: return Mix::random;
+      case SearchMethod::timed: return context_.adversary.byzantine > 0 ? Mix::timed_byzantine : Mix::timed;
+      default: return Mix::varied_or_by_view;
     }
   }
 
@@ -154,21 +160,37 @@ class JobRun {
       if (state_.situations[i] * kRareOneIn < state_.schedules) rare |= static_cast<std::uint8_t>(1u << i);
     Walks walks(runner_.run_with_timers({}), rare, variant_.quick.roster, context_.adversary, runner_.hop(),
                 job_.draws);
-    while (!done()) walks.advance(try_out(walks.next()));
+    while (!done()) {
+      Generated next = with_clocks(walks.next());
+      Execution execution = try_out(next);
+      walks.advance(next.schedule, std::move(execution));
+    }
   }
 
-  Execution try_out(Schedule schedule) {
+  /// Where clocks may be skewed, half of the schedules that inherit no skew get one.
+  Generated with_clocks(Generated generated) {
+    const Adversary& adversary = context_.adversary;
+    const bool skewed = std::ranges::count(generated.schedule, Deviation::Act::skew, &Deviation::act) > 0;
+    if (adversary.with_clock == 0 || skewed || Sampler(clock_draws_).chance(50)) return generated;
+    const Execution none;
+    const GeneratorInput input{generated.schedule, none, variant_.quick.roster, adversary, runner_.hop(), clock_draws_};
+    return {generate(Mix::clocks, input).schedule, generated.generator};
+  }
+
+  /// Confines the schedule to the fault model first.
+  Execution try_out(Generated& generated) {
+    Schedule& schedule = generated.schedule;
     context_.adversary.confine(schedule, runner_.hop());
     running_.set(schedule);
     Execution execution = runner_.run(schedule);
     running_.reset();
     context_.control.schedules()++;
     for (std::size_t i = 0; i < kSituations; i++) result_.situations[i] += execution.situations >> i & 1u;
-    note(std::move(schedule), execution);
+    note(schedule, execution, generated.generator);
     return execution;
   }
 
-  void note(Schedule schedule, const Execution& execution) {
+  void note(Schedule schedule, const Execution& execution, std::string_view generator) {
     result_.executions++;
     result_.cut += execution.cut_at.has_value();
     BySearchedFault<bool> tried{};
@@ -179,7 +201,8 @@ class JobRun {
     for (std::uint32_t check = 0; check < variant_.quick.checks.size(); check++)
       if (std::ranges::find(execution.vacuous, check) == execution.vacuous.end()) result_.examined.insert(check);
     if (const auto& failure = execution.failure) {
-      result_.failing = {std::move(schedule), failure->check, failure->verdict.detail, execution.cut_at, job_.workload};
+      result_.failing = {std::move(schedule), failure->check, failure->verdict.detail, execution.cut_at,
+                         execution.stop_at,   job_.workload,  std::string(generator)};
       return;
     }
     SearchState::Entry entry{.schedule = std::move(schedule),
@@ -201,6 +224,7 @@ class JobRun {
   const SearchVariant& variant_;
   const Run run_;
   ScheduleRunner runner_;
+  Random clock_draws_;
   std::set<std::uint64_t> kinds_;  ///< that this job has found
   SearchJobResult result_;
 };

@@ -19,14 +19,14 @@
 
 namespace conclave {
 
-/// How schedules are chosen. `all` shares the budget among the others.
-enum class SearchMethod { all, single, varied, by_view, twins, timed, random, walk };
+/// How schedules are chosen. `all` shares the budget among the others, and is the method of no job.
+enum class SearchMethod { all, single, varied, by_view, twins, timed, random, walk, varied_or_by_view };
 
 /// The schedules that a job derives from one parent.
 inline constexpr std::size_t kChildren = 12;
 
 struct SearchJob {
-  /// `all` stands for `varied` and `by_view` together. A `single` job with no schedules executes the empty one.
+  /// A `single` job with no schedules executes the empty one.
   SearchMethod method = SearchMethod::single;
   SearchWorkload workload = SearchWorkload::concurrent;
   std::uint64_t schedules = 0;

@@ -3,12 +3,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <string_view>
 #include <utility>
 
 #include "explorer/adversary.hpp"
 #include "explorer/deviation.hpp"
 #include "scenario/load.hpp"
+#include "scenario/python_files.hpp"
+#include "scenario/workload/section.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -27,6 +30,11 @@ constexpr std::uint64_t kSustainedRequestsFactor = 32;
 
 /// Options of checks that bound a time. The search only asks whether the work completes.
 constexpr std::string_view kTimeBounds[] = {"within", "orphaned"};
+
+/// The keys of a workload that the search removes, because it chooses the times itself.
+constexpr std::string_view kTimingKeys[] = {"duration", "arrivals", "phase", "profile"};
+/// Requests this far apart compete with each other.
+constexpr Duration kAtOnce = std::chrono::microseconds(1);
 
 Scenario loaded_with(const std::string& file, const std::vector<std::string>& set) {
   Loaded loaded = load_scenario(file, {.set = set});
@@ -111,17 +119,43 @@ bool issues_reads(const GroupSection& group) {
   return share && ParamType<Probability>::read(*share, none).value_or(Probability()) != Probability();
 }
 
+/// At most `most`, unless a burst has more requests. A burst is kept whole up to the size of the sustained workload.
+std::uint64_t searched_requests(const WorkloadSection& workload, std::uint64_t most, std::uint64_t factor) {
+  const std::uint64_t burst = std::min<std::uint64_t>(workload.burst.value_or(1), most * kSustainedRequestsFactor);
+  return std::min(workload.requests, std::max(most * factor, burst));
+}
+
+/// The override for a workload whose requests come `every` apart on average. It keeps sizes, bursts and the values of
+/// replayed rows. No time is random, because executions differ in their seeds.
+std::string workload_override(const GroupSection& group, std::uint64_t requests, Duration every) {
+  const WorkloadSection& workload = *group.workload;
+  Value written = resolved_workload(workload);
+  std::erase_if(written.entries, [](const Value::Entry& entry) {
+    return std::ranges::find(kTimingKeys, entry.key) != std::end(kTimingKeys);
+  });
+  written.set("requests", Value::scalar(std::to_string(requests)));
+  if (Value* replay = workload.replay ? written.find("replay") : nullptr) {
+    const std::vector<Duration>& times = workload.replay->table.times;
+    const Duration last = times[std::min<std::size_t>(times.size(), requests * group.count) - 1];
+    const double speed =
+        workload.replay->speed.value() * seconds(last) / seconds(every) / static_cast<double>(requests);
+    const double fastest = Factor{Factor::kMost}.value();
+    replay->set("speed", Value::scalar(text(std::max(Factor::of(std::min(speed, fastest)), Factor{1}))));
+    replay->set("file", Value::scalar(std::filesystem::absolute(workload.replay->file), true));
+  } else {
+    written.set("every", Value::scalar(text(every)));
+  }
+  return fmt::format("agents.{}.workload={}", group.name, flow_text(written));
+}
+
 void shorten_workloads(const Scenario& scenario, std::uint64_t most, std::vector<std::string>& set) {
   const bool stale_reads = std::ranges::any_of(scenario.groups, may_read_stale);
   for (const GroupSection& group : scenario.groups) {
     if (!group.workload || group.workload->requests == 0) continue;
     // A read is stale only if it begins after a write has completed, so such a client keeps its own concurrency.
     const bool in_turn = stale_reads && issues_reads(group);
-    auto requests = std::min<std::uint64_t>(group.workload->requests, most);
-    if (in_turn) requests = std::min<std::uint64_t>(group.workload->requests, requests * kReaderRequestsFactor);
-    // The requests come at once, so that they compete. Nothing random is left, because executions differ in seed.
-    set.push_back(fmt::format("agents.{}.workload={{requests: {}, every: 1us, start: {}, payload: {}}}", group.name,
-                              requests, text(group.workload->start), text(group.workload->payload)));
+    const std::uint64_t requests = searched_requests(*group.workload, most, in_turn ? kReaderRequestsFactor : 1);
+    set.push_back(workload_override(group, requests, kAtOnce));
     const std::vector<std::string> options = find_component(ProtocolKind::kName, group.protocol.name)->params->names();
     if (!in_turn && std::ranges::find(options, "outstanding") != options.end())
       set.push_back(fmt::format("agents.{}.{}.outstanding={}", group.name, group.protocol.name, requests));
@@ -132,21 +166,47 @@ void shorten_workloads(const Scenario& scenario, std::uint64_t most, std::vector
 bool spread_workloads(const Scenario& scenario, SearchWorkload workload, std::uint64_t most, Duration heal,
                       std::vector<std::string>& set) {
   const bool sustained = workload == SearchWorkload::sustained;
-  const std::uint64_t paced = most * kPacedRequestsFactor;
   bool adds = false;
   for (const GroupSection& group : scenario.groups) {
     if (!group.workload || group.workload->requests == 0) continue;
-    const auto requests =
-        std::min<std::uint64_t>(group.workload->requests, sustained ? most * kSustainedRequestsFactor : paced);
+    const std::uint64_t paced = searched_requests(*group.workload, most, kPacedRequestsFactor);
+    const std::uint64_t requests =
+        sustained ? searched_requests(*group.workload, most, kSustainedRequestsFactor) : paced;
     const Duration start = group.workload->start;
     Duration every = std::chrono::floor<std::chrono::microseconds>(heal - start) / static_cast<std::int64_t>(requests);
     if (sustained) every = std::min(every, group.workload->every);
     adds = adds || (requests > (sustained ? paced : 1) && start < heal);
-    set.push_back(fmt::format("agents.{}.workload={{requests: {}, every: {}, start: {}, payload: {}}}", group.name,
-                              requests, text(std::max<Duration>(every, std::chrono::microseconds(1))), text(start),
-                              text(group.workload->payload)));
+    set.push_back(workload_override(group, requests, std::max(every, kAtOnce)));
   }
   return adds;
+}
+
+/// "`client` has 2 to 64 of its 100 requests, at other times and without `profile`"
+std::vector<std::string> workload_changes(const Scenario& given, const SearchScenario& searched) {
+  const SearchVariant& largest = searched.sustained ? *searched.sustained
+                                 : searched.paced   ? *searched.paced
+                                                    : searched.concurrent;
+  std::vector<std::string> changes;
+  for (std::size_t i = 0; i < given.groups.size(); i++) {
+    const GroupSection& group = given.groups[i];
+    if (!group.workload || group.workload->requests == 0) continue;
+    const GroupSection& concurrent = searched.concurrent.quick.groups[i];
+    const std::uint64_t own = group.workload->requests, least = concurrent.workload->requests;
+    const std::uint64_t most = largest.quick.groups[i].workload->requests;
+    if (own == 1 && !has_listed_times(*group.workload)) continue;
+    std::string change = fmt::format("`{}` has {}{} of its {} requests, at other times", group.name, least,
+                                     most > least ? fmt::format(" to {}", most) : "", own);
+    const Value written = resolved_workload(*group.workload);
+    for (const std::string_view key : kTimingKeys)
+      if (const Value* value = written.find(key); value && value->kind != Value::Kind::null)
+        change += fmt::format(", without `{}`", key);
+    const Value* before = group.protocol.options.find("outstanding");
+    if (const Value* after = concurrent.protocol.options.find("outstanding");
+        after && after->is_scalar() && (!before || before->text != after->text))
+      change += fmt::format(", also with `outstanding: {}`", after->text);
+    changes.push_back(std::move(change));
+  }
+  return changes;
 }
 
 /// Sets the options of a text such as "done: 0%, least: 0". `null` removes one. Returns whether there are any.
@@ -160,6 +220,11 @@ bool replace_options(Value& options, std::string_view replacements) {
     return option.value.kind == Value::Kind::null && given->find(option.key);
   });
   return !given->entries.empty();
+}
+
+/// What the options of kTimeBounds become in a run that ends at `end`.
+Duration time_bound(Duration heal, Duration end) {
+  return (end - heal) / 10 * 9;
 }
 
 /// `set`, followed by the overrides for a run that ends at `end`.
@@ -177,7 +242,7 @@ std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Dura
     if (needs_timely_gossip(scenario)) changed = replace_options(options, traits.timely_search_options) || changed;
     for (const std::string_view bound : kTimeBounds) {
       if (!options.find(bound)) continue;
-      options.set(std::string(bound), Value::scalar(text((end - heal) / 10 * 9)));
+      options.set(std::string(bound), Value::scalar(text(time_bound(heal, end))));
       changed = true;
     }
     if (changed) set.push_back(fmt::format("checks[{}]={{{}: {}}}", i, check.name, flow_text(options)));
@@ -216,23 +281,40 @@ void replace_delay_bounds(Scenario& scenario) {
       replace_options(check.options, "delta: null, deltas: null, within: 1s");
 }
 
-SearchVariant load_variant(const std::string& file, const Scenario& given, Duration heal,
-                           const std::vector<std::string>& set) {
+}  // namespace
+
+SearchVariant::SearchVariant(std::string file, Scenario given, Duration heal_at, std::vector<std::string> set)
+    : file_(std::move(file)), given_(std::move(given)), heal_at_(heal_at), set_(std::move(set)) {
   const auto is_safety = [](const CheckerCatalog::Chosen& check) {
-    return traits_of(CheckerKind::kName, check.name).checker.property == PropertyKind::safety;
+    return check.name == kExceptionCheck ||
+           traits_of(CheckerKind::kName, check.name).checker.property == PropertyKind::safety;
   };
-  const Duration least = std::ranges::all_of(given.checks, is_safety) ? heal / 2 * 3 : 5 * heal;  // time to recover
-  const Duration stop_at = std::min(std::max(given.stop_at, least), kLongestDuration);
-  std::vector<std::string> extended = ending_at(given, heal, std::min(stop_at * kExtension, kLongestDuration), set);
-  return {extended, loaded_with(file, ending_at(given, heal, stop_at, set)), loaded_with(file, extended)};
+  const Duration least = std::ranges::all_of(given_.checks, is_safety) ? heal_at / 2 * 3 : 5 * heal_at;  // to recover
+  const Duration stop_at = std::min(std::max(given_.stop_at, least), kLongestDuration);
+  quick = loaded_with(file_, overrides(stop_at));
+  extended_stop = std::min(stop_at * kExtension, kLongestDuration);
+  lasting(extended_stop);  // once for all processes of the search
 }
 
-}  // namespace
+std::vector<std::string> SearchVariant::overrides(Duration stop_at) const {
+  return ending_at(given_, heal_at_, stop_at, set_);
+}
+
+const Scenario& SearchVariant::lasting(Duration stop_at) const {
+  auto known = loaded_.find(stop_at);
+  if (known == loaded_.end()) known = loaded_.emplace(stop_at, loaded_with(file_, overrides(stop_at))).first;
+  return known->second;
+}
+
+Time SearchVariant::judged_at(Duration stop_at) const {
+  return Time(heal_at_ + time_bound(heal_at_, stop_at));
+}
 
 SearchScenario load_for_search(const std::string& file, const SearchScenarioOptions& options) {
   std::vector<std::string> common = options.set;
   Scenario given = loaded_with(file, common);
   require_searchable(given, file);
+  Scenario written = given;
   std::vector<std::string> relaxed = relaxed_checks(given);
   if (leave_out_unsearched(given, common)) given = loaded_with(file, common);
   // The shortened workload would send its last messages during losses that the scenario's own workload outlasts.
@@ -246,14 +328,15 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
   common.push_back(fmt::format("heal_at={}", text(heal)));
   std::vector<std::string> concurrent = common, paced = common, sustained = common;
   shorten_workloads(given, options.requests, concurrent);
-  SearchScenario searched{load_variant(file, given, heal, concurrent), std::nullopt, losses_removed,
-                          std::move(relaxed)};
+  SearchScenario searched{std::move(written), SearchVariant(file, given, heal, concurrent), std::nullopt,
+                          losses_removed, std::move(relaxed)};
   if (options.paced && spread_workloads(given, SearchWorkload::paced, options.requests, heal, paced))
-    searched.paced = load_variant(file, given, heal, paced);
+    searched.paced.emplace(file, given, heal, paced);
   if (options.paced && spread_workloads(given, SearchWorkload::sustained, options.requests, heal, sustained)) {
     replace_delay_bounds(given);
-    searched.sustained = load_variant(file, given, heal, sustained);
+    searched.sustained.emplace(file, given, heal, sustained);
   }
+  searched.changed = workload_changes(given, searched);
   return searched;
 }
 

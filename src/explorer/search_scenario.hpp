@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -32,19 +33,39 @@ constexpr std::size_t index(SearchWorkload workload) {
 }
 
 /// The scenario with one of the workloads.
-struct SearchVariant {
-  std::vector<std::string> set;  ///< the overrides that give `extended`
-  Scenario quick;                ///< for most executions
-  Scenario extended;             ///< for those that fail, because timeouts back off
+class SearchVariant {
+ public:
+  /// `given` is the file with the overrides `set`, except for its workloads and `heal_at`. Throws UserError.
+  SearchVariant(std::string file, Scenario given, Duration heal_at, std::vector<std::string> set);
+
+  /// The overrides of the file that give a run of this length.
+  std::vector<std::string> overrides(Duration stop_at) const;
+  /// Loads each length once.
+  const Scenario& lasting(Duration stop_at) const;
+  /// The time by which the checks of such a run demand that its work is done.
+  Time judged_at(Duration stop_at) const;
+
+  Scenario quick;            ///< for most executions
+  Duration extended_stop{};  ///< for those that fail, because timeouts back off
+
+ private:
+  std::string file_;
+  Scenario given_;
+  Duration heal_at_;
+  std::vector<std::string> set_;
+  mutable std::map<Duration, Scenario> loaded_;
 };
 
 struct SearchScenario {
+  Scenario written;  ///< with the user's overrides only
   SearchVariant concurrent;
   std::optional<SearchVariant> paced;  ///< if some client has several requests before `heal_at`
   bool losses_removed = false;         ///< the scenario's own faults that lose messages are outside its fault model
   /// The checks that the search leaves out and the options that it relaxes, such as "`within: 1s` of `progress`".
   std::vector<std::string> relaxed{};
   std::optional<SearchVariant> sustained{};  ///< if some client has more requests than in `paced`
+  /// How the search changes each workload, such as "`client` has 2 to 64 of its 100 requests, at other times".
+  std::vector<std::string> changed{};
 
   const SearchVariant& of(SearchWorkload workload) const {
     if (workload == SearchWorkload::sustained) return sustained.value();

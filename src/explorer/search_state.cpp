@@ -7,7 +7,6 @@
 #include <stdexcept>
 
 #include "core/json.hpp"
-#include "explorer/schedule_generator.hpp"
 
 namespace conclave {
 
@@ -15,7 +14,7 @@ namespace {
 
 using StateJson = nlohmann::json;
 
-constexpr int kStateFormat = 2;
+constexpr int kStateFormat = 3;
 
 StateJson written(const Deviation& deviation) {
   return {static_cast<int>(deviation.act),
@@ -60,7 +59,7 @@ Deviation read_deviation(const StateJson& json) {
     deviation.until = Time(Duration(json.at(12).get<Duration::rep>()));
     deviation.percent = json.at(13);
   }
-  if (deviation.act > Deviation::Act::collude || deviation.percent > 100) throw std::runtime_error("unknown deviation");
+  if (deviation.act > Deviation::Act::skew || deviation.percent > 100) throw std::runtime_error("unknown deviation");
   return deviation;
 }
 
@@ -126,7 +125,8 @@ SavedSearch read_state(const std::string& text, const SearchName& search, std::u
   if (format >= 2) {
     state.next_single = json.at("next_single");
     state.all_single = json.at("all_single");
-    json.at("tried").get_to(state.tried);
+    const StateJson& tried = json.at("tried");  // format 2 has no clock faults
+    for (std::size_t i = 0; i < std::min(tried.size(), state.tried.size()); i++) state.tried[i] = tried[i];
     json.at("hits").get_to(state.hits);
   }
   return {std::move(state), version, comparable};

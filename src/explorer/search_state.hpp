@@ -50,7 +50,7 @@ struct SavedSearch {
 };
 
 std::string write_state(const SearchState& state, const SearchName& search);
-/// Reads formats 1 and 2. Format 1 had another list of single deviations, so the search tries the present one from its
+/// Reads formats 1 to 3. Format 1 had another list of single deviations, so the search tries the present one from its
 /// start. Throws std::runtime_error if the text is not a state, or belongs to another search. Each version resolves a
 /// scenario with its own options, and derives its own fault model. So a state of another version is only checked
 /// against the seed and the number of agents.

@@ -6,7 +6,6 @@ namespace conclave {
 
 namespace {
 
-constexpr std::uint32_t kContinuations = 100;
 constexpr std::uint32_t kHalvings = 6;
 
 /// Halves the period of a fault that only time limits. Returns whether it is one.
@@ -27,7 +26,10 @@ void shrink(ScheduleRunner& runner, Counterexample& found) {
   const auto accept = [&](const Schedule& smaller) {
     const Execution execution = runner.run(smaller);
     if (!execution.failure || !execution.failure->same_as(*failure)) return false;
-    found = {smaller, failure->check, execution.failure->verdict.detail, execution.cut_at, found.workload};
+    found.schedule = smaller;
+    found.detail = execution.failure->verdict.detail;
+    found.cut_at = execution.cut_at;
+    found.stop_at = execution.stop_at;
     return true;
   };
   const auto remove_needless = [&] {
@@ -55,26 +57,6 @@ void shrink(ScheduleRunner& runner, Counterexample& found) {
     }
   }
   remove_needless();  // a narrower fault can leave another without a purpose
-}
-
-std::optional<NoReturn> point_of_no_return(ScheduleRunner& runner, const Schedule& schedule) {
-  const Execution whole = runner.run(schedule);
-  if (!whole.failure) return std::nullopt;
-  std::optional<Time> last_good;
-  std::uint32_t good_number = 0;
-  for (const Time moment : whole.moments) {
-    // Faults end just behind it: what it does to the messages of this moment still counts.
-    std::uint32_t failed = 0;
-    while (failed < kContinuations) {
-      const Execution execution = runner.run_until(schedule, moment + Duration(1), failed);
-      if (!execution.failure || execution.failure->check != whole.failure->check) break;
-      failed++;
-    }
-    if (failed == kContinuations) return NoReturn{moment, last_good, good_number, kContinuations};
-    last_good = moment;
-    good_number = failed;
-  }
-  return std::nullopt;
 }
 
 }  // namespace conclave

@@ -5,11 +5,13 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "core/join_text.hpp"
 #include "core/json.hpp"
 #include "observe/fault_timeline.hpp"
 #include "process/interrupt.hpp"
 #include "run/checker_set.hpp"
 #include "run/judged_run.hpp"
+#include "scenario/python_files.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 
@@ -65,7 +67,7 @@ std::string observe_baseline(const SearchVariant& searched) {
   const Scenario& scenario = searched.quick;
   const Run run(scenario);
   SurveyObserver observer(scenario.roster);
-  const Execution baseline = ScheduleRunner(scenario, searched.extended, run, false).observe(observer);
+  const Execution baseline = ScheduleRunner(searched, run, false).observe(observer);
   AgentSet down = 0;
   for (const AgentId id : AgentRange{agent(0), scenario.roster.size()})
     if (observer.down_after(id, Time(scenario.heal_at))) down |= only(id);
@@ -78,31 +80,51 @@ std::string observe_baseline(const SearchVariant& searched) {
                         {"vacuous", baseline.vacuous}});
 }
 
-/// Runs in a child process. Returns the names of the checks that `conclave run` fails as vacuous, as a JSON text.
-std::string fail_as_vacuous(const std::string& file, const std::vector<std::string>& set) {
-  const Loaded loaded = load_scenario(file, {.set = set});
-  if (!loaded.scenario) throw std::runtime_error(loaded.errors);
-  Run run(*loaded.scenario);
-  std::string names;
-  for (const CheckResult& check : judge_run(*loaded.scenario, run).checks)
-    if (!check.verdict.holds && !check.violated())
-      names += fmt::format("{}`{}`", names.empty() ? "" : ", ", check.name);
-  return json_line(Json(names));
-}
+class ActivityCounter final : public Observer {
+ public:
+  EventKinds interests() const override { return {EventKind::sent, EventKind::timer}; }
+  void observe(const Event&) override { count++; }
+  std::uint64_t count = 0;
+};
 
-/// Runs in a child process. Returns a JSON list.
-std::string loading_warnings(const std::string& file, const std::vector<std::string>& set) {
-  const Loaded loaded = load_scenario(file, {.set = set});
-  if (!loaded.scenario) throw std::runtime_error(loaded.errors);
-  Json warnings = texts_of(loaded.scenario->warnings);
-  const Run run(*loaded.scenario);
-  for (const Advisory& warning : run.option_warnings()) warnings.push_back(warning.text);
-  return json_line(warnings);
+/// Runs in a child process.
+std::string judge_written(Scenario scenario, const SearchControl& control) {
+  scenario.crypto.signatures = SignatureScheme::modelled;
+  scenario.strict = false;
+  Run run(scenario);
+  ActivityCounter activity;
+  const auto stop = [&](Time) { return activity.count > kExecutionEventsMax || control.should_stop(); };
+  const Report report = judge_run(scenario, run, {.observers = {&activity}, .poll = stop});
+  Json result{{"violated", ""}, {"vacuous", Json::array()}, {"warnings", texts_of(scenario.warnings)}};
+  for (const Advisory& warning : run.option_warnings()) result["warnings"].push_back(warning.text);
+  const RunEnd& end = report.result.end;
+  if (end.interrupted)
+    result["warnings"].push_back(fmt::format("the scenario as written was checked only until {}; use `conclave run`",
+                                             rounded(end.at - kStartOfRun)));
+  for (const CheckResult& check : report.checks) {
+    if (check.violated() && (result["violated"] == "" || check.name == kExceptionCheck))
+      result["violated"] = check.name;
+    if (!check.verdict.holds && !check.violated() && !end.interrupted) result["vacuous"].push_back(check.name);
+  }
+  return json_line(result);
 }
 
 }  // namespace
 
-std::optional<Survey> survey_scenario(const SearchVariant& scenario, const std::vector<std::string>& set,
+std::optional<WrittenRun> run_as_written(const Scenario& scenario, const SearchControl& control) {
+  const auto answer = control.in_child([&] { return judge_written(scenario, control); }, -control.limit_s() / 2);
+  if (interrupt_asked) return std::nullopt;
+  WrittenRun written{{}, {}, texts_of(scenario.warnings)};
+  if (answer) {
+    const Json result = parse_json<Json>(*answer);
+    written = {result["violated"], result["vacuous"], result["warnings"]};
+  } else {
+    written.warnings.emplace_back("the scenario as written takes more than half of --seconds, and was not checked");
+  }
+  return written;
+}
+
+std::optional<Survey> survey_scenario(const SearchVariant& scenario, const WrittenRun& written,
                                       const SearchControl& control) {
   const std::string file = scenario.quick.file.string();
   const auto answer = control.in_child([&] { return observe_baseline(scenario); }, kSurveyGraceSeconds);
@@ -110,21 +132,16 @@ std::optional<Survey> survey_scenario(const SearchVariant& scenario, const std::
   if (!answer) throw UserError(file + ": one execution takes longer than --seconds allows for the whole search");
   const Json seen = parse_json<Json>(*answer);
   if (seen["sends"] == false) throw UserError(file + ": no agent sends a message, so there is nothing to explore");
-  Survey survey{seen["roles"], seen["views"], seen["rotates"], seen["down"], seen["vacuous"], {}};
-  if (const auto warnings = control.in_child([&] { return loading_warnings(file, set); }, kSurveyGraceSeconds))
-    parse_json<Json>(*warnings).get_to(survey.warnings);
+  Survey survey{seen["roles"], seen["views"], seen["rotates"], seen["down"], seen["vacuous"], written.warnings};
   if (seen["fails"] == true) return survey;  // the search reports that
   if (survey.vacuous.size() == scenario.quick.checks.size())
     throw UserError(file + ": every check is vacuous without faults, so a search could find nothing");
-  if (survey.vacuous.empty()) return survey;
-  // The search shortens the workload, which alone can make a check vacuous. The scenario as it is given decides.
-  const auto failing = control.in_child([&] { return fail_as_vacuous(file, set); }, 0);
-  if (interrupt_asked) return std::nullopt;
-  if (const std::string names = failing ? parse_json<Json>(*failing).get<std::string>() : ""; !names.empty())
+  // The search shortens the workload, which alone can make a check vacuous. The scenario as it is written decides.
+  if (!written.vacuous.empty())
     throw UserError(fmt::format(
-        "{}: the scenario fails without a search, because a check is vacuous: {}\n      = give the check something to "
-        "examine, remove it, or name it under `expect: checks`",
-        file, names));
+        "{}: the scenario fails without a search, because a check is vacuous: `{}`\n      = give the check something "
+        "to examine, remove it, or name it under `expect: checks`",
+        file, join_text(written.vacuous, "`, `")));
   return survey;
 }
 
@@ -134,7 +151,7 @@ std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversar
   for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
     if (state.tried[i] == 0)
       all.emplace_back(kSearchedFaults[i], adversary.excluded[i].empty() ? "too few schedules" : adversary.excluded[i]);
-  for (const char* fault : {"clock_faults", "lost_state", "corrupted_messages"})
+  for (const char* fault : {"lost_state", "corrupted_messages"})
     all.emplace_back(fault, "only from `faults` or `swarm`");
   return all;
 }
@@ -142,7 +159,7 @@ std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversar
 std::vector<std::string> search_warnings(const Scenario& scenario, const Survey& survey, const Adversary& adversary,
                                          const SearchResult& result) {
   std::vector<std::string> warnings = survey.warnings;
-  const bool byzantine = !result.found || liars_of(result.found->schedule) != 0;
+  const bool byzantine = !result.found || byzantine_agents(result.found->schedule) != 0;
   if (const auto& stake = adversary.stake;
       stake && stake->faulty + (byzantine ? stake->byzantine : 0) > stake->tolerated)
     warnings.push_back(fmt::format("a stake of up to {} of `{}` is faulty, and its protocol tolerates only {}",

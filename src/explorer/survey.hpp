@@ -13,18 +13,29 @@
 
 namespace conclave {
 
+/// The result of `conclave run` for the scenario with the user's overrides.
+struct WrittenRun {
+  std::string violated;               ///< the first check that fails, other than as vacuous; empty if none does
+  std::vector<std::string> vacuous;   ///< the checks that fail as vacuous
+  std::vector<std::string> warnings;  ///< from loading it, and if the run was not complete
+};
+
+/// Stops the run after kExecutionEventsMax messages and timers, or after half of the time limit. Returns nothing after
+/// an interrupt. Throws std::runtime_error if the run crashes.
+std::optional<WrittenRun> run_as_written(const Scenario& scenario, const SearchControl& control);
+
 struct Survey {
   bool declares_meaning = false;       ///< some message has a role
   bool has_views = false;              ///< some message belongs to a view
   bool rotates_views = false;          ///< views advance without a timeout, so a later view shows no view change
   AgentSet hosts_down = 0;             ///< agents whose hosts are off at some time from `heal_at` on
   std::vector<std::uint32_t> vacuous;  ///< checks that examined nothing, by index
-  std::vector<std::string> warnings;   ///< from loading the scenario as it is given
+  std::vector<std::string> warnings;   ///< those of the WrittenRun
 };
 
-/// `set` are the user's overrides. Returns nothing after an interrupt. Throws UserError if no agent sends a message, if
-/// a check is so vacuous that `conclave run` fails, or if the time limit ends first.
-std::optional<Survey> survey_scenario(const SearchVariant& scenario, const std::vector<std::string>& set,
+/// Returns nothing after an interrupt. Throws UserError if no agent sends a message, if a check is so vacuous that
+/// `conclave run` fails, or if the time limit ends first. Throws std::runtime_error if the execution crashes.
+std::optional<Survey> survey_scenario(const SearchVariant& scenario, const WrittenRun& written,
                                       const SearchControl& control);
 
 /// The kinds of faults that no schedule had, each with the reason.

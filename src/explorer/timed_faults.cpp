@@ -5,8 +5,6 @@
 #include <iterator>
 #include <tuple>
 
-#include "explorer/schedule_generator.hpp"
-
 namespace conclave {
 
 namespace {
@@ -76,18 +74,41 @@ std::vector<Deviation> single_timed_faults(const Execution& execution, const Adv
   return all;
 }
 
-TimedFaults::TimedFaults(const Execution& execution, const Roster& roster, const Adversary& adversary, Duration hop,
-                         Random& random)
-    : steps_(execution.states.steps.begin(),
-             std::ranges::lower_bound(execution.states.steps, adversary.heal_at, {}, &NotableStep::at)),
-      timers_(execution.timers),
-      conflict_at_(execution.states.conflict_at),
-      roster_(roster),
-      adversary_(adversary),
-      hop_(positive_hop(hop)),
-      random_(random) {
+std::optional<Schedule> draw_noise(const GeneratorInput& input) {
+  return TimedFaults(input).draw_noise();
+}
+
+std::optional<Schedule> draw_fault_sequence(const GeneratorInput& input) {
+  return TimedFaults(input).draw_sequence();
+}
+
+std::optional<Schedule> draw_race(const GeneratorInput& input) {
+  return TimedFaults(input).draw_race();
+}
+
+std::optional<Schedule> with_fault_at_step(const GeneratorInput& input) {
+  return TimedFaults(input).extend(input.parent);
+}
+
+std::optional<Schedule> with_late_delivery(const GeneratorInput& input) {
+  return TimedFaults(input).deliver_late(input.parent);
+}
+
+std::optional<Schedule> with_timed_fault(const GeneratorInput& input) {
+  return TimedFaults(input).add(input.parent);
+}
+
+TimedFaults::TimedFaults(const GeneratorInput& input)
+    : Sampler(input.random),
+      steps_(input.execution.states.steps.begin(),
+             std::ranges::lower_bound(input.execution.states.steps, input.adversary.heal_at, {}, &NotableStep::at)),
+      timers_(input.execution.timers),
+      conflict_at_(input.execution.states.conflict_at),
+      roster_(input.roster),
+      adversary_(input.adversary),
+      hop_(positive_hop(input.hop)) {
   // Over reliable links, a loss or a partition becomes a delay.
-  const bool lossy = adversary.links == LinkAssumption::lossy;
+  const bool lossy = adversary_.links == LinkAssumption::lossy;
   const auto link = [lossy](SearchedFault fault) { return lossy ? fault : SearchedFault::delays; };
   for (const auto& [shape, fault, weight] : {std::tuple(Shape::isolate, link(SearchedFault::partitions), 5u),
                                              {Shape::split, link(SearchedFault::partitions), 2u},
@@ -100,24 +121,37 @@ TimedFaults::TimedFaults(const Execution& execution, const Roster& roster, const
                                              {Shape::restart, SearchedFault::restarts, 2u},
                                              {Shape::pause, SearchedFault::pauses, 1u},
                                              {Shape::power, SearchedFault::disk_faults, 4u}})
-    if (adversary.allows(fault)) shapes_.insert(shapes_.end(), weight, shape);
+    if (adversary_.allows(fault)) shapes_.insert(shapes_.end(), weight, shape);
 }
 
-Schedule TimedFaults::draw() {
-  Schedule schedule;
-  if (adversary_.reseeds) schedule.push_back({.act = Deviation::Act::reseed, .nth = {random_.below(kSeeds)}});
-  if (!steps_.empty() && chance(25)) {
-    add_races(schedule);
-    return schedule;
-  }
-  const Time start = steps_.empty() || chance(80) ? kStartOfRun : draw_step(kStartOfRun).at;
-  const bool noise = chance(80);
-  if (noise) add_noise(schedule, start);
-  if (!noise || chance(15)) {
-    add_sequence(schedule, start);
-  } else if (chance(85)) {
-    add_scattered(schedule);
-  }
+Schedule TimedFaults::with_new_seed() {
+  if (!adversary_.reseeds) return {};
+  return {{.act = Deviation::Act::reseed, .nth = {random_.below(kSeeds)}}};
+}
+
+Time TimedFaults::draw_start() {
+  return steps_.empty() || chance(80) ? kStartOfRun : draw_step(kStartOfRun).at;
+}
+
+Schedule TimedFaults::draw_noise() {
+  Schedule schedule = with_new_seed();
+  add_noise(schedule, draw_start());
+  if (chance(85)) add_scattered(schedule);
+  return schedule;
+}
+
+Schedule TimedFaults::draw_sequence() {
+  Schedule schedule = with_new_seed();
+  const Time start = draw_start();
+  if (chance(38)) add_noise(schedule, start);
+  add_sequence(schedule, start);
+  return schedule;
+}
+
+std::optional<Schedule> TimedFaults::draw_race() {
+  if (steps_.empty()) return std::nullopt;
+  Schedule schedule = with_new_seed();
+  add_races(schedule);
   return schedule;
 }
 
@@ -144,8 +178,7 @@ void TimedFaults::add_noise(Schedule& schedule, Time start) {
   if (!loses || chance(40)) add_random(Deviation::Act::reorder, 45, draw_timeout() * 2, true);
 }
 
-/// Messages take a good part of a timeout, so rounds that different timers begin overlap. One agent may be the only
-/// link between two rivals, and may restart about once for each message that it gets.
+/// One agent may be the only link between two rivals, and may restart about once for each message that it gets.
 void TimedFaults::add_races(Schedule& schedule) {
   using Act = Deviation::Act;
   const auto has = [this](Shape shape) { return std::ranges::find(shapes_, shape) != shapes_.end(); };
@@ -207,12 +240,12 @@ void TimedFaults::add_sequence(Schedule& schedule, Time start) {
 
 Schedule TimedFaults::extend(const Schedule& schedule) {
   Schedule varied = schedule;
-  const auto any = [&] { return varied.begin() + static_cast<std::ptrdiff_t>(random_.below(varied.size())); };
+  const auto one = [&] { return varied.begin() + static_cast<std::ptrdiff_t>(random_.below(varied.size())); };
   if (!varied.empty() && (steps_.empty() || chance(15))) {
-    chance(50) ? change_length(*any()) : static_cast<void>(varied.erase(any()));
+    chance(50) ? change_length(*one()) : static_cast<void>(varied.erase(one()));
     return varied;
   }
-  if (steps_.empty()) return draw();
+  if (steps_.empty()) return draw_noise();
   Time latest = kStartOfRun;
   for (const Deviation& deviation : varied) latest = std::max(latest, deviation.at);
   const NotableStep& step = draw_step(chance(35) ? conflict_at_ : chance(55) ? latest : kStartOfRun);
@@ -220,7 +253,7 @@ Schedule TimedFaults::extend(const Schedule& schedule) {
   if (varied.size() >= kDeviationsMax || chance(60))
     std::erase_if(varied, [&](const Deviation& deviation) { return deviation.at > step.at; });
   if (chance(40)) end_faults(varied, step.at);
-  if (varied.size() >= kDeviationsMax) varied.erase(any());
+  if (varied.size() >= kDeviationsMax) varied.erase(one());
   if (chance(10)) {
     add_noise(varied, step.at);
     return varied;
@@ -231,14 +264,14 @@ Schedule TimedFaults::extend(const Schedule& schedule) {
   return varied;
 }
 
-Schedule TimedFaults::deliver_late(const Schedule& schedule) {
-  if (steps_.empty() || !adversary_.allows(SearchedFault::delays)) return extend(schedule);
+std::optional<Schedule> TimedFaults::deliver_late(const Schedule& schedule) {
+  if (steps_.empty() || !adversary_.allows(SearchedFault::delays)) return std::nullopt;
   const NotableStep& later = draw_step(chance(50) ? conflict_at_ : kStartOfRun);
   std::vector<const NotableStep*> earlier;
   for (const NotableStep& step : steps_)
     if (step.sent && step.at + 4 * hop_ < later.at) earlier.push_back(&step);
-  if (earlier.empty()) return extend(schedule);
-  const NotableStep& sending = *earlier[random_.below(earlier.size())];
+  if (earlier.empty()) return std::nullopt;
+  const NotableStep& sending = *any(earlier);
   const Duration by = later.at - sending.at + hop_ * (static_cast<std::int64_t>(random_.below(6)) - 1) / 2;
   Schedule varied = schedule;
   const auto cause = std::ranges::find_if(varied, [&](const Deviation& each) { return can_withhold(each, sending); });
@@ -257,8 +290,10 @@ Schedule TimedFaults::deliver_late(const Schedule& schedule) {
   return varied;
 }
 
-void TimedFaults::add(Schedule& schedule) {
-  if (!steps_.empty()) add_at(schedule, draw_step(kStartOfRun));
+std::optional<Schedule> TimedFaults::add(Schedule schedule) {
+  if (steps_.empty()) return std::nullopt;
+  add_at(schedule, draw_step(kStartOfRun));
+  return schedule;
 }
 
 void TimedFaults::add_at(Schedule& schedule, const NotableStep& step) {
@@ -301,9 +336,9 @@ void TimedFaults::add_fault(Schedule& schedule, Shape shape, const NotableStep& 
     const AgentRange agents = adversary_.group.agents;
     fault.act = Act::part;
     fault.others = only(agents[random_.below(agents.count)]);
-    if (fault.others == self) fault.others = draw_some(rest, random_);
+    if (fault.others == self) fault.others = some(rest);
   } else if (shape == Shape::mute) {
-    if (chance(50)) fault.others = draw_some(rest, random_);
+    if (chance(50)) fault.others = some(rest);
   } else if (shape == Shape::deafen) {
     fault.agent = kNobody;
     fault.others = self;
@@ -314,13 +349,13 @@ void TimedFaults::add_fault(Schedule& schedule, Shape shape, const NotableStep& 
   } else if (shape == Shape::power) {
     fault = {
         .act = Act::power_failure, .others = self, .nth = {0}, .at = step.at, .by = chance(60) ? hop_ / 2 : length};
-    if (chance(25)) fault.others |= draw_some(adversary_.with_disk, random_);
+    if (chance(25)) fault.others |= some(adversary_.with_disk);
   } else {
-    fault.others = draw_some(rest, random_);
+    fault.others = some(rest);
     if (chance(80)) fault.kind = step.sent;
     if (fault.kind && chance(25)) {  // whoever sends such a message
       fault.agent = kNobody;
-      fault.others = draw_some(everybody(roster_), random_);
+      fault.others = some(everybody(roster_));
     }
     if (shape != Shape::drop) {
       fault.act = shape == Shape::hold ? Act::delay : Act::duplicate;
@@ -340,7 +375,7 @@ void TimedFaults::change_length(Deviation& deviation) {
 }
 
 TimedFaults::Shape TimedFaults::draw_shape() {
-  return shapes_[random_.below(shapes_.size())];
+  return any(shapes_);
 }
 
 AgentId TimedFaults::draw_victim() {
@@ -352,7 +387,7 @@ const RecordType* TimedFaults::draw_sent_kind() {
   std::vector<const RecordType*> kinds;
   for (const NotableStep& step : steps_)
     if (step.sent && std::ranges::find(kinds, step.sent) == kinds.end()) kinds.push_back(step.sent);
-  return kinds.empty() ? nullptr : kinds[random_.below(kinds.size())];
+  return kinds.empty() ? nullptr : any(kinds);
 }
 
 /// An even choice among kinds, then among the steps of that kind, so that a rare step counts as much as a common one.
@@ -362,11 +397,11 @@ const NotableStep& TimedFaults::draw_step(Time from) {
   std::vector<std::uint64_t> kinds;
   for (const NotableStep& step : later)
     if (std::ranges::find(kinds, step.kind) == kinds.end()) kinds.push_back(step.kind);
-  const std::uint64_t kind = kinds[random_.below(kinds.size())];
+  const std::uint64_t kind = any(kinds);
   std::vector<const NotableStep*> alike;
   for (const NotableStep& step : later)
     if (step.kind == kind) alike.push_back(&step);
-  return *alike[random_.below(alike.size())];
+  return *any(alike);
 }
 
 /// Half of the sides take some agents of other groups with them, such as the clients of a leader.

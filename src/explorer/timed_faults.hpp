@@ -3,12 +3,12 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <vector>
 
-#include "core/random.hpp"
-#include "explorer/adversary.hpp"
-#include "explorer/schedule_runner.hpp"
+#include "explorer/generators.hpp"
+#include "explorer/sampler.hpp"
 
 namespace conclave {
 
@@ -23,28 +23,40 @@ std::vector<Deviation> single_timed_faults(const Execution& execution, const Adv
 /// long after the last. With `early`, also just before each.
 std::vector<Duration> deadline_delays(std::span<const TimerSetting> timers, Time at, Duration hop, bool early);
 
-/// Borrows all. Without the execution's timers, lengths come from those of the survey.
-class TimedFaults {
- public:
-  TimedFaults(const Execution& execution, const Roster& roster, const Adversary& adversary, Duration hop,
-              Random& random);
+/// Random losses, delays and duplicates, mostly with faults of agents at random times.
+std::optional<Schedule> draw_noise(const GeneratorInput& input);
+/// Faults of up to three shapes, one after another, sometimes with noise.
+std::optional<Schedule> draw_fault_sequence(const GeneratorInput& input);
+/// Messages take a good part of a timeout, so rounds that different timers begin overlap.
+std::optional<Schedule> draw_race(const GeneratorInput& input);
+/// Mostly keeps the parent's execution up to one of its steps, and adds a fault there.
+std::optional<Schedule> with_fault_at_step(const GeneratorInput& input);
+/// The messages of one step arrive just after a later step. If the parent lost them, the execution stays the same until
+/// they arrive.
+std::optional<Schedule> with_late_delivery(const GeneratorInput& input);
+/// Keeps all faults of the parent, and adds one at any step.
+std::optional<Schedule> with_timed_fault(const GeneratorInput& input);
 
-  /// A schedule of its own with another seed: random losses, delays and duplicates, faults of agents, or both.
-  Schedule draw();
-  /// A variation of the schedule that led to the execution. Mostly it keeps the execution up to one of its steps, and
-  /// adds a fault there.
+/// The implementation of those. Borrows the input. Without the execution's timers, lengths come from the survey.
+class TimedFaults : Sampler {
+ public:
+  explicit TimedFaults(const GeneratorInput& input);
+
+  Schedule draw_noise();
+  Schedule draw_sequence();
+  std::optional<Schedule> draw_race();
   Schedule extend(const Schedule& schedule);
-  /// A variation in which the messages of one step arrive just after a later step. If the schedule lost them, the
-  /// execution stays the same until they arrive.
-  Schedule deliver_late(const Schedule& schedule);
-  /// Adds a fault at any step.
-  void add(Schedule& schedule);
+  std::optional<Schedule> deliver_late(const Schedule& schedule);
+  std::optional<Schedule> add(Schedule schedule);
   /// A time to wait from `at` on: a few hops, until just before or after a pending deadline, or a multiple of a timer.
   Duration draw_wait(Time at);
 
  private:
   enum class Shape { isolate, split, cut, mute, deafen, drop, hold, duplicate, restart, pause, power };
 
+  /// A schedule that only changes the seed, if it may.
+  Schedule with_new_seed();
+  Time draw_start();
   void add_noise(Schedule& schedule, Time start);
   void add_races(Schedule& schedule);
   void add_scattered(Schedule& schedule);
@@ -61,15 +73,13 @@ class TimedFaults {
   AgentSet draw_side(AgentId member, bool with_peers);
   Duration draw_timeout();
   Duration draw_between(Duration least, Duration most);
-  bool chance(std::uint32_t percent) { return random_.below(100) < percent; }
 
   std::span<const NotableStep> steps_;  ///< before `heal_at`
   const std::span<const TimerSetting> timers_;
   const Time conflict_at_;
   const Roster& roster_;
   const Adversary& adversary_;
-  const Duration hop_;  ///< positive
-  Random& random_;
+  const Duration hop_;         ///< positive
   std::vector<Shape> shapes_;  ///< within the fault model, each as often as its weight
 };
 

@@ -13,6 +13,11 @@ class TimerProbe::Recorder final : public Layer {
   Recorder(TimerProbe& probe, std::size_t layers) : probe_(probe), layers_(layers) {}
 
  private:
+  void on_input(const View& view, const Input& input, Outbox& out) override {
+    if (probe_.latest_input_) *probe_.latest_input_ = view.now;
+    forward(view, input, out);
+  }
+
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
     // Timers above the stack's layers belong to the disk and its faults.
     if (const auto* set = std::get_if<SetTimer>(&wanted); set && (set->key.layer & ~kSecondTwin) <= layers_)
@@ -47,7 +52,7 @@ void TimerProbe::end(AgentId agent, TimerKey key, Time now) {
 
 void TimerProbe::set(AgentId agent, TimerKey key, Time now, Duration length) {
   end(agent, key, now);
-  if (settings_.size() == kSettingsMax) return;
+  if (settings_.size() == kSettingsMax || length < shortest_) return;
   latest_[{agent, key}] = settings_.size();
   settings_.push_back({agent, key, now, now + length, now + length});
 }

@@ -29,6 +29,10 @@ class TimerProbe {
   /// Settings beyond this many are not recorded.
   static constexpr std::size_t kSettingsMax = 16'384;
 
+  /// Records only timers of at least this length. Writes the time of each input to `latest_input`, unless that is null.
+  explicit TimerProbe(Duration shortest = {}, Time* latest_input = nullptr)
+      : shortest_(shortest), latest_input_(latest_input) {}
+
   /// Adds a layer to each agent of the scenario, which changes no event. The probe must outlive the scenario's runs.
   void attach(Scenario& scenario);
   /// In the order of their times.
@@ -39,6 +43,8 @@ class TimerProbe {
   void end(AgentId agent, TimerKey key, Time now);
   void set(AgentId agent, TimerKey key, Time now, Duration length);
 
+  Duration shortest_;
+  Time* latest_input_;
   std::vector<TimerSetting> settings_;
   std::map<std::pair<AgentId, TimerKey>, std::size_t> latest_;  ///< positions in `settings_`
 };

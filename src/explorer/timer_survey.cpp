@@ -1,7 +1,5 @@
 #include "explorer/timer_survey.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <iterator>
 #include <map>
@@ -64,14 +62,25 @@ std::vector<Duration> distinct_lengths(const std::vector<TimerSetting>& settings
   return distinct;
 }
 
-TimerSurvey measure_timers(const Scenario& scenario, const std::string& group) {
+/// How far the survey has come. The parent process reads it after a crash.
+struct SurveyProgress {
+  AgentSet cut_off = 0;
+  Time at{};
+};
+
+TimerSurvey measure_timers(const SearchVariant& searched, const std::string& group, SurveyProgress& progress) {
+  const Scenario& scenario = searched.quick;
   const Run run(scenario);
-  ScheduleRunner runner(scenario, scenario, run, false);
+  ScheduleRunner runner(searched, run, false);
+  const auto timers_until = [&](Duration end, AgentSet deaf) {
+    progress = {deaf, kStartOfRun};
+    return runner.timers_until(end, deaf, TimerProbe({}, &progress.at));
+  };
   const Duration shortest = std::max<Duration>(2 * runner.hop(), std::chrono::microseconds(2));
   const AgentRange attacked = scenario.roster.find(group)->agents;
-  const Execution fault_free = runner.timers_until(kHorizon, 0);
-  const Execution cut_off = runner.timers_until(kHorizon, everybody(scenario.roster));
-  const Execution leaderless = runner.timers_until(scenario.stop_at, only(attacked.first));
+  const Execution fault_free = timers_until(kHorizon, 0);
+  const Execution cut_off = timers_until(kHorizon, everybody(scenario.roster));
+  const Execution leaderless = timers_until(scenario.stop_at, only(attacked.first));
   const auto firing = [&](std::size_t count) {
     return std::min(time_of_firing(fault_free, count, shortest), time_of_firing(cut_off, count, shortest));
   };
@@ -99,14 +108,15 @@ TimerSurvey measure_timers(const Scenario& scenario, const std::string& group) {
 
 }  // namespace
 
-std::optional<TimerSurvey> survey_timers(const Scenario& scenario, const std::string& group,
+std::optional<TimerSurvey> survey_timers(const SearchVariant& searched, const std::string& group,
                                          const SearchControl& control) {
   const auto external = [](const GroupSection& each) {
     return traits_of(ProtocolKind::kName, each.protocol.name).external;
   };
-  if (std::ranges::any_of(scenario.groups, external)) return TimerSurvey{};
+  if (std::ranges::any_of(searched.quick.groups, external)) return TimerSurvey{};
+  const SharedMemory<SurveyProgress> progress;
   const auto measure = [&] {
-    const TimerSurvey survey = measure_timers(scenario, group);
+    const TimerSurvey survey = measure_timers(searched, group, *progress);
     nlohmann::ordered_json lengths_ns{survey.heal_at.count()};
     for (const Duration timeout : survey.timeouts) lengths_ns.push_back(timeout.count());
     return json_line(lengths_ns);
@@ -115,10 +125,7 @@ std::optional<TimerSurvey> survey_timers(const Scenario& scenario, const std::st
   try {
     answer = control.in_child(measure, kTimerSurveyGraceSeconds);
   } catch (const std::runtime_error& error) {
-    throw std::runtime_error(
-        fmt::format("an execution crashed before the search: {}\n      = timers are surveyed without faults, with all "
-                    "messages lost, and with those to `{}[0]` lost",
-                    error.what(), group));
+    throw SurveyCrash(error.what(), (*progress).cut_off, (*progress).at);
   }
   if (!answer) return std::nullopt;
   TimerSurvey survey;

@@ -2,9 +2,11 @@
 #pragma once
 
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
+#include "explorer/deviation.hpp"
 #include "explorer/search_control.hpp"
 #include "explorer/search_scenario.hpp"
 
@@ -15,9 +17,17 @@ struct TimerSurvey {
   Duration heal_at{};              ///< leaves faults the time to outlast the timers repeatedly
 };
 
+/// An execution of the survey ended the process. what() is the cause.
+struct SurveyCrash : std::runtime_error {
+  SurveyCrash(const std::string& cause, AgentSet deaf, Time latest) : runtime_error(cause), cut_off(deaf), at(latest) {}
+  AgentSet cut_off;  ///< the agents that received nothing in it
+  Time at;           ///< of its last input
+};
+
 /// Executes the scenario without faults, with all messages lost, and with the first agent of `group` deaf. Returns
-/// nothing after an interrupt, or if the time limit ends first. External programs are not surveyed.
-std::optional<TimerSurvey> survey_timers(const Scenario& scenario, const std::string& group,
+/// nothing after an interrupt, or if the time limit ends first. External programs are not surveyed. Throws
+/// SurveyCrash.
+std::optional<TimerSurvey> survey_timers(const SearchVariant& searched, const std::string& group,
                                          const SearchControl& control);
 
 }  // namespace conclave

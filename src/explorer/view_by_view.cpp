@@ -4,65 +4,63 @@
 #include <bit>
 #include <optional>
 
-#include "explorer/schedule_generator.hpp"
+#include "explorer/sampler.hpp"
 
 namespace conclave {
 
 namespace {
 
-class ViewByView {
+class ViewByView : Sampler {
  public:
-  ViewByView(const std::vector<InjectionPoint>& injection_points, const Adversary& adversary, Random& random,
-             Vocabulary vocabulary)
-      : twins_(vocabulary == Vocabulary::twins),
-        adversary_(adversary),
-        group_(adversary.group),
-        replicas_(set_of(group_.agents)),
-        random_(random) {
-    for (const InjectionPoint& injection_point : injection_points)
+  /// With `twins`, it draws only partitions and twins.
+  explicit ViewByView(const GeneratorInput& input, bool twins = false)
+      : Sampler(input.random),
+        twins_(twins),
+        adversary_(input.adversary),
+        group_(input.adversary.group),
+        replicas_(set_of(group_.agents)) {
+    for (const InjectionPoint& injection_point : input.execution.injection_points)
       if (!injection_point.of_layer) learn(injection_point);
-    if (adversary.byzantine > 0 && (twins_ || chance(60))) liar_ = any(adversary.candidates);
+    if (adversary_.byzantine > 0 && (twins_ || chance(60))) byzantine_ = any(adversary_.candidates);
   }
 
   Schedule draw() {
-    if (!twins_ && adversary_.byzantine > 1 && chance(30)) return draw_collusion();
-    if (!twins_ && chance(20)) return draw_in_turn();
     const std::uint64_t end = draw_views(first_view_);
-    if (!twins_ && liar_ != kNobody) lie(end);
+    if (!twins_ && byzantine_ != kNobody) add_twin_gaps(end);
     if (!twins_) silence_client();
     return std::move(schedule_);
   }
 
-  Schedule go_on(const Schedule& beginning) {
+  Schedule extend(const Schedule& beginning) {
     const std::uint64_t from = first_view_ + 1 + random_.below(4);
     for (Deviation deviation : beginning) {
       if (!deviation.view.any() && deviation.view.number >= from) continue;
       if (!deviation.view.any())
         deviation.further_views = std::min(deviation.further_views, from - 1 - deviation.view.number);
       schedule_.push_back(deviation);
-      if (deviation.lies()) liar_ = deviation.agent;
+      if (deviation.byzantine()) byzantine_ = deviation.agent;
     }
     const std::uint64_t end = draw_views(from);
-    if (liar_ != kNobody && chance(40)) fall_silent(end);
+    if (byzantine_ != kNobody && chance(40)) fall_silent(end);
     silence_client();
     return std::move(schedule_);
   }
 
-  /// The liar conceals what it learns in one view: its twin hears nothing of that view, and speaks to the replicas in
+  /// The agent conceals what it learns in one view: its twin hears nothing of that view, and speaks to the replicas in
   /// it and in the next. Few others know as much. Afterwards the first instance speaks again.
   std::optional<Schedule> conceal() {
     using Act = Deviation::Act;
     if (adversary_.byzantine == 0 || group_.agents.count < 3 || slotted_.empty()) return std::nullopt;
-    liar_ = any(adversary_.candidates);
+    byzantine_ = any(adversary_.candidates);
     const NumberFilter view{first_view_ + (chance(70) ? 0 : 1 + random_.below(2))}, next{view.number + 1};
-    const AgentSet honest = replicas_ & ~only(liar_);
+    const AgentSet honest = replicas_ & ~only(byzantine_);
     AgentSet heard = honest;
     for (const Request& request : requests_) heard |= only(request.from);
-    add({.act = Act::miss, .agent = liar_, .others = heard, .view = view});
-    add({.act = Act::tell, .agent = liar_, .others = honest, .view = view, .further_views = chance(75) ? 1u : 2u});
+    add({.act = Act::miss, .agent = byzantine_, .others = heard, .view = view});
+    add({.act = Act::tell, .agent = byzantine_, .others = honest, .view = view, .further_views = chance(75) ? 1u : 2u});
     // One replica misses the view, mostly the next leader if leaders rotate. Another is left out of the next quorums.
     const AgentId in_turn = group_.agents[next.number % group_.agents.count];
-    const AgentId deaf = in_turn != liar_ && chance(60) ? in_turn : member_of(honest);
+    const AgentId deaf = in_turn != byzantine_ && chance(60) ? in_turn : member_of(honest);
     const AgentId unheard = member_of(honest & ~only(deaf));
     if (chance(85)) add({.act = Act::lose, .others = only(deaf), .view = view});
     if (chance(85))
@@ -74,7 +72,7 @@ class ViewByView {
     if (!requests_.empty() && chance(70))  // so that the leaders see the requests in different orders
       add({.act = Act::lose, .agent = any(requests_).from, .others = replicas_, .nth = {1}});
     if (chance(60)) stall(next);
-    // The view's last phases reach only the liar, or one replica.
+    // The view's last phases reach only the Byzantine agent, or one replica.
     const std::vector<const RecordType*> phases = slotted(&InjectionPoint::kind);
     const AgentSet missing = chance(75) ? honest : all_but_one();
     for (std::size_t i = 1 + random_.below(std::max<std::size_t>(phases.size() - 1, 1)); i < phases.size(); i++)
@@ -89,15 +87,12 @@ class ViewByView {
     return std::move(schedule_);
   }
 
- private:
   /// All Byzantine agents fork together. Up to some view their first instances work with one side of the honest
   /// replicas. Their twins hear nothing of that, and from the next view on they work with the other side.
   Schedule draw_collusion() {
-    AgentSet liars = 0;
-    while (adversary_.admits_more(liars))
-      if (const AgentSet more = liars | only(any(adversary_.candidates)); adversary_.admits(more)) liars = more;
-    const AgentSet first_side = some(replicas_ & ~liars);
-    AgentSet second_side = replicas_ & ~liars & ~first_side;
+    const AgentSet colluders = most_byzantine(adversary_);
+    const AgentSet first_side = some(replicas_ & ~colluders);
+    AgentSet second_side = replicas_ & ~colluders & ~first_side;
     if (chance(70))
       for (const Request& request : requests_) second_side |= only(request.from);
     const std::uint64_t shared_views = 1 + random_.below(4);
@@ -108,11 +103,11 @@ class ViewByView {
       missed_request = {.act = Deviation::Act::miss, .others = only(request.from), .kind = request.kind};
       if (chance(60)) missed_request->nth.number = 1;
     }
-    for (const AgentId liar : adversary_.candidates) {
-      if ((liars & only(liar)) == 0) continue;
-      const AgentSet accomplices = liars & ~only(liar);
+    for (const AgentId colluder : adversary_.candidates) {
+      if ((colluders & only(colluder)) == 0) continue;
+      const AgentSet accomplices = colluders & ~only(colluder);
       const auto act = [&](Deviation deviation) {
-        deviation.agent = liar;
+        deviation.agent = colluder;
         if (deviation.others != 0) add(deviation);
       };
       act({.act = Deviation::Act::tell, .others = second_side});
@@ -125,21 +120,6 @@ class ViewByView {
       if (missed_request) act(*missed_request);
     }
     return std::move(schedule_);
-  }
-
-  /// The view gets as far as some slot, and then has to end.
-  void stall(NumberFilter view) {
-    add({.act = Deviation::Act::lose, .others = replicas_, .view = view, .slot = any(slotted(&InjectionPoint::slot))});
-  }
-
-  /// The first few distinct values that the messages with a view and a slot have, in the order of the execution.
-  template <class T>
-  std::vector<T> slotted(T InjectionPoint::*property) const {
-    std::vector<T> values;
-    for (const InjectionPoint* point : slotted_)
-      if (values.size() < kViewsOfInterest && std::ranges::find(values, point->*property) == values.end())
-        values.push_back(point->*property);
-    return values;
   }
 
   /// One leader after the other is cut off, for a view or a few, mostly for as many as the one before, and nothing else
@@ -158,6 +138,22 @@ class ViewByView {
     return std::move(schedule_);
   }
 
+ private:
+  /// The view gets as far as some slot, and then has to end.
+  void stall(NumberFilter view) {
+    add({.act = Deviation::Act::lose, .others = replicas_, .view = view, .slot = any(slotted(&InjectionPoint::slot))});
+  }
+
+  /// The first few distinct values that the messages with a view and a slot have, in the order of the execution.
+  template <class T>
+  std::vector<T> slotted(T InjectionPoint::*property) const {
+    std::vector<T> values;
+    for (const InjectionPoint* point : slotted_)
+      if (values.size() < kViewsOfInterest && std::ranges::find(values, point->*property) == values.end())
+        values.push_back(point->*property);
+    return values;
+  }
+
   /// Some views from this one on; returns the one behind them.
   std::uint64_t draw_views(std::uint64_t first) {
     std::uint64_t views = 1;
@@ -171,9 +167,9 @@ class ViewByView {
         if (!lost || chance(50)) lost = draw_lost();
         if (lost) last_on(*lost, view);
       }
-      if (liar_ == kNobody) continue;
-      if (view == first || chance(50)) told = chance(60) ? some(replicas_ & ~only(liar_)) : 0;
-      if (told != 0) last_on({.act = Deviation::Act::tell, .agent = liar_, .others = told}, view);
+      if (byzantine_ == kNobody) continue;
+      if (view == first || chance(50)) told = chance(60) ? some(replicas_ & ~only(byzantine_)) : 0;
+      if (told != 0) last_on({.act = Deviation::Act::tell, .agent = byzantine_, .others = told}, view);
     }
     return first + views;
   }
@@ -221,18 +217,21 @@ class ViewByView {
     first_seen_ = first_seen_ || !injection_point.view.any();
   }
 
-  /// What the second instance does not know, and whether the liar falls silent in the end.
-  void lie(std::uint64_t end) {
+  /// What the twin does not hear, and whether the Byzantine agent falls silent in the end.
+  void add_twin_gaps(std::uint64_t end) {
     if (!requests_.empty() && chance(70)) {
       const Request& request = any(requests_);
-      Deviation miss{.act = Deviation::Act::miss, .agent = liar_, .others = only(request.from), .kind = request.kind};
+      Deviation miss{
+          .act = Deviation::Act::miss, .agent = byzantine_, .others = only(request.from), .kind = request.kind};
       if (request.count > 1 && chance(60)) miss.nth.number = 1 + random_.below(request.count);
       add(miss);
     }
     if (!phases_.empty() && chance(30)) {
       const std::uint64_t view = first_view_ + random_.below(end - first_view_);
-      Deviation miss{
-          .act = Deviation::Act::miss, .agent = liar_, .others = some(replicas_ & ~only(liar_)), .view = {view}};
+      Deviation miss{.act = Deviation::Act::miss,
+                     .agent = byzantine_,
+                     .others = some(replicas_ & ~only(byzantine_)),
+                     .view = {view}};
       if (chance(50)) miss.kind = any(phases_);
       add(miss);
     }
@@ -241,8 +240,8 @@ class ViewByView {
 
   void fall_silent(std::uint64_t end) {
     add({.act = Deviation::Act::withhold,
-         .agent = liar_,
-         .others = replicas_ & ~only(liar_),
+         .agent = byzantine_,
+         .others = replicas_ & ~only(byzantine_),
          .view = {first_view_ + random_.below(end - first_view_ + 1)},
          .further_views = Deviation::kAllFurther});
   }
@@ -268,24 +267,12 @@ class ViewByView {
   /// A decision that one alone has seen is what the others can undo.
   AgentSet all_but_one() { return replicas_ & ~one(); }
   AgentSet one() { return only(group_.agents[random_.below(group_.agents.count)]); }
-  /// Requires a replica in the set.
-  AgentId member_of(AgentSet among) {
-    for (;;)
-      if (const AgentId id = group_.agents[random_.below(group_.agents.count)]; (among & only(id)) != 0) return id;
-  }
-  AgentSet some(AgentSet among) { return draw_some(among, random_); }
-  template <class T>
-  const T& any(const std::vector<T>& list) {
-    return list[random_.below(list.size())];
-  }
-  bool chance(std::uint32_t percent) { return random_.below(100) < percent; }
 
   const bool twins_;
   const Adversary& adversary_;
   const Group& group_;
   const AgentSet replicas_;
-  Random& random_;
-  AgentId liar_ = kNobody;
+  AgentId byzantine_ = kNobody;
   std::vector<const RecordType*> phases_;       ///< kinds that speak of a view
   std::vector<Request> requests_;               ///< what others say to the group
   std::vector<const InjectionPoint*> slotted_;  ///< of messages with a view and a slot
@@ -296,20 +283,33 @@ class ViewByView {
 
 }  // namespace
 
-Schedule draw_view_by_view(const std::vector<InjectionPoint>& injection_points, const Adversary& adversary,
-                           Random& random, Vocabulary vocabulary, const Schedule* beginning) {
-  ViewByView views(injection_points, adversary, random, vocabulary);
-  return beginning ? views.go_on(*beginning) : views.draw();
+std::optional<Schedule> draw_views(const GeneratorInput& input) {
+  return ViewByView(input).draw();
 }
 
-std::optional<Schedule> draw_concealment(const std::vector<InjectionPoint>& injection_points,
-                                         const Adversary& adversary, Random& random) {
-  return ViewByView(injection_points, adversary, random, Vocabulary::all).conceal();
+std::optional<Schedule> with_later_views(const GeneratorInput& input) {
+  return ViewByView(input).extend(input.parent);
 }
 
-std::optional<Schedule> with_stalled_view(const Schedule& schedule, const std::vector<InjectionPoint>& injection_points,
-                                          const Adversary& adversary, Random& random) {
-  return ViewByView(injection_points, adversary, random, Vocabulary::all).stall_in(schedule);
+std::optional<Schedule> draw_twin_partitions(const GeneratorInput& input) {
+  return ViewByView(input, true).draw();
+}
+
+std::optional<Schedule> draw_isolated_leaders(const GeneratorInput& input) {
+  return ViewByView(input).draw_in_turn();
+}
+
+std::optional<Schedule> draw_fork(const GeneratorInput& input) {
+  if (input.adversary.byzantine < 2) return std::nullopt;
+  return ViewByView(input).draw_collusion();
+}
+
+std::optional<Schedule> draw_concealment(const GeneratorInput& input) {
+  return ViewByView(input).conceal();
+}
+
+std::optional<Schedule> with_stalled_view(const GeneratorInput& input) {
+  return ViewByView(input).stall_in(input.parent);
 }
 
 }  // namespace conclave

@@ -1,32 +1,28 @@
-// Draws whole schedules, view by view: in each some are cut off, or one kind of message reaches few, or a liar's second
-// instance speaks to some. Violations of agreement are made so: a decision that one has seen and the others forget.
+// Generators that draw faults for each view: some agents are cut off, one kind of message reaches few, or a Byzantine
+// agent's twin speaks to some. That is how agreement is violated: one agent sees a decision, and the others forget it.
 #pragma once
 
 #include <optional>
-#include <vector>
 
-#include "core/random.hpp"
-#include "explorer/adversary.hpp"
-#include "explorer/schedule_runner.hpp"
+#include "explorer/generators.hpp"
 
 namespace conclave {
 
-/// What may be drawn: everything, or only what Twins (Bano et al., 2021) has: who is two, and who hears whom in a view.
-enum class Vocabulary { all, twins };
+std::optional<Schedule> draw_views(const GeneratorInput& input);
+/// Keeps the parent up to some view, and draws the later ones anew.
+std::optional<Schedule> with_later_views(const GeneratorInput& input);
+/// Only what Twins (Bano et al., 2021) has: which agent has a twin, and who hears whom in each view.
+std::optional<Schedule> draw_twin_partitions(const GeneratorInput& input);
+/// One leader after another is cut off, and takes away what it alone knows.
+std::optional<Schedule> draw_isolated_leaders(const GeneratorInput& input);
+/// Several Byzantine agents work with one side of the honest replicas, and from some view on with the other.
+std::optional<Schedule> draw_fork(const GeneratorInput& input);
 
-/// The injection points of any execution say which kinds of messages there are. With a `beginning`, the views before
-/// some later one are as there.
-Schedule draw_view_by_view(const std::vector<InjectionPoint>& injection_points, const Adversary& adversary,
-                           Random& random, Vocabulary vocabulary, const Schedule* beginning = nullptr);
+// These need a message with both a view and a slot.
 
-/// A Byzantine agent hides what it learnt in one view from the next, and shows it later. Returns nothing without such
-/// an agent, or if no message has both a view and a slot.
-std::optional<Schedule> draw_concealment(const std::vector<InjectionPoint>& injection_points,
-                                         const Adversary& adversary, Random& random);
-
-/// The schedule, in which one of the views that it reached also loses all messages of a slot, and so has to end.
-/// Returns nothing if the schedule is full, or if no message has both a view and a slot.
-std::optional<Schedule> with_stalled_view(const Schedule& schedule, const std::vector<InjectionPoint>& injection_points,
-                                          const Adversary& adversary, Random& random);
+/// A Byzantine agent hides what it learnt in one view from the next, and shows it later.
+std::optional<Schedule> draw_concealment(const GeneratorInput& input);
+/// One of the views that the parent reached also loses all messages of a slot, and so has to end.
+std::optional<Schedule> with_stalled_view(const GeneratorInput& input);
 
 }  // namespace conclave

@@ -7,8 +7,7 @@
 #include <vector>
 
 #include "core/random.hpp"
-#include "explorer/adversary.hpp"
-#include "explorer/schedule_runner.hpp"
+#include "explorer/generators.hpp"
 
 namespace conclave {
 
@@ -19,30 +18,24 @@ class Walks {
   Walks(Execution baseline, std::uint8_t rare, const Roster& roster, const Adversary& adversary, Duration hop,
         Stream draws);
 
-  /// The next schedule, within the fault model. Pass its execution to advance() before the next call.
-  const Schedule& next();
+  /// Pass the schedule as it was executed to advance() before the next call.
+  Generated next();
   /// The first execution with a rare situation holds the walk: many schedules then add to that same one.
-  void advance(Execution execution);
+  void advance(const Schedule& schedule, Execution execution);
 
  private:
   void begin();
-  Schedule draw_longer();
-  Schedule with_collusion();
-  bool chance(std::uint32_t percent) { return random_.below(100) < percent; }
 
   const Execution baseline_;
   const Roster& roster_;
   const Adversary& adversary_;
   const Duration hop_;
-  const Stream draws_;
   Random random_;
-  std::uint8_t rare_;  ///< that no walk has reached yet
-  std::uint64_t draws_used_ = 0;
+  std::uint8_t rare_;       ///< that no walk has reached yet
   std::uint64_t left_ = 0;  ///< schedules of this walk
   bool held_ = false;
   Schedule parent_;
   std::optional<Execution> execution_;  ///< of `parent_`; the baseline stands for it at first
-  Schedule child_;
   /// Kinds of messages without a role that only faults have caused, such as those that fetch or repeat others.
   std::vector<const RecordType*> repairs_;
 };

@@ -88,6 +88,24 @@ void check_may_have_clock(std::string_view protocol, Location at, Diagnostics& d
                       "give clocks and clock faults to the group of the programs");
 }
 
+const ParamTable& ClockErrorOptions::params() {
+  static const auto table =
+      Params<ClockErrorOptions>()
+          .add("speed", &ClockErrorOptions::speed, "rate of the agent's clocks: 1.0005 is a drift of 500ppm",
+               {.least = Factor::of(0.5), .most = Factor::of(1.5)})
+          .add("offset", &ClockErrorOptions::offset, "how far the wall clock is ahead at the start; can be negative");
+  return table;
+}
+
+std::optional<ClockError> fixed_clock_error(const BehaviourCatalog::Chosen& behaviour) {
+  if (!behaviour.options.find("speed")) return std::nullopt;
+  ClockErrorOptions options;
+  Diagnostics reported_before;
+  ClockErrorOptions::params().read(behaviour.options, &options, reported_before);
+  const auto ppm = static_cast<std::int64_t>(options.speed.millionths) - static_cast<std::int64_t>(Factor::kOne);
+  return ClockError{ppm * 1000, options.offset.value};
+}
+
 bool is_clock_fault(std::string_view behaviour) {
   return traits_of(BehaviourKind::kName, behaviour).fault.kind == BenignFault::clock;
 }

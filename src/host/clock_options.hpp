@@ -71,6 +71,13 @@ struct ClockStepOptions {
   static const ParamTable& params();
 };
 
+struct ClockErrorOptions {
+  Factor speed{Factor::kOne};
+  SignedDuration offset;
+  TimeWindow window() const { return {kStartOfRun, kNever}; }
+  static const ParamTable& params();
+};
+
 /// Reports an error if the agents of this protocol are part of the test harness, which has only true time.
 void check_may_have_clock(std::string_view protocol, Location at, Diagnostics& diagnostics);
 
@@ -78,5 +85,7 @@ void check_may_have_clock(std::string_view protocol, Location at, Diagnostics& d
 bool is_clock_fault(std::string_view behaviour);
 /// Requires is_clock_fault(behaviour.name), and valid options.
 ClockChange clock_change(const BehaviourCatalog::Chosen& behaviour);
+/// The error that the behaviour puts in place of the sampled one, if it has ClockErrorOptions. Requires the same.
+std::optional<ClockError> fixed_clock_error(const BehaviourCatalog::Chosen& behaviour);
 
 }  // namespace conclave

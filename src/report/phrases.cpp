@@ -54,8 +54,10 @@ std::string show(char as, std::string_view value, const Roster& roster, const Sh
   return named == short_names.end() ? cut_off(value, 80) : named->second;
 }
 
-std::string said(const CausalTrace& trace, const CausalTraceRow& row, const ShortNames& short_names) {
-  const std::string_view name = trace.subject(row);
+}  // namespace
+
+std::string event_words(std::string_view name, std::string_view json, const Roster& roster,
+                        const ShortNames& short_names) {
   const auto phrase = std::find_if(phrases().begin(), phrases().end(),
                                    [name](const Phrase& candidate) { return candidate.record == name; });
   if (phrase == phrases().end()) return "emits " + spoken(name);
@@ -67,14 +69,12 @@ std::string said(const CausalTrace& trace, const CausalTraceRow& row, const Shor
     std::string_view path = words.substr(open + 1, close - open - 1);
     const char as = path.front();
     if (as == '@' || as == '~' || as == '#') path.remove_prefix(1);
-    out += show(as, value_at(trace.text(row), path), trace.roster(), short_names);
+    out += show(as, value_at(json, path), roster, short_names);
     words.remove_prefix(close + 1);
   }
   out += words;
   return out.erase(out.find_last_not_of(' ') + 1);  // nothing was asked with it
 }
-
-}  // namespace
 
 std::string_view value_at(std::string_view object, std::string_view path) {
   const std::size_t dot = path.find('.');
@@ -104,7 +104,8 @@ std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const 
                          in_words(static_cast<DropReason>(row.reason)));
     case EventKind::timer: return fmt::format("a timer of {} fires", who);
     case EventKind::worked: return fmt::format("work of {} {}", who, row.amount ? "is done" : "has failed");
-    case EventKind::emitted: return who + " " + said(trace, row, short_names);
+    case EventKind::emitted:
+      return who + " " + event_words(trace.subject(row), trace.text(row), trace.roster(), short_names);
   }
   return who;
 }

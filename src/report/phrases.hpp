@@ -19,6 +19,10 @@ using ShortNames = std::map<std::string, std::string, std::less<>>;
 /// `replica[3] decides a for slot 1 in view 0`, `client[0] sends request to replica[0]`.
 std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const ShortNames& short_names = {});
 
+/// An emitted record without its agent: `decides a for slot 1 in view 0`. `json` has its fields.
+std::string event_words(std::string_view name, std::string_view json, const Roster& roster,
+                        const ShortNames& short_names = {});
+
 /// What was lost of what was said at that moment, and what agents came to; if there was no such thing, what they heard.
 /// A few sentences.
 std::vector<std::string> what_happened(const CausalTrace& trace, std::int64_t time_ns);

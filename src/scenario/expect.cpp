@@ -103,7 +103,10 @@ const ParamTable& ExpectSection::params() {
                "point of no return of a failing run; `conclave explore` writes it, and reports show the events at that "
                "time")
           .add("good", &ExpectSection::good,
-               "an almost identical scenario in the same folder that passes; `conclave explore` writes it");
+               "an almost identical scenario in the same folder that passes; `conclave explore` writes it")
+          .add("causes", &ExpectSection::causes,
+               "what each fault of a failing run does and causes; `conclave explore` and `conclave shrink` write it, "
+               "and reports show it");
   return table;
 }
 

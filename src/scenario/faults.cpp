@@ -15,6 +15,7 @@
 #include "scenario/leader_partition.hpp"
 #include "scenario/leaders.hpp"
 #include "scenario/link_faults.hpp"
+#include "scenario/other_faults.hpp"
 #include "scenario/selection.hpp"
 #include "scenario/stake_selection.hpp"
 
@@ -176,10 +177,23 @@ void assign_fault(const std::vector<AgentRange>& chosen, const std::optional<Mom
   }
 }
 
-/// Clock faults combine, because rates multiply and steps add up. The disk layer counts overlapping faults.
+/// Clock faults combine, because rates multiply and steps add up. The disk layer counts overlapping faults. The
+/// period of a fault with `after` is not known before the run.
 bool may_overlap(const BehaviourCatalog::Chosen& behaviour) {
   const BenignFault kind = benign_fault(behaviour.name);
-  return kind == BenignFault::clock || kind == BenignFault::isolation || controls_disk(behaviour);
+  const Value* after = behaviour.options.find("after");
+  return kind == BenignFault::clock || kind == BenignFault::isolation || controls_disk(behaviour) ||
+         (kind != BenignFault::undeclared && after && after->is_map());
+}
+
+/// A behaviour sees a broadcast as one message, so it cannot count the messages of a link.
+void refuse_link_counts(const Value& options, Diagnostics& diagnostics) {
+  for (const Value& item : options.items) refuse_link_counts(item, diagnostics);
+  for (const Value::Entry& option : options.entries) {
+    if (option.key == "nth_on_link")
+      diagnostics.error(option.at, "only a link fault can have `nth_on_link`", "expected `nth`");
+    if (option.key != "fields") refuse_link_counts(option.value, diagnostics);
+  }
 }
 
 /// Like a link rule that loses messages, an isolation ends when the network heals.
@@ -228,6 +242,7 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
   };
   reject_unknown_keys<BehaviourCatalog>(*find_component(BehaviourKind::kName, section.behaviour),
                                         FaultSection::params().names(), options, draft.diagnostics);
+  refuse_link_counts(options, draft.diagnostics);
   end_at_healing(section.behaviour, options, draft);
   BehaviourFault fault;
   fault.behaviour = configure<BehaviourCatalog>(draft, section.behaviour, &options, entry.at, check);
@@ -275,6 +290,33 @@ void read_faults(Draft& draft) {
     for (const Value& entry : spread_over_leaders(*fault, draft)) read_fault(entry, claims, draft, all_resolved);
   }
   draft.section.faults.written = std::move(all_resolved);
+}
+
+std::optional<Scenario> with_other_faults(const Scenario& scenario, std::vector<Value> faults) {
+  const Value document = Value::map();
+  OtherFiles files(scenario.file.parent_path());
+  Diagnostics diagnostics;
+  Draft draft{.document = document,
+              .files = files,
+              .diagnostics = diagnostics,
+              .section = {},
+              .scenario = scenario,
+              .roster_complete = true,
+              .checks_of_components = {}};
+  draft.section.seed = scenario.seed;
+  draft.section.network = scenario.network;
+  draft.section.heal_at = scenario.heal_at;
+  draft.section.stop_at = scenario.stop_at;
+  for (std::uint32_t i = 0; i < faults.size(); i++) faults[i].at = {i + 1, 1};
+  draft.section.faults.written = Value::list(std::move(faults));
+  draft.scenario.faults.clear();
+  draft.scenario.link_faults.clear();
+  draft.scenario.suspects.clear();
+  draft.scenario.roster.clear_faults();
+  read_faults(draft);
+  for (const auto& check : draft.checks_of_components) check();
+  if (!diagnostics.empty()) return std::nullopt;
+  return std::move(draft.scenario);
 }
 
 }  // namespace conclave

@@ -127,7 +127,8 @@ void check_bandwidth(const LinkFaultSection& section, const Value& entry, Draft&
 void note_endless_stall(const LinkFault& fault, std::string_view name, Draft& draft) {
   const bool by_content = !fault.kinds.empty() || fault.when;
   if (!draft.section.network.tcp() || !by_content || fault.until != kNever) return;
-  if (fault.probability != Probability::of(1) || (fault.when && fault.when->nth)) return;
+  const bool counts = fault.when && (fault.when->nth || fault.when->nth_on_link);
+  if (fault.probability != Probability::of(1) || counts) return;
   if (std::ranges::any_of(fault.kinds, &RecordType::datagram)) return;
   draft.diagnostics.note(
       "endless_tcp_stall",

@@ -9,7 +9,7 @@ faults:
   - { behaviour: silent, agents: "replica[0]", from: 10s }   #! 54: begins at 10s, when the run is over at 10s
   - { behaviour: crash, agents: "replica[0]", at: 11s }      #! 51: begins at 11s, when the run is over at 10s
   - { behaviour: crash_recover, agents: "replica[0]", at: 3s, until: 2s }   #! 70: over at 2s, before it begins at 3s
-  - { behaviour: crash, agents: "replica[0]" }               #! 5: `crash` needs exactly one of `at` and `when`
+  - { behaviour: crash, agents: "replica[0]" }               #! 5: `crash` needs exactly one of `at`, `when` and `after`
   - { behaviour: omit, agents: "replica[0]" }                #! 5: `omit` leaves nothing out => give `sends`
   - { behaviour: delay, agents: "replica[0]", by: 0ms }      #! 51: `delay` holds nothing back => give `by`
   - { behaviour: slow, agents: "replica[0]", by: 0ms }       #! 50: `0ms` is out of range => expected 1ns to 1h

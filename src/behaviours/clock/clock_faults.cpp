@@ -91,7 +91,30 @@ class ClockStep final : public ClockFault {
   }
 };
 
+class FixedClockError final : public ClockFault {
+ public:
+  using Options = ClockErrorOptions;
+  FixedClockError(const Options& options, const Deployment& deployment)
+      : ClockFault("clock_error", deployment, options.window(),
+                   fmt::format("clock runs at {} times true time, with an offset of {}", text(options.speed),
+                               ParamType<SignedDuration>::write(options.offset).text),
+                   "") {}
+  static void check(const Options&, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
+    check_may_have_clock(deployment.group.protocol, written.at, diagnostics);
+  }
+};
+
 const bool registered =
+    BehaviourCatalog::add<FixedClockError>(
+        {.name = "clock_error",
+         .family = "any",
+         .summary = "gives the agent's clocks a chosen drift and offset instead of sampled ones",
+         .benign = true,
+         .about = "For the whole run, the agent's clocks run at `speed`, and its wall clock starts `offset` ahead. "
+                  "These replace the errors that it would sample from its group's `clock`, so they hold for every "
+                  "seed. `conclave explore` uses this to put clocks at their declared bounds.",
+         .example = "- { behaviour: clock_error, agents: \"replica[0]\", speed: 0.9995, offset: -200ms }",
+         .traits = {.fault = {.kind = BenignFault::clock}}}) &&
     BehaviourCatalog::add<ClockDrift>(
         {.name = "clock_drift",
          .family = "any",

@@ -27,16 +27,16 @@ bool begins_other_fault(const Input& input) {
 }  // namespace
 
 TimeWindow DiskFaultOptions::window() const {
-  if (!at) return {when || after_write ? kStartOfRun : kNever, kNever};
+  if (!at) return {when || after_write || after ? kStartOfRun : kNever, kNever};
   return {Time(*at), until ? Time(*until) : lasts ? Time(*at + *lasts) : kNever};
 }
 
 void DiskFaultOptions::check(std::string_view name, bool must_end, const Value& written,
                              Diagnostics& diagnostics) const {
-  const int triggers = (at ? 1 : 0) + (when ? 1 : 0) + (after_write ? 1 : 0);
+  const int triggers = (at ? 1 : 0) + (when ? 1 : 0) + (after_write ? 1 : 0) + (after ? 1 : 0);
   if (triggers != 1)
     diagnostics.error(written.at, fmt::format("`{}` has {} beginning", name, triggers == 0 ? "no" : "more than one"),
-                      "expected one of `at: 2s`, `when: { view: 2 }` and `after_write: 10`");
+                      "expected one of `at: 2s`, `when: { view: 2 }`, `after` and `after_write: 10`");
   if (until && (lasts || (triggers == 1 && !at)))
     diagnostics.error(written.find("until")->at, "`until` goes only with `at`, and not with `lasts`",
                       "expected how long the fault lasts, such as `lasts: 1s`");
@@ -50,6 +50,7 @@ DiskFault::DiskFault(std::string_view name, const Deployment& deployment, const 
     : Behaviour(name, deployment, {{}, {}, Probability::of(1), options.when}),
       options_(options),
       begin_(std::move(begin)),
+      trigger_(options.after),
       period_(options.at ? options.window() : TimeWindow{kNever, kNever}) {}
 
 void DiskFault::on_input(const View& view, const Input& input, Outbox& out) {
@@ -70,9 +71,11 @@ void DiskFault::on_timer(const View& view, TimerKey, Outbox& out) {
 }
 
 void DiskFault::on_effect(const View& view, const Effect& wanted, Outbox& out) {
-  if (phase_ == Phase::before && triggers(view, wanted)) {
+  const std::optional<Duration> wait = trigger_.fires(wanted);
+  if (phase_ == Phase::before && (wait || triggers(view, wanted))) {
     phase_ = Phase::triggered;
-    period_ = {view.now, options_.lasts ? view.now + *options_.lasts : kNever};
+    const Time from = view.now + wait.value_or(Duration::zero());
+    period_ = {from, options_.lasts ? from + *options_.lasts : kNever};
     set_alarms(view, out);
   }
   const bool unsent = phase_ == Phase::triggered && options_.when && stops_process() && outgoing(view, wanted);

@@ -16,6 +16,7 @@ struct DiskFaultOptions {
   std::optional<Moment> when;
   std::optional<std::uint64_t> after_write;
   std::optional<Duration> lasts;
+  std::optional<AfterStep> after{};
 
   TimeWindow window() const;
   /// With `must_end`, it is an error to give neither `until` nor `lasts`.
@@ -31,6 +32,8 @@ Params<Options> disk_fault_params() {
       .add("after_write", &Options::after_write,
            "instead of `at`: begin after the step that makes this write; each agent counts its writes from 1",
            {.least = std::uint64_t{1}})
+      .add("after", &Options::after,
+           "instead of `at`: begin after the step that sends this message or emits this event")
       .add("lasts", &Options::lasts, "instead of `until`: how long the fault lasts");
 }
 
@@ -44,7 +47,7 @@ class DiskFault : public Behaviour {
   void on_timer(const View& view, TimerKey key, Outbox& out) override;
 
  private:
-  /// `triggered` lasts from a message or a write until the end of its step.
+  /// `triggered` lasts from a message or a write until the end of its step, or of the `wait` of `after`.
   enum class Phase { before, triggered, active, over };
   enum Alarm : std::uint32_t { kBegin, kEnd };
 
@@ -59,6 +62,7 @@ class DiskFault : public Behaviour {
 
   const DiskFaultOptions options_;
   const DiskCommand begin_;
+  StepTrigger trigger_;
   TimeWindow period_;  ///< begins at kNever until a message or a write has triggered the fault
   Phase phase_ = Phase::before;
 };

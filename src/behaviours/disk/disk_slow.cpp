@@ -14,7 +14,7 @@ class DiskSlow final : public DiskFault {
     /// Without a beginning, the disk is slow from the start.
     DiskFaultOptions timing() const {
       DiskFaultOptions all = *this;
-      if (!at && !when && !after_write) all.at = Duration::zero();
+      if (!at && !when && !after_write && !after) all.at = Duration::zero();
       return all;
     }
     TimeWindow window() const { return timing().window(); }

@@ -73,14 +73,19 @@ LinkScope::LinkScope(const LinkFault& fault, bool interrupts, std::uint32_t agen
 bool LinkScope::covers(const Record& message, const Envelope& envelope) const {
   if (!covers_kind(message)) return false;
   if (!when_) return true;
+  if (when_->nth_on_link && !when_->nth && !covers_link(envelope.from, envelope.to)) return false;
   if (!when_->matches(message)) return false;
-  if (!when_->nth) return true;
-  const auto [known, fresh] = ordinals_.try_emplace(envelope.identity, 1);
+  const bool of_sender = !when_->nth || when_->nth->contains(ordinal(envelope, kNobody));
+  return (!when_->nth_on_link || when_->nth_on_link->contains(ordinal(envelope, envelope.to))) && of_sender;
+}
+
+std::uint64_t LinkScope::ordinal(const Envelope& envelope, AgentId receiver) const {
+  const auto [known, fresh] = ordinals_.try_emplace({receiver, envelope.identity}, 1);
   if (fresh && known != ordinals_.begin()) {
-    const auto& [earlier, ordinal] = *std::prev(known);
-    if (earlier >= Envelope::identify(envelope.from, 0)) known->second = ordinal + 1;
+    const auto& [earlier, count] = *std::prev(known);
+    if (earlier >= std::pair(receiver, Envelope::identify(envelope.from, 0))) known->second = count + 1;
   }
-  return when_->nth->contains(known->second);
+  return known->second;
 }
 
 LinkFaults::LinkFaults(const Scenario& scenario, const std::vector<std::string>& hosts,

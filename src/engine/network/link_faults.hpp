@@ -68,12 +68,15 @@ class LinkScope {
   /// True if it does not ask what a message is.
   bool takes_any_kind() const { return kinds_.empty() && !when_; }
   /// True if it selects messages by their count.
-  bool counts() const { return when_ && when_->nth; }
+  bool counts() const { return when_ && (when_->nth || when_->nth_on_link); }
   const Probability& share() const { return share_; }
   Time from() const { return from_; }
   Time until() const { return until_; }
 
  private:
+  /// Counts the message among those of its sender to `receiver`, or to any if that is kNobody.
+  std::uint64_t ordinal(const Envelope& envelope, AgentId receiver) const;
+
   const bool everyone_;
   const bool interrupts_;
   std::shared_ptr<const std::vector<std::uint32_t>> placed_;
@@ -81,9 +84,9 @@ class LinkScope {
   LinkEnds receivers_;
   std::vector<const RecordType*> kinds_;  ///< empty for all
   const std::optional<Moment> when_;
-  /// By identity, which of its sender's messages of that moment it is; empty unless they are counted. Kept, because a
-  /// verdict can be asked for again.
-  mutable std::map<std::uint64_t, std::uint64_t> ordinals_;
+  /// By receiver and identity, which of its sender's messages of that moment it is; empty unless they are counted.
+  /// Kept, because a verdict can be asked for again.
+  mutable std::map<std::pair<AgentId, std::uint64_t>, std::uint64_t> ordinals_;
   const Time from_;
   const Time until_;
   const Probability share_;

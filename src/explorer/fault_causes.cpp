@@ -1,0 +1,183 @@
+#include "explorer/fault_causes.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "core/disk_events.hpp"
+#include "core/fault_events.hpp"
+#include "core/join_text.hpp"
+#include "core/utf8.hpp"
+#include "explorer/schedule_runner.hpp"
+#include "report/phrases.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Each clause of an explanation names at most this many events, kinds or actions.
+constexpr std::size_t kClauseItemsMax = 3;
+constexpr std::size_t kRecordTextMax = 90;
+/// Later faults get no execution without them.
+constexpr std::size_t kComparedFaultsMax = 24;
+
+/// The first few, and the number of the others.
+std::string first_few(std::vector<std::string> items, std::string_view separator) {
+  const std::size_t more = items.size() - std::min(items.size(), kClauseItemsMax);
+  items.resize(items.size() - more);
+  if (more > 0) items.push_back(fmt::format("and {} more", more));
+  return join_text(items, separator);
+}
+
+void add_distinct(std::vector<std::string>& items, std::string item) {
+  if (std::ranges::find(items, item) == items.end()) items.push_back(std::move(item));
+}
+
+bool is_disk_event(const Record& record) {
+  return record.as<DiskWritten>() || record.as<DiskSyncStarted>() || record.as<DiskSynced>();
+}
+
+class FaultExplainer {
+ public:
+  FaultExplainer(FaultTrials& trials, const FaultCase& failing)
+      : trials_(trials), failing_(failing), roster_(trials.scenario().roster), log_(trials.log(failing)) {}
+
+  std::string explain(std::size_t entry) {
+    const Time begins = first_effect(failing_.faults, entry, *log_, roster_);
+    std::string text = failing_.faults[entry].find("link") ? of_link(entry) : of_behaviour(entry, begins);
+    if (entry >= kComparedFaultsMax) return text;
+    FaultCase without = failing_;
+    without.faults.erase(without.faults.begin() + static_cast<std::ptrdiff_t>(entry));
+    const auto other = trials_.log(without);
+    for (const EventKind kind : {EventKind::emitted, EventKind::sent}) {
+      const std::vector<std::string> caused = only_in(*log_, *other, kind), prevented = only_in(*other, *log_, kind);
+      if (!caused.empty()) text += fmt::format(" Only with it: {}.", first_few(caused, "; "));
+      if (!prevented.empty()) text += fmt::format(" Only without it: {}.", first_few(prevented, "; "));
+      if (!caused.empty() || !prevented.empty()) break;
+    }
+    return text;
+  }
+
+ private:
+  static std::string message_text(const Record& sent) {
+    return fmt::format("`{}`", cut_off(protocol_message(sent).text(), kRecordTextMax));
+  }
+
+  /// "sends `vote term=2`", or the phrase of an emitted event.
+  std::string action(const Event& event) const {
+    if (event.kind == EventKind::sent) return "sends " + message_text(*event.record);
+    return event_words(event.record->type->name, event.record->json(), roster_);
+  }
+
+  std::string sentence(const Event& event) const { return roster_.name(event.agent) + " " + action(event); }
+
+  /// The events of one kind that `log` has more often than `other`, in their order.
+  std::vector<std::string> only_in(const ExecutionLog& log, const ExecutionLog& other, EventKind kind) const {
+    const auto counts = [kind](const Event& event) {
+      return event.kind == kind && !event.record->as<FaultInjected>() && !is_disk_event(*event.record);
+    };
+    std::map<std::string, std::int64_t> left;
+    for (const Event& event : other.events())
+      if (counts(event)) left[sentence(event)]++;
+    std::vector<std::string> extra;
+    for (const Event& event : log.events())
+      if (counts(event))
+        if (std::string text = sentence(event); --left[text] == -1) extra.push_back(std::move(text));
+    return extra;
+  }
+
+  /// What the receiver does with the copy, or with its duplicates.
+  std::string on_arrival(const AffectedCopy& copy) const {
+    const std::vector<Event>& events = log_->events();
+    const Event& sent = events[copy.sending];
+    std::vector<std::string> actions;
+    Time at{};
+    for (std::size_t i = copy.sending; i < events.size(); i++) {
+      const Event& input = events[log_->step_of(i)];
+      if (input.kind != EventKind::delivered || input.agent != copy.to || input.peer != sent.agent ||
+          input.message != sent.message || (copy.fate.copies > 0 && input.copy == 0) || !events[i].record ||
+          (events[i].kind != EventKind::sent && events[i].kind != EventKind::emitted))
+        continue;
+      if (actions.empty()) at = input.time;
+      add_distinct(actions, action(events[i]));
+    }
+    if (actions.empty()) return {};
+    return fmt::format(" On its arrival at {}, {} {}.", rounded(at - kStartOfRun), roster_.name(copy.to),
+                       first_few(actions, ", "));
+  }
+
+  std::string of_link(std::size_t entry) const {
+    const std::vector<AffectedCopy> copies = affected_copies(*log_, {entry});
+    if (copies.empty()) return fmt::format("`{}` affects the links.", failing_.faults[entry].find("link")->text);
+    const Fate& fate = copies.front().fate;
+    const Event &first = log_->events()[copies.front().sending], &last = log_->events()[copies.back().sending];
+    const bool one = &first == &last;
+    std::set<std::uint32_t> senders, receivers;
+    std::vector<std::string> kinds;
+    for (const AffectedCopy& copy : copies) {
+      const Event& sent = log_->events()[copy.sending];
+      senders.insert(index(sent.agent));
+      receivers.insert(index(copy.to));
+      add_distinct(kinds, fmt::format("`{}`", protocol_message(*sent.record).type->name));
+    }
+    const std::string what =
+        one ? message_text(*first.record) : fmt::format("{} messages ({})", copies.size(), first_few(kinds, ", "));
+    std::string when = rounded(first.time - kStartOfRun);
+    if (last.time != first.time) when += " to " + rounded(last.time - kStartOfRun);
+    const bool random = log_->effects_of(entry)->random;
+    const std::string befalls = fate.lost         ? "lost"
+                                : fate.copies > 0 ? "duplicated"
+                                : random          ? "delayed"
+                                                  : "delayed by " + rounded(fate.delay);
+    return fmt::format("{} from {} to {}, sent at {}, {} {}.{}", what, agents_text(senders, roster_),
+                       agents_text(receivers, roster_), when, one ? "is" : "are", befalls,
+                       one && !fate.lost ? on_arrival(copies.front()) : "");
+  }
+
+  std::string of_behaviour(std::size_t entry, Time begins) const {
+    const Value& fault = failing_.faults[entry];
+    const std::string& name = fault.find("behaviour")->text;
+    std::set<std::uint32_t> agents;
+    for (const AgentId id : agents_of_fault(fault, roster_)) agents.insert(index(id));
+    std::string text = fmt::format("`{}` of {}", name, agents.empty() ? "the leader" : agents_text(agents, roster_));
+    if (begins == kNever) return text + " reports no action.";
+    text += fmt::format(" begins at {}", rounded(begins - kStartOfRun));
+    if (const auto trigger = trigger_of(fault, *log_, roster_))
+      text += ", after it " + action(log_->events()[*trigger]);
+    std::optional<Duration> lasts = duration_at(fault, "lasts");
+    if (const auto until = duration_at(fault, "until")) lasts = Time(*until) - begins;
+    if (lasts > Duration::zero()) text += fmt::format(", and lasts {}", rounded(*lasts));
+    if (fault_class_of(name) == FaultClass::benign && (lasts || fault.find("after"))) return text + ".";
+    std::vector<std::string> actions;
+    for (const Event& event : log_->events()) {
+      const auto* injected = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;
+      if (!injected || injected->behaviour != name || (!agents.empty() && !agents.contains(index(event.agent))))
+        continue;
+      std::string done = injected->what;
+      if (!injected->message.empty())
+        done += fmt::format(" (`{}`{})", injected->message,
+                            injected->peer == kNobody ? "" : ", " + roster_.name(injected->peer));
+      add_distinct(actions, std::move(done));
+    }
+    return fmt::format("{}: {}.", text, first_few(actions, "; "));
+  }
+
+  FaultTrials& trials_;
+  const FaultCase& failing_;
+  const Roster& roster_;
+  const std::unique_ptr<ExecutionLog> log_;
+};
+
+}  // namespace
+
+std::vector<std::string> explain_faults(FaultTrials& trials, const FaultCase& failing) {
+  FaultExplainer explainer(trials, failing);
+  std::vector<std::string> causes;
+  for (std::size_t entry = 0; entry < failing.faults.size(); entry++) causes.push_back(explainer.explain(entry));
+  return causes;
+}
+
+}  // namespace conclave

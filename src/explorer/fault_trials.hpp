@@ -1,0 +1,59 @@
+// Executes a failing scenario with other lists of faults, and tells whether it still fails.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+
+#include "explorer/checked_execution.hpp"
+#include "explorer/named_faults.hpp"
+
+namespace conclave {
+
+/// All that makes one execution of a scenario differ from another.
+struct FaultCase {
+  FaultList faults;
+  std::uint64_t seed = 0;
+};
+
+struct TrialSubject {
+  const Scenario& scenario;
+  std::uint32_t check = 0;                  ///< the one that fails, by index
+  const SearchVariant* searched = nullptr;  ///< if set, `scenario` is its quick one, and late work is no failure
+};
+
+/// All members that execute throw ExecutionStopped.
+class FaultTrials {
+ public:
+  /// Creates the process's SimGrid engine. Borrows what the subject refers to.
+  FaultTrials(const TrialSubject& subject, StopCondition stop);
+
+  /// The full judgement. Its failure, if any, is the one that fails_alike() compares with from now on.
+  const Judgement& establish(const FaultCase& tried);
+  /// Of the last case that was established or failed alike.
+  const Judgement& judgement() const { return judgement_; }
+  /// Whether the check fails on the same subject.
+  bool fails_alike(const FaultCase& tried);
+  /// Whether the check fails at all. Without `extend`, work that is late counts as failed.
+  bool fails(const FaultCase& tried, bool extend = false);
+  /// Empty if the faults are invalid.
+  std::unique_ptr<ExecutionLog> log(const FaultCase& tried);
+
+  const Scenario& scenario() const { return subject_.scenario; }
+  Duration hop() const { return hop_; }
+  /// The work so far: one for each execution, and one for each kEventsPerPoll events.
+  std::uint64_t cost() const { return cost_; }
+
+ private:
+  std::optional<Scenario> variant_of(const FaultCase& tried) const;
+  Judgement judge(const FaultCase& tried, bool extend);
+
+  const TrialSubject subject_;
+  const Run run_;
+  const Duration hop_;
+  const StopCondition stop_;
+  std::uint64_t cost_ = 0;
+  Judgement judgement_;
+};
+
+}  // namespace conclave

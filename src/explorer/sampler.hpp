@@ -1,0 +1,34 @@
+// The random choices that all generators of schedules share.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "core/random.hpp"
+#include "explorer/adversary.hpp"
+
+namespace conclave {
+
+class Sampler {
+ public:
+  /// Borrows the stream.
+  explicit Sampler(Random& random) : random_(random) {}
+
+  bool chance(std::uint64_t percent) { return random_.below(100) < percent; }
+  /// Requires an element.
+  template <class T>
+  const T& any(const std::vector<T>& list) {
+    return list[random_.below(list.size())];
+  }
+  /// Requires an agent.
+  AgentId member_of(AgentSet among);
+  /// Mostly one agent, all but one or all, because quorums differ by one agent. Otherwise any subset that is not empty.
+  AgentSet some(AgentSet among);
+  /// As many Byzantine agents as the fault model admits.
+  AgentSet most_byzantine(const Adversary& adversary);
+
+ protected:
+  Random& random_;
+};
+
+}  // namespace conclave
