@@ -206,7 +206,7 @@ class Run:
             with subprocess.Popen(["zstd", "-dcq", str(packed)], stdout=subprocess.PIPE, text=True) as process:
                 yield from process.stdout
         else:
-            raise FileNotFoundError(f"{self.folder} has no trace: run the scenario without --no-trace")
+            raise FileNotFoundError(f"{self.folder} has no trace: run the scenario with --trace")
 
 
 def load_run(folder):

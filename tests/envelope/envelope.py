@@ -47,6 +47,8 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--totals", type=pathlib.Path, metavar="FILE",
                         help="fail if a family's traffic or latency differs by 25%% from this record of the same scenarios")
     parser.add_argument("--record", type=pathlib.Path, metavar="FILE", help="write the record for --totals")
+    parser.add_argument("--editions", type=positive, default=1, metavar="N",
+                        help="compare the results of edition 2 for every Nth seed (default: for all)")
     parser.add_argument("--jobs", type=positive, default=os.cpu_count(), help="simulations that run at the same time")
     arguments = parser.parse_args()
     if not (arguments.program.is_file() and os.access(arguments.program, os.X_OK)):
@@ -71,8 +73,12 @@ def main() -> int:
     failed = 0
     measured = totals.Totals()
     pool = concurrent.futures.ThreadPoolExecutor(arguments.jobs)
+
+    def run(name: tuple[str, int]) -> judge.Result:
+        return judge.run(program, families.generate(*name), both_editions=name[1] % arguments.editions == 0)
+
     try:
-        for (family, _), result in zip(names, pool.map(lambda name: judge.run(program, families.generate(*name)), names)):
+        for (family, _), result in zip(names, pool.map(run, names)):
             if arguments.totals or arguments.record:
                 measured.add(family, result)
             if arguments.keep and (result.problems or arguments.only):

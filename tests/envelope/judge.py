@@ -10,6 +10,7 @@ import tempfile
 from draft import Case, Json
 
 CPU_SECONDS = 60  # far above the slowest correct run; it stops a retransmission storm
+SAME_IN_ALL_EDITIONS = ("verdict", "checks", "decisions_fingerprint", "work", "work_timing", "over_time")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -49,8 +50,20 @@ def simulate(program: pathlib.Path, folder: pathlib.Path, scenario: Json, *optio
     return "", json.loads(finished.stdout)
 
 
-def run(program: pathlib.Path, case: Case) -> Result:
+def edition_differences(program: pathlib.Path, folder: pathlib.Path, case: Case, report: Json) -> list[str]:
+    """What edition 2 changes of the results that must not depend on the edition."""
+    problem, second = simulate(program, folder, {**case.scenario, "edition": 2})
+    if problem:
+        return [f"in edition 2: {problem}"]
+    return [f"edition 2 changes `{key}`: {second.get(key)} instead of {report.get(key)}"
+            for key in SAME_IN_ALL_EDITIONS if second.get(key) != report.get(key)]
+
+
+def run(program: pathlib.Path, case: Case, both_editions: bool = False) -> Result:
     with tempfile.TemporaryDirectory() as folder:
         write_files(pathlib.Path(folder), case)
         problem, report = simulate(program, pathlib.Path(folder), case.scenario)
-    return Result(case, [problem] if problem else problems_in(case, report), report)
+        if problem:
+            return Result(case, [problem], report)
+        differences = edition_differences(program, pathlib.Path(folder), case, report) if both_editions else []
+    return Result(case, problems_in(case, report) + differences, report)

@@ -98,9 +98,7 @@ class BadInput(Diff):
 
     def test_is_refused(self):
         self.run_into("a")
-        self.run_into("untraced", "--no-trace")
         (self.folder / "empty").mkdir()
-        self.refuse("the run left no trace", "a", "untraced")
         self.refuse("not the folder of a run", "a", "empty")
         self.refuse("there is no such file", "a", "nowhere")
         self.refuse("did you mean `count`?", "a", "small.yaml", "--set-b", "agents.replica.cuont=4")

@@ -30,8 +30,8 @@ class ReleasedScenarios(CliTest):
                     yield expected.parent / name, verdict
 
     def test_verdicts_are_those_of_the_release(self):
-        # A file that is still shipped unchanged, with the same verdict, has its own test.
-        seen = {(file.read_bytes(), expected.verdict) for file, expected in shipped.EXPECTED.items()}
+        # editions_test.py runs the files that are still shipped with the same verdict, and have only gained their edition.
+        seen = {(file.read_bytes().replace(b"edition: 2\n", b""), expected.verdict) for file, expected in shipped.EXPECTED.items()}
         released = 0
         for release in RELEASES:
             for file, verdict in self.verdicts(release):
@@ -40,7 +40,8 @@ class ReleasedScenarios(CliTest):
                     continue
                 seen.add((file.read_bytes(), verdict))
                 with self.subTest(file=str(file.relative_to(self.folder))):
-                    self.expect({"pass": 0, "fail": 1}[verdict], self.conclave("run", file, "--no-trace", "--out", "out"))
+                    self.expect({"pass": 0, "fail": 1}[verdict], self.conclave("run", file, "--no-trace", "--cause-runs=0",
+                                                                               "--out", "out"))
         self.assertGreater(released, 500)
 
 

@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from support import OK, PROJECT, CliTest
+from support import OK, PROJECT, SMALL, CliTest
 
 STEADY = PROJECT / "tests/bench/scenarios"
 
@@ -13,18 +13,26 @@ def changes(**settings):
 
 
 class LongRuns(CliTest):
-    def test_a_note_suggests_modelled_signatures_when_signing_dominates(self):
+    def test_one_note_suggests_edition_2_when_signing_dominates(self):
         def notes(requests, *more):
-            result = self.run_json(STEADY / "steady_consensus.yaml", "--no-trace", "--strict", *more,
-                                   *changes(agents__client__workload__requests=requests, stop_at="8s"))
-            return [note for note in result["notes"] if "signatures: modelled" in note]
-        self.assertEqual(1, len(notes(6500)))
+            return self.run_json(STEADY / "steady_consensus.yaml", "--no-trace", "--strict", "--out", "run", *more,
+                                 *changes(agents__client__workload__requests=requests, stop_at="8s"))["notes"]
+        (note,) = notes(6500)
+        self.assertRegex(note, r"^`edition: 2` .* about \d+ times as fast: it models signatures\. ")
+        (stored,) = json.loads((self.folder / "run/verdict.json").read_text())["notes"]
+        self.assertIn("signatures: modelled", stored)
         self.assertEqual([], notes(6500, *changes(crypto__signatures="modelled")))
         self.assertEqual([], notes(100))
 
+    def test_an_idle_run_gets_that_note_unless_it_names_its_edition(self):
+        idle = self.write("idle.yaml", SMALL.replace("pbft", "raft").replace("stop_at: 10s", "stop_at: 2h"))
+        (note,) = self.run_json(idle, "--no-trace")["notes"]
+        self.assertRegex(note, r"about \d000 times as fast: it ends when all work has settled\. ")
+        self.assertEqual([], self.run_json(idle, "--no-trace", "--set", "edition=1")["notes"])
+
     def test_a_large_trace_gets_a_note_that_is_no_part_of_the_results(self):
         def printed(requests):
-            settings = changes(agents__client__workload__requests=requests, crypto__signatures="modelled", stop_at="8s")
+            settings = changes(agents__client__workload__requests=requests, crypto__signatures="modelled", stop_at="8s", edition=1)
             return self.expect(OK, self.conclave("run", STEADY / "steady_consensus.yaml", "--out", "run", *settings)).stdout
         self.assertNotIn("the trace takes", printed(100))
         text = printed(7000)

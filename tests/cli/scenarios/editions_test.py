@@ -1,0 +1,45 @@
+"""Each shipped scenario has the same verdicts, work and latencies in edition 1, which signs with Ed25519 and never ends early."""
+
+import json
+import re
+import unittest
+
+import shipped
+from support import CHECK_FAILED, OK, PROJECT, CliTest
+
+
+def comparable(report):
+    """The texts of verdicts can name digests, which depend on the bytes of signatures."""
+    checks = [(check["name"], check["verdict"], check["kind"], check["judged"], re.sub(r"\b[0-9a-f]{8,}\b", "", check["detail"]))
+              for check in report["checks"]]
+    warnings = [each["kind"] for each in report["advisories"] if each["level"] == "warning"]
+    return {"checks": checks, "warnings": warnings, **{key: report[key] for key in ("verdict", "work", "work_timing")}}
+
+
+class Editions(CliTest):
+    maxDiff = None
+
+    def test_every_shipped_scenario_has_edition_2(self):
+        files = [*(PROJECT / "scenarios").rglob("*.yaml"), *(PROJECT / "docs/templates").rglob("scenarios/*.yaml")]
+        self.assertEqual([], [file for file in files if "edition: 2" not in file.read_text().splitlines()])
+
+    def test_edition_1_gives_the_same_results(self):
+        ended_early = signed = 0
+        for scenario in shipped.SCENARIOS:
+            with self.subTest(str(scenario.relative_to(PROJECT))):
+                second = shipped.report(scenario)
+                if "settled_at_ns" not in second and "signatures:" in scenario.read_text():
+                    continue  # both editions simulate the same
+                first = self.run_json(scenario, "--set", "edition=1", "--no-trace", "--cause-runs=0", "--out", "out",
+                                      code=OK if second["verdict"] == "pass" else CHECK_FAILED)
+                self.assertEqual(comparable(first), comparable(second))
+                if "over_time" in first:
+                    self.assertEqual(first["over_time"], json.loads((shipped.results(scenario) / "run/over_time.json").read_text()))
+                ended_early += second["sim_time_s"] < first["sim_time_s"]
+                signed += "settled_at_ns" not in second and second["fingerprint"] != first["fingerprint"]
+        self.assertGreater(ended_early, 10)
+        self.assertGreater(signed, 100)
+
+
+if __name__ == "__main__":
+    unittest.main()
