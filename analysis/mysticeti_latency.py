@@ -52,8 +52,8 @@ def simulated_ms(program: str, validators: int, crashed: int) -> list[float]:
     if crashed:
         settings.append(f'--set=faults=[{{behaviour: crash, agents: "validator[0..{crashed - 1}]", at: 0s}}]')
     with tempfile.TemporaryDirectory() as folder:
-        result = subprocess.run([program, "run", str(SCENARIO), *settings, "--trace", "--out", f"{folder}/run"], capture_output=True,
-                                encoding="utf-8", check=False)
+        result = subprocess.run([program, "run", str(SCENARIO), *settings, "--trace", "--out", f"{folder}/run"],
+                                capture_output=True, encoding="utf-8", check=False)
         if result.returncode != 0:
             sys.exit(result.stdout + result.stderr)
         quantiles = [statistics.quantiles(each, n=100) for each in latencies_by_validator(pathlib.Path(folder, "run"), crashed)]

@@ -52,7 +52,7 @@ class Defaults(Edition):
         self.assertIn("trace.jsonl.zst", self.kept(LONG, "--compress"))
         self.assertEqual(WITH_TRACE, self.kept(LONG + "results: { trace: always }\n"))
         self.assertEqual(set(), self.kept(SECOND + "results: { trace: never }\n"))
-        self.assertEqual(set(), self.kept(LONG.replace("edition: 2", "results: { trace: small }\ncrypto: { signatures: modelled }")))
+        self.assertEqual(set(), self.kept(LONG + "results: { trace: small }\n", "--set", "edition=1"))
         self.expect(USAGE, self.conclave("run", "s.yaml", "--trace", "--no-trace"))
 
     def test_giving_the_trace_up_changes_no_result(self):

@@ -105,7 +105,8 @@ class Interrupt(CliTest):
 
     def test_of_a_large_run(self):
         scenario = PROJECT / "scenarios/consensus/pbft_1000.yaml"
-        report = self.interrupt(scenario, "--trace", "--set", "agents.client.workload.requests=1000000", "--set", "stop_at=2000h")
+        report = self.interrupt(scenario, "--trace", "--set", "agents.client.workload.requests=1000000",
+                                "--set", "stop_at=2000h")
         self.assertEqual("interrupted", report["verdict"])
         self.assertEqual(FILES, self.files(self.folder / "out"))
 

@@ -117,7 +117,7 @@ TICKING = """
 
         def on_request(self, number, payload_bytes):
             self.emit(conclave.WorkUnitStarted(kind="orders", number=number, request=number))
-            self.emit(conclave.WorkUnitEnded(kind="orders", number=number, completed=True))
+            self.emit(conclave.WorkUnitEnded(kind="orders", number=number))
 
         def on_timer(self, name):
             if name == "tick":
@@ -143,7 +143,7 @@ LAST_NOTE = """
     @conclave.checker("late_note"{traits})
     class LateNote(conclave.Checker):
         def conclude(self):
-            return conclave.Verdict(False, "no note came", judged=1)
+            self.require(False, "no note came")
 """
 
 
