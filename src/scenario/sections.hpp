@@ -115,6 +115,7 @@ struct ExpectSection {
   WrittenMap values;
   std::optional<Duration> lost_from;
   std::string good;
+  std::vector<std::string> causes;
   static const ParamTable& params();
 };
 
