@@ -1,4 +1,5 @@
 # The deadline comes while prices still fall: they are not agreed on, and that is said.
+edition: 2
 title: bidding in rounds that the deadline ends
 seed: 11
 platform: { star: { hosts: 7, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

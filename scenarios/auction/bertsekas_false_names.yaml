@@ -1,5 +1,6 @@
 # Bids in rounds are signed like any other: what bidder 0 asks for in the names of others does not count, and the prices that
 # are agreed on are those of the honest bidders' own.
+edition: 2
 title: falling prices, and one who bids in the names of others
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,6 @@
 # CBBA among eight agents that all talk to each other: sixteen tasks are shared out without an auctioneer, in a few rounds
 # and worth at least half of the optimum, mostly nearly all of it.
+edition: 2
 title: eight agents share out sixteen tasks by themselves
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

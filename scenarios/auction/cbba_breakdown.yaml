@@ -1,4 +1,5 @@
 # One of four robots stops for good after all have agreed. What it has not done stays undone, beside a plan that was good.
+edition: 2
 title: agreed on, but not done
 seed: 11
 platform: { star: { hosts: 4, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,4 +1,5 @@
 # The contract of a bidder whose host dies ends without a farewell. The next of the ranking holds the task then, and nobody else.
+edition: 2
 title: a winner's host dies in the middle of the work
 seed: 11
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

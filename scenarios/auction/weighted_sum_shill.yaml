@@ -1,4 +1,5 @@
 # The same shill as in min_max_shill.yaml, under declared bounds: no losing bid can change who wins.
+edition: 2
 title: with declared bounds a hopeless bid changes nothing
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

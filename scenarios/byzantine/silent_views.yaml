@@ -1,4 +1,5 @@
 # Replica 3 is silent in the views that it leads, 3, 7, 11…, and an honest backup in the others.
+edition: 2
 title: every fourth view is silent
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

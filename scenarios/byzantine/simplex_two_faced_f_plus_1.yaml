@@ -1,4 +1,5 @@
 # This one must fail: three of seven replicas are two-faced, and both parts of the honest ones decide.
+edition: 2
 title: two faced f plus 1, Simplex
 seed: 7
 platform: { star: { hosts: 9, latency: 500us } }

@@ -1,4 +1,5 @@
 # An impatient replica repeats its first view change for ever, and is silent in every second view.
+edition: 2
 title: stale view changes
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

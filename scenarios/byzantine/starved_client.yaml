@@ -1,5 +1,6 @@
 # The primary ignores whatever client 1 has signed, whoever brings it, and serves client 0. It must be replaced for the sake
 # of one client.
+edition: 2
 title: a starved client
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

@@ -1,4 +1,5 @@
 # The primary tells replica 3 nothing. The three others are a quorum, and clients notice nothing.
+edition: 2
 title: a starved replica
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

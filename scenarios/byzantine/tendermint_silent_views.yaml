@@ -1,4 +1,5 @@
 # A replica is silent in every second view, and honest in the others.
+edition: 2
 title: silent views, Tendermint
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

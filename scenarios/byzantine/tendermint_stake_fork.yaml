@@ -1,5 +1,6 @@
 # One replica of three holds 34% of the stake. Each of its two instances forms a quorum of 67 with one of the others.
 # With `--set 'agents.replica.stake=[32, 34, 34]'` neither does, and agreement holds.
+edition: 2
 title: twins with just over a third of the stake fork Tendermint
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

@@ -1,6 +1,7 @@
 # This one must fail: it shows that the adversary is as strong as theory says, and that the checker sees it. Three of seven
 # replicas are two-faced, one more than seven bear. Two honest replicas and three liars are a quorum of five, and so are the
 # other two with the other faces: both parts decide, each something else.
+edition: 2
 title: f + 1 two-faced replicas break agreement
 seed: 7
 platform: { star: { hosts: 9, latency: 500us } }

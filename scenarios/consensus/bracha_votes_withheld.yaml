@@ -1,4 +1,5 @@
 # Two of four keep their echoes and readies to themselves: the other two are no quorum of three, and deliver nothing.
+edition: 2
 title: Bracha, votes withheld by 2 of 4
 seed: 3
 platform: { star: { hosts: 4, latency: 1ms } }

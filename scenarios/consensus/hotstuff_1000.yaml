@@ -1,5 +1,6 @@
 # One request among a thousand replicas. Four views of 999 proposals and 999 votes instead of the two million messages of
 # pbft_1000.yaml; certificates are one combined signature.
+edition: 2
 title: a thousand replicas agree on one request, hotstuff
 seed: 1
 platform: { star: { hosts: 1001, latency: 500us, spread: 100ns, bandwidth: 1Gbps } }

@@ -1,5 +1,6 @@
 # Ten replicas in a generated cluster of racks. One host is off for two seconds and one access link for half a second. Who was away
 # fetches the blocks that it missed with the first proposal that it hears.
+edition: 2
 title: ten replicas lose a host and a link and catch up
 seed: 3
 platform: { cluster: { racks: 5, hosts: 3 } }

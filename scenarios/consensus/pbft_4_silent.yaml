@@ -1,5 +1,6 @@
 # PBFT does not need its silent replica: three of four are a quorum. The price is that the slowest of the three now decides
 # how long a round takes.
+edition: 2
 title: four replicas agree although one says nothing
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

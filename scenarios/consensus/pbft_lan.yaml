@@ -1,5 +1,6 @@
 # Sixteen replicas on one switch, sixteen clients that ask ten times a second each: the fastest network, where signatures and
 # handling take longer than the messages travel.
+edition: 2
 title: sixteen replicas on a switch, pbft
 seed: 7
 platform: { file: ../../platforms/lan_star.xml }

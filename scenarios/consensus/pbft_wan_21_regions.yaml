@@ -1,4 +1,5 @@
 # A replica in each of 21 regions around the world, and one request after the other from Ireland.
+edition: 2
 title: twenty-one replicas, one in each region
 seed: 7
 platform: { file: ../../platforms/wan_21_regions.xml }

@@ -1,4 +1,5 @@
 # Raft on the switch of pbft_lan.yaml: what it costs to bear crashes only. No votes travel but the followers' answers.
+edition: 2
 title: sixteen replicas on a switch, raft
 seed: 7
 platform: { file: ../../platforms/lan_star.xml }

@@ -9,6 +9,7 @@
 # Whoever leads, one of 3 and 4 does not hear it, starts a later term, and its neighbour has to go along: so leader after
 # leader steps down. Latencies are long enough that hardly any lasts until a request is through. The sister scenario
 # raft_partial_connectivity_pre_vote.yaml differs in two options. This one must fail.
+edition: 2
 title: Raft without pre-vote deposes one leader after the other
 seed: 7
 platform: { star: { hosts: 6, latency: 60ms } }

@@ -6,6 +6,7 @@
 #
 # Replicas 3 and 4 still hear no leader, or not always, but before they start a term they ask, and their neighbours have just
 # heard one: no. The leader stays, and the majority around it serves its client.
+edition: 2
 title: Raft with pre-vote keeps its leader
 seed: 7
 platform: { star: { hosts: 6, latency: 60ms } }

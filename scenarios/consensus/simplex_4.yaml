@@ -1,4 +1,5 @@
 # Every request finds the group idle, and takes one view.
+edition: 2
 title: four Simplex replicas
 seed: 1
 platform: { star: { hosts: 5, latency: 500us } }

@@ -1,4 +1,5 @@
 # One request among a thousand replicas: 999 proposals, then everyone votes before everyone, twice.
+edition: 2
 title: a thousand replicas agree on one request, tendermint
 seed: 1
 platform: { star: { hosts: 1001, latency: 500us, spread: 100ns, bandwidth: 1Gbps } }

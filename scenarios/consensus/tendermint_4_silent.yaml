@@ -1,5 +1,6 @@
 # A silent replica of four proposes in every fourth height: there the others wait for its proposal, prevote and precommit nil, wait
 # for the fourth vote, and go on to the next round.
+edition: 2
 title: four replicas decide although one says nothing
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

@@ -1,4 +1,5 @@
 # Tendermint on the switch of pbft_lan.yaml: as many votes as PBFT, and one height after the other.
+edition: 2
 title: sixteen replicas on a switch, tendermint
 seed: 7
 platform: { file: ../../platforms/lan_star.xml }

@@ -1,5 +1,6 @@
 # Causal order: half of the messages make their receivers write to somebody else, over links that let late messages be
 # overtaken by what they have caused.
+edition: 2
 title: nobody hears the answer before the question
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

@@ -1,5 +1,6 @@
 # Causal order among broadcasts: everybody writes to everybody, and half of what is heard is answered to all. A message carries
 # one count for each of the forty senders.
+edition: 2
 title: nobody hears an answer before the question
 seed: 7
 platform: { star: { hosts: 40, latency: 500us } }

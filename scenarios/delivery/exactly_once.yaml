@@ -1,5 +1,6 @@
 # Effectively once: a fifth of all messages and acknowledgements is lost, some come twice, some are late, and two hosts are
 # off for a time in between. Everything arrives, nothing arrives twice, and senders know what has become of it.
+edition: 2
 title: nothing lost and nothing twice on bad links
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, spread: 10us } }

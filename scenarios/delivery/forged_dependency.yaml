@@ -1,5 +1,6 @@
 # A liar's messages depend on messages that never were. They wait for ever, in a bounded buffer; what honest agents write to
 # each other does not.
+edition: 2
 title: messages that depend on what never was
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }

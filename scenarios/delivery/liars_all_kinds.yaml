@@ -1,6 +1,7 @@
 # Two of six agents do whatever a liar can do to numbered, acknowledged and ordered messages: withheld acknowledgements,
 # jumps, replays long after the window, two messages under one number, no credit. Among the four others everything holds,
 # and no buffer exceeds its bound.
+edition: 2
 title: liars of all kinds
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }

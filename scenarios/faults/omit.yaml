@@ -1,4 +1,5 @@
 # Whatever it forgets, the three others decide without it.
+edition: 2
 title: a backup that leaves out a third of what it should say and hear
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

@@ -2,6 +2,7 @@
 # proposals, both sound and both signed. The twin of replicas 1 and 3 is a quorum with them and decides; the other has
 # replica 2 alone, which can accept its proposals but never decides on them. So nothing wrong is decided, and the
 # client of the lesser half waits for a view change, which is why progress is not asked for here.
+edition: 2
 title: two primaries of one name
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

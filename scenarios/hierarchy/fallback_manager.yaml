@@ -1,4 +1,5 @@
 # As fallback_generalist.yaml, but the lowest managers do these tasks themselves.
+edition: 2
 title: nobody can audit, so managers have to do it themselves
 seed: 7
 platform: { star: { hosts: 14, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,4 +1,5 @@
 # A worker takes tasks and does not do them.
+edition: 2
 title: a worker that claims and idles has to go
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

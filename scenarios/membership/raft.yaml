@@ -1,3 +1,4 @@
+edition: 2
 title: SWIM beside Raft, whose leader crashes
 seed: 1
 platform: { star: { hosts: 6, latency: 500us } }

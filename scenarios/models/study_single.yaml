@@ -1,4 +1,5 @@
 # One call to the small model answers each task.
+edition: 2
 include: study_base.inc
 title: a single agent
 agents:

@@ -1,6 +1,7 @@
 # All four families in one run. An owner has a job; a hierarchy takes it apart and hands the parts down; the leader at the lowest
 # level sells each part to contractors instead of doing it; the board has to agree on every award before it leaves; and all of it
 # travels effectively once and in causal order, over links that lose a twentieth of the messages.
+edition: 2
 title: a job taken apart, auctioned, agreed on and delivered
 seed: 7
 platform: { star: { hosts: 20, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }

@@ -1,5 +1,6 @@
 # HotStuff with requests and replies of 1 KiB, blocks of 400 and links of 1 ms and 10 Gibit/s. Two clients share 2 800
 # requests under way. Published by Delphi-BFT: 200 kop/s and 14 ms simulated, 114.8 and 19.4 measured.
+edition: 2
 title: HotStuff, 1 KiB, n = 4
 seed: 1
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 10737Mbps } }

@@ -1,3 +1,4 @@
+edition: 2
 title: bidders in Python learn to bid their true cost under second price
 seed: 7
 python: [learning_bidders.py]

@@ -1,3 +1,4 @@
+edition: 2
 title: a scheduler in Python plans a layered job of uneven tasks
 seed: 7
 python: [min_min.py]

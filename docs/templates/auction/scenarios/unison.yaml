@@ -1,3 +1,4 @@
+edition: 2
 title: fifty errands at a price that the buyer names
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }

@@ -1,3 +1,4 @@
+edition: 2
 title: four replicas agree on fifty requests
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }

@@ -1,3 +1,4 @@
+edition: 2
 title: updates over a network that loses, duplicates and reorders messages
 seed: 7
 platform: { star: { hosts: 3, latency: 500us } }

@@ -1,3 +1,4 @@
+edition: 2
 title: fifty errands at a price that the buyer names
 seed: 7
 python: [../unison.py]
