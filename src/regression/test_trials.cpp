@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include <nlohmann/json.hpp>
+#include <stdexcept>
 
 #include "core/json.hpp"
 #include "core/units.hpp"
@@ -26,7 +27,11 @@ std::string run_once(const fs::path& scenario, bool strict, Recording recording)
   const std::optional<Expect> expect = load_expect(scenario);
   if (expect)
     for (const ExpectedValue& value : expect->values) recording.detail.cover(value.path);
-  const SortedJson result = run_file(scenario, overrides, recording);
+  const Loaded loaded = load_scenario(scenario, overrides);
+  if (!loaded.scenario) throw std::runtime_error(loaded.errors);
+  const bool any_size = loaded.scenario->results.trace.value_or(TraceKept::always) == TraceKept::always;
+  if (!any_size) recording.trace = Recording::Trace::small;
+  const SortedJson result = run_scenario(*loaded.scenario, recording);
   std::string failed_checks, problems;
   for (const SortedJson& check : result.at("checks"))
     if (check.at("verdict") == "fail")

@@ -22,8 +22,9 @@ constexpr std::uint64_t kMessagesPerSignature = 10;
 constexpr std::uintmax_t kTraceBytesNoted = 100'000'000;
 
 // CPU times as multiples of that of an event without a trace, which is about 0.5 microseconds.
-constexpr double kSignatureCost = 35;
+constexpr double kSignatureCost = 45;
 constexpr double kTracedEventCost = 1;
+constexpr double kStartUpCost = 100'000;
 constexpr double kLongRunCost = 2'000'000;
 constexpr double kGainNoted = 1.5;
 
@@ -48,7 +49,7 @@ std::optional<Advisory> edition_note(const Report& report, std::uint64_t signatu
   const double signing = kSignatureCost * static_cast<double>(signatures);
   const double tracing = drops_trace && result.events > kSmallTraceEventsMax ? kTracedEventCost * events : 0;
   const double idle = result.settled.at == kNever ? 0 : events - static_cast<double>(result.settled.events);
-  const double cost = events + signing + tracing;
+  const double cost = kStartUpCost + events + signing + tracing;
   double remaining = cost;
   std::vector<std::string_view> savings;
   const auto save = [&](double part, std::string_view how) {

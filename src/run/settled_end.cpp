@@ -13,9 +13,9 @@ namespace {
 
 constexpr Duration kQuietAfterFaultsLeast = std::chrono::seconds(10);
 constexpr unsigned kTimerRoundsLeast = 2;
-/// Looks are at least this part of the quiet period apart, and this part of the time so far. So their number grows with
-/// the logarithm of the run's length.
-constexpr std::int64_t kLooksPerQuietPeriod = 4, kLooksPerLength = 16;
+/// Looks are at least this part of the quiet period apart, and this part of the time since the first. So their number
+/// grows with the logarithm of the run's length.
+constexpr std::int64_t kLooksPerQuietPeriod = 4, kLooksPerLength = 64;
 
 bool is_final_crash(const BehaviourFault& fault) {
   return benign_fault(fault.behaviour.name) == BenignFault::stop;
@@ -83,7 +83,7 @@ void SettledEnd::observe(const Event& event) {
 std::optional<Time> SettledEnd::look(Time now, const PendingInputs& pending) {
   const Time changes_end = pending.platform_changes.value_or(kStartOfRun);
   if (changes_end >= now) return changes_end;
-  const Time soon = now + std::max(quiet_.without_faults / kLooksPerQuietPeriod, (now - kStartOfRun) / kLooksPerLength);
+  const Time soon = now + std::max(quiet_.without_faults / kLooksPerQuietPeriod, (now - first_look_) / kLooksPerLength);
   const Time active_until = std::max({last_event_, first_look_, changes_end});
   if (std::exchange(last_look_, now) <= active_until || pending.activities) {
     silence_.reset();

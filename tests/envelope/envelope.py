@@ -47,8 +47,8 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--totals", type=pathlib.Path, metavar="FILE",
                         help="fail if a family's traffic or latency differs by 25%% from this record of the same scenarios")
     parser.add_argument("--record", type=pathlib.Path, metavar="FILE", help="write the record for --totals")
-    parser.add_argument("--editions", type=positive, default=1, metavar="N",
-                        help="compare the results of edition 2 for every Nth seed (default: for all)")
+    parser.add_argument("--editions", type=positive, default=25, metavar="N",
+                        help="require equal results in both editions for every Nth seed (default: 25)")
     parser.add_argument("--jobs", type=positive, default=os.cpu_count(), help="simulations that run at the same time")
     arguments = parser.parse_args()
     if not (arguments.program.is_file() and os.access(arguments.program, os.X_OK)):

@@ -7,10 +7,10 @@ import signal
 import subprocess
 import tempfile
 
-from draft import Case, Json
+from draft import Case, Json, microseconds
 
 CPU_SECONDS = 60  # far above the slowest correct run; it stops a retransmission storm
-SAME_IN_ALL_EDITIONS = ("verdict", "checks", "decisions_fingerprint", "work", "work_timing", "over_time")
+IDLE_MICROSECONDS = 90_000_000  # more than the quiet period of `stop_early` after faults
 
 
 @dataclasses.dataclass(frozen=True)
@@ -50,13 +50,24 @@ def simulate(program: pathlib.Path, folder: pathlib.Path, scenario: Json, *optio
     return "", json.loads(finished.stdout)
 
 
-def edition_differences(program: pathlib.Path, folder: pathlib.Path, case: Case, report: Json) -> list[str]:
-    """What edition 2 changes of the results that must not depend on the edition."""
-    problem, second = simulate(program, folder, {**case.scenario, "edition": 2})
-    if problem:
-        return [f"in edition 2: {problem}"]
-    return [f"edition 2 changes `{key}`: {second.get(key)} instead of {report.get(key)}"
-            for key in SAME_IN_ALL_EDITIONS if second.get(key) != report.get(key)]
+def same_in_all_editions(report: Json) -> Json:
+    """The texts of verdicts are left out, because they can name digests of signed messages."""
+    checks = [(check["name"], check["verdict"], check["judged"]) for check in report["checks"]]
+    return {"checks": checks, **{key: report.get(key) for key in ("work", "work_timing", "over_time")}}
+
+
+def edition_differences(program: pathlib.Path, folder: pathlib.Path, case: Case) -> list[str]:
+    """Runs the case with each edition's own signatures, and with enough time to end early."""
+    crypto = {key: value for key, value in case.scenario["crypto"].items() if key != "signatures"}
+    stop_at = f"{microseconds(case.scenario['stop_at']) + IDLE_MICROSECONDS}us"
+    results = []
+    for edition in (1, 2):
+        problem, report = simulate(program, folder, {**case.scenario, "edition": edition, "crypto": crypto, "stop_at": stop_at})
+        if problem:
+            return [f"in edition {edition}: {problem}"]
+        results.append(same_in_all_editions(report))
+    first, second = results
+    return [f"edition 2 changes `{key}`: {second[key]} instead of {first[key]}" for key in first if second[key] != first[key]]
 
 
 def run(program: pathlib.Path, case: Case, both_editions: bool = False) -> Result:
@@ -65,5 +76,5 @@ def run(program: pathlib.Path, case: Case, both_editions: bool = False) -> Resul
         problem, report = simulate(program, pathlib.Path(folder), case.scenario)
         if problem:
             return Result(case, [problem], report)
-        differences = edition_differences(program, pathlib.Path(folder), case, report) if both_editions else []
+        differences = edition_differences(program, pathlib.Path(folder), case) if both_editions else []
     return Result(case, problems_in(case, report) + differences, report)

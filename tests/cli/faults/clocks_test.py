@@ -34,7 +34,7 @@ def of_first(*entries):
 class ClockTest(PythonTest):
     def events(self, kind, scenario, *changes, code=OK):
         """The true time in seconds, the agent and the record of each event of a kind."""
-        self.report = self.run_json(scenario, "--out", "run", *(word for each in changes for word in ("--set", each)), code=code)
+        self.report = self.run_json(scenario, "--trace", "--out", "run", *(f"--set={each}" for each in changes), code=code)
         return self.recorded(kind)
 
     def recorded(self, kind):

@@ -24,8 +24,8 @@ def raft(workload=None, replica=None, **sections):
                     checks=["agreement", "progress", "deadlock"], **sections)
 
 
-def hierarchy(member=None, **sections):
-    return scenario(group("member", 5, "hierarchy_member", hierarchy_member=member or {}),
+def hierarchy(member=None, count=5, **sections):
+    return scenario(group("member", count, "hierarchy_member", hierarchy_member=member or {}),
                     group("owner", 1, "job_owner", job_owner={"job": {"tasks": 4, "work": "10Mf"}}, workload={"requests": 1}),
                     checks=["tree", "completion"], **sections)
 
@@ -62,7 +62,7 @@ class EarlyEnd(CliTest):
         self.assertLess(self.ends_at(raft(edition=1, stop_early=True)), 4)
 
     def test_a_rate_keeps_the_period_of_its_workload(self):
-        self.assertTrue(40 < self.ends_at(raft({"requests": 2, "every": "40s"})) < 50)
+        self.assertTrue(40 < self.ends_at(raft({"requests": 2, "every": "40s"})) < 43)
 
     def test_a_late_fault_is_awaited_and_gets_time_to_show(self):
         crash = {"behaviour": "crash", "agents": "member[1]", "at": "30s"}
@@ -71,15 +71,18 @@ class EarlyEnd(CliTest):
         self.assertGreater(self.ends_at(raft(faults=[{"link": "loss", "probability": "1%"}], heal_at="30s")), 40)
 
     def test_a_failure_after_the_last_job_stays_one(self):
-        slow = hierarchy({"structure": "tree", "span": 2, "timeout": "20s"},
-                         faults=[{"behaviour": "crash", "agents": "member[1..2]", "at": "30s"}], stop_at="45s")
-        self.assertIsNone(self.ends_at(slow, code=CHECK_FAILED))
+        """The crashes are detected after 20 s without an event."""
+        slow = hierarchy({"structure": "tree", "span": 2, "timeout": "20s", "lease": "25s"}, count=7,
+                         faults=[{"behaviour": "crash", "agents": f"member[{rank}]", "at": at}
+                                 for rank, at in ((3, "30s"), (1, "31s"))])
+        self.assertGreater(self.ends_at({**slow, "checks": [{"reorganisations": {"most": 1}}]}, code=CHECK_FAILED), 51)
 
     def test_these_runs_last_until_stop_at(self):
         cases = {"endless loss": raft(faults=[{"link": "loss", "probability": "1%"}]),
-                 "endless behaviour": raft(faults=[{"behaviour": "omit", "agents": "replica[2]", "probability": "1%"}]),
+                 "endless behaviour": raft(faults=[{"behaviour": "omit", "agents": "replica[2]", "sends": "1%"}]),
                  "untriggered crash": raft(faults=[{"behaviour": "crash", "agents": "replica[2]", "when": {"view": 9}}]),
                  "drift": raft(replica={"clock": {"drift": "10ppm"}}),
+                 "missed peers": scenario(gossip("forward_once", forward_once={"fanout": 1}), *raft()["agents"]),
                  "no work": scenario(group("replica", 3, "raft")),
                  "membership": scenario(group("member", 3, "swim"), *raft()["agents"])}
         for name, document in cases.items():
@@ -89,6 +92,9 @@ class EarlyEnd(CliTest):
     def test_open_work_keeps_the_run_going(self):
         stuck = raft(faults=[{"behaviour": "crash", "agents": "replica[0..1]", "at": "1ms"}])
         self.assertIsNone(self.ends_at(stuck, code=CHECK_FAILED))
+
+    def test_a_check_that_waits_keeps_the_run_going(self):
+        self.assertIsNone(self.ends_at({**raft(), "checks": ["tree"]}, code=CHECK_FAILED))
 
     def test_a_delayed_message_is_awaited(self):
         delay = {"link": "slow", "by": "90s", "from": "2s", "until": "2100ms", "receivers": "replica[2]"}
