@@ -81,8 +81,8 @@ class Defaults(Edition):
         self.write("s.yaml", LONG)
         self.write("sweep.yaml", "scenario: s.yaml\nmetrics: { slots: \"count(outcome.consensus.rounds[].view)\" }\n")
         self.expect(OK, self.conclave("sweep", "run", "sweep.yaml", "--jobs", 1))
-        header, row = self.expect(OK, self.conclave("sweep", "export", "sweep.yaml", "--wide")).stdout.splitlines()
-        self.assertEqual(300, float(row.split(",")[header.split(",").index("metric.slots")]))
+        row = json.loads(self.expect(OK, self.conclave("sweep", "export", "sweep.yaml", "--format", "jsonl")).stdout)
+        self.assertEqual({"slots": 300}, row["metrics"])
 
 
 class Repetition(Edition):

@@ -25,7 +25,7 @@ class LongRuns(CliTest):
         self.assertEqual([], notes(100))
 
     def test_an_idle_run_gets_that_note_unless_it_names_its_edition(self):
-        idle = self.write("idle.yaml", SMALL.replace("pbft", "raft").replace("stop_at: 10s", "stop_at: 2h"))
+        idle = self.write("idle.yaml", SMALL.replace("pbft", "raft").replace("stop_at: 10s", "stop_at: 4h"))
         (note,) = self.run_json(idle, "--no-trace")["notes"]
         self.assertRegex(note, r"about \d+ times as fast: it ends when all work has settled\. ")
         self.assertEqual([], self.run_json(idle, "--no-trace", "--set", "edition=1")["notes"])
