@@ -82,7 +82,7 @@ class Defaults(Edition):
         self.write("sweep.yaml", "scenario: s.yaml\nmetrics: { slots: \"count(outcome.consensus.rounds[].view)\" }\n")
         self.expect(OK, self.conclave("sweep", "run", "sweep.yaml", "--jobs", 1))
         row = json.loads(self.expect(OK, self.conclave("sweep", "export", "sweep.yaml", "--format", "jsonl")).stdout)
-        self.assertEqual({"slots": 300}, row["metrics"])
+        self.assertEqual(300, row["metrics"]["slots"]["value"])
 
 
 class Repetition(Edition):
