@@ -48,7 +48,7 @@ Duration longest_duration_in(const Value& options) {
 }  // namespace
 
 SettledEnd::SettledEnd(const Scenario& scenario, const RunFacts& facts, const CheckerSet& checkers,
-                       std::function<bool()> work_settled, const QuietPeriod& quiet)
+                       std::function<bool()> work_settled, const SettlingTimes& quiet)
     : scenario_(scenario),
       estimate_(facts.estimate),
       timeline_(facts),

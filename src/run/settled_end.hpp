@@ -24,7 +24,7 @@
 namespace conclave {
 
 /// For a driver whose executions have another time scale than whole runs.
-struct QuietPeriod {
+struct SettlingTimes {
   Duration without_faults = std::chrono::seconds(1);
   /// By default 10 s plus the longest duration among the options of the stacks and checks, because a protocol can count
   /// such a time in heartbeats instead of setting a timer for it.
@@ -39,7 +39,7 @@ class SettledEnd final : public Observer, public EndRule {
   /// Borrows the scenario, the checkers and what `facts` refers to. `work_settled` says whether there was work, and all
   /// of it has ended. It is called once in a quiet period, so it may list the units.
   SettledEnd(const Scenario& scenario, const RunFacts& facts, const CheckerSet& checkers,
-             std::function<bool()> work_settled, const QuietPeriod& quiet = {});
+             std::function<bool()> work_settled, const SettlingTimes& quiet = {});
 
   /// Lets an observer keep the run going if it is a TimeDemand. Borrows it.
   void consult(const Observer& observer);
@@ -71,7 +71,7 @@ class SettledEnd final : public Observer, public EndRule {
   const NetworkEstimate& estimate_;
   FaultTimeline timeline_;
   const std::function<bool()> work_settled_;
-  const QuietPeriod quiet_;
+  const SettlingTimes quiet_;
   const std::optional<Time> faults_end_;  ///< nothing without faults
   const bool unbounded_delays_;           ///< a message can take longer than the network's estimate
   Time first_look_;
