@@ -28,7 +28,7 @@ std::string scenario_file(std::string_view name) {
   return fmt::format("{}/tests/bench/scenarios/{}.yaml", CONCLAVE_SOURCE_DIR, name);
 }
 
-/// The command that runs a scenario on one thread into `folder`, with its trace.
+/// The command that runs a scenario on one thread into `folder`.
 std::vector<std::string> run_command(const std::string& file, const Settings& settings,
                                      const std::filesystem::path& folder) {
   std::vector<std::string> command{CONCLAVE_PROGRAM, "run", file, "--threads", "1", "--out", folder.string()};
@@ -49,7 +49,7 @@ Case reading_trace(std::string name, const std::string& file, const Settings& se
   return {std::move(name), [=] {
             const conclave::Scratch scratch;
             const std::filesystem::path folder = scratch.path() / "run";
-            output_of(run_command(file, settings, folder));
+            output_of(run_command(file, settings, folder) + Settings{"--trace"});
             return cpu_time_of(Settings{CONCLAVE_PROGRAM} + command +
                                Settings{folder.string(), "-o", (scratch.path() / "output").string()});
           }};
@@ -59,7 +59,8 @@ Case reading_trace(std::string name, const std::string& file, const Settings& se
 Case writing_trace(std::string name, const std::string& file, const Settings& settings) {
   return {std::move(name), [=] {
             const conclave::Scratch scratch;
-            Measurement measured = cpu_time_of(run_command(file, settings, scratch.path() / "run"));
+            Measurement measured =
+                cpu_time_of(run_command(file, settings, scratch.path() / "run") + Settings{"--trace"});
             measured.work = static_cast<double>(std::filesystem::file_size(scratch.path() / "run" / kTraceFile));
             return measured;
           }};

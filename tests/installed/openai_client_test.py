@@ -36,7 +36,7 @@ class OpenAi(GatewayTest):
             """, {"script": SCRIPT, "calls": {"output_tokens": 100}}, **settings)
 
     def test_it_waits_as_long_as_the_provider_says(self):
-        self.tool_loops(requests=1, provider={"limits": {"requests": 1}})
+        self.tool_loops(requests=1, provider={"limits": {"requests": 1}, "retry_after": True})
         models = self.simulate("--strict")["outcome"]["models"]
         self.assertEqual(["done"], self.texts())
         self.assertEqual(1, len(self.emitted("call_refused")))

@@ -40,12 +40,14 @@ AIOHTTP = """
     """
 # One connection without a library, which starts quickly.
 PLAIN = """
+    import re
+
     async def exchange(agent, *pieces):
         reader, writer = await asyncio.open_connection("gateway[0]", 80)
         for piece in pieces:
             writer.write(piece.encode())
             await asyncio.sleep(0.01)
-        answers = (await reader.read()).decode().split("HTTP/1.1 ")[1:]
+        answers = re.split("HTTP/1.1 (?=[0-9])", (await reader.read()).decode())[1:]
         writer.close()
         return [(int(each[:3]), each.partition("\\r\\n\\r\\n")[2]) for each in answers]
 
@@ -77,7 +79,7 @@ class Libraries(GatewayTest):
             self.assertEqual(3, self.connections())
             self.assertEqual((3, 0.004, 0.004), (tasks["completed"], tasks["cost"]["min"], tasks["cost"]["max"]))
             self.assertAlmostEqual(10.02, tasks["latency_ns"]["max"] / 1e9, delta=0.001)  # and ten trips of 2 ms
-            self.assertEqual(3, result["outcome"]["models"]["answers"]["accepted"])
+            self.assertEqual(3, result["outcome"]["models"]["answers"]["correct"])
 
     def test_a_client_that_obeys_retry_after_is_admitted(self):
         methods = """
@@ -89,7 +91,7 @@ class Libraries(GatewayTest):
                         await asyncio.sleep(int(headers.get("Retry-After", 0)))
             """
         for code in (HTTPX, AIOHTTP):
-            self.client(code, methods, provider={"limits": {"requests": 1}})
+            self.client(code, methods, provider={"limits": {"requests": 1}, "retry_after": True})
             self.assertEqual(["200 None None", "429 58 rate_limit_exceeded", "200 None None"], self.notes())
 
     def test_all_tasks_complete_under_faults(self):

@@ -157,14 +157,14 @@ class Tasks(ModelsTest):
 
     def test_the_latency_and_the_cost_are_those_of_the_whole_task(self):
         self.agent(self.TOOL_LOOP, workload={"requests": 10, "every": "1s"})
-        outcome = self.simulate("--strict")["outcome"]
-        tasks = outcome["models"]["tasks"]
+        result = self.simulate("--strict")
+        tasks = result["outcome"]["models"]["tasks"]
         self.assertAlmostEqual(7.008, tasks["latency_ns"]["max"] / 1e9, delta=0.001)
-        self.assertEqual((10, 0.0042), (outcome["work"]["model_requests"]["completed"], tasks["cost"]["p99"]))
+        self.assertEqual((10, 0.0042), (result["work"]["model_requests"]["completed"], tasks["cost"]["p99"]))
 
     def test_abandoned_tasks_fail_a_strict_run(self):
         self.agent(self.TOOL_LOOP, {"caller": {"retries": 0}}, workload={"requests": 10, "every": "1s"}, limits={"requests": 5})
-        work = self.simulate("--strict", code=CHECK_FAILED)["outcome"]["work"]["model_requests"]
+        work = self.simulate("--strict", code=CHECK_FAILED)["work"]["model_requests"]
         self.assertEqual((0, 10), (work["completed"], work["failed"]))
 
     def test_a_task_pays_for_its_parts_and_for_the_unnamed_calls_of_its_coroutine(self):
