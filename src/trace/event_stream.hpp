@@ -149,7 +149,7 @@ class EventStream {
   /// New events before settle() is asked for, if they go to another thread: enough to amortise the handover.
   static constexpr std::size_t kWaitingMax = 4096;
   /// The same on one thread: enough to amortise sorting, few enough that their records are still in the cache.
-  inline static const std::size_t kWaitingInCache = std::getenv("BATCH") ? static_cast<std::size_t>(std::atoi(std::getenv("BATCH"))) : 128;  // TEMPORARY
+  static constexpr std::size_t kWaitingInCache = 128;
 
   static Hash128 extended(Hash128 state, EventKind kind, Time time, AgentId peer, std::uint64_t message,
                           std::uint64_t amount) {

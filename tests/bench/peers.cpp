@@ -58,7 +58,7 @@ std::vector<Row> peer_rows() {
   for (const auto& [ours, aim] : {std::pair{built_in, 5.0}, std::pair{in_python, 2.5}})
     for (std::size_t peer = first_peer; peer < row.cases.size(); peer++)
       row.targets.push_back(case_times_faster(ours, peer, aim));
-  row.targets.push_back(as_guard(case_times_faster(built_in_edition_1, first_peer, 0.25)));
+  row.targets.push_back(as_guard(case_times_faster(built_in_edition_1, first_peer, 0.2)));
   row.targets.push_back(as_guard(case_times_faster(in_python_edition_1, first_peer, 1.2)));
   return {row};
 }

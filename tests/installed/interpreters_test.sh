@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# interpreters_test.sh PROGRAM FOLDER VERSION...: the Python tutorial, the shipped Python scenarios and the tests with SciPy,
-# NetworkX and HTTP clients, on these versions of Python. It installs them from conda-forge into FOLDER, and keeps them there.
+# interpreters_test.sh PROGRAM FOLDER VERSION...: the Python tutorial, the shipped Python scenarios and the tests with SciPy and
+# NetworkX, on these versions of Python; on the last one also the tests with HTTP clients. It installs them from conda-forge into
+# FOLDER, and keeps them there.
 set -euo pipefail
 command -v micromamba >/dev/null || { echo "this test installs interpreters with micromamba, which is not on the PATH"; exit 1; }
 project=$(realpath "$(dirname "$0")/../..")
@@ -8,7 +9,7 @@ export CONCLAVE=$(realpath "$1") PYTHONPATH=$project/tests/cli PYTHONDONTWRITEBY
 mkdir -p "$2"
 folder=$(realpath "$2")
 shift 2
-packages=(numpy scipy networkx pandas aiohttp httpx openai)
+last=${*: -1}
 
 # SciPy may need a newer libstdc++ than the system's. If so, this prints the library that Conclave's error names.
 advised_preload() {
@@ -21,6 +22,8 @@ advised_preload() {
 for version in "$@"; do
   echo "== Python $version"
   prefix=$folder/$version
+  packages=(numpy scipy networkx pandas)
+  [ "$version" != "$last" ] || packages+=(aiohttp httpx openai)
   grep -qsxF "${packages[*]}" "$prefix/complete" ||
     micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "python=$version" "${packages[@]}"
   # Some builds have the shared library in a package of its own.
@@ -34,6 +37,7 @@ for version in "$@"; do
     "$CONCLAVE_PYTHON" "$project/tests/docs/pages.py" "$CONCLAVE" "$project/docs/python.md"
     "$CONCLAVE" test "$project/scenarios/python" | tail -n 1
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_randomness_test.py"
+    [ "$version" = "$last" ] || exit 0
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_gateway_test.py" Libraries.test_a_task_of_two_calls_on_one_connection
     "$CONCLAVE_PYTHON" "$project/tests/installed/openai_client_test.py"
   )

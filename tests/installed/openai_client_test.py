@@ -58,7 +58,7 @@ class OpenAi(GatewayTest):
     def test_a_streamed_reply(self):
         self.client("import openai", """
             async def main(self):
-                client = openai.AsyncOpenAI(base_url=base_url(self), api_key="simulated")
+                client = openai.AsyncOpenAI(base_url=base_url(self), api_key="simulated").with_options(base_url=base_url(self, 7))
                 async with client.chat.completions.stream(**QUESTION, stream_options={"include_usage": True}) as stream:
                     completion = await stream.get_final_completion()
                 self.note(completion.choices[0].message.content, completion.usage.total_tokens)

@@ -4,6 +4,7 @@ Importing this module registers the protocol `chat_gateway`. No request reaches 
 """
 
 import asyncio
+import contextlib
 import hashlib
 import json
 import math
@@ -23,8 +24,6 @@ from ._traits import Traits
 from .models import TOKENS_MAX, ModelAgent, ModelError, Reply
 
 __all__ = ["ChatGateway", "TaskAnswer", "answer_of", "base_url"]
-_PATH = re.compile(r"(?:/agents/(\d{1,9})/tasks/(\d{1,16}))?(?:/v1)?/(chat/completions|models)")
-_METHODS = {"chat/completions": "POST", "models": "GET"}
 
 
 def base_url(agent: Agent, task: int | None = None, *, group: str = "gateway", port: int = 80) -> str:
@@ -35,6 +34,15 @@ def base_url(agent: Agent, task: int | None = None, *, group: str = "gateway", p
     gateways = agent.group(group)
     address = agent.address_of(gateways[(agent.id - agent.peers[0]) % len(gateways)])
     return f"http://{address}:{port}" + ("/v1" if task is None else f"/agents/{agent.id}/tasks/{task}/v1")
+
+
+def _split_path(path: str) -> tuple[tuple[int, int] | None, str]:
+    """The owner and the key of the task that base_url() has put into a path, and the rest."""
+    if parts := re.fullmatch(r"/agents/(\d{1,9})/tasks/(\d{1,16})(/.*)", path):
+        with contextlib.suppress(ValueError):
+            native.name(int(parts[1]))  # raises an error if there is no such agent
+            return (int(parts[1]), int(parts[2])), parts[3]
+    return None, path
 
 
 class TaskAnswer(NamedTuple):
@@ -95,15 +103,14 @@ class ChatGateway(ModelAgent):
 
     async def _conclave_serve(self, request: Request) -> Response:
         try:
-            route = _PATH.fullmatch(request.path)
-            if not route or request.method != _METHODS[route[3]]:
-                raise InvalidRequest(f"unknown request `{request.method} {request.path[:80]}`: expected "
-                                     "`POST /v1/chat/completions` or `GET /v1/models`", status=404, code="unknown_url")
-            if route[3] == "models":
+            part_of, path = _split_path(request.path)
+            if (request.method, path) == ("GET", "/v1/models"):
                 listed = [{"id": name, "object": "model", "created": 0, "owned_by": "conclave"}
                           for name in self._conclave_setup.models]
                 return json_response(200, {"object": "list", "data": listed})
-            part_of = (int(route[1]), int(route[2])) if route[1] else None
+            if (request.method, path) != ("POST", "/v1/chat/completions"):
+                raise InvalidRequest(f"unknown request `{request.method} {path[:80]}`: expected `POST /v1/chat/completions` or "
+                                     "`GET /v1/models`", status=404, code="unknown_url")
             return await self._conclave_complete(parse_request(request.body), part_of)
         except InvalidRequest as error:
             # The client's retries or fallbacks could hide that the scenario does not fit its code.

@@ -110,7 +110,7 @@ class Libraries(GatewayTest):
                         await asyncio.sleep(1)
             """
         faults = [{"link": "loss", "probability": "10%"}, {"link": "duplicate", "probability": "10%"},
-                  {"behaviour": "crash", "agents": "gateway", "at": "1500ms", "until": "4s"},
+                  {"behaviour": "crash", "agents": "gateway", "at": "1500ms", "until": "4s", "state": "lost"},
                   {"behaviour": "crash", "agents": "provider", "at": "5s", "until": "8s"}]
         for code in (HTTPX, AIOHTTP):
             self.client(code, methods, requests=8, faults=faults)
@@ -192,12 +192,13 @@ class Replies(GatewayTest):
                          {**QUESTION, "model": "large"}, long, QUESTION):
                 status, answer = await post(self, body)
                 self.note(status, answer["error"]["param"], answer["error"]["code"])
-            status, _ = await post(self, "", "POST /v1/embeddings")
-            self.note(status, (await post(self, "", "GET /v1/models"))[1]["data"][0]["id"])
+            paths = "/v1/embeddings", "/agents/3/tasks/1/v1/chat/completions"
+            statuses = [(await post(self, QUESTION, f"POST {path}"))[0] for path in paths]
+            self.note(*statuses, (await post(self, "", "GET /v1/models"))[1]["data"][0]["id"])
             """, model={"context_window": 2000}, provider={"spending_limit": 0.001})
         self.assertEqual(["400 None None", "400 None None", "400 messages None", "400 n None", "400 max_tokens None",
                           "404 model model_not_found", "400 messages context_length_exceeded", "429 None insufficient_quota",
-                          "404 small"], notes)
+                          "404 404 small"], notes)
         self.assertIn("has no model `large`: expected one of small", (self.folder / "run/verdict.json").read_text())
 
     def test_chunks_pipelining_and_malformed_requests(self):

@@ -88,7 +88,8 @@ TEST_CASE("trace: a record is written as Record::json() gives it, also if it exc
       .wait = Duration(-1),
       .signature = {.signer = agent(2)}});
   Scratch scratch;
-  write_trace(scratch / "trace", {{.kind = EventKind::emitted, .type = record->type, .record = record}}, small_roster());
+  const Event event{.kind = EventKind::emitted, .type = record->type, .record = record};
+  write_trace(scratch / "trace", {event}, small_roster());
   const bool equal = read_file(scratch / "trace").ends_with(",\"record\":" + record->json() + "}\n");
   CHECK(equal);
 }
