@@ -172,7 +172,8 @@ std::string agents_json(const Roster& roster) {
   return faulty.empty() ? out : out + fmt::format(",\"byzantine\":[{}]", join_text(byzantine, ","));
 }
 
-/// Writes what Record::json() gives, straight into the output's buffer. Rare types of fields go through codec::Printer.
+/// Writes what Record::json() gives, straight into the output's buffer. Rare types of fields go through codec::Printer,
+/// and so do structures, because some have a format of their own.
 class RecordWriter final : public codec::FieldVisitor {
  public:
   RecordWriter(Output& out, std::string& scratch) : out_(out), scratch_(scratch) {}
@@ -193,14 +194,8 @@ class RecordWriter final : public codec::FieldVisitor {
     if (named_) at = put(put(put(at, "\""), name), "\":");
     if (char* const end = put_simple(at, field, type.shape)) return out_.commit(end);
     out_.commit(at);
-    switch (type.shape.kind) {
-      case codec::FieldKind::list: return write_parts(field, type.shape, false);
-      case codec::FieldKind::structure: return write_parts(field, type.shape, true);
-      case codec::FieldKind::record:
-        if (const RecordPtr inner = type.shape.get_record(field)) return write(*inner);
-        break;
-      default: break;
-    }
+    if (type.shape.kind == codec::FieldKind::list) return write_list(field, type.shape);
+    if (const RecordPtr inner = type.shape.get_record ? type.shape.get_record(field) : nullptr) return write(*inner);
     scratch_.clear();
     codec::Printer printer(scratch_, false, true);
     type.print(printer, field);
@@ -212,14 +207,14 @@ class RecordWriter final : public codec::FieldVisitor {
   /// Suffices for any value that put_simple() writes, and for the punctuation around a name.
   static constexpr std::size_t kFieldBytes = 2 * kTextBytes;
 
-  void write_parts(void* field, const codec::FieldShape& shape, bool named) {
-    out_.commit(put(out_.reserve(1), named ? "{" : "["));
-    std::swap(named_, named);
+  void write_list(void* field, const codec::FieldShape& shape) {
+    out_.commit(put(out_.reserve(1), "["));
+    const bool named = std::exchange(named_, false);
     first_ = true;
     shape.show(field, *this);
     first_ = false;
-    std::swap(named_, named);
-    out_.commit(put(out_.reserve(1), named ? "}" : "]"));
+    named_ = named;
+    out_.commit(put(out_.reserve(1), "]"));
   }
 
   /// Returns nullptr for a value that it leaves to others.

@@ -4,6 +4,7 @@
 
 #include "trace/trace_reader.hpp"
 #include "unit/trace/trace_samples.hpp"
+#include "words/maelstrom/json_text.hpp"
 
 using namespace conclave;
 using namespace conclave::trace_samples;
@@ -43,6 +44,7 @@ struct TraceOfEachType : RecordOf<TraceOfEachType> {
   std::optional<AgentId> peer{};
   Duration wait{};
   Signature signature{};
+  JsonText own_format{};
   static void fields(auto& self, auto& field) {
     field("parts", self.parts);
     field("records", self.records);
@@ -50,6 +52,7 @@ struct TraceOfEachType : RecordOf<TraceOfEachType> {
     field("peer", self.peer);
     field("wait", self.wait);
     field("signature", self.signature);
+    field("own_format", self.own_format);
   }
 };
 
@@ -86,7 +89,8 @@ TEST_CASE("trace: a record is written as Record::json() gives it, also if it exc
       .records = {vote("inner"), nullptr, share(TraceOfEachType{.peer = agent(3)}), vote("")},
       .texts = {"", "plain", std::string(64, 'a'), std::string(2'000'000, 'b'), "\xff\"\\"},
       .wait = Duration(-1),
-      .signature = {.signer = agent(2)}});
+      .signature = {.signer = agent(2)},
+      .own_format = {"[1,2]"}});
   Scratch scratch;
   const Event event{.kind = EventKind::emitted, .type = record->type, .record = record};
   write_trace(scratch / "trace", {event}, small_roster());
