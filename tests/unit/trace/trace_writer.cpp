@@ -90,7 +90,7 @@ TEST_CASE("trace: a record is written as Record::json() gives it, also if it exc
       .texts = {"", "plain", std::string(64, 'a'), std::string(2'000'000, 'b'), "\xff\"\\"},
       .wait = Duration(-1),
       .signature = {.signer = agent(2)},
-      .own_format = {"[1,2]"}});
+      .own_format = JsonText(Json(7))});
   Scratch scratch;
   const Event event{.kind = EventKind::emitted, .type = record->type, .record = record};
   write_trace(scratch / "trace", {event}, small_roster());
