@@ -237,32 +237,35 @@ class RunSummary {
     for (const WorkCount& work : report.work) width_ = std::max(width_, work.kind.size());
   }
 
-  /// If the short summary is too long, the passing checks give way first.
+  /// A short summary that is too long is made compact.
   std::string text() const {
-    const std::string before = heading() + own_checks();
-    const std::string after =
-        findings_text(report_, lines_, style_) + '\n' + figures() + '\n' + verdict_text(report_, style_);
-    std::string all = before + passing_checks(false) + after;
-    if (full_ || std::ranges::count(all, '\n') <= kScreenLines) return all;
-    return before + passing_checks(true) + after;
+    std::string spacious = laid_out(false);
+    return full_ || std::ranges::count(spacious, '\n') <= kScreenLines ? spacious : laid_out(true);
   }
 
  private:
+  /// The compact layout names as many passing checks as fit one line, and has no empty lines above the figures.
+  std::string laid_out(bool compact) const {
+    const std::string gap = compact ? "" : "\n";
+    return heading(gap) + own_checks() + passing_checks(compact) + findings_text(report_, lines_, style_) + gap +
+           figures() + '\n' + verdict_text(report_, style_);
+  }
+
   /// A check that passes can still have something to say: that it examined nothing, or whom it convicts.
   bool has_own_line(const CheckResult& check) const {
     const Verdict& verdict = check.verdict;
     return full_ || !verdict.holds || check.vacuity != Vacuity::none || !verdict.subject.events.empty();
   }
 
-  std::string heading() const {
+  std::string heading(const std::string& gap) const {
     std::string title = lines_.prose("", scenario_.title);
     title.pop_back();
-    std::string out = fmt::format("{}\n{}", style_.bold(title), style_.dim(setting()));
+    std::string out = fmt::format("{}\n{}", style_.bold(title), style_.dim(setting() + gap));
     for (const Advisory& warning : report_.result.warnings)
       out += lines_.prose("  warning: ", with_singulars(warning.text));
-    if (!report_.result.warnings.empty()) out += '\n';
+    if (!report_.result.warnings.empty()) out += gap;
     for (const std::string& fault : scenario_.drawn) out += lines_.prose("  generated fault: ", fault);
-    return scenario_.drawn.empty() ? out : out + '\n';
+    return scenario_.drawn.empty() ? out : out + gap;
   }
 
   /// The network model is named only if the scenario has chosen one.
@@ -278,7 +281,7 @@ class RunSummary {
     const NetworkSection &chosen = scenario_.network, usual;
     if (full_ && (chosen.model != usual.model || chosen.fluid != usual.fluid || chosen.flow_above || chosen.tcp()))
       text += wrapped_line("", 0, fmt::format("network: {}; SimGrid {}", plan.network, plan.simgrid_version));
-    return text + '\n';
+    return text;
   }
 
   std::string own_checks() const {
@@ -352,6 +355,7 @@ class RunSummary {
     time.add_key(fmt::format("{} simulated in {:.3f} s", rounded(report_.result.last_event.time_since_epoch()),
                              report_.wall_time_s));
     time.add(per_second(metrics.messages_delivered, report_.wall_time_s) + " deliveries/s");
+    if (report_.result.settled_at != kNever) time.add_key("ended when all work had settled");
     out += row("time", time);
     out += row("fingerprint", report_.result.fingerprint.text());
     return out + fmt::format("    {:<{}}  {}\n", "results", width_, as_typed(report_.folder));

@@ -16,8 +16,8 @@ constexpr std::string_view kRegularNouns =
     " role root round slot subordinate task time transaction value view violation vote write ";
 /// Words that can stand between a count and its noun.
 constexpr std::string_view kModifiers =
-    " accepted acknowledged auctioned bundle distinct faulty first gossip honest job live losing model open other"
-    " sealed ";
+    " accepted acknowledged auctioned bundle distinct faulty first gossip honest job live losing model more open"
+    " other sealed ";
 
 using WordForms = std::pair<std::string_view, std::string_view>;  ///< plural and singular
 constexpr WordForms kIrregularNouns[] = {

@@ -13,6 +13,7 @@
 #include "core/join_text.hpp"
 #include "core/units.hpp"
 #include "core/value.hpp"
+#include "core/wording.hpp"
 
 namespace conclave {
 
@@ -71,8 +72,8 @@ nlohmann::ordered_json DiskUse::value() const {
 }
 
 std::string DiskUse::summary() const {
-  std::string line = fmt::format("{} writes, {} syncs", rounded_count(writes), rounded_count(syncs.count()));
-  if (writes_lost > 0) line += fmt::format(", {} writes lost", rounded_count(writes_lost));
+  std::string line = fmt::format("{}, {}", counted(writes, "write"), counted(syncs.count(), "sync"));
+  if (writes_lost > 0) line += fmt::format(", {} lost", counted(writes_lost, "write"));
   if (waits.count() > 0)
     line += fmt::format(" · wait about {} median, about {} p99, {} worst", rounded(waits.percentile(50)),
                         rounded(waits.percentile(99)), rounded(waits.most()));

@@ -214,7 +214,6 @@ class HierarchyOutcome final : public Outcome {
     SummaryFigures figures;
     figures.add(design ? fmt::format("{} by a {}", done, structure) : done, structure);
     figures.add_key(job_changes_.summary());
-    if (changes_ > 0) figures.add_key(fmt::format("{} took {}", counted(changes_, "reorganisation"), rounded(down_)));
     const Job& first = jobs_.begin()->second;
     if (first.predicted && first.makespan)
       figures.add_key(fmt::format("{}makespan {} predicted, {} measured", jobs_.size() > 1 ? "first " : "",
@@ -224,6 +223,8 @@ class HierarchyOutcome final : public Outcome {
       figures.add(fmt::format("job latency from offer to result {} median, {} worst", rounded(latency.p50),
                               rounded(latency.max)));
     if (design && !design->quicker.empty()) figures.add("a faster structure is " + design->quicker);
+    if (const std::string changes = counted(changes_, "reorganisation"); changes_ > 0)
+      figures.add(fmt::format("{} took {}", changes, rounded(down_)), changes);
     waste_.add_figures(figures, designed_ ? unplaced().size() : 0);
     return figures;
   }

@@ -159,7 +159,7 @@ class Page(Pages):
         for name, record, label in (("review_loop", "attempt_failed", r", (failed|rejected|limit reached): "),
                                     ("priorities", "task_preempted", ", preempted: ")):
             with self.subTest(name):
-                self.expect(OK, self.conclave("run", PROJECT / f"scenarios/hierarchy/{name}.yaml", "--out", "out"))
+                self.expect(OK, self.conclave("run", PROJECT / f"scenarios/hierarchy/{name}.yaml", "--trace", "--out", "out"))
                 trace = (self.folder / "out/trace.jsonl").read_text()
                 emitted = collections.Counter(re.findall(r'"record":\{"name":"(\w+)"', trace))
                 self.open(self.report("out"))
