@@ -9,6 +9,7 @@ from support import OK, PROJECT, SMALL
 
 SVG = "{http://www.w3.org/2000/svg}"
 PARTITION = """\
+seed: 1
 platform: { star: { hosts: 5, latency: 5ms } }
 crypto: { signatures: modelled }
 agents:

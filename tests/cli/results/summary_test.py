@@ -6,6 +6,7 @@ import unittest
 from support import CHECK_FAILED, OK, SMALL, CliTest
 
 JOB = """\
+seed: 1
 platform: { star: { hosts: 4 } }
 agents:
   - { group: member, count: 3, stack: [hierarchy_member] }
@@ -22,11 +23,10 @@ class Summary(CliTest):
         return re.sub(r"simulated in .*", "", result.printed)
 
     def test_edition_2_is_short_unless_verbose(self):
-        full, short = self.printed(SMALL), self.printed(SMALL + "edition: 2\n")
-        self.assertEqual((4, 1), (full.count("✔"), short.count("✔")))
+        short, full = (self.printed(SMALL + "edition: 2\n", *flags) for flags in ((), ("--verbose",)))
+        self.assertEqual((1, 4, 4), (short.count("✔"), full.count("✔"), self.printed(SMALL).count("✔")))
         self.assertRegex(short, r"✔ 4 checks pass: agreement, .*progress\n")
         self.assertRegex(short, r"\n    requests +3 of 3 completed · [\d.]+ per second · latency [\d.]+ ms median")
-        self.assertEqual(4, self.printed(SMALL + "edition: 2\n", "--verbose").count("✔"))
         for line in (r"fingerprint +(\w{32})\n", r"results +(.*)\n", r"\n(PASS .*)\n$"):
             self.assertEqual(re.search(line, full)[1], re.search(line, short)[1])
 
