@@ -237,10 +237,11 @@ class RunSummary {
     for (const WorkCount& work : report.work) width_ = std::max(width_, work.kind.size());
   }
 
-  /// A short summary that is too long is made compact.
+  /// The short summary of a passing run is made compact if it is too long.
   std::string text() const {
     std::string spacious = laid_out(false);
-    return full_ || std::ranges::count(spacious, '\n') <= kScreenLines ? spacious : laid_out(true);
+    const bool too_long = !full_ && report_.passed() && std::ranges::count(spacious, '\n') > kScreenLines;
+    return too_long ? laid_out(true) : spacious;
   }
 
  private:

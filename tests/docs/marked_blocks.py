@@ -98,7 +98,7 @@ def shown_lines(output: str, pattern: str) -> list[str]:
         if matches or (continuation and continues):
             lines.append(line.rstrip())
         if not continuation:
-            continues = matches and bool(re.match(r"(  [✔✘!]|  warning:|    (?!work |messages )\w+[ :])", line))
+            continues = matches and bool(re.match(r"(  [✔✘!]|  warning:|    (?!work |network )\w+[ :])", line))
     return lines
 
 
