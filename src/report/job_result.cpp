@@ -18,22 +18,16 @@ std::string job_result_words(const CausalTrace& trace, const CausalTraceRow& res
     std::from_chars(written.data(), written.data() + written.size(), number);
     return number;
   };
-  const auto is = [&](const CausalTraceRow& row, std::string_view record) {
-    return row.kind == EventKind::emitted && trace.subject(row) == record &&
-           field(row, "job") == field(result, "job") && field(row, "epoch.term") == field(result, "epoch.term");
-  };
-  std::set<std::string_view> reviews;  // their task numbers
-  std::uint64_t reviewed = 0, failed_reviews = 0;
+  // A task that is rejected for good counts as completed, and its reviews as failed. So only `completed` is too high.
+  std::set<std::string_view> first_reviews;  // their task numbers
   for (const CausalTraceRow& row : trace.rows()) {
-    if (is(row, "task_created") && field(row, "cause") == R"("review")" && reviews.insert(field(row, "task")).second)
-      reviewed += field(row, "attempt") == "1";
-    if (is(row, "task_settled") && field(row, "completed") == "false")
-      failed_reviews += reviews.contains(field(row, "task"));
+    if (row.kind != EventKind::emitted || trace.subject(row) != "task_created") continue;
+    if (field(row, "job") != field(result, "job") || field(row, "epoch.term") != field(result, "epoch.term")) continue;
+    if (field(row, "cause") == R"("review")" && field(row, "attempt") == "1") first_reviews.insert(field(row, "task"));
   }
-  const auto without = [](std::uint64_t all, std::uint64_t part) { return all > part ? all - part : 0; };
-  return fmt::format("receives the result of its job: {} done, {} failed",
-                     counted(without(count("completed") + failed_reviews, reviewed), "task"),
-                     without(count("failed"), failed_reviews));
+  const std::uint64_t completed = count("completed");
+  const std::uint64_t done = completed > first_reviews.size() ? completed - first_reviews.size() : 0;
+  return fmt::format("receives the result of its job: {} done, {} failed", counted(done, "task"), count("failed"));
 }
 
 }  // namespace conclave

@@ -70,7 +70,8 @@ class Causes(Pages):
         self.assertIn("lost", [text.text for text in drawing.iter(SVG + "text")])
 
     def test_a_partition_is_one_interval_and_the_dag_opens_there(self):
-        self.open(self.report(self.write("a.yaml", PARTITION), "--cause-runs", 0))
+        self.open(self.report(self.write("a.yaml", PARTITION)))
+        self.assertRegex(self.text("h1 + p + p"), "^The failure needs: partition between")
         self.assertEqual(["jitter: the whole run", "partition between replica[0..1] and replica[2..3]: from 1 s until 5 s"],
                          self.timeline())
         plot = ElementTree.fromstring(self.browser.run(SAVED_SVG))
@@ -84,7 +85,8 @@ class Causes(Pages):
         self.open(self.report(self.write("a.yaml", REJECTED)))
         steps = self.text(".causes")
         self.assertRegex(steps, r"rejects attempt 1 of a task in its review; the job has \d+ rejections")
-        self.assertEqual(8, sum(map(int, re.search(r"(\d+) tasks? done, (\d+) failed", steps).groups())))
+        failed = int(re.search(r"told that (\d+) tasks", self.text("h1"))[1])
+        self.assertIn(f"{8 - failed} tasks done, {failed} failed", steps)
 
     def test_model_calls_have_their_share_of_the_latency(self):
         self.open(self.report(PROJECT / "scenarios/models/team.yaml"))

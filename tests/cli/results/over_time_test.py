@@ -33,7 +33,7 @@ class OverTime(CliTest):
         self.assertAlmostEqual(5e6, latency, delta=1e5)
         self.assertAlmostEqual(10 * latency / 1e9, requests["open"], places=6)
         text = self.expect(OK, self.conclave("run", "steady.yaml", "--no-trace")).stdout
-        self.assertRegex(text, r"requests: 10 completed per second, 0\.0\d+ open on average, "
+        self.assertRegex(" ".join(text.split()), r"requests: 10 completed per second, 0\.0\d+ open on average, "
                          r"\d\.\d+ ms mean latency, measured from 2 s")
 
     def test_the_rate_does_not_depend_on_the_step(self):

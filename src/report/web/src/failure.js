@@ -32,8 +32,10 @@ export function possibleCauses({ causes = [], cause_test: test }) {
 /** What the page of a failed run starts with. */
 export function failureCause({ verdict, story, effects, test_causes: command }) {
   const check = verdict.checks.find((one) => one.name === story.check && one.required);
+  const needed = verdict.cause_test?.summary?.find((line) => line.startsWith("necessary: "))?.slice("necessary: ".length);
   return [
     check && h("p", { class: "findings" }, "The check ", h("code", {}, check.name), ` requires: ${check.required}`),
+    needed && h("p", { class: "findings" }, h("strong", {}, "The failure needs: "), needed),
     effects.length > 0 && section("Faults and their effects", sentences("faults and their effects", effects)),
     possibleCauses(verdict),
     testedCauses(verdict.cause_test, command),
