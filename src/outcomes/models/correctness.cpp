@@ -4,6 +4,7 @@
 
 #include <cmath>
 
+#include "core/wording.hpp"
 #include "outcomes/values.hpp"
 #include "words/models/review_inverted.hpp"
 
@@ -113,26 +114,26 @@ OrderedJson Correctness::value(double cost) const {
              "the expected accuracy of one attempt at each of the same tasks, without votes or reviews"}}}};
 }
 
-std::string Correctness::summary(double cost) const {
-  std::string text;
-  const auto line = [&](const std::string& more) { text += (text.empty() ? "" : "\n") + more; };
+void Correctness::add_figures(double cost, SummaryFigures& figures) const {
   if (const std::uint64_t total = results_.total(); total > 0) {
-    line(fmt::format("{} of {} results correct · {} accepted wrong · {} undecided", correct(), total, results_.wrong(),
-                     results_.undecided()));
+    figures.add(fmt::format("{} of {} correct · {} accepted wrong · {} undecided", correct(), counted(total, "result"),
+                            results_.wrong(), results_.undecided()));
     if (cost > 0 && correct() > 0)
-      text += fmt::format(" · cost {:.4g} per correct result", cost / static_cast<double>(correct()));
+      figures.add(fmt::format("cost {:.4g} per correct result", cost / static_cast<double>(correct())));
+    figures.new_line();
     const ShareInterval interval = results_.interval(correct());
     const std::uint64_t distinct = results_.distinct_tasks();
-    line(fmt::format("accuracy {:.1f}% (95% interval {:.1f}% to {:.1f}%{})", 100 * results_.accuracy(),
-                     100 * interval.low, 100 * interval.high,
-                     distinct < total ? fmt::format(", from {} distinct tasks", distinct) : ""));
-    if (const auto single = single_agent_accuracy()) text += fmt::format(" · single agent {:.1f}%", 100 * *single);
-    text += " · a model's accuracy is an input";
+    figures.add_key(fmt::format("accuracy {:.1f}% (95% interval {:.1f}% to {:.1f}%{})", 100 * results_.accuracy(),
+                                100 * interval.low, 100 * interval.high,
+                                distinct < total ? ", from " + counted(distinct, "distinct task") : ""));
+    if (const auto single = single_agent_accuracy())
+      figures.add_key(fmt::format("single agent {:.1f}%", 100 * *single));
+    figures.add_key("a model's accuracy is an input");
+    figures.new_line();
   }
   if (reviews() > 0)
-    line(fmt::format("reviews accepted {} right and {} wrong answers, and rejected {} right and {} wrong",
-                     of_right_.accepted, of_wrong_.accepted, of_right_.rejected, of_wrong_.rejected));
-  return text;
+    figures.add(fmt::format("reviews accepted {} right and {} wrong answers, and rejected {} right and {} wrong",
+                            of_right_.accepted, of_wrong_.accepted, of_right_.rejected, of_wrong_.rejected));
 }
 
 }  // namespace conclave

@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "core/summary_figures.hpp"
 #include "observe/models/result_count.hpp"
 
 namespace conclave {
@@ -20,12 +21,10 @@ class Correctness {
   /// Takes every emitted event.
   void observe(const Event& event);
 
-  bool empty() const { return results_.total() == 0 && answers_.empty() && reviews() == 0; }
   std::uint64_t correct() const { return results_.correct(); }
   /// `cost` is that of all calls of the run, in the currency of the prices; 0 if there are none.
   nlohmann::ordered_json value(double cost) const;
-  /// Lines without a final line break.
-  std::string summary(double cost) const;
+  void add_figures(double cost, SummaryFigures& figures) const;
 
  private:
   struct Mean {

@@ -10,6 +10,7 @@
 #include "core/join_text.hpp"
 #include "core/outcome.hpp"
 #include "core/result_detail.hpp"
+#include "core/wording.hpp"
 #include "observe/work_recorder.hpp"
 #include "outcomes/models/conversation_log.hpp"
 #include "outcomes/models/correctness.hpp"
@@ -70,26 +71,40 @@ class ModelsOutcome final : public Outcome {
     return out;
   }
 
-  std::string summary(const RunEnd&) const override {
-    if (usage_.empty()) return {};
+  std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
+
+  SummaryFigures summary_figures(const RunEnd&) const override {
+    SummaryFigures figures;
+    if (usage_.empty()) return figures;
     const CallTotals totals = usage_.totals();
     const ModelTaskTotals tasks(work_->tasks());
-    std::vector<std::string> lines{conversations_line(), calls_line(totals)};
-    if (tasks.begun > 0 && tasks.begun != conversations_.begun()) lines.insert(lines.begin(), tasks_line(tasks));
-    if (totals.refusals.refusals() > 0) lines.push_back("refusals: " + totals.refusals.text());
-    lines.push_back(cost_line(totals));
-    if (usage_.priced() && tasks.completed + tasks.failed > 0)
-      lines.push_back(fmt::format("cost per task: median {}, p99 {}", cost_text(tasks.cost_p50.value()),
+    const auto add_line = [&figures](const std::string& line, const std::string& key = {}) {
+      figures.add(line, key);
+      figures.new_line();
+    };
+    if (tasks.begun > 0 && tasks.begun != conversations_.begun()) add_line(tasks_line(tasks));
+    add_line(conversations_line());
+    const std::string calls = calls_text(totals);
+    add_line(fmt::format("{} · {}, {}", calls, counted(totals.retries, "retry", "retries"),
+                         counted(totals.fallbacks, "fallback")),
+             calls);
+    if (totals.refusals.refusals() > 0) add_line("refusals: " + totals.refusals.text());
+    figures.add_key(total_cost_text(totals));
+    add_line(tokens_text(totals));
+    if (usage_.priced() && tasks.completed + tasks.failed > 0) {
+      figures.add_key(fmt::format("cost per task: median {}, p99 {}", cost_text(tasks.cost_p50.value()),
                                   cost_text(tasks.cost_p99.value())));
+      figures.new_line();
+    }
     constexpr std::size_t kModelLinesMax = 8;
     std::vector<std::string> models = usage_.model_lines();
     if (models.size() > kModelLinesMax) {
       models[kModelLinesMax - 1] = fmt::format("and {} more models", models.size() - kModelLinesMax + 1);
       models.resize(kModelLinesMax);
     }
-    lines.insert(lines.end(), models.begin(), models.end());
-    if (!correctness_.empty()) lines.push_back(correctness_.summary(totals.cost.value()));
-    return join_text(lines, "\n");
+    for (const std::string& line : models) add_line(line);
+    correctness_.add_figures(totals.cost.value(), figures);
+    return figures;
   }
 
   std::vector<const WorkAccount*> work_accounts() const override {
@@ -110,33 +125,41 @@ class ModelsOutcome final : public Outcome {
 
  private:
   static std::string tasks_line(const ModelTaskTotals& tasks) {
-    std::string line = fmt::format("{} of {} tasks completed", tasks.completed, tasks.begun);
+    std::string line = fmt::format("{} of {} completed", tasks.completed, counted(tasks.begun, "task"));
     if (tasks.completed > 0)
       line += fmt::format(" · latency median {}, p99 {}", rounded(tasks.latency.p50), rounded(tasks.latency.p99));
     return line;
   }
 
   std::string conversations_line() const {
-    std::string line = fmt::format("{} of {} conversations completed", conversations_.results()[CallResult::replied],
-                                   conversations_.begun());
+    std::string line = fmt::format("{} of {} completed", conversations_.results()[CallResult::replied],
+                                   counted(conversations_.begun(), "conversation"));
     if (const DurationSummary latency = conversations_.latency(); latency.count > 0)
       line += fmt::format(" · latency median {}, p99 {} · mean waiting time {}", rounded(latency.p50),
                           rounded(latency.p99), rounded(conversations_.waiting().mean));
     return line;
   }
 
-  static std::string calls_line(const CallTotals& totals) {
-    return fmt::format("{} of {} calls replied · {} refused, {} timed out · {} retries, {} fallbacks",
-                       totals.ended[CallResult::replied], totals.sent, totals.refusals.refusals(),
-                       totals.ended[CallResult::timeout], totals.retries, totals.fallbacks);
+  static std::string calls_text(const CallTotals& totals) {
+    std::string line = fmt::format("{} of {} replied", totals.ended[CallResult::replied], counted(totals.sent, "call"));
+    std::vector<std::string> others;
+    for (const auto& [count, fate] :
+         {std::pair{totals.ended.refusals(), "refused"}, std::pair{totals.ended[CallResult::timeout], "timed out"},
+          std::pair{totals.ended[CallResult::cancelled], "cancelled"}, std::pair{totals.open(), "open"}})
+      if (count > 0) others.push_back(fmt::format("{} {}", count, fate));
+    return others.empty() ? line : line + " · " + join_text(others, ", ");
   }
 
-  std::string cost_line(const CallTotals& totals) const {
+  std::string total_cost_text(const CallTotals& totals) const {
     std::string line = usage_.priced() ? "cost " + cost_text(totals.cost.value()) : "no prices";
     if (const std::optional<double> limit = usage_.spending_limit()) line += " of at most " + cost_text(*limit);
     if (usage_.priced() && totals.abandoned > 0)
       line += fmt::format(" ({} for abandoned calls)", cost_text(totals.abandoned_cost.value()));
-    line += fmt::format(" · tokens: {} input", totals.tokens.input);
+    return line;
+  }
+
+  static std::string tokens_text(const CallTotals& totals) {
+    std::string line = fmt::format("tokens: {} input", totals.tokens.input);
     if (totals.cache_written > 0)
       line += fmt::format(" ({} cached, {} written)", totals.tokens.cached, totals.cache_written);
     else if (totals.tokens.cached > 0)

@@ -9,6 +9,7 @@
 
 #include "core/component.hpp"
 #include "core/outcome.hpp"
+#include "core/wording.hpp"
 #include "observe/offer_log.hpp"
 #include "observe/served_work.hpp"
 #include "outcomes/values.hpp"
@@ -75,18 +76,24 @@ class VotingOutcome final : public Outcome {
               {"not_needed", "votes that had not arrived when a poll ended `early`"}}}};
   }
 
-  std::string summary(const RunEnd& end) const override {
-    if (polls_.empty()) return {};
-    std::string text = fmt::format("{} of {} polls decided · {} unanimous, {} of them wrong", ended({}), polls_.size(),
-                                   unanimous_.all, unanimous_.wrong);
+  std::string summary(const RunEnd& end) const override { return summary_figures(end).all(); }
+
+  SummaryFigures summary_figures(const RunEnd& end) const override {
+    SummaryFigures figures;
+    if (polls_.empty()) return figures;
+    figures.add_key(fmt::format("{} of {} decided · {} unanimous, {} of them wrong", ended({}),
+                                counted(polls_.size(), "poll"), unanimous_.all, unanimous_.wrong));
     if (const DurationSummary latency = account_.latency(end.at); latency.count > 0)
-      text += fmt::format(" · latency {} median, {} worst", rounded(latency.p50), rounded(latency.max));
+      figures.add(fmt::format("latency {} median, {} worst", rounded(latency.p50), rounded(latency.max)));
+    figures.new_line();
     if (abstained_ + late_ + spared_ > 0)
-      text += fmt::format("\n{} votes counted · {} abstentions · {} missed the deadline · {} not needed", counted_,
-                          abstained_, late_, spared_);
+      figures.add(fmt::format("{} counted · {} · {} missed the deadline · {} not needed", counted(counted_, "vote"),
+                              counted(abstained_, "abstention"), late_, spared_));
+    figures.new_line();
     if (agreed_.all > 0)
-      text += fmt::format("\nreplicas agreed on {} results, {} of them wrong", agreed_.all, agreed_.wrong);
-    return text;
+      figures.add_key(
+          fmt::format("replicas agreed on {}, {} of them wrong", counted(agreed_.all, "result"), agreed_.wrong));
+    return figures;
   }
 
   std::vector<std::string> causes(const RunEnd& end) const override {

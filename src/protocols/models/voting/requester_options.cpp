@@ -48,6 +48,8 @@ void check_voter_group(const RequesterOptions& options, const std::string& name,
 
 }  // namespace
 
+RequesterOptions::RequesterOptions() = default;
+
 const ParamTable& RequesterOptions::params() {
   using Options = RequesterOptions;
   static const auto table =

@@ -9,6 +9,9 @@
 namespace conclave {
 
 struct RequesterOptions : VoteOptions {
+  /// For an aggregate, GCC 12 warns falsely that `voters` may be uninitialised when an exception unwinds it.
+  RequesterOptions();
+
   std::optional<Duration> deadline{};
   CallerOptions caller{};
   CallPlan calls{};
