@@ -2,7 +2,7 @@
 
 import copy
 
-from model_support import client, model, provider, scenario
+from model_support import PRICES, client, model, provider, scenario
 
 LAWS = ("exponential", "pareto", "normal")
 RATES = {"requests": 3, "input_tokens": 2500, "per": "2s"}
@@ -32,7 +32,7 @@ SCENARIOS = {
     "model_provider": [
         served(), served(limits=RATES), served({"limits": RATES}), served(caller={"timeout": "500ms"}), judged(),
         *(served({key: {"mean": "20ms", "distribution": law} for key in ("first_token", "per_token")}) for law in LAWS),
-        served({"cache": {}}, calls={"cache_context": True}),
+        served({"cache": {}, "prices": dict(PRICES)}, calls={"cache_context": True}),
         served(limits=TOKENS, calls={"max_tokens": 2000}), served({"limits": TOKENS}, calls={"max_tokens": 2000})],
     "server_errors": [{**served(), "faults": [{"behaviour": "server_errors", "agents": "provider", "from": "20ms"}]}],
     "model_client": [
