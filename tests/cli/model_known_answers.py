@@ -85,10 +85,10 @@ def cascade(tasks=4000):
 
 
 def interval_coverage(runs=200, accuracy=0.7):
-    groups = [client(25, "1s", name=f"team{number}") for number in range(6)]
+    groups = [client(50, "1s", name=f"team{number}") for number in range(4)]
     intervals = seeds(scenario(provider(model(accuracy=f"{accuracy:.0%}")), *groups),
                       {end: f"outcome.models.answers.accuracy_{end}" for end in ("low", "high")}, runs)
-    return Row(f"share of {runs} seeds whose 95% interval holds the accuracy, six groups with the same 25 tasks", 0.95,
+    return Row(f"share of {runs} seeds whose 95% interval holds the accuracy, four groups with the same 50 tasks", 0.95,
                sum(each["low"] <= accuracy <= each["high"] for each in intervals) / runs,
                STANDARD_ERRORS * math.sqrt(0.95 * 0.05 / runs))
 
