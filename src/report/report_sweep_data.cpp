@@ -141,7 +141,7 @@ class SweepPages {
     }
     const std::string title = join_text(titles, ", "), sentence = table_.summary(points_, progress);
     Json about{{"of", "sweep"}, {"title", title}, {"sentence", sentence}, {"paths", paths_}, {"notes", notes}};
-    about["progress"] = progress.text();
+    about["runs_done"] = progress.text();
     about["points"] = std::move(points);
     about["scenario"] = join_text(scenarios, ", ");
     return {title, sentence, table_.pack(std::move(about))};

@@ -152,15 +152,15 @@ metrics: { "=latency": "median(outcome.consensus.rounds[].latency_ns)" }
 platform: { star: { hosts: 6, latency: 5ms, bandwidth: 10Mbps } }
 agents:
   - { group: replica, count: 3, stack: [raft] }
-  - { group: client, count: 1, stack: [consensus_client], workload: { every: 1s, duration: 2s, payload: 4kB } }
-stop_at: 3s
+  - { group: client, count: 1, stack: [consensus_client], workload: { every: 1s, duration: 8s, payload: 4kB } }
+stop_at: 9s
 checks: [agreement]
 """
     LOAD = """\
 scenario: a.yaml
 repetitions: 2
 parameters:
-  - grid: { agents.replica.count: [3, 5], agents.client.workload.every: [200ms, 2ms, 40ms] }
+  - grid: { agents.replica.count: [3, 5], agents.client.workload.every: [400ms, 4ms, 80ms] }
 metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timing.requests.latency_ns.max }
 """
 
@@ -271,7 +271,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.assertEqual("latency against throughput", self.text("figcaption strong"))
         self.assertLess(self.browser.run("document.querySelector('figure').getBoundingClientRect().bottom"), 800)
         points = list(csv.DictReader(io.StringIO(self.saved("figure button + button"))))
-        self.assertEqual([(count, every) for count in "35" for every in ("2ms", "40ms", "200ms")],
+        self.assertEqual([(count, every) for count in "35" for every in ("4ms", "80ms", "400ms")],
                          [(point["count"], point["every"]) for point in points])
         self.assertEqual(["2", "0", "0"] * 2, [point["saturated runs"] for point in points])
         left, _, _, bottom = self.frame()

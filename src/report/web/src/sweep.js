@@ -99,6 +99,6 @@ export function sweepReport(about) {
     problems.notes,
     pointsSection(sweep),
     problems.runs,
-    h('p', {class: 'quiet'}, `${about.scenario}: ${about.progress}.`),
+    h('p', {class: 'quiet'}, `${about.scenario}: ${about.runs_done}.`),
   ];
 }
