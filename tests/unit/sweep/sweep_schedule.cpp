@@ -137,7 +137,7 @@ TEST_CASE("the intervals at which a stop rule ends hold the true mean at their l
     const MeanEstimate estimate = estimate_mean(values, 0.95);
     held += std::abs(estimate.mean - 4) <= estimate.half_width;
   }
-  // 1,425 are expected, with a standard deviation of 8.4. Stopping at the first narrow interval gives 1,365.
+  // 1,425 are expected, with a standard deviation of 8.4. Stopping at the first narrow interval gives about 90%.
   CHECK(held >= 1400);
   CHECK(held <= 1450);
 }
