@@ -99,7 +99,7 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
         if (timer.key.name == kResendTimer) return resend(view, out);
         if (timer.key.name == kTransferTimer) return transfer_.on_timer(view, tree_.root().height, out);
         if (timer.key.name == kAwaitTimer)
-          return awaited_ ? fetch(awaited_->proposal().name(), awaited_->from(), out) : void();
+          return awaited_ ? fetch(view, awaited_->proposal().name(), awaited_->from(), out) : void();
         timer_running_ = false;
         give_up(view, out);
       },
@@ -204,7 +204,7 @@ void HotStuff::on_proposal(const View& view, AgentId from, const HotStuffProposa
   if (!learn(view, block->justify, from, out))
     return accuse(from, Offence::invalid_certificate, *block, {block}, true, out);
   enter_after(view, proposal.after, out);
-  if (block->view != pacemaker_.view()) return;
+  if (block->view != pacemaker_.view()) return on_late_proposal(view, from, block, out);
   if (tree_.find(block->justify->block)) return accept(view, name, block, out);
   keep_orphan(block);  // learn() has asked for its ancestors
 }
@@ -308,7 +308,7 @@ void HotStuff::update(const View& view, const HotStuffCertificate& certificate, 
   if (certificate.block.height < tree_.root().height) return;
   const HotStuffBlockPtr& b2 = tree_.find(certificate.block);
   if (!b2) {
-    if (certificate.view == high_->view) fetch(certificate.block, from, out);
+    if (certificate.view == high_->view) fetch(view, certificate.block, from, out);
     return;
   }
   if (certificate.view > certified_) {

@@ -43,10 +43,23 @@ void HotStuff::complete_awaited(const View& view, Outbox& out) {
 
 // Fetch: who misses a certified block asks for it and its ancestors, one peer after the other.
 
-void HotStuff::fetch(const BlockName& wanted, AgentId from, Outbox& out) {
+void HotStuff::fetch(const View& view, const BlockName& wanted, AgentId from, Outbox& out) {
   if (fetch_) return;
-  fetch_ = Fetch{.wanted = wanted, .asked = from, .asked_count = 1};
-  ask(out);
+  const std::uint64_t held = height_of_large_blocks();
+  // TCP is probably still delivering a large block that is missing.
+  const bool waits = held > 0 && view.has_connections();
+  fetch_ = Fetch{.wanted = wanted, .asked = from, .asked_count = waits ? 0U : 1U};
+  if (held < wanted.height) fetch_->received = held;
+  waits ? out.set_timer({kFetchTimer}, pacing_.period() / 4) : ask(out);
+}
+
+/// The height of its latest vote, if the uncommitted blocks up to there are too large to be sent again; otherwise 0.
+/// Should they be on another branch, the answer does not help, and the next peer is asked for all blocks.
+std::uint64_t HotStuff::height_of_large_blocks() const {
+  if (!sent_vote_ || !tree_.find(sent_vote_->block)) return 0;
+  std::uint64_t bytes = 0;
+  for (const HotStuffBlockPtr& block : tree_.path(sent_vote_->block)) bytes += block->batch->bytes();
+  return pacing_.small(bytes) || pacing_.fits_packet(bytes) ? 0 : sent_vote_->block.height;
 }
 
 void HotStuff::ask(Outbox& out) {
@@ -57,6 +70,10 @@ void HotStuff::ask(Outbox& out) {
 
 void HotStuff::ask_next(const View& view, Outbox& out) {
   if (!fetch_) return;
+  if (fetch_->asked_count == 0) {
+    fetch_->asked_count = 1;
+    return ask(out);
+  }
   if (fetch_->asked_count++ == n_) {  // everyone was asked: the next certificate will ask again
     out.emit(PhaseTimedOut{.phase = "fetch", .view = pacemaker_.view(), .sequence = fetch_->wanted.height});
     fetch_.reset();
@@ -106,6 +123,21 @@ void HotStuff::on_blocks(const View& view, AgentId from, const HotStuffBlocks& a
     }
     return helped ? ask(out) : ask_next(view, out);
   }
+  end_fetch(view, from, out);
+}
+
+/// A certificate has overtaken this proposal. If it is large, keeping it saves an answer.
+void HotStuff::on_late_proposal(const View& view, AgentId from, const HotStuffBlockPtr& block, Outbox& out) {
+  if (!fetch_ || block->view > pacemaker_.view() || block->height <= tree_.root().height) return;
+  const std::uint64_t bytes = block->batch->bytes();
+  if (fetch_->asked_count > 0 && (pacing_.small(bytes) || pacing_.fits_packet(bytes))) return;
+  if (!tree_.find(block->justify->block)) return;
+  add_block(view, block->name(), block, out);
+  if (tree_.find(fetch_->wanted)) return end_fetch(view, from, out);
+  if (block->height < fetch_->wanted.height) fetch_->received = std::max(fetch_->received, block->height);
+}
+
+void HotStuff::end_fetch(const View& view, AgentId from, Outbox& out) {
   fetch_.reset();
   out.cancel_timer({kFetchTimer});
   const HotStuffBlockPtr orphan = adopt_orphans(view, from, out);

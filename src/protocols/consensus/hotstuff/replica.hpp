@@ -48,7 +48,7 @@ class HotStuff final : public Protocol {
     BlockName wanted;
     AgentId asked;
     std::uint32_t asked_count;
-    std::uint64_t received = 0;  ///< height up to which `asked` has sent blocks in answers cut short by the byte limit
+    std::uint64_t received = 0;  ///< height up to which `asked` need not send blocks
   };
 
   /// This replica's latest proposal, kept for retransmission.
@@ -109,11 +109,14 @@ class HotStuff final : public Protocol {
   void on_short_proposal(const View& view, AgentId from, const std::shared_ptr<const HotStuffShortProposal>& proposal,
                          Outbox& out);
   void complete_awaited(const View& view, Outbox& out);
-  void fetch(const BlockName& wanted, AgentId from, Outbox& out);
+  void fetch(const View& view, const BlockName& wanted, AgentId from, Outbox& out);
+  std::uint64_t height_of_large_blocks() const;
   void ask(Outbox& out);
   void ask_next(const View& view, Outbox& out);
   void on_fetch(const View& view, AgentId from, const HotStuffFetch& fetch, Outbox& out) const;
   void on_blocks(const View& view, AgentId from, const HotStuffBlocks& answer, Outbox& out);
+  void on_late_proposal(const View& view, AgentId from, const HotStuffBlockPtr& block, Outbox& out);
+  void end_fetch(const View& view, AgentId from, Outbox& out);
   void keep_orphan(const HotStuffBlockPtr& block);
   HotStuffBlockPtr adopt_orphans(const View& view, AgentId from, Outbox& out);
   void install(const View& view, const StateSnapshot& snapshot, AgentId from, Outbox& out);

@@ -167,7 +167,10 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
       std::max({repeated(election, 2), slow_heartbeat ? repeated(options.heartbeat, 3) : Duration::zero(),
                 repeated(tick, 9)}) +
       tick;
-  const Duration wanted = std::max(idle, options.heartbeat + repeated(append, 3) + tick);
+  const Duration sending = std::max(idle, options.heartbeat + repeated(append, 3) + tick);
+  // No backoff corrects this timer, and under TCP heartbeats wait for lost entries, which can be lost twice.
+  const Duration repairs = load.open_loop ? repeated(peers.repair(), 3) : Duration::zero();
+  const Duration wanted = std::max(sending, options.heartbeat + append + repairs);
 
   // A voter hears from the new leader one round trip after its vote. The random spread does not help: it can be zero.
   const Duration silence = derivation.given("heartbeat") ? options.heartbeat + append : append + append / 2;
@@ -189,7 +192,10 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   // A split vote costs a whole timeout, so a timeout that is raised keeps Raft's range of [T, 2T].
   if (options.election_timeout > plain_timeout || options.tick)
     derivation.at_least("election_spread", options.election_spread, options.election_timeout);
-  derive_batch_bytes(options.batch_bytes, peers, (options.election_timeout - options.heartbeat) / 4);
+  const Duration timeout = derivation.given("election_timeout") || wanted == sending
+                               ? options.election_timeout
+                               : std::max(plain_timeout, rounded_up(sending));
+  derive_batch_bytes(options.batch_bytes, peers, (timeout - options.heartbeat) / 4);
 }
 
 }  // namespace conclave
