@@ -63,7 +63,7 @@ class DegradedTrial(sustained.Trial):
         skips = protocol.view_delays > 0 and fault in ("crash", "silent") and stream.random() < 0.5
         weights = [stream.randint(2, 4) if stake else 1 for _ in range(n)]
         weights[0] = min(weights[0], sum(weights[1:]) // 3)
-        self.victim = "node[0]" if protocol.stake else "node[leader]"
+        self.victim = "node[leader]" if protocol.name == "raft" else "node[0]"
 
         capacity = remaining_capacity(protocol, given, weights[0] / sum(weights)) if protocol.view_delays and not skips else 1
         service = given.load * capacity * EVERY

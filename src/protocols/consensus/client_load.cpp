@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <cstdlib>  // TEMPORARY
 #include <limits>
 #include <string_view>
 #include <utility>
@@ -19,10 +18,6 @@ namespace conclave {
 
 namespace {
 
-double tuned(const char* name, double value) {  // TEMPORARY
-  const char* text = std::getenv(name);        // TEMPORARY
-  return text ? std::atof(text) : value;       // TEMPORARY
-}  // TEMPORARY
 /// A group of agents that sends requests to the replicas.
 struct Clients {
   const Group* group;
@@ -158,13 +153,18 @@ std::int64_t peak_utilisation(const std::vector<Clients>& all) {
   return std::min(percent, kUtilisationPercentMax);
 }
 
-std::uint32_t sessions_for(const Clients& clients) {
+std::uint32_t sessions_for(const Clients& clients, const Group& replicas) {
   constexpr std::uint64_t kSessionsMin = 8;  // few arrivals vary by more than three standard deviations
+  constexpr Duration kPlainTimeout = std::chrono::seconds(1);
   if (!clients.open_loop) return 1;
-  const std::uint64_t needed = std::max(clients.offered->most_for_one_agent(clients.latency), kSessionsMin);
+  // A faulty leader that rotates stalls the group in each turn. Only full batches drain the backlog between the turns.
+  const ReplicaTraits& traits = replica_traits(replicas);
+  const bool stalls_recur = traits.rotates_leader && !traits.every_replica_proposes;
+  const Duration open_for = clients.latency + (stalls_recur ? kPlainTimeout : Duration::zero());
+  const std::uint64_t needed = std::max(clients.offered->most_for_one_agent(open_for), kSessionsMin);
   // More than keep the leader busy for twice that time would only move the queue from the clients to the leader.
   const Duration cost_of_all = std::max(repeated(clients.cost, clients.path.senders.count), Duration(1));
-  const auto useful = static_cast<std::uint64_t>(2 * clients.latency / cost_of_all) + 2;
+  const auto useful = static_cast<std::uint64_t>(2 * open_for / cost_of_all) + 2;
   return static_cast<std::uint32_t>(std::min<std::uint64_t>({needed, useful, kSessionsMax}));
 }
 
@@ -179,7 +179,7 @@ std::vector<Clients> all_clients(const Deployment& deployment, const Group& repl
   for (Clients& clients : all) {
     const Duration loaded = loaded_latency(deployment, replicas, clients.idle_latency, busy);
     clients.latency = std::min(2 * loaded + kAllowance, kLongestDuration);
-    const std::uint64_t each = clients.outstanding ? *clients.outstanding : sessions_for(clients);
+    const std::uint64_t each = clients.outstanding ? *clients.outstanding : sessions_for(clients, replicas);
     clients.sessions = std::min(each * clients.group->agents.count, clients.path.senders.requests);
   }
   return all;
@@ -308,7 +308,7 @@ ClientLoad load_for_timers(const Deployment& deployment, const Derivation& deriv
 
 std::uint32_t default_sessions(const Deployment& deployment, const Group& replicas) {
   for (const Clients& clients : all_clients(deployment, replicas))
-    if (clients.group->name == deployment.group.name) return sessions_for(clients);
+    if (clients.group->name == deployment.group.name) return sessions_for(clients, replicas);
   return 1;
 }
 
@@ -351,7 +351,7 @@ ViewBatches::ViewBatches(const ClientLoad& load, std::uint64_t requests_max, con
       usual_(load.batch(requests_max, bytes_max)),
       full_(usual_) {
   if (!load.open_loop) return;
-  const double kViewsPerFullBatch = tuned("T_FULL", 3);
+  constexpr double kViewsPerFullBatch = 3;
   const double per_empty_second = load.arrivals_per_s / (1 - load.utilisation) / static_cast<double>(concurrent);
   double empty = in_seconds(view_time_({}));
   // Slow start and relays add time that does not grow in proportion to the batch.
@@ -391,7 +391,7 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
 }
 
 Duration retransmission_period(Duration usual_view) {
-  return usual_view + usual_view / 2 * std::lround(tuned("T_RESEND", 1));
+  return usual_view + usual_view / 2;
 }
 
 void derive_resend(std::optional<Duration>& resend, Duration timeout, Duration usual_view, const ClientLoad& load,

@@ -39,12 +39,12 @@ class Load(ConsensusTest):
     def test_a_timeout_shrinks_the_batches_only_if_they_would_not_fit(self):
         for protocol in ROTATING_PROPOSER:
             with self.subTest(protocol):
-                self.simulate(loaded(protocol, 0.7, "3s"))
+                self.simulate(loaded(protocol, 0.7))
                 derived, timeout = self.batch_bytes(), self.recorded("timeout")
-                result = self.simulate(loaded(protocol, 0.7, "3s", options={"timeout": f"{int(timeout * 750)}ms"}))
+                result = self.simulate(loaded(protocol, 0.7, options={"timeout": f"{int(timeout * 750)}ms"}))
                 self.assertEqual(derived, self.batch_bytes())
                 self.assertNotIn("batch_bytes", " ".join(result["notes"]))
-                result = self.simulate(loaded(protocol, 0.7, "3s", options={"timeout": "500ms"}))
+                result = self.simulate(loaded(protocol, 0.7, options={"timeout": "500ms"}))
                 self.assertIn("a larger batch would not be ordered within the timeout", " ".join(result["notes"]))
 
     def test_the_first_election_does_not_wait_for_the_load(self):
