@@ -13,5 +13,7 @@ add_test(NAME "envelope: scenarios"
 add_test(NAME "envelope: laws" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/laws_test.py)
 add_test(NAME "envelope: sustained load"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/sustained.py $<TARGET_FILE:conclave> --count ${seeds} --jobs 1)
+add_test(NAME "envelope: lasting faults"
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/degraded.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
 set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws" "envelope: sustained load"
-                     PROPERTIES ENVIRONMENT "${environment}")
+                     "envelope: lasting faults" PROPERTIES ENVIRONMENT "${environment}")

@@ -42,13 +42,15 @@ bool SendHistory::queued(const View& view, AgentId peer, Time sent_at, Bandwidth
       if (is_recipient(sent->send.to, peer)) held -= std::min(held, sent->send.body->encode().wire_bytes());
     return held > 0;
   }
-  if (view.sent_until <= view.now) return false;
+  // A message that is about to leave says nothing about a loss before it, and repeating it delays nothing.
+  const Time soon = view.now + std::chrono::milliseconds(1);
+  if (view.sent_until <= soon) return false;
   const auto last = std::find_if(sends_.rbegin(), sends_.rend(), [&](const Sent& sent) { return sent.at <= sent_at; });
   if (last == sends_.rend()) return false;
   std::uint64_t bytes = 0;
   for (auto sent = last; sent != sends_.rend() && sent->link_free == last->link_free; ++sent)
     bytes += sent->send.body->encode().wire_bytes() * sent->send.to.count(view.self);
-  return view.now < last->link_free + AgentsEstimate{.bandwidth = link}.transmission(bytes);
+  return soon < last->link_free + AgentsEstimate{.bandwidth = link}.transmission(bytes);
 }
 
 RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const Deployment& deployment,

@@ -74,9 +74,9 @@ TEST_CASE("pacing: without TCP a message is queued until its step has left the l
   sender.sent_until = pacing_time(311);
   sender.send(20, Recipients::one(agent(1)), request_of_size(500'000));
   sender.sent_until = pacing_time(812);
-  CHECK(sender.queued(309, 3, 10));
+  CHECK(sender.queued(308, 3, 10));
   CHECK_FALSE(sender.queued(312, 3, 10));
-  CHECK(sender.queued(810, 1, 20));
+  CHECK(sender.queued(809, 1, 20));
   CHECK_FALSE(sender.queued(812, 1, 20));
   CHECK_FALSE(sender.queued(30, 1, 5));
 }
