@@ -50,7 +50,7 @@ void TimerCosts::observe(const Event& event) {
   if (event.kind != EventKind::timer || !costs.retry || event.copy != 0 || event.amount != costs.retry->name) return;
   Cost& cost = cost_of(costs, costs.retry->option);
   const bool progressed = event.time - executed_at_[index(event.agent)] < cost.length;
-  if (costs.retry->runs == RetryTimer::Runs::until_progress || !progressed) charge(cost, costs, event.time);
+  if (costs.retry->runs == RetransmissionTimer::Runs::until_progress || !progressed) charge(cost, costs, event.time);
 }
 
 void TimerCosts::set_open(bool open, Time now) {

@@ -19,7 +19,7 @@
 
 namespace conclave {
 
-struct RetryTimer;
+struct RetransmissionTimer;
 
 class TimerCosts {
  public:
@@ -46,7 +46,7 @@ class TimerCosts {
   };
   struct GroupCosts {
     const Group* group = nullptr;
-    const RetryTimer* retry = nullptr;
+    const RetransmissionTimer* retry = nullptr;
     std::uint64_t executed = 0;  ///< the highest slot
     Time progressed_at{};
     std::map<std::string, Cost, std::less<>> by_option{};

@@ -6,18 +6,18 @@ namespace conclave {
 
 namespace {
 
-std::map<std::string_view, RetryTimer>& retry_timers() {
-  static std::map<std::string_view, RetryTimer> by_protocol;
+std::map<std::string_view, RetransmissionTimer>& retry_timers() {
+  static std::map<std::string_view, RetransmissionTimer> by_protocol;
   return by_protocol;
 }
 
 }  // namespace
 
-bool declare_retry_timer(std::string_view protocol, RetryTimer timer) {
+bool declare_retry_timer(std::string_view protocol, RetransmissionTimer timer) {
   return retry_timers().emplace(protocol, timer).second;
 }
 
-const RetryTimer* retry_timer_of(std::string_view protocol) {
+const RetransmissionTimer* retry_timer_of(std::string_view protocol) {
   const auto found = retry_timers().find(protocol);
   return found == retry_timers().end() ? nullptr : &found->second;
 }

@@ -7,7 +7,7 @@
 
 namespace conclave {
 
-struct RetryTimer {
+struct RetransmissionTimer {
   enum class Runs : std::uint8_t {
     until_progress,
     periodically,  ///< progress does not restart it, so only an expiry without progress counts
@@ -19,9 +19,9 @@ struct RetryTimer {
 };
 
 /// For a protocol to call before main. The strings must be literals.
-bool declare_retry_timer(std::string_view protocol, RetryTimer timer);
+bool declare_retry_timer(std::string_view protocol, RetransmissionTimer timer);
 
 /// Null if the protocol has declared none.
-const RetryTimer* retry_timer_of(std::string_view protocol);
+const RetransmissionTimer* retry_timer_of(std::string_view protocol);
 
 }  // namespace conclave

@@ -191,7 +191,8 @@ const bool registered = ProtocolCatalog::add<Pbft>(
                 .replica = {.quorum = QuorumRule::byzantine,
                             .leader_timeout = "view_timeout",
                             .why_no_stake = "its certificates and its view change count replicas, as in the paper"}}});
-const bool pbft_retries = declare_retry_timer("pbft", {"resend", kPbftResendTimer, RetryTimer::Runs::periodically});
+const bool pbft_retries =
+    declare_retry_timer("pbft", {"resend", kPbftResendTimer, RetransmissionTimer::Runs::periodically});
 const bool leads =
     declare_leader_order("pbft", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       const std::uint32_t first = resolved_options<Pbft::Options>(written).first_leader.value_or(0);
