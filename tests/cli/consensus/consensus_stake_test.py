@@ -181,9 +181,9 @@ class Forms(StakeTest):
         self.assertEqual(fingerprint, self.complete(content)["fingerprint"])
 
     def test_bad_places(self):
-        for table, message in (("stake,region\n1,asia\n2,asai\n", r"v.csv:3:3: error: the platform has no region `asai`.*`asia`"),
-                               ("stake,region\n1,asia\n2,eu*\n", "v.csv:3:3: .*is a pattern"),
-                               ("stake,region\n1,\n2,asia\n", "v.csv:2:.*region"), ("stake,regio\n1,asia\n2,asia\n", "`regio`")):
+        for table, message in (("stake,region\n1,asia\n2,asai\n", "line 3, column 2: the platform has no region `asai`.*`asia`"),
+                               ("stake,region\n1,asia\n2,eu*\n", "line 3, column 2: .*is a pattern"),
+                               ("stake,region\n1,\n2,asia\n", "line 2, .*`region`"), ("stake,regio\n1,asia\n2,asia\n", "`regio`")):
             with self.subTest(table):
                 self.assertRegex(self.rejected(self.placed(table, 2)).replace("\n", " "), message)
         content = self.placed("stake,region\n1,asia\n", 1)

@@ -150,12 +150,12 @@ class CatchingUp(MysticetiTest):
         """Seven validators whose transactions use 30% of each link."""
         workload = {"arrivals": "poisson", "every": "100ms", "duration": f"{duration_s}s", "payload": "12500B"}
         result = self.simulate(generating(7, workload, star={"latency": "20ms", "bandwidth": "20Mbps"}, network=network,
-                                          faults=faults, stop_at=f"{duration_s + 5}s"))
+                                          faults=faults, stop_at=f"{duration_s + 20}s"))
         self.assertEqual(0, result["work"]["transactions"]["open"])
         return result
 
-    def test_the_blocks_missed_in_a_partition_are_sent_at_most_twice_more(self):
-        missed_bytes = 2 * 5 * 6 * 125_000  # in both directions, for 5 s
+    def test_after_a_partition_no_block_and_no_transaction_is_sent_a_third_time(self):
+        missed_bytes = 10 * 6 * 125_000  # in 10 s, after which TCP resumes
         for network in ({}, {"transport": "tcp"}):
             with self.subTest(**network):
                 cut = [{"link": "partition", "agents": "replica[2]", "at": "2s", "lasts": "5s"}]

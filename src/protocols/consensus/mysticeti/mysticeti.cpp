@@ -250,6 +250,7 @@ void Mysticeti::output(const View& view, const MysticetiCommitter::Decision& dec
                             .blocks = blocks.size()});
   Outbox replies;
   for (const MysticetiBlockPtr& block : blocks) {
+    if (block->author == self_) lagging_ = false;
     service_.execute(view, round, slot, digest, block->requests, view.disk ? replies : out);
     for (const ClientRequestPtr& request : block->requests) in_blocks_.erase({request->client, request->number});
   }
@@ -265,8 +266,10 @@ void Mysticeti::collect_garbage(const View& view) {
   const auto horizon = [&](std::uint64_t after_slot) {
     return last_collected_round(schedule_.round_of(after_slot + 1), options_.gc_depth);
   };
-  for (const MysticetiBlockPtr& block : dag_.collect(horizon(height())))
+  for (const MysticetiBlockPtr& block : dag_.collect(horizon(height()))) {
+    if (block->author == self_) lagging_ = true;
     for (const ClientRequestPtr& request : block->requests) in_blocks_.erase({request->client, request->number});
+  }
   committer_.collect(dag_.collected());
   fetcher_.collect(dag_);
   dag_.discard(horizon(height() - std::min(height(), transfer_.decisions_to_keep(view.now, height()))));

@@ -85,15 +85,17 @@ void Mysticeti::on_leader_timeout(Outbox& out) {
     if (dag_.latest(rank) < round - 1) absent_.on_timeout(validators_[rank]);
 }
 
+/// A validator that is catching up cannot see how far ahead the others are. Once its requests have missed the horizon,
+/// it makes empty blocks until one of them is ordered. Otherwise it would fill its link with copies that come too late.
 void Mysticeti::make_block(const View& view, std::uint64_t round, Outbox& out) {
   const ByteBudget budget(options_.batch_bytes);
-  const MysticetiBundle* bundle = transactions_.bundle(view, budget, in_blocks_, service_);
+  const MysticetiBundle* bundle = lagging_ ? nullptr : transactions_.bundle(view, budget, in_blocks_, service_);
   own_ = view.crypto.sign(
       MysticetiBlock{.round = round,
                      .author = self_,
                      .slot = schedule_.slot_led_by(self_, round),
                      .parents = dag_.take_parents(round, last_collected_round(round, options_.gc_depth)),
-                     .requests = service_.batch(options_.batch, in_blocks_, budget)});
+                     .requests = service_.batch(lagging_ ? 0 : options_.batch, in_blocks_, budget)});
   own_round_ = round;
   out.emit(ViewEntered{.view = round, .leader = validators_[schedule_.leader(schedule_.first_slot(round))]});
   delaying_ = options_.round_delay > Duration::zero();

@@ -90,6 +90,7 @@ class Mysticeti final : public Protocol {
   std::uint64_t own_round_ = 0;
   Time own_sent_at_{};
   std::set<RequestName> in_blocks_;  ///< requests that recent blocks carry, and that need no further one
+  bool lagging_ = false;             ///< its blocks have been collected instead of ordered
   LeaderWait wait_ = LeaderWait::not_begun;
   bool delaying_ = false;  ///< `round_delay` has not passed since its latest block
   AbsentLeaders absent_;   ///< only a new block shows that a validator is back
