@@ -84,7 +84,7 @@ const ParamTable& MysticetiOptions::params() {
           .add("batch_bytes", &Options::batch_bytes,
                "maximum size of the requests and transactions in a block; a larger one is proposed alone. If not set, "
                "the size that a validator can send to all others in a quarter of `timeout` or half of `resend`, "
-               "whichever is less, and under an open loop in at least 125ms and one round",
+               "whichever is less; under an open loop, in one round at that load and at least 125ms",
                {.least = ByteCount{1}})
           .add("gc_depth", &Options::gc_depth,
                "number of rounds that a committed leader orders, its own included. An older block is never ordered, "
@@ -112,26 +112,27 @@ void Mysticeti::check(const Options& options, const Deployment& deployment, cons
 void Mysticeti::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
-  // Of its own transactions a block has one, because a derived `batch_bytes` fits more of them into the timers.
-  const MessageEstimate usual{
-      .bytes = kMysticetiBlockOverheadBytes + kMysticetiRefBytes * peers.senders.count + peers.senders.payload_bytes,
-      .signatures = 1};
-  // All validators send such a block at once, and in the worst case one of them has all the requests of clients.
-  const Duration exchange = without_latency(peers).all_to_all(usual);
-  const Duration idle_round =
-      peers.senders.sync + exchange + peers.broadcast(load.batch(options.batch, options.batch_bytes)) + load.burst;
+  const MessageEstimate empty{.bytes = kMysticetiBlockOverheadBytes + kMysticetiRefBytes * peers.senders.count,
+                              .signatures = 1};
   // A block holds the arrivals of the previous round, so rounds grow until they carry the load.
+  const Duration empty_round = peers.senders.sync + peers.all_to_all(empty);
   const std::int64_t percent = std::lround(100 * load.utilisation);
-  const Duration round = idle_round + repeated(idle_round, static_cast<std::uint64_t>(percent)) / (100 - percent);
+  const Duration growth = repeated(empty_round, static_cast<std::uint64_t>(percent)) / (100 - percent);
+  // All validators send a transaction at once, and in the worst case one of them has all the requests of clients.
+  const Duration exchange =
+      without_latency(peers).all_to_all({.bytes = empty.bytes + peers.senders.payload_bytes, .signatures = 1});
+  const Duration round = peers.senders.sync + exchange + growth +
+                         peers.broadcast(load.batch(options.batch, options.batch_bytes)) + load.burst;
 
   // A leader can enter a round one round after the others, and may have to fetch a parent first.
   derivation.at_least("timeout", options.timeout, repeated(round, 2) + peers.round_trip() + options.round_delay);
   derivation.at_least("resend", options.resend, repeated(round, 2) + options.round_delay);
   const Duration one_request = without_latency(peers).broadcast({.bytes = load.request_bytes, .signatures = 1});
   derivation.at_least("fetch_delay", options.fetch_delay, exchange + one_request + peers.worst / 4);
+  // Everybody waits for a leader's large block and then has a large one too, so blocks are no larger than a load needs.
   const auto sending = [](const Options& timers) { return std::min(timers.timeout / 4, timers.resend / 2); };
   derive_batch_bytes(options.batch_bytes, peers,
-                     load.open_loop ? std::max({sending(options), sending({}), round}) : sending(options));
+                     load.open_loop ? std::max(sending({}), empty_round + growth) : sending(options));
   derive_gc_depth(options, deployment, peers.round_trip() + exchange + one_request, derivation);
 }
 
