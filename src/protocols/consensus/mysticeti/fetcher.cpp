@@ -189,11 +189,18 @@ void MysticetiFetcher::on_answer(const View& view, const MysticetiDag& dag, std:
                            repeated(pacing_.period(), kQueryPeriodsMax));
   }
   if (gaps_query_ && gaps_query_->answered_by(source, answer)) gaps_query_.reset();
+  if (!answer.more && snapshot_source_ == source) snapshot_source_.reset();
   if (answer.more && useful) {
     std::erase_if(requested_, [&](const auto& entry) { return entry.second.answered_by(source, answer); });
-    if (!gaps_query_) fetch_newer(view, dag, next_peer_ahead(view, dag, source), out);
+    if (!gaps_query_)
+      fetch_newer(view, dag, snapshot_source_ == source ? source : next_peer_ahead(view, dag, source), out);
   }
   fetch_due(view, dag, out);
+}
+
+void MysticetiFetcher::on_snapshot(const View& view, const MysticetiDag& dag, std::uint32_t source, Outbox& out) {
+  snapshot_source_ = source;
+  fetch_newer(view, dag, source, out);
 }
 
 /// For each author, the first gap between the blocks that the validator has or expects.
@@ -211,6 +218,7 @@ void MysticetiFetcher::add_ranges(const View& view, const MysticetiDag& dag, Mys
     if (query.open(view.now) && !dag.find(ref)) exclude(ref);
 }
 
+/// Asks for the gaps and all newer blocks. It replaces an open query for them.
 void MysticetiFetcher::fetch_newer(const View& view, const MysticetiDag& dag, std::uint32_t source, Outbox& out) {
   if (view.peers[source] == view.self) return;
   MysticetiFetch fetch{.reached = dag.highest(), .asked_ns = fetch_stamp(view.now)};

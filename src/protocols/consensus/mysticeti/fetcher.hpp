@@ -53,8 +53,8 @@ class MysticetiFetcher {
   /// To be called after the blocks of an answer. It is `useful` if the DAG has grown.
   void on_answer(const View& view, const MysticetiDag& dag, std::uint32_t source, const MysticetiBlocks& answer,
                  bool useful, Outbox& out);
-  /// Asks for the gaps and all newer blocks. It replaces an open query for them.
-  void fetch_newer(const View& view, const MysticetiDag& dag, std::uint32_t source, Outbox& out);
+  /// Asks the peer that has sent a snapshot for the later blocks, which the others may have discarded.
+  void on_snapshot(const View& view, const MysticetiDag& dag, std::uint32_t source, Outbox& out);
   /// A peer cannot go on, perhaps for lack of this validator's next block.
   void on_stalled_peer();
   void on_fetch_timer(const View& view, const MysticetiDag& dag, Outbox& out);
@@ -98,6 +98,7 @@ class MysticetiFetcher {
   Query new_query(const View& view, std::uint32_t peer) const;
   std::uint32_t next_peer(const View& view);
   std::uint32_t next_peer_ahead(const View& view, const MysticetiDag& dag, std::uint32_t otherwise);
+  void fetch_newer(const View& view, const MysticetiDag& dag, std::uint32_t source, Outbox& out);
   void fetch_due(const View& view, const MysticetiDag& dag, Outbox& out);
   void request_parents(const View& view, const MysticetiDag& dag, const Suspended& child, MysticetiFetch& fetch);
   void add_ranges(const View& view, const MysticetiDag& dag, MysticetiFetch& fetch) const;
@@ -130,6 +131,7 @@ class MysticetiFetcher {
   std::optional<Query> gaps_query_;  ///< until it is answered or replaced
   Duration patience_;                ///< until a query is overdue; it follows the time that answers take
   std::uint64_t peers_asked_ = 0;
+  std::optional<std::uint32_t> snapshot_source_;  ///< until it has sent all that follows the snapshot
 
   bool fetch_timer_set_ = false;
   bool retry_timer_set_ = false;

@@ -110,7 +110,7 @@ void Mysticeti::hear(const View& view, const Message& message, Outbox& out) {
   if (const StateSnapshotPtr snapshot = transfer_.hear(view, message, height(), out)) {
     install(view, *snapshot, out);
     accept_and_decide(view, out);
-    fetcher_.fetch_newer(view, dag_, validators_.rank(from), out);
+    fetcher_.on_snapshot(view, dag_, validators_.rank(from), out);
   }
 }
 
