@@ -1,5 +1,5 @@
 # Loads up to saturation, without faults. The 10 clients together offer from 5 to 800 requests per second, and never retry.
-# The warm-up is 15 s, because near saturation the backlog of TCP's first slow start drains slowly.
+# The warm-up is 30 s, because near saturation the backlog of TCP's first slow start drains slowly.
 title: Byzantine consensus protocols under load
 scenario: comparison.scenario.yaml
 parameters:
@@ -14,8 +14,8 @@ parameters:
           agents.client.workload.every: [2s, 1s, 500ms, 320ms, 200ms, 160ms, 125ms, 80ms] }
       - { agents.replica.stack: [[mysticeti]], agents.replica.mysticeti.timeout: 2s,
           agents.client.workload.every: [2s, 500ms, 125ms, 50ms, 31250us, 25ms, 20ms, 15625us, 12500us] }
-  - grid: { agents.client.consensus_client.retry: 1min, agents.client.workload.duration: 40s, stop_at: 40s,
-            over_time.after: 15s }
+  - grid: { agents.client.consensus_client.retry: 1min, agents.client.workload.duration: 55s, stop_at: 55s,
+            over_time.after: 30s }
 repetitions: 3
 metrics:
   offered: over_time.requests.begun
