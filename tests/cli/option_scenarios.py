@@ -44,12 +44,14 @@ def consensus(protocol="pbft", faults=(), options=None, client=None, replica=Non
 
 
 def replicas(protocol, short_history, *modes):
-    """A failed leader with losses; a replica that needs a snapshot; a congested link; a group without a quorum."""
+    """A failed leader with losses; a replica that needs a snapshot; a congested link; a group without a quorum; leaders that stay
+    down."""
     return [consensus(protocol, [LOSS, restart("replica[0]", "8ms")], every="20ms", stop_at="6s"),
             consensus(protocol),
             consensus(protocol, [restart("replica[3]", "1ms", "1s", "lost")], short_history, every="200ms"),
             consensus(protocol, [LOSS, restart("replica[1]", "400ms")], star={"bandwidth": "50kbps"}, stop_at="10s"),
             consensus(protocol, [cut("replica[0..1]", "5ms", "9s"), cut("replica[0]", "5ms", "9s")], stop_at="12s"),
+            consensus(protocol, [crash("replica[1..2]", "0s")], client={"outstanding": 1}, count=7, stop_at="30s"),
             *modes]
 
 
