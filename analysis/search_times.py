@@ -22,9 +22,11 @@ from typing import Any
 
 PROJECT = pathlib.Path(__file__).resolve().parent.parent
 BUGS = PROJECT / "tests/bugs"
-PARTS = ("published", "compiled", "python", "mutants", "repaired")
+PARTS = ("published", "compiled", "python", "mutants", "repaired", "robustness", "generators")
 SAFETY_CHECKS = ("agreement", "belief", "certificates", "durability", "integrity", "total_order", "validity")
 SLOW_FACTOR = 100
+# The bugs that a few thousand schedules find, for the parts `robustness` and `generators`.
+NOT_QUICK = "FaB|hBFT|stale_acknowledgement|stale_accepted|promise_not_raised|Raft, Python"
 ALARM = "the unmutated program fails too"
 
 PUBLISHED = {
@@ -68,6 +70,7 @@ class Result:
     cpu_s: float
     crashed: bool = False
     alarm: bool = False  # the control fails too
+    generator: str | None = None
 
 
 def cpu_s() -> float:
@@ -88,7 +91,8 @@ def explore(case: Case, seed: int, bounds: list[str], more: tuple[str, ...] = ()
         found = pathlib.Path(folder, "found.yaml")
         try:
             report = call([*case.command("explore", *more), f"--seed={seed}", *bounds, f"--out={found}"])
-            result = Result("found" in report, report["schedules"], cpu_s() - started)
+            result = Result("found" in report, report["schedules"], cpu_s() - started,
+                            generator=report.get("found", {}).get("generator"))
         except RuntimeError as error:  # a mutant that skips a validation may not survive a malformed message
             crash = re.search(r"an execution crashed after (\d+) schedules", str(error))
             if not (crash and case.control and found.exists()):
@@ -102,6 +106,26 @@ def explore(case: Case, seed: int, bounds: list[str], more: tuple[str, ...] = ()
 
 def is_violation(check: dict[str, Any]) -> bool:
     return bool(check["verdict"] == "fail" and "nothing was judged" not in check["detail"])
+
+
+def robustness(case: Case, bounds: list[str]) -> list[str]:
+    """The number of faults in a counterexample, and whether it still fails after each of three changes."""
+    with tempfile.TemporaryDirectory() as folder:
+        file = f"{folder}/found.yaml"
+        found = call([*case.command("explore"), *bounds, f"--out={file}"]).get("found")
+        if not found:
+            return [case.title, "not found", "–", "–", "–"]
+        text = case.file.read_text()
+        latency, unit = re.findall(r"latency: (\d+)(\w+)", text)[0]
+        layers = [f"--set=agents.{group}.stack=[unrelated_message, {stack}]"
+                  for group, stack in re.findall(r"group: (\w+).*?stack: \[(.*?)\]", text, re.S)]
+
+        def outcome(*changes: str) -> str:
+            run = call([str(case.program), "run", file, "--json", "--no-trace", "--cause-runs=0", f"--out={folder}/run", *changes])
+            return "fails" if any(check["name"] == found["check"] and is_violation(check) for check in run["checks"]) else "passes"
+
+        return [case.title, str(len(found["faults"])), outcome("--seed=11"),
+                outcome(f"--set=platform.star.latency={int(latency) * 101 / 100}{unit}"), outcome(*layers)]
 
 
 def swarm(case: Case, seeds: int, samples: int) -> str:
@@ -173,6 +197,12 @@ def mutants(build: pathlib.Path) -> Iterator[Case]:
         yield Case(f"`{card.stem}`", build / f"tests/mutants/conclave_mutant_{card.stem}", PROJECT / file,
                    ("faults=[]", "outages=[]", "heal_at=0s", f"checks=[{checker}]"), (*faults, "stop_at=15s"),
                    control=build / "tests/mutants/conclave_unmutated")
+
+
+def generator_names() -> list[str]:
+    """From the reference, which a test compares with the program."""
+    section = (PROJECT / "docs/reference/search-rules.md").read_text().split("### Generators")[1].split("###")[0]
+    return re.findall(r"^\| `(\w+)` \|", section, re.M)
 
 
 def summary(results: list[Result]) -> str:
@@ -251,6 +281,31 @@ class Benchmark:
         self.alarms += sum(int(row[-1]) for row in rows)
         yield from table(["repaired protocol", "schedules", "alarms"], iter(rows))
 
+    def quick(self) -> list[Case]:
+        build = self.options.build
+        cases = self.chosen(published(build, "original")) + self.chosen(planted(build, repaired=False))
+        return [case for case in cases if not re.search(NOT_QUICK, case.title)]
+
+    def robustness_row(self, case: Case) -> list[str]:
+        return robustness(case, self.bounds)
+
+    def robustness(self) -> Iterator[str]:
+        titles = ["bug", "faults", "another seed", "1% more latency", "an unrelated message"]
+        yield from table(titles, self.each(self.robustness_row, self.quick()))
+
+    def generators_row(self, case: Case) -> list[str]:
+        """Leaves out the generator that drew the counterexample, or with `--leave-out each` every one in turn."""
+        first = explore(case, 1, self.bounds)
+        names = generator_names() if self.options.leave_out == "each" else [first.generator]
+        without = {name: explore(case, 1, [*self.bounds, f"--without-generator={name}"]) for name in names if name}
+        needed = ", ".join(f"`{name}`" for name, result in without.items() if not result.found)
+        own = without.get(first.generator or "")
+        return [case.title, summary([first]), f"`{first.generator}`" if own else "–", summary([own]) if own else "–", needed or "–"]
+
+    def generators(self) -> Iterator[str]:
+        titles = ["bug", "schedules", "found by", "schedules without it", "not found without"]
+        yield from table(titles, self.each(self.generators_row, self.quick()))
+
     def measure(self, part: str) -> str:
         options = self.options
         only = f" Only the names that match `{options.only}`." if options.only else ""
@@ -279,6 +334,8 @@ def main() -> int:
     parser.add_argument("--schedules", type=int, default=1_000_000, help="limit of each search")
     parser.add_argument("--jobs", type=int, default=1, help="rows that are measured at once, each on one core")
     parser.add_argument("--method", default="all", help="as for `conclave explore`")
+    parser.add_argument("--leave-out", choices=("finder", "each"), default="finder",
+                        help="in the part `generators`: only the one that finds a bug, or each in turn")
     parser.add_argument("--swarm", type=int, default=5000, metavar="SEEDS", help="limit of `swarm`; 0 leaves it out")
     parser.add_argument("--no-slow", dest="slow", action="store_false", help="leave out the searches with longer timers")
     parser.add_argument("--write", type=pathlib.Path, metavar="PAGE", help="replace the marked tables of this page")

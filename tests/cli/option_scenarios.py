@@ -383,6 +383,8 @@ OF_COMPONENT = {
     **{name: [STORED] for name in ("power_failure", "process_kill", "disk_stall", "disk_slow")},
     "crash_recover": [PLAIN, with_fault(PLAIN, "crash_recover", "replica[0]", at="20ms", lasts="1s")],
     "clock_step": [auction()],
+    "clock_error": [auction()],
+    "duplicate": [consensus(faults=[{"link": "duplicate"}])],
     "replay": [with_fault(PLAIN, "replay", "replica[3]", probability="20%")],
     "twins": [with_fault(consensus(count=7), "twins", "replica[0]")],
     "second_self": [with_fault(content, "second_self", "replica[0..2]", **options) for content, options in (
@@ -428,6 +430,9 @@ VALUES = {
     "until": ["25ms", "200ms", "1us", "3s"],
     "kinds": [["checkpoint"], ["commit"]],
     "when": [{"view": 99}, {"nth": 2}, {"nth": 5}],
+    **{f"{name}.after": [{"when": {"nth": 2}}, {"when": {"nth": 9}}]
+       for name in ("crash", "crash_recover", "power_failure", "process_kill", "disk_stall", "disk_slow")},
+    "clock_error.speed": [0.5],
     "shown": [{"role": "reply"}],
     "group": ["peer", "replica"],
     "f": [0, 1],

@@ -147,7 +147,7 @@ add_behaviours("disk", "disk/raft", "replica", {
     fault: {"at": "300ms", "lasts": "300ms"} for fault in ("process_kill", "power_failure", "disk_stall")})
 add_behaviours("disk", "disk/raft", "replica", {"disk_slow": {"factor": 5}})
 for fault, settings in {"clock_drift": {"rate": 0.5, "from": "100ms"}, "clock_freeze": {"from": "100ms", "lasts": "300ms"},
-                        "clock_step": {"at": "100ms", "by": "-2s"}}.items():
+                        "clock_error": {"speed": 0.9}, "clock_step": {"at": "100ms", "by": "-2s"}}.items():
     add_fault(f"any/{fault}", "consensus/pbft", lambda size, _, fault=fault, settings=settings: {
         "behaviour": fault, "agents": tenth("replica", size), **settings})
 for rule, settings in {"bandwidth": {"limit": "100Mbps"}, "burst_loss": {"good": "500ms", "bad": "10ms"},

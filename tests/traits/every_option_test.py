@@ -35,7 +35,8 @@ CHOSEN_BY = {"mechanism": ("auctioneer", "mechanism"), "scoring": ("auctioneer",
              "criterion": ("auctioneer", "criteria", 1, "of"), "context": ("pbft", "context"),
              "scheduler": ("hierarchy_member", "scheduler")}
 # A key of a fault, and those that it replaces.
-REPLACES = {"until": ["lasts"], "lasts": ["until"], "at": ["from"], "from": ["at"], "when": ["at"], "after_write": ["at"]}
+REPLACES = {"until": ["lasts"], "lasts": ["until"], "at": ["from"], "from": ["at"], "when": ["at"], "after_write": ["at"],
+            "after": ["at"]}
 RESULTS = ("fingerprint", "checks", "metrics", "outcome", "work")
 
 
@@ -47,7 +48,7 @@ def leaves(options, path=(), conditional=False):
     """Each option that has no options inside, with its path and whether it or its section declares a condition."""
     for option in options:
         declared = conditional or bool(option["only_if"])
-        if "options" not in option or option["name"] in ("when", "shown"):
+        if "options" not in option or option["name"] in ("when", "shown", "after"):
             yield (*path, option["name"]), option, declared
         else:
             item = (-1,) if "list of" in option["type"] else ()

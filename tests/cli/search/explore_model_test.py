@@ -1,6 +1,7 @@
 """`conclave explore` attacks the right agents within their fault model, and stops on time. `conclave shrink` bisects."""
 
 import json
+import re
 import signal
 import subprocess
 import time
@@ -89,7 +90,8 @@ checks: [belief]
         report = self.explore(SMALL, "--schedules", 200, "--without", "pauses", "--set", "network.transport=tcp")
         self.assertEqual(("--without", "TCP discards them", "no group has a `disk`"),
                          tuple(report["not_tried"][kind] for kind in ("pauses", "duplicates", "disk_faults")))
-        self.assertEqual({"pauses", "duplicates", "disk_faults"}, {kind for kind, count in report["tried"].items() if count == 0})
+        self.assertEqual({"pauses", "duplicates", "disk_faults", "clock_faults"},
+                         {kind for kind, count in report["tried"].items() if count == 0})
         printed = self.expect(OK, self.conclave("explore", "s.yaml", "--schedules", 2, "--reliable")).stdout
         self.assertRegex(printed, r"not tried: .*duplicates.* \(reliable links\)")
         self.assertIn("too few schedules", printed)
@@ -127,9 +129,22 @@ checks: [belief]
         self.expect(CHECK_FAILED, self.conclave("run", "found.yaml", "--no-trace"))
 
 
+class Generators(ExploreTest):
+    def test_the_reference_lists_all(self):
+        section = (PROJECT / "docs/reference/search-rules.md").read_text().split("### Generators")[1].split("###")[0]
+        listed = re.findall(r"^\| `(\w+)` \|", section, re.M)
+        error = self.expect(USAGE, self.conclave("explore", self.write("s.yaml"), "--without-generator=nose")).stderr
+        self.assertEqual([], [name for name in listed if name not in error])
+
+    def test_one_can_be_left_out(self):
+        options = ("--schedules", 40, "--method", "random", "--without-generator=noise", "--without-generator=fault_sequence")
+        tried = self.explore(SMALL, *options)["tried"]
+        self.assertEqual((39, 0), (tried["delays"], tried["duplicates"]))  # races only
+
+
 class Warnings(ExploreTest):
     def test_of_executions_that_were_stopped(self):
-        endless = ("--set=checks=[agreement]", "--set=stop_at=10000s")
+        endless = ("--set=checks=[agreement]", "--set=stop_at=10000s", "--set=agents.replica.clock={drift: 1ppm}")  # no quiet end
         report = self.explore(PROJECT / "scenarios/consensus/raft_5.yaml", "--schedules", 1, *endless)
         self.assertIn("stopped after 1048576 events", "".join(report["warnings"]))
 

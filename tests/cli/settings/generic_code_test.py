@@ -10,7 +10,7 @@ GENERIC = ("checkers", "core", "engine", "explorer", "host", "observe", "outcome
            "scenario", "sweep", "trace")
 
 # These files write scenarios, so they choose components by name as a user does.
-WRITERS = {"explorer/deviation.cpp", "explorer/schedule_runner.cpp", "scenario/maelstrom_scenario.cpp"}
+WRITERS = {"explorer/deviation.cpp", "explorer/named_faults.cpp", "scenario/maelstrom_scenario.cpp"}
 
 # These checkers restate the published rule of a component, independently of its code. They find the rule by the name that
 # the component's own events give: an auction mechanism, or a behaviour that only withholds messages.

@@ -1,0 +1,249 @@
+"""Counterexamples name their messages and steps, explain themselves, and survive unrelated changes. The verdict is honest."""
+
+import json
+import re
+import unittest
+
+from support import CHECK_FAILED, INTERNAL, OK, SMALL, USAGE, CliTest
+
+PROTOCOL = '''\
+import os
+import conclave
+
+@conclave.message
+class Hello:
+    pass
+
+@conclave.message
+class Call:
+    step: str
+    order: int
+
+@conclave.event(phrase="has order {order} {state}")
+class Changed:
+    order: int
+    state: str
+
+@conclave.protocol("seller")
+class Seller(conclave.Agent):
+    """reserves an order, unless it was cancelled first"""
+    fence: bool = conclave.option(False, "remember a cancellation that comes early")
+    orders: int = conclave.option(100, "size of the table")
+    largest: int = conclave.option(10**9, "largest order")
+
+    def __init__(self):
+        self.states = {}
+
+    @conclave.on(Call)
+    def call(self, buyer, message):
+        assert len(self.states) < self.orders and message.order <= self.largest
+        state = self.states.get(message.order)
+        if message.step == "try" and state is None or message.step == "cancel" and (state or self.fence):
+            self.states[message.order] = "reserved" if message.step == "try" else "cancelled"
+            self.emit(Changed(message.order, self.states[message.order]))
+
+@conclave.protocol("buyer", traits=conclave.Traits(client=True, links="reliable"))
+class Buyer(conclave.Agent):
+    """tries each order, and cancels it later"""
+    hello: bool = conclave.option(False, "send a message that nobody handles")
+    by_size: bool = conclave.option(False, "number the orders by their size")
+    needs_reply: bool = conclave.option(False, "end the process if nothing has arrived after 1 s")
+
+    def on_start(self):
+        if self.hello:
+            self.send(self.group("seller")[0], Hello())
+        if self.needs_reply:
+            self.send(self.group("buyer")[1 - self.rank], Hello())
+            self.timer = self.call_later(1, os.abort)
+
+    @conclave.on(Call)
+    def unused(self, sender, message):
+        pass
+
+    def on_message(self, sender, message):
+        if self.needs_reply:
+            self.timer.cancel()
+
+    def on_request(self, number, payload_bytes):
+        order = payload_bytes if self.by_size else number
+        self.send(self.group("seller")[0], Call("try", order))
+        self.call_later(0.1, lambda: self.send(self.group("seller")[0], Call("cancel", order)))
+
+@conclave.checker("released", traits=conclave.Traits(checks="liveness"))
+class Released(conclave.Checker):
+    """no order stays reserved"""
+
+    def __init__(self):
+        self.states = {}
+
+    @conclave.on(Changed)
+    def changed(self, agent, event):
+        self.states[event.order] = event.state
+
+    def conclude(self):
+        for order, state in self.states.items():
+            self.require(state != "reserved", f"order {order} stays reserved")
+'''
+ORDERS = """\
+seed: 1
+python: [orders.py]
+platform: { star: { hosts: 3, latency: 1ms } }
+agents:
+  - { group: seller, count: 1, stack: [seller] }
+  - { group: buyer, count: 1, stack: [buyer], workload: { requests: 20, every: 10ms } }
+stop_at: 5s
+checks: [released]
+"""
+UNSYNCED = """\
+seed: 1
+platform: { star: { hosts: 4, latency: 1ms } }
+agents:
+  - { group: replica, count: 3, stack: [raft], raft: { fsync: never }, disk: { sync: 1ms } }
+  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 2, every: 3s } }
+faults: [{ behaviour: power_failure, agents: replica, at: 2500123us, until: 2600ms, keeps: 0 }]
+stop_at: 8s
+checks: [durability]
+"""
+
+
+class Case(CliTest):
+    def setUp(self):
+        super().setUp()
+        self.write("orders.py", PROTOCOL)
+
+    def call(self, command, scenario, *options, code=CHECK_FAILED):
+        result = self.conclave(command, self.write("s.yaml", scenario), "--json", "--jobs=1", *options)
+        return json.loads(self.expect(code, result).stdout)
+
+    def rerun(self, file, *options, code=CHECK_FAILED):
+        return self.run_json(file, "--no-trace", "--cause-runs=0", *options, code=code)
+
+
+class Exact(Case):
+    def assert_names_the_late_try(self, file, report):
+        self.assertEqual({"other_seeds": True, "other_latencies": True}, report["held"])
+        self.assertRegex((self.folder / file).read_text(), r"(?s)link: slow.*kinds: \[call\].*step: try.*nth_on_link: 1")
+        cause, = report["causes"]
+        self.assertRegex(cause, r"step=.?try.* from buyer\[0\] to seller\[0\].* is delayed by .*seller\[0\] has order \d+ reserved")
+        self.assertRegex(cause, r"Only without it: seller\[0\] has order \d+ cancelled")
+        for change in ("--seed=11", "--set=platform.star.latency=1010us", "--set=agents.buyer.buyer.hello=true"):
+            self.rerun(file, change)
+        self.rerun(file, "--set=agents.seller.seller.fence=true", code=OK)
+
+    def test_explore_replaces_random_delays_by_one_message(self):
+        found = self.call("explore", ORDERS, "--method=random", "--schedules=200")["found"]
+        self.assertEqual(1, len(found["faults"]))
+        self.assertNotIn("seed", found)
+        self.assert_names_the_late_try("found.yaml", found)
+        self.rerun("found_good.yaml", code=OK)
+        self.expect(OK, self.conclave("report", "found.yaml"))
+
+    def test_so_does_shrink_after_swarm(self):
+        swarm = ORDERS + "swarm: { of: seller, victims: 0, faults: 1, draw: [{ link: reorder, probability: 20%, spread: 1s }] }\n"
+        self.assert_names_the_late_try("small.yaml", self.call("shrink", swarm, "--swarm"))
+
+    def test_a_power_failure_is_tied_to_a_step(self):
+        report = self.call("shrink", UNSYNCED)
+        small = (self.folder / "small.yaml").read_text()
+        self.assertEqual(report["faults"], len(re.findall(r"^ +after:", small, re.M)))
+        self.assertNotRegex(small, r"(?m)^ +(at|until):")
+        self.assertIn("after it ", report["causes"][0])
+        self.rerun("small.yaml", "--set=platform.star.latency=1010us")
+
+
+class Selectors(Case):
+    def states(self, *faults, buyers=1, sellers=1):
+        """The orders that stay reserved, or 0."""
+        scenario = self.write("s.yaml", ORDERS + f"faults: [{', '.join(faults)}]\n")
+        result = self.conclave("run", scenario, "--json", "--no-trace", "--cause-runs=0")
+        return int((re.findall(r"order (\d+) stays", result.stdout) or [0])[0])
+
+    def test_fields_and_ordinals_select_one_message(self):
+        self.assertEqual(7, self.states("{ link: loss, when: { fields: { step: cancel, order: 7 } } }"))
+        self.assertEqual(3, self.states("{ link: loss, when: { fields: { step: cancel }, nth_on_link: 3 } }"))
+        self.assertEqual(0, self.states("{ link: loss, when: { fields: { step: cancel, order: 7 }, nth_on_link: 2 } }"))
+
+    def test_each_link_counts_for_itself(self):
+        def lost(key):
+            fault = f"faults: [{{ link: loss, kinds: [reply], when: {{ {key}: 1 }} }}]\n"
+            scenario = self.write("s.yaml", SMALL.replace("count: 1", "count: 2").replace("hosts: 5", "hosts: 6") + fault)
+            self.conclave("run", scenario, "--out=run", "--cause-runs=0")
+            return (self.folder / "run/trace.jsonl").read_text().count('"dropped"')
+        self.assertEqual((4, 4 * 2), (lost("nth"), lost("nth_on_link")))
+
+    def test_a_crash_after_a_step_lets_that_step_finish(self):
+        crash = "{ behaviour: crash, agents: buyer, after: { kinds: [call], when: { fields: { step: cancel }, nth: 4 }%s } }"
+        self.assertEqual(5, self.states(crash % ""))
+        self.assertEqual(7, self.states(crash % ", wait: 25ms"))
+
+    def test_errors(self):
+        for fault, message in (("{ behaviour: omit, agents: buyer, when: { nth_on_link: 1 } }", "only a link fault"),
+                               ("{ behaviour: crash, agents: buyer, at: 1s, after: { kinds: [call] } }", "exactly one of"),
+                               ("{ link: duplicate, gap: 1ms, within: 5ms }", "both `within` and `gap`"),
+                               ("{ link: loss, when: { fields: [order] } }", "such as `{ order: 5 }`")):
+            scenario = self.write("s.yaml", ORDERS + f"faults: [{fault}]\n")
+            self.assertIn(message, self.expect(USAGE, self.conclave("validate", scenario)).stderr)
+
+
+class Verdict(Case):
+    FENCED = ORDERS.replace("stack: [seller]", "stack: [seller], seller: { fence: true }")
+
+    def test_the_scenario_as_written_runs_first(self):
+        report = self.call("explore", self.FENCED.replace("requests: 20", "requests: 200"), "--schedules=10")
+        self.assertEqual((0, "as_written", "no_exceptions"),
+                         (report["schedules"], report["found"]["workload"], report["found"]["check"]))
+        self.rerun("found.yaml")
+
+    def test_sizes_and_replayed_values_are_kept_and_changes_are_reported(self):
+        self.write("sizes.csv", "time,size\n0s,10B\n1s,500B\n2s,20B\n")
+        for workload, changed in (("replay: sizes.csv", "2 to 3 of its 3 requests, at other times"),
+                                  ("requests: 9, payload: 9B, sizes: exponential, burst: 3, arrivals: poisson",
+                                   "3 to 9 of its 9 requests, at other times, without `arrivals`")):
+            scenario = ORDERS.replace("workload: { requests: 20, every: 10ms }",
+                                      f"buyer: {{ by_size: true }}, workload: {{ {workload} }}")
+            (self.folder / "out").mkdir(exist_ok=True)
+            report = self.call("explore", scenario, "--schedules=200", "--out=out/found.yaml")
+            self.assertEqual([f"`buyer` has {changed}"], report["changed"])
+            self.assertRegex((self.folder / "out/found.yaml").read_text(), r"(?s)\.\./sizes\.csv|burst: 3.*exponential")
+            self.rerun("out/found.yaml")
+
+    def test_a_pending_timer_can_still_complete_the_work(self):
+        scenario = """\
+seed: 1
+platform: { star: { hosts: 2, latency: 1ms } }
+agents: [{ group: peer, count: 2, stack: [exactly_once, traffic], exactly_once: { timeout: 60s }, workload: { requests: 2 } }]
+heal_at: 1s
+stop_at: 5s
+checks: [{ conservation: { complete: true } }]
+"""
+        self.assertGreater(self.call("explore", scenario, "--schedules=100", code=OK)["tried"]["losses"], 0)
+        self.call("explore", scenario, "--schedules=100", "--set=agents.peer.exactly_once.attempts=1")
+
+    def test_a_crash_in_the_survey_of_timers_gives_a_file(self):
+        scenario = self.FENCED.replace("count: 1, stack: [buyer]", "count: 2, stack: [buyer], buyer: { needs_reply: true }")
+        result = self.expect(INTERNAL, self.conclave("explore", self.write("s.yaml", scenario), "--schedules=10"))
+        self.assertRegex(result.stderr, r"(?s)crashed before the search.*run found\.yaml")
+        self.assertIn("link: partition", (self.folder / "found.yaml").read_text())
+        self.assertNotIn(self.conclave("run", "found.yaml", "--no-trace").returncode, (OK, CHECK_FAILED, USAGE))
+
+
+class Clocks(Case):
+    LEASE = """\
+seed: 1
+platform: { star: { hosts: 5 } }
+agents:
+  - { group: replica, count: 3, stack: [raft], clock: { drift: 40% }, raft: { reads: lease, election_timeout: 150ms%s } }
+  - { group: readers, count: 1, stack: [consensus_client], consensus_client: { read_only: 100% }, workload: { requests: 8 } }
+  - { group: writers, count: 1, stack: [consensus_client], workload: { requests: 8 } }
+stop_at: 5s
+checks: [belief]
+"""
+
+    def test_clocks_are_put_at_their_bounds(self):
+        report = self.call("explore", self.LEASE.replace("%s", ""), "--schedules=200", code=OK)
+        self.assertGreater(report["tried"]["clock_faults"], 20)
+        self.assertEqual("no group has a `clock`", self.call("explore", SMALL, "--schedules=2", code=OK)["not_tried"]["clock_faults"])
+
+
+if __name__ == "__main__":
+    unittest.main()
