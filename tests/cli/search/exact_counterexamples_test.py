@@ -29,14 +29,13 @@ class Seller(conclave.Agent):
     """reserves an order, unless it was cancelled first"""
     fence: bool = conclave.option(False, "remember a cancellation that comes early")
     orders: int = conclave.option(100, "size of the table")
-    largest: int = conclave.option(10**9, "largest order")
 
     def __init__(self):
         self.states = {}
 
     @conclave.on(Call)
     def call(self, buyer, message):
-        assert len(self.states) < self.orders and message.order <= self.largest
+        assert len(self.states) < self.orders
         state = self.states.get(message.order)
         if message.step == "try" and state is None or message.step == "cancel" and (state or self.fence):
             self.states[message.order] = "reserved" if message.step == "try" else "cancelled"
@@ -53,21 +52,21 @@ class Buyer(conclave.Agent):
         if self.hello:
             self.send(self.group("seller")[0], Hello())
         if self.needs_reply:
-            self.send(self.group("buyer")[1 - self.rank], Hello())
-            self.timer = self.call_later(1, os.abort)
-
-    @conclave.on(Call)
-    def unused(self, sender, message):
-        pass
+            self.broadcast(Hello())
+            self.set_timer(0, 1)
 
     def on_message(self, sender, message):
-        if self.needs_reply:
-            self.timer.cancel()
+        self.cancel_timer(0)
+
+    def on_timer(self, order):
+        if order == 0:
+            os.abort()
+        self.send(self.group("seller")[0], Call("cancel", order - 1))
 
     def on_request(self, number, payload_bytes):
         order = payload_bytes if self.by_size else number
         self.send(self.group("seller")[0], Call("try", order))
-        self.call_later(0.1, lambda: self.send(self.group("seller")[0], Call("cancel", order)))
+        self.set_timer(order + 1, 0.1)
 
 @conclave.checker("released", traits=conclave.Traits(checks="liveness"))
 class Released(conclave.Checker):
@@ -152,8 +151,8 @@ class Exact(Case):
 
 
 class Selectors(Case):
-    def states(self, *faults, buyers=1, sellers=1):
-        """The orders that stay reserved, or 0."""
+    def states(self, *faults):
+        """The first order that stays reserved, or 0."""
         scenario = self.write("s.yaml", ORDERS + f"faults: [{', '.join(faults)}]\n")
         result = self.conclave("run", scenario, "--json", "--no-trace", "--cause-runs=0")
         return int((re.findall(r"order (\d+) stays", result.stdout) or [0])[0])
