@@ -1,5 +1,6 @@
 # Second score (Che 1993): as first_score.yaml, but the winner is paid what leaves the buyer the second best score, so
 # everybody offers all it can. The buyer gains as much on average in both.
+edition: 2
 title: a second-score auction among three bidders
 seed: 7
 platform: { star: { hosts: 4, latency: 500us, bandwidth: 1Gbps } }
@@ -13,8 +14,8 @@ agents:
       risk_aversion: 0
       newcomer_trust: 1
       criteria:
-        - { of: cost, unit: EUR, better: lower, most: 500, weight: 0.5 }
-        - { of: quality, unit: m2, most: 100, weight: 0.5, worth: 20, curve: root }
+        - { of: cost, unit: EUR, better: lower, most: 500 }
+        - { of: quality, unit: m2, most: 100, worth: 20, curve: root }
       tasks: [{ name: pave, reserve: 500 }]
     workload: { requests: 30, every: 500ms }
   - group: bidder

@@ -1,10 +1,17 @@
 # A manager gives each task to a writer with the small model. A reviewer with the large model reads the answer, and can
 # return it twice. The host's cores are each member's concurrent conversations.
+edition: 2
 include: study_base.inc
 title: a manager with a reviewer
 platform: { star: { cores: 256 } }
 crypto: { signatures: modelled }
 agents:
+  - group: provider
+    model_provider:
+      models:
+        - { name: small, first_token: 300ms, per_token: 5ms, prices: { input: 0.5, output: 2 }, accuracy: 70% }
+        - { name: large, first_token: 600ms, per_token: 15ms, prices: { input: 3, output: 15 }, accuracy: 90%,
+            false_acceptance: 15%, false_rejection: 5% }
   - group: user
     stack: [job_owner]
     job_owner:

@@ -1,5 +1,6 @@
 # The pipeline of pipeline.yaml with a leader that goes back on its word: it has the board agree on an award, and sends the contractor
 # half the payment under the board's answers. The contractor sees that they are not for these words.
+edition: 2
 title: an award is changed after the board has agreed on it
 seed: 7
 platform: { star: { hosts: 20, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
@@ -14,7 +15,7 @@ agents:
     count: 7
     stack: [exactly_once, causal, witness, committed, auctioned, hierarchy_member]
     exactly_once: { timeout: 10ms }
-    hierarchy_member: { span: 2, speed: 500Mf, task_timeout: 2s }
+    hierarchy_member: { span: 2, task_timeout: 2s }
     auctioned: { auctioneer: { bidders: contractor, bid_window: 50ms, answer_within: 500ms, grace: 200ms } }
     committed: { messages: [award], consensus_client: { replicas: board } }
   - group: contractor

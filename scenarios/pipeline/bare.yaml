@@ -1,4 +1,5 @@
 # The pipeline of pipeline.yaml over a network that loses a twentieth of the messages, and nothing that makes up for it.
+edition: 2
 title: the same pipeline without delivery layers
 seed: 7
 platform: { star: { hosts: 20, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
@@ -11,7 +12,7 @@ agents:
   - group: member
     count: 7
     stack: [witness, committed, auctioned, hierarchy_member]
-    hierarchy_member: { span: 2, speed: 500Mf, task_timeout: 2s }
+    hierarchy_member: { span: 2, task_timeout: 2s }
     auctioned: { auctioneer: { bidders: contractor, bid_window: 50ms, answer_within: 500ms, grace: 200ms } }
     committed: { messages: [award], consensus_client: { replicas: board } }
   - group: contractor

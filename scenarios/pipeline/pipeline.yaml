@@ -1,6 +1,7 @@
 # All four families in one run. An owner has a job; a hierarchy takes it apart and hands the parts down; the leader at the lowest
 # level sells each part to contractors instead of doing it; the board has to agree on every award before it leaves; and all of it
 # travels effectively once and in causal order, over links that lose a twentieth of the messages.
+edition: 2
 title: a job taken apart, auctioned, agreed on and delivered
 seed: 7
 platform: { star: { hosts: 20, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
@@ -15,7 +16,7 @@ agents:
     count: 7
     stack: [exactly_once, causal, witness, committed, auctioned, hierarchy_member]
     exactly_once: { timeout: 10ms }
-    hierarchy_member: { span: 2, speed: 500Mf, task_timeout: 2s }
+    hierarchy_member: { span: 2, task_timeout: 2s }
     auctioned: { auctioneer: { bidders: contractor, bid_window: 50ms, answer_within: 500ms, grace: 200ms } }
     committed: { messages: [award], consensus_client: { replicas: board } }
   - group: contractor

@@ -1,5 +1,6 @@
 # Each seed of `conclave swarm` samples clock faults, restarts and message loss. Delivery does not depend on accurate clocks.
 # Without `--swarm` nothing fails.
+edition: 2
 title: effectively-once delivery in causal order, with failing clocks
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }
@@ -9,7 +10,7 @@ agents:
     stack: [exactly_once, causal, traffic]
     traffic: { pattern: turn, answers: 30% }
     workload: { requests: 50, every: 40ms, payload: 100B }
-    clock: { drift: 500ppm, offset: 500ms }
+    clock: { drift: 500ppm }
 swarm:
   of: peer
   victims: 1..3

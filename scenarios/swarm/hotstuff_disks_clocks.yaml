@@ -1,11 +1,12 @@
 # Each seed of `conclave swarm` samples faults of disks, clocks and links, which end by second 4. Any number of replicas may be
 # affected, because they recover from their disks, and safety does not depend on clocks. Without `--swarm` nothing fails.
+edition: 2
 title: Chained HotStuff with failing disks and clocks
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 crypto: { signatures: modelled, sign: 20us, verify: 50us }
 agents:
-  - { group: replica, count: 4, stack: [hotstuff], handling: 2us, disk: { sync: 2ms }, clock: { drift: 500ppm, offset: 500ms } }
+  - { group: replica, count: 4, stack: [hotstuff], handling: 2us, disk: { sync: 2ms }, clock: { drift: 500ppm } }
   - group: client
     count: 2
     stack: [consensus_client]

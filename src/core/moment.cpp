@@ -160,8 +160,12 @@ bool Moment::covers(const Meaning& meaning) const {
 }
 
 bool Moment::matches(const Record& message) const {
-  for (const Record* part = &message; part; part = part->enclosed())
-    if (covers(part->meaning()) && (!fields || fields->match(*part))) return true;
+  const auto selects = [&](const Record& part) { return covers(part.meaning()) && (!fields || fields->match(part)); };
+  for (const Record* part = &message; part; part = part->enclosed()) {
+    if (selects(*part)) return true;
+    for (std::size_t at = 0; const Record* forwarded = part->forwarded_message(at); at++)
+      if (selects(*forwarded)) return true;
+  }
   return false;
 }
 

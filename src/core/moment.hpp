@@ -68,7 +68,7 @@ struct Moment {
   std::optional<NumberRanges> nth_on_link{};
 
   bool covers(const Meaning& meaning) const;
-  /// True if it covers the meaning and the fields of the message, or of one that the message encloses.
+  /// True if it covers the meaning and the fields of the message, or of one that the message encloses or forwards.
   bool matches(const Record& message) const;
   /// False if no message can be of both.
   bool overlaps(const Moment& other) const;

@@ -115,6 +115,7 @@ struct ExpectSection {
   WrittenMap values;
   std::optional<Duration> lost_from;
   std::string good;
+  std::vector<std::string> causes;
   static const ParamTable& params();
 };
 
@@ -123,6 +124,7 @@ struct Included {};
 
 /// The whole file.
 struct ScenarioSection {
+  std::optional<std::uint32_t> edition;
   std::optional<Included> include;
   std::string title;
   std::uint64_t seed = 0;
@@ -139,6 +141,8 @@ struct ScenarioSection {
   std::vector<OutageSection> outages;
   Duration heal_at{};
   Duration stop_at{};
+  std::optional<bool> stop_early;
+  std::optional<ResultsSection> results;
   std::optional<OverTimeSection> over_time;
   OpenList<CheckEntry> checks;
   std::optional<bool> strict;

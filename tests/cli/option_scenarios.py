@@ -305,7 +305,8 @@ OF_COMPONENT = {
                      consensus("raft", [], LEASE, READS, every="70ms"),
                      consensus("raft", replica=DISK), consensus("raft", options={"fsync": "periodic"}, replica=DISK)),
     "consensus_client": [consensus(faults=[LOSS]), consensus(client=READS), consensus(client={"outstanding": 1}),
-                         with_twin(consensus(), "replica"), consensus(client={"retry": "10ms"}, **CONGESTED)],
+                         with_twin(consensus(), "replica"), consensus(client={"retry": "10ms"}, **CONGESTED),
+                         consensus(client={"retry": "300ms"}, options={"batch": 1}, star={"bandwidth": "300kbps"})],
     "bracha": [scenario([group("peer", 4, "bracha", 3, "1us")])],
     "committed": [COMMITTED],
     "traffic": [delivery("exactly_once conversations"), delivery("exactly_once dag"), delivery("exactly_once per_key"),
@@ -362,6 +363,7 @@ OF_COMPONENT = {
     "maelstrom_kv": [store()],
     "model_provider": [*models.SCENARIOS["model_provider"], *(models.with_accuracy(CALLING[0], each) for each in ("0%", "100%"))],
     "model_client": models.SCENARIOS["model_client"],
+    "server_errors": models.SCENARIOS["server_errors"],
     "model_progress": models.SCENARIOS["model_client"],
     "maelstrom": [programs("echo")],
     "operations": [store(LOSS, timeout="20ms")],
@@ -508,7 +510,7 @@ VALUES = {
 
 # Sections that several components embed: the one in which all their options are changed, and the option that stands for the
 # section in the others.
-EMBEDDED = {"calls": ("model_client", "turns"), "caller": ("model_client", "model")}
+EMBEDDED = {"calls": ("model_client", "max_tokens"), "caller": ("model_client", "model")}
 
 # Options for which no scenario here shows an effect, with the reason.
 NOT_SHOWN = {

@@ -7,6 +7,50 @@
 
 namespace conclave {
 
+Duration grown_timeout(Duration timeout, Factor factor, std::uint64_t failures) {
+  __extension__ using Wide = unsigned __int128;
+  constexpr auto kLongest = static_cast<Wide>(kLongestDuration.count());
+  Wide grown = static_cast<Wide>(timeout.count());
+  for (; failures > 0 && factor.millionths > Factor::kOne && grown < kLongest; failures--)
+    grown = (grown * factor.millionths + Factor::kOne - 1) / Factor::kOne;
+  return Duration(static_cast<std::int64_t>(std::min(grown, kLongest)));
+}
+
+namespace {
+
+bool is_recipient(const Recipients& to, AgentId peer) {
+  return to.as_list() ? std::ranges::binary_search(*to.as_list(), peer) : to.as_range().contains(peer);
+}
+
+}  // namespace
+
+void SendHistory::record(const View& view, const Outbox& out) {
+  bool link_is_idle = !view.has_connections() && view.sent_until <= view.now;
+  for (const Effect& effect : out.effects()) {
+    const auto* send = std::get_if<Send>(&effect);
+    if (!send) continue;
+    if (std::exchange(link_is_idle, false)) sends_.clear();
+    if (sends_.size() == 2 * kSendsKept) sends_.erase(sends_.begin(), sends_.begin() + kSendsKept);
+    sends_.push_back({view.now, std::max(view.sent_until, view.now), *send});
+  }
+}
+
+bool SendHistory::queued(const View& view, AgentId peer, Time sent_at, Bandwidth link) const {
+  if (view.has_connections()) {
+    std::uint64_t held = view.queued_bytes(peer);
+    for (auto sent = sends_.rbegin(); held > 0 && sent != sends_.rend() && sent->at > sent_at; ++sent)
+      if (is_recipient(sent->send.to, peer)) held -= std::min(held, sent->send.body->encode().wire_bytes());
+    return held > 0;
+  }
+  if (view.sent_until <= view.now) return false;
+  const auto last = std::find_if(sends_.rbegin(), sends_.rend(), [&](const Sent& sent) { return sent.at <= sent_at; });
+  if (last == sends_.rend()) return false;
+  std::uint64_t bytes = 0;
+  for (auto sent = last; sent != sends_.rend() && sent->link_free == last->link_free; ++sent)
+    bytes += sent->send.body->encode().wire_bytes() * sent->send.to.count(view.self);
+  return view.now < last->link_free + AgentsEstimate{.bandwidth = link}.transmission(bytes);
+}
+
 RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const Deployment& deployment,
                                    const Group& replicas)
     : paced_(mode == RetransmitMode::paced),
@@ -33,6 +77,19 @@ bool RetransmitPacing::congested(const View& view, std::uint64_t more_bytes) con
   return paced_ && view.backlog() + transmission(more_bytes) > period_ / 2;
 }
 
+void RetransmitPacing::broadcast_again(const View& view, AgentRange peers, const RecordPtr& message, Time sent_at,
+                                       Outbox& out) const {
+  if (!view.has_connections()) {  // the answer is the same for all peers
+    if (!queued(view, peers.first, sent_at)) out.broadcast(peers, message);
+    return;
+  }
+  std::vector<AgentId> receivers;
+  for (const AgentId peer : peers)
+    if (peer != view.self && !queued(view, peer, sent_at)) receivers.push_back(peer);
+  if (receivers.size() == Recipients::range(peers).count(view.self)) return out.broadcast(peers, message);
+  if (!receivers.empty()) out.multicast(std::move(receivers), message);
+}
+
 Duration RetransmitPacing::backoff(std::uint64_t attempts, std::uint64_t bytes) const {
   constexpr std::uint64_t kDoublingsMost = 30;
   const Duration doubled = backed_off(period_, attempts, kDoublingsMost);
@@ -47,12 +104,28 @@ bool RetransmitPacing::relays(const View& view, std::uint64_t request_bytes) con
 void RecentAnswers::note(const View& view, AgentId peer, std::uint64_t position, std::uint64_t bytes,
                          const RetransmitPacing& pacing) {
   if (!pacing.fits_packet(bytes))
-    answers_[peer] = {position, view.now + pacing.transmission(bytes) + pacing.period() / 2};
+    answers_[peer] = {position, view.now + pacing.transmission(bytes) + pacing.period() / 2, view.now};
 }
 
 bool RecentAnswers::covers(const View& view, AgentId peer, std::uint64_t position) const {
   const auto answer = answers_.find(peer);
   return answer != answers_.end() && answer->second.position == position && view.now < answer->second.until;
+}
+
+bool RecentAnswers::withholds(const View& view, AgentId peer, std::uint64_t position,
+                              const RetransmitPacing& pacing) const {
+  if (pacing.congested_to(view, peer) || covers(view, peer, position)) return true;
+  const auto answer = answers_.find(peer);
+  return answer != answers_.end() && answer->second.position == position &&
+         pacing.queued(view, peer, answer->second.sent_at);
+}
+
+Duration retry_period(Duration timeout, std::optional<Duration> resend, const Deployment& deployment) {
+  constexpr Duration kPlainPeriod = std::chrono::seconds(1);
+  if (!resend || *resend >= timeout / 2) return timeout;
+  const AgentRange replicas = deployment.group.agents;
+  const Duration round_trip = deployment.estimate.between(replicas, replicas).round_trip();
+  return std::min(timeout, std::max({2 * *resend, kPlainPeriod, repeated(round_trip, 2)}));
 }
 
 PeerRotation::PeerRotation(std::uint32_t count) : count_(std::max<std::uint32_t>(count, 1)) {

@@ -30,6 +30,8 @@ inline constexpr Millionths kMillionthsMax = kOne * kOne;
 constexpr Millionths scaled(Millionths a, Millionths b, Millionths c) {
   __extension__ using Wide = __int128;
   const Wide product = static_cast<Wide>(a) * b;
+  // Dividing 128 bits takes a call of the run-time library.
+  if (const auto narrow = static_cast<Millionths>(product); narrow == product && narrow >= 0) return narrow / c;
   const Wide quotient = product / c;
   return static_cast<Millionths>(quotient - (product % c != 0 && product < 0 ? 1 : 0));
 }
@@ -102,6 +104,16 @@ struct Place {
 /// The name of a task that has none of its own.
 inline constexpr std::string_view kUnnamedTask = "task";
 
+/// Of a conversation with `max_tokens` or `tool_time`.
+struct AuctionedCallTerms {
+  std::optional<std::uint64_t> max_tokens;
+  std::vector<Duration> tool_times;
+  static void fields(auto& self, auto& field) {
+    field("max_tokens", self.max_tokens);
+    field("tool_times", self.tool_times);
+  }
+};
+
 /// A conversation with a language model, which a task can have instead of operations.
 struct AuctionedCalls {
   std::uint64_t key = 0;  ///< as task_key() in words/models/answer_events.hpp
@@ -109,12 +121,14 @@ struct AuctionedCalls {
   std::vector<TokenUsage> turns;
   bool cache_context = false;
   std::optional<std::uint64_t> budget_picos;
+  std::optional<AuctionedCallTerms> terms{};
   static void fields(auto& self, auto& field) {
     field("key", self.key);
     field("kind", self.kind);
     field("turns", self.turns);
     field("cache_context", self.cache_context);
     field("budget_picos", self.budget_picos);
+    optional_part(field, "terms", self.terms);
   }
 };
 
