@@ -57,7 +57,8 @@ void move_document(Value& document, const Scenario& scenario, const InputRecord&
   for (const InputFile& file : inputs.files()) {
     if (file.kind == InputKind::yaml) continue;  // includes are part of the document
     for (Value::Entry& section : document.entries)
-      if (section.key != "title") rename_file(section.value, file.name, file.path.lexically_proximate(folder));
+      for (const std::string& name : {file.name, file.path.string()})
+        if (section.key != "title") rename_file(section.value, name, file.path.lexically_proximate(folder));
   }
 }
 

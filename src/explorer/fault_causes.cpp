@@ -19,7 +19,7 @@ namespace conclave {
 namespace {
 
 /// Each clause of an explanation names at most this many events, kinds or actions.
-constexpr std::size_t kClauseItemsMax = 3;
+constexpr std::size_t kClauseItemsMax = 2;
 constexpr std::size_t kRecordTextMax = 90;
 /// Later faults get no execution without them.
 constexpr std::size_t kComparedFaultsMax = 24;
@@ -52,12 +52,15 @@ class FaultExplainer {
     FaultCase without = failing_;
     without.faults.erase(without.faults.begin() + static_cast<std::ptrdiff_t>(entry));
     const auto other = trials_.log(without);
+    std::string difference;
     for (const EventKind kind : {EventKind::emitted, EventKind::sent}) {
-      const std::vector<std::string> caused = only_in(*log_, *other, kind), prevented = only_in(*other, *log_, kind);
-      if (!caused.empty()) text += fmt::format(" Only with it: {}.", first_few(caused, "; "));
-      if (!prevented.empty()) text += fmt::format(" Only without it: {}.", first_few(prevented, "; "));
-      if (!caused.empty() || !prevented.empty()) break;
+      const std::string caused = only_in(*log_, *other, kind), prevented = only_in(*other, *log_, kind);
+      if (!caused.empty()) difference += fmt::format(" Only with it: {}.", caused);
+      if (!prevented.empty()) difference += fmt::format(" Only without it: {}.", prevented);
+      if (!difference.empty()) break;
     }
+    const bool repeats = !difference.empty() && difference == std::exchange(last_difference_, difference);
+    text += repeats ? " Without it, the same events change as for the fault before." : difference;
     return text;
   }
 
@@ -72,21 +75,25 @@ class FaultExplainer {
     return event_words(event.record->type->name, event.record->json(), roster_);
   }
 
-  std::string sentence(const Event& event) const { return roster_.name(event.agent) + " " + action(event); }
-
-  /// The events of one kind that `log` has more often than `other`, in their order.
-  std::vector<std::string> only_in(const ExecutionLog& log, const ExecutionLog& other, EventKind kind) const {
+  /// The first events of one kind that `log` has more often than `other`. Agents with the same action are joined.
+  std::string only_in(const ExecutionLog& log, const ExecutionLog& other, EventKind kind) const {
     const auto counts = [kind](const Event& event) {
       return event.kind == kind && !event.record->as<FaultInjected>() && !is_disk_event(*event.record);
     };
-    std::map<std::string, std::int64_t> left;
+    std::map<std::pair<AgentId, std::string>, std::int64_t> left;
     for (const Event& event : other.events())
-      if (counts(event)) left[sentence(event)]++;
-    std::vector<std::string> extra;
-    for (const Event& event : log.events())
-      if (counts(event))
-        if (std::string text = sentence(event); --left[text] == -1) extra.push_back(std::move(text));
-    return extra;
+      if (counts(event)) left[{event.agent, action(event)}]++;
+    std::vector<std::string> actions;
+    std::map<std::string, std::set<std::uint32_t>> agents;
+    for (const Event& event : log.events()) {
+      if (!counts(event)) continue;
+      const std::string done = action(event);
+      if (--left[{event.agent, done}] >= 0) continue;
+      if (agents[done].empty()) actions.push_back(done);
+      agents[done].insert(index(event.agent));
+    }
+    for (std::string& done : actions) done = fmt::format("{} {}", agents_text(agents[done], roster_), done);
+    return first_few(std::move(actions), "; ");
   }
 
   /// What the receiver does with the copy, or with its duplicates.
@@ -169,6 +176,7 @@ class FaultExplainer {
   const FaultCase& failing_;
   const Roster& roster_;
   const std::unique_ptr<ExecutionLog> log_;
+  std::string last_difference_;
 };
 
 }  // namespace

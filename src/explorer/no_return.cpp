@@ -23,8 +23,11 @@ class Continuations {
       if ((event.kind == EventKind::sent || event.kind == EventKind::emitted) &&
           (points_.empty() || points_.back() != event.time))
         points_.push_back(event.time);
-    for (std::size_t i = 0; i < failing.faults.size(); i++)
+    for (std::size_t i = 0; i < failing.faults.size(); i++) {
       begins_.push_back(first_effect(failing.faults, i, *log, trials.scenario().roster));
+      const std::vector<AffectedCopy> copies = affected_copies(*log, {i});
+      ends_.push_back(is_named(failing.faults[i]) && !copies.empty() ? log->events()[copies.back().sending].time : kNever);
+    }
     for (const Value& fault : own) own_.insert(flow_text(fault));
     any_seed_ = trials.fails({failing.faults, failing.seed + 1}) && trials.fails({failing.faults, failing.seed + 2});
   }
@@ -41,7 +44,7 @@ class Continuations {
       const bool own = own_.contains(flow_text(fault));
       if (!own && begins_[i] > point) continue;
       const Value* behaviour = fault.find("behaviour");
-      if (!own && (!behaviour || fault_class_of(behaviour->text) == FaultClass::byzantine)) {
+      if (!own && ends_[i] > point && (!behaviour || fault_class_of(behaviour->text) == FaultClass::byzantine)) {
         Duration until = std::min(duration_at(fault, "until").value_or(end), end);
         if (!behaviour) until = std::min(until, trials_.scenario().heal_at);
         fault.set("until", Value::scalar(text(until)));
@@ -67,6 +70,7 @@ class Continuations {
   const FaultCase& failing_;
   std::vector<Time> points_;  ///< at which an agent sent or emitted something
   std::vector<Time> begins_;  ///< by entry
+  std::vector<Time> ends_;  ///< when the last message of a named entry is sent
   std::set<std::string> own_;
   bool any_seed_ = false;
 };

@@ -141,7 +141,7 @@ std::string workload_override(const GroupSection& group, std::uint64_t requests,
         workload.replay->speed.value() * seconds(last) / seconds(every) / static_cast<double>(requests);
     const double fastest = Factor{Factor::kMost}.value();
     replay->set("speed", Value::scalar(text(std::max(Factor::of(std::min(speed, fastest)), Factor{1}))));
-    replay->set("file", Value::scalar(std::filesystem::absolute(workload.replay->file), true));
+    replay->set("file", Value::scalar(std::filesystem::weakly_canonical(workload.replay->file), true));
   } else {
     written.set("every", Value::scalar(text(every)));
   }

@@ -47,8 +47,11 @@ class Buyer(conclave.Agent):
     hello: bool = conclave.option(False, "send a message that nobody handles")
     by_size: bool = conclave.option(False, "number the orders by their size")
     needs_reply: bool = conclave.option(False, "end the process if nothing has arrived after 1 s")
+    backs_off: bool = conclave.option(False, "keep a timer that doubles from 100 s on")
 
     def on_start(self):
+        if self.backs_off:
+            self.set_timer(10**6, 100)
         if self.hello:
             self.send(self.group("seller")[0], Hello())
         if self.needs_reply:
@@ -61,6 +64,8 @@ class Buyer(conclave.Agent):
     def on_timer(self, order):
         if order == 0:
             os.abort()
+        if order == 10**6:
+            return self.set_timer(order, self.now + 100)
         self.send(self.group("seller")[0], Call("cancel", order - 1))
 
     def on_request(self, number, payload_bytes):
@@ -121,7 +126,7 @@ class Case(CliTest):
 class Exact(Case):
     def assert_names_the_late_try(self, file, report):
         self.assertEqual({"other_seeds": True, "other_latencies": True}, report["held"])
-        self.assertRegex((self.folder / file).read_text(), r"(?s)link: slow.*kinds: \[call\].*step: try.*nth_on_link: 1")
+        self.assertRegex((self.folder / file).read_text(), r"(?s)link: slow.*kinds: \[orders_call\].*step: try.*nth_on_link: 1")
         cause, = report["causes"]
         self.assertRegex(cause, r"step=.?try.* from buyer\[0\] to seller\[0\].* is delayed by .*seller\[0\] has order \d+ reserved")
         self.assertRegex(cause, r"Only without it: seller\[0\] has order \d+ cancelled")
@@ -171,13 +176,13 @@ class Selectors(Case):
         self.assertEqual((4, 4 * 2), (lost("nth"), lost("nth_on_link")))
 
     def test_a_crash_after_a_step_lets_that_step_finish(self):
-        crash = "{ behaviour: crash, agents: buyer, after: { kinds: [call], when: { fields: { step: cancel }, nth: 4 }%s } }"
+        crash = "{ behaviour: crash, agents: buyer, after: { kinds: [orders_call], when: { fields: { step: cancel }, nth: 4 }%s } }"
         self.assertEqual(5, self.states(crash % ""))
         self.assertEqual(7, self.states(crash % ", wait: 25ms"))
 
     def test_errors(self):
         for fault, message in (("{ behaviour: omit, agents: buyer, when: { nth_on_link: 1 } }", "only a link fault"),
-                               ("{ behaviour: crash, agents: buyer, at: 1s, after: { kinds: [call] } }", "exactly one of"),
+                               ("{ behaviour: crash, agents: buyer, at: 1s, after: { kinds: [orders_call] } }", "exactly one of"),
                                ("{ link: duplicate, gap: 1ms, within: 5ms }", "both `within` and `gap`"),
                                ("{ link: loss, when: { fields: [order] } }", "such as `{ order: 5 }`")):
             scenario = self.write("s.yaml", ORDERS + f"faults: [{fault}]\n")
@@ -216,7 +221,12 @@ stop_at: 5s
 checks: [{ conservation: { complete: true } }]
 """
         self.assertGreater(self.call("explore", scenario, "--schedules=100", code=OK)["tried"]["losses"], 0)
-        self.call("explore", scenario, "--schedules=100", "--set=agents.peer.exactly_once.attempts=1")
+
+    def test_a_failure_stands_after_the_timer_has_had_its_chances(self):
+        self.call("explore", ORDERS + "heal_at: 1s\n", "--schedules=200", "--set=agents.buyer.buyer.backs_off=true")
+        stop_at = re.search(r"^stop_at: (\d+)(s|min)$", (self.folder / "found.yaml").read_text(), re.M)
+        self.assertGreater(int(stop_at[1]) * {"s": 1, "min": 60}[stop_at[2]], 100 + 200 + 400)
+        self.rerun("found.yaml")
 
     def test_a_crash_in_the_survey_of_timers_gives_a_file(self):
         scenario = self.FENCED.replace("count: 1, stack: [buyer]", "count: 2, stack: [buyer], buyer: { needs_reply: true }")
