@@ -46,7 +46,7 @@ void print(const ShrinkCommand& command, const ShrunkScenario& small) {
     return;
   }
   fmt::print("{} {}: {}\n", Style(colour_allowed(stdout)).red("✘"), small.check, small.detail);
-  fmt::print("    {} faults instead of {}, after {} runs\n", small.faults, small.faults_before, small.runs);
+  fmt::print("    faults: {} before, {} after {} runs\n", small.faults_before, small.faults, small.runs);
   for (std::size_t i = 0; i < small.faults; i++) {
     fmt::print("    {}\n", flow_text(small.document.find("faults")->items[i]));
     if (i < small.causes.size()) fmt::print("      {}\n", small.causes[i]);

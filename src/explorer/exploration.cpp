@@ -357,10 +357,12 @@ bool publish(const Exploration& exploration, Json& report) {
   Json found;
   std::string written;
   std::optional<bool> confirmed = false;
+  bool is_exact = false;
   for (const ExactCounterexample* tried : {exact ? &*exact : nullptr, &inexact}) {
     if (!tried || confirmed != false) continue;
     found = schedule;
-    found["shrunk"] = schedule["shrunk"] == true && tried->complete;
+    is_exact = tried != &inexact;
+    found["shrunk"] = schedule["shrunk"] == true && (is_exact ? tried->complete : !control.should_stop());
     written = write_counterexample(exploration, variant, *tried, found);
     confirmed = confirm(written, request.out, control, found);
   }
@@ -376,6 +378,8 @@ bool publish(const Exploration& exploration, Json& report) {
   found["held"] = test_robustness(written, request.out, check, control.time_left(kConfirmGraceSeconds));
   report["found"] = std::move(found);
   warn_of_unfinished_shrinking(request.out, report);
+  if (!is_exact && !control.should_stop())
+    report["warnings"].push_back("the faults are as the search found them, because no exact ones were confirmed");
   if (!confirmed) report["warnings"].push_back(unconfirmed);
   return true;
 }

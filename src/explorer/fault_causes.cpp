@@ -184,6 +184,7 @@ class FaultExplainer {
 std::vector<std::string> explain_faults(FaultTrials& trials, const FaultCase& failing) {
   FaultExplainer explainer(trials, failing);
   std::vector<std::string> causes;
+  causes.reserve(failing.faults.size());
   for (std::size_t entry = 0; entry < failing.faults.size(); entry++) causes.push_back(explainer.explain(entry));
   return causes;
 }

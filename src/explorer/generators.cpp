@@ -44,7 +44,7 @@ const std::vector<Generator>& generator_table() {
       {"split_twin", with_split_twin, {{addition_byzantine, 9}}},
       {"views", draw_views, {{by_view, 40}, {varied_or_by_view, 27}}},
       {"later_views", with_later_views, {{by_view, 50}, {varied_or_by_view, 33}}},
-      {"isolated_leaders", draw_isolated_leaders, {{by_view, 10}, {varied_or_by_view, 7}}},
+      {"isolated_leaders", draw_isolated_leaders, {{by_view, 20}, {varied_or_by_view, 20}}},
       {"fork", draw_fork, {{by_view, 18}, {varied_or_by_view, 12}}},
       {"twin_partitions", draw_twin_partitions, {{twins, 100}}},
       {"concealment", draw_concealment, {{timed_byzantine, 17}}},

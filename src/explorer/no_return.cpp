@@ -26,7 +26,8 @@ class Continuations {
     for (std::size_t i = 0; i < failing.faults.size(); i++) {
       begins_.push_back(first_effect(failing.faults, i, *log, trials.scenario().roster));
       const std::vector<AffectedCopy> copies = affected_copies(*log, {i});
-      ends_.push_back(is_named(failing.faults[i]) && !copies.empty() ? log->events()[copies.back().sending].time : kNever);
+      ends_.push_back(is_named(failing.faults[i]) && !copies.empty() ? log->events()[copies.back().sending].time
+                                                                     : kNever);
     }
     for (const Value& fault : own) own_.insert(flow_text(fault));
     any_seed_ = trials.fails({failing.faults, failing.seed + 1}) && trials.fails({failing.faults, failing.seed + 2});
@@ -70,7 +71,7 @@ class Continuations {
   const FaultCase& failing_;
   std::vector<Time> points_;  ///< at which an agent sent or emitted something
   std::vector<Time> begins_;  ///< by entry
-  std::vector<Time> ends_;  ///< when the last message of a named entry is sent
+  std::vector<Time> ends_;    ///< when the last message of a named entry is sent
   std::set<std::string> own_;
   bool any_seed_ = false;
 };

@@ -182,7 +182,7 @@ bool spread_workloads(const Scenario& scenario, SearchWorkload workload, std::ui
 }
 
 /// "`client` has 2 to 64 of its 100 requests, at other times and without `profile`"
-std::vector<std::string> workload_changes(const Scenario& given, const SearchScenario& searched) {
+std::vector<std::string> scenario_changes(const Scenario& given, const SearchScenario& searched) {
   const SearchVariant& largest = searched.sustained ? *searched.sustained
                                  : searched.paced   ? *searched.paced
                                                     : searched.concurrent;
@@ -206,6 +206,8 @@ std::vector<std::string> workload_changes(const Scenario& given, const SearchSce
       change += fmt::format(", also with `outstanding: {}`", after->text);
     changes.push_back(std::move(change));
   }
+  if (const Duration stop_at = searched.concurrent.quick.stop_at; stop_at != given.stop_at)
+    changes.push_back(fmt::format("`stop_at` is {} instead of {}", rounded(stop_at), rounded(given.stop_at)));
   return changes;
 }
 
@@ -336,7 +338,7 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
     replace_delay_bounds(given);
     searched.sustained.emplace(file, given, heal, sustained);
   }
-  searched.changed = workload_changes(given, searched);
+  searched.changed = scenario_changes(given, searched);
   return searched;
 }
 

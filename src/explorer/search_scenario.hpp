@@ -64,7 +64,7 @@ struct SearchScenario {
   /// The checks that the search leaves out and the options that it relaxes, such as "`within: 1s` of `progress`".
   std::vector<std::string> relaxed{};
   std::optional<SearchVariant> sustained{};  ///< if some client has more requests than in `paced`
-  /// How the search changes each workload, such as "`client` has 2 to 64 of its 100 requests, at other times".
+  /// How the search changes `stop_at` and each workload: "`client` has 2 to 64 of its 100 requests, at other times".
   std::vector<std::string> changed{};
 
   const SearchVariant& of(SearchWorkload workload) const {

@@ -194,8 +194,10 @@ class Search(DiskTest):
     def test_an_acknowledgement_before_the_sync_is_found_and_reproduced(self):
         unsafe = ("--set", "agents.replica.raft.fsync=periodic", "--set", "checks=[durability]")
         self.assertIn("behaviour: power_failure", " ".join(self.explore(CHECK_FAILED, *unsafe)["found"]["faults"]))
-        [fault] = self.explore(CHECK_FAILED, *unsafe, "--method", "single", "-o", "found.yaml")["found"]["faults"]
-        self.assertIn("behaviour: power_failure", fault)
+        found = self.explore(CHECK_FAILED, *unsafe, "--method", "single", "-o", "found.yaml")["found"]
+        self.assertEqual(1, found["deviations"])
+        for fault in found["faults"]:  # one for each agent that it needs
+            self.assertRegex(fault, "behaviour: power_failure.*after:")
         self.assertIn("acknowledged at", self.run_json("found.yaml", code=CHECK_FAILED)["checks"][0]["detail"])
         self.run_json("found_good.yaml")
 

@@ -207,7 +207,7 @@ class Verdict(Case):
                                       f"buyer: {{ by_size: true }}, workload: {{ {workload} }}")
             (self.folder / "out").mkdir(exist_ok=True)
             report = self.call("explore", scenario, "--schedules=200", "--out=out/found.yaml")
-            self.assertEqual([f"`buyer` has {changed}"], report["changed"])
+            self.assertEqual([f"`buyer` has {changed}", "`stop_at` is 20 s instead of 5 s"], report["changed"])
             self.assertRegex((self.folder / "out/found.yaml").read_text(), r"(?s)\.\./sizes\.csv|burst: 3.*exponential")
             self.rerun("out/found.yaml")
 
