@@ -137,11 +137,13 @@ std::optional<Survey> survey_scenario(const SearchVariant& scenario, const Writt
   if (survey.vacuous.size() == scenario.quick.checks.size())
     throw UserError(file + ": every check is vacuous without faults, so a search could find nothing");
   // The search shortens the workload, which alone can make a check vacuous. The scenario as it is written decides.
-  if (!written.vacuous.empty())
+  if (!written.vacuous.empty() && !survey.vacuous.empty())
     throw UserError(fmt::format(
         "{}: the scenario fails without a search, because a check is vacuous: `{}`\n      = give the check something "
         "to examine, remove it, or name it under `expect: checks`",
         file, join_text(written.vacuous, "`, `")));
+  for (const std::string& check : written.vacuous)
+    survey.warnings.push_back(fmt::format("`conclave run` fails the scenario, because `{}` is vacuous there", check));
   return survey;
 }
 

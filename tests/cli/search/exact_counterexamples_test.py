@@ -251,7 +251,8 @@ checks: [belief]
     def test_clocks_are_put_at_their_bounds(self):
         report = self.call("explore", self.LEASE.replace("%s", ""), "--schedules=200", code=OK)
         self.assertGreater(report["tried"]["clock_faults"], 20)
-        self.assertEqual("no group has a `clock`", self.call("explore", SMALL, "--schedules=2", code=OK)["not_tried"]["clock_faults"])
+        without = self.call("explore", SMALL, "--schedules=2", code=OK)
+        self.assertEqual("no group has a `clock`", without["not_tried"]["clock_faults"])
 
 
 if __name__ == "__main__":

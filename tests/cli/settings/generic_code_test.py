@@ -33,6 +33,7 @@ OTHER_MEANINGS = {
     "core/recording.cpp replay": "a choice for the failures in a recording",
     "engine/run.cpp fifo": "a queueing discipline",
     "explorer/exploration.hpp twins": "a search method",
+    "explorer/search_scenario.cpp replay": "a key of workloads",
     "host/disk_section.cpp jitter": "a key of disks",
     "observe/auction/reporting.cpp auctioneer": "a field of events",
     "outcomes/auction/auction.cpp auctioneer": "a key of the results",
