@@ -158,10 +158,12 @@ peer: ## the rows of the benchmark that compare with ns-3, which this installs (
 
 SCENARIOS ?= 10000
 SUSTAINED ?= 350
+DEGRADED ?= 120
 envelope: TARGET := --target conclave
-envelope: build ## generated scenarios at default options (SCENARIOS=10000), and six laws under sustained load (SUSTAINED=350)
+envelope: build ## generated scenarios at default options (SCENARIOS=10000), laws under sustained load (SUSTAINED=350) and lasting faults (DEGRADED=120)
 	@/usr/bin/python3 tests/envelope/envelope.py $(BUILD)/conclave --count $(SCENARIOS) --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/sustained.py $(BUILD)/conclave --count $(SUSTAINED) --jobs $(JOBS)
+	@/usr/bin/python3 tests/envelope/degraded.py $(BUILD)/conclave --count $(DEGRADED) --jobs $(JOBS)
 
 MESSAGES ?= 1000000
 closed-forms: TARGET := --target conclave

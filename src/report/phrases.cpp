@@ -8,6 +8,8 @@
 
 #include "core/units.hpp"
 #include "core/utf8.hpp"
+#include "core/wording.hpp"
+#include "report/job_result.hpp"
 #include "trace/line_fields.hpp"
 
 namespace conclave {
@@ -105,7 +107,8 @@ std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const 
     case EventKind::timer: return fmt::format("a timer of {} fires", who);
     case EventKind::worked: return fmt::format("work of {} {}", who, row.amount ? "is done" : "has failed");
     case EventKind::emitted:
-      return who + " " + event_words(trace.subject(row), trace.text(row), trace.roster(), short_names);
+      if (trace.subject(row) == "job_accepted") return who + " " + job_result_words(trace, row);
+      return who + " " + with_singulars(event_words(trace.subject(row), trace.text(row), trace.roster(), short_names));
   }
   return who;
 }

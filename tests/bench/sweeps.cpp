@@ -1,4 +1,4 @@
-// Rows of sweeps: many small runs, each in a process of its own, stored as they end.
+// Rows of sweeps: many small runs, in shared worker processes, stored as they end.
 
 #include <fmt/core.h>
 #include <unistd.h>

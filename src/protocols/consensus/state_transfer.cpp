@@ -1,6 +1,7 @@
 #include "protocols/consensus/state_transfer.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <set>
 #include <utility>
 
@@ -19,7 +20,8 @@ constexpr std::uint32_t kStateQueriesMax = 8;
 /// A chunk occupies a link for a tenth of the protocol's retry period, but fills at least one packet.
 constexpr std::int64_t kChunksPerPeriod = 10;
 constexpr std::uint64_t kStateChunkBytesMin = 1500;
-/// A peer that has sent a chunk is asked again this often before it is replaced. Only it keeps the later decisions.
+/// A peer that has sent a chunk is asked again this often before it is replaced, and once more for each doubling of the
+/// chunks, so that a long transfer is no likelier to lose it than a short one. Only it keeps the later decisions.
 constexpr std::uint32_t kChunkRetries = 3;
 /// Decisions beyond `history` that a replica keeps at most for peers that are catching up from a snapshot.
 constexpr std::uint64_t kDecisionsRetainedMax = 100'000;
@@ -170,7 +172,7 @@ void StateTransfer::on_chunk(AgentId from, const StateChunk& chunk, std::uint64_
   if (chunk.content.bytes != chunk_bytes_ || chunk.offset + chunk_bytes_ >= settings_.state.bytes) return;
   search_->received += chunk_bytes_;
   search_->fetches = 1;
-  search_->retries = kChunkRetries;
+  search_->retries = kChunkRetries + static_cast<std::uint32_t>(std::bit_width(search_->received / chunk_bytes_)) - 1;
   fetch(out);
 }
 
