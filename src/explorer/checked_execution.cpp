@@ -82,7 +82,7 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
   std::optional<SettledEnd> settled;
   if (quiet_) {
     settled.emplace(
-        variant_, facts, checkers, [] { return true; }, QuietPeriod{*quiet_, quiet_, end_of_own_faults(timed_)});
+        variant_, facts, checkers, [] { return true; }, SettlingTimes{*quiet_, quiet_, end_of_own_faults(timed_)});
     options.observers.push_back(&*settled);
     options.end_rule = &*settled;
   }

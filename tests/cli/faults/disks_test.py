@@ -91,7 +91,7 @@ class Metrics(DiskTest):
     def test_the_disk_is_named_only_if_it_is_the_bottleneck(self):
         loaded = ("run", "s.yaml", "--no-trace", "--set", "agents.client.workload={requests: 2000, every: 1ms}")
         console = self.expect(OK, self.conclave(*loaded, "--set", "agents.client.consensus_client={outstanding: 4}")).stdout
-        self.assertRegex(console, r"bottleneck: replica\[\d\] disk, 9\d % utilised")
+        self.assertRegex(console, r"bottleneck: replica\[\d\] disk, 9\d% utilised")
         self.assertRegex(console, r"cause: replica\[\d\]'s disk was saturated")
         console = self.expect(OK, self.conclave(*loaded, "--set", "agents.replica.handling=4ms",
                                                 "--set", "agents.replica.disk.sync=3ms")).stdout
