@@ -20,9 +20,9 @@ bool has_pending_input(const Simulation& simulation, const Agent& agent) {
 
 /// It does not look at the executors' queues, which differ in what they keep of the time after the end.
 bool is_idle(const Simulation& simulation) {
-  return !has_messages_in_flight(simulation.metrics) &&
-         std::ranges::none_of(simulation.agents,
-                              [&](const Agent& each) { return has_pending_input(simulation, each); });
+  return !has_messages_in_flight(simulation.metrics) && std::ranges::none_of(simulation.agents, [&](const Agent& each) {
+    return has_pending_input(simulation, each);
+  });
 }
 
 }  // namespace

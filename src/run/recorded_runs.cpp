@@ -109,8 +109,8 @@ std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const
     const std::string file = source.path.string();
     if (run.timed_out) throw UserError(fmt::format("the run of {} takes longer than {}", file, rounded(time_limit)));
     if (run.crash.empty()) return;
-    throw UserError(fmt::format("the run of {} {}: {}", file, source.is_folder() ? "cannot be repeated" : "failed",
-                                run.crash));
+    throw UserError(
+        fmt::format("the run of {} {}: {}", file, source.is_folder() ? "cannot be repeated" : "failed", run.crash));
   });
   return folders;
 }

@@ -205,8 +205,7 @@ class CodedOutcome final : public Outcome {
   std::string limits_text() const {
     std::vector<std::string> parts;
     parts.reserve(limits_.size());
-    for (const auto& [limit, count] : limits_)
-      parts.push_back(fmt::format("`{}` {}", limit, counted(count, "time")));
+    for (const auto& [limit, count] : limits_) parts.push_back(fmt::format("`{}` {}", limit, counted(count, "time")));
     return fmt::format("members that lacked fragments reached limits: {}", join_text(parts, ", "));
   }
 

@@ -200,8 +200,7 @@ class GossipOutcome final : public Outcome, public TimeDemand {
 
   std::string limits_text() const {
     std::vector<std::string> parts;
-    for (const auto& [limit, count] : limits_)
-      parts.push_back(fmt::format("`{}` {}", limit, counted(count, "time")));
+    for (const auto& [limit, count] : limits_) parts.push_back(fmt::format("`{}` {}", limit, counted(count, "time")));
     return fmt::format("peers reached limits of the layer: {}", join_text(parts, ", "));
   }
 

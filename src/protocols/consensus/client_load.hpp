@@ -20,8 +20,8 @@ struct ClientLoad {
   /// For one replica to receive and verify the requests that arrive together, latency excluded. Without an open loop
   /// these are one of every session.
   Duration burst{};
-  Duration queue{};    ///< the same for the requests that queue at it without a fault
-  Duration writing{};  ///< for the disks to write the requests of open loops that arrive together
+  Duration queue{};                      ///< the same for the requests that queue at it without a fault
+  Duration writing{};                    ///< for the disks to write the requests of open loops that arrive together
   std::uint64_t mean_request_bytes = 0;  ///< of the group with the largest requests
   std::uint64_t sessions_max = 0;        ///< that the clients can open, for example during a long fault
   std::uint64_t per_round = 0;           ///< requests of open loops that batch() makes room for; see ViewBatches
