@@ -432,8 +432,10 @@ class ConsensusClient final : public Protocol {
     const std::uint64_t bytes = session.wanted.payload_bytes + kRequestOverheadBytes;
     Duration wait = pacing_.backoff(++session.retries, copies * bytes);
     // Even on a fast link: a reliable layer below keeps every retry during a long fault, and sends it afterwards.
-    if (!pacing_.fits_packet(bytes))
-      wait = std::max(wait, repeated(retry_, std::min(session.retries / 2, kPeriodsMax)));
+    // During a stall, an open loop fills all its sessions, so their retries back off faster.
+    const std::uint64_t periods =
+        extends_retry_ ? std::uint64_t{1} << std::min<std::uint64_t>(session.retries, 16) : session.retries / 2;
+    if (!pacing_.fits_packet(bytes)) wait = std::max(wait, repeated(retry_, std::min(periods, kPeriodsMax)));
     pacing_.set_timer(retry_of(rank), wait, out);
   }
 
