@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <set>
 #include <variant>
 
 #include "core/behaviour.hpp"
@@ -41,8 +42,16 @@ class Pause final : public Behaviour {
     }
     const auto* message = std::get_if<Message>(&input);
     if (acts(view) && waiting_.size() >= kWaitingMax) return inject(out, "lost an input, too many wait");
+    if (const auto* fired = std::get_if<TimerFired>(&input)) expired_.insert(fired->key);
     waiting_.push_back(message ? Waiting{Start{}, message->from, message->body} : Waiting{input, kNobody, nullptr});
     if (!acts(view)) go_on(view, out);
+  }
+
+  /// A timer that is cancelled or set again while its expiry waits does not fire for that expiry.
+  void on_effect(const View&, const Effect& wanted, Outbox& out) override {
+    if (const auto* set = std::get_if<SetTimer>(&wanted)) expired_.erase(set->key);
+    if (const auto* cancel = std::get_if<CancelTimer>(&wanted)) expired_.erase(cancel->key);
+    out.put(wanted);
   }
 
   void on_timer(const View& view, TimerKey, Outbox& out) override {
@@ -67,6 +76,7 @@ class Pause final : public Behaviour {
     while (!waiting_.empty()) {
       const Waiting next = std::move(waiting_.front());
       waiting_.pop_front();
+      if (const auto* fired = std::get_if<TimerFired>(&next.other); fired && expired_.erase(fired->key) == 0) continue;
       if (next.body)
         forward(view, Message{next.from, next.body}, out);
       else
@@ -78,6 +88,7 @@ class Pause final : public Behaviour {
 
   const AgentsEstimate costs_;
   std::deque<Waiting> waiting_;
+  std::set<TimerKey> expired_;  ///< the timers in `waiting_` that still count
 };
 
 const bool registered = BehaviourCatalog::add<Pause>(

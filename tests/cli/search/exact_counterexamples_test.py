@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from support import CHECK_FAILED, INTERNAL, OK, SMALL, USAGE, CliTest
+from support import CHECK_FAILED, INTERNAL, OK, PROJECT, SMALL, USAGE, CliTest
 
 PROTOCOL = '''\
 import os
@@ -234,6 +234,12 @@ checks: [{ conservation: { complete: true } }]
         self.assertRegex(result.stderr, r"(?s)crashed before the search.*run found\.yaml")
         self.assertIn("link: partition", (self.folder / "found.yaml").read_text())
         self.assertNotIn(self.conclave("run", "found.yaml", "--no-trace").returncode, (OK, CHECK_FAILED, USAGE))
+
+
+class Found(Case):
+    def test_a_paused_leader_that_steps_down_gets_no_cancelled_heartbeat(self):
+        self.rerun(PROJECT / "scenarios/consensus/raft_partition.yaml", "--set=agents.client.workload={requests: 8, every: 375ms}",
+                   '--set=faults=[{behaviour: pause, agents: "replica[4]", from: 2250ms, until: 2460ms}]', code=OK)
 
 
 class Clocks(Case):
