@@ -23,7 +23,7 @@ class Need:
     reason: str
 
 
-# By checker, case or family. docs/performance.md states each of these needs.
+# By checker, case or family. docs/reference/benchmarks.md states each of these needs.
 REQUESTS = Need(1200, "The outcome keeps the times of each request, and replicas fill their `history`.")
 WAITING = "The fault makes messages wait, and their number grows with its length."
 NEEDS: dict[str, Need] = {

@@ -1,0 +1,153 @@
+"""The blocks of the README, docs/performance.md and docs/reference/benchmarks.md that quote the record of speeds."""
+
+import textwrap
+from collections.abc import Callable
+
+from speed_record import Rows, current_release, significant
+
+
+def number(value: float, digits: int = 2) -> str:
+    rounded = significant(value, digits)
+    return f"{rounded:,}" if rounded >= 10 ** (digits - 1) else f"{rounded:#.{digits}g}"
+
+
+class Table:
+    """A Markdown table. A sentence below it names the lines that were measured with an earlier release."""
+
+    def __init__(self, rows: Rows, head: str, alignment: str) -> None:
+        self.rows = rows
+        self.lines = [f"| {head} |", f"|{alignment}|"]
+        self.labels: list[str] = []
+        self.earlier: dict[str, list[str]] = {}  # labels by release
+        self.releases: set[str] = set()  # of the figures in the line that is being built
+
+    def figure(self, row: str, quantity: str, case: str = "conclave") -> float:
+        """`row` is the beginning of one title."""
+        (found,) = (each for title, each in self.rows.items() if title.startswith(row))
+        self.releases.add(found["release"])
+        return float(found["cases"][case][quantity])
+
+    def time(self, row: str, case: str = "conclave") -> str:
+        return f"{number(self.figure(row, 'seconds', case))} s"
+
+    def memory(self, row: str, case: str = "conclave") -> str:
+        return f"{self.figure(row, 'mib', case):,.0f} MiB"
+
+    def add(self, label: str, *cells: str) -> None:
+        self.lines.append("| " + " | ".join((label, *cells)) + " |")
+        self.labels.append(label)
+        for release in self.releases - {current_release()}:
+            self.earlier.setdefault(release, []).append(label)
+        self.releases = set()
+
+    def text(self) -> str:
+        notes = []
+        for release, labels in sorted(self.earlier.items()):
+            listed = " and for ".join(filter(None, (", for ".join(labels[:-1]), labels[-1])))
+            which = "These figures" if labels == self.labels else f"The figures for {listed}"
+            notes.append(textwrap.fill(f"{which} were measured with release {release} and not again.", 140))
+        return "\n\n".join(["\n".join(self.lines), *notes])
+
+
+THOUSANDS = ("raft", "hierarchy", "hotstuff", "auction", "delivery", "tendermint", "pbft", "simplex")
+
+
+def schedules_per_second(table: Table) -> str:
+    return number(table.figure("search", "amount") / table.figure("search", "seconds"))
+
+
+def readme(rows: Rows) -> str:
+    table = Table(rows, "case | result | conditions", "---|---|---")
+    table.add("10,000 requests to 5 PBFT replicas", table.time("peers/", "PBFT, edition 2"),
+              f"`edition: 2` and no flag; {table.time('peers/', 'PBFT, edition 1')} in edition 1, "
+              "with real signatures and a full trace")
+    table.add("a hierarchy of 1,000 members with one short job", table.time("short job"), "`edition: 2`, with a `stop_at` of 1 h")
+    table.add("one PBFT decision among 3,000 or 10,000 replicas",
+              "; ".join(f"{table.time(row)}, {table.memory(row)}" for row in ("realistic/costs_3000", "realistic/costs_10000")),
+              "handling and signature costs, modelled signatures, no faults, no trace")
+    table.add("GossipSub with 100,000 peers", f"{table.time('gossip/gossipsub')}, {table.memory('gossip/gossipsub')}",
+              "ten messages of 1 kB, default options, no trace")
+    seconds, mib = ([table.figure(f"thousands/{name}.", each) for name in THOUSANDS] for each in ("seconds", "mib"))
+    table.add("1,000 agents with faults", f"{number(min(seconds))} to {number(max(seconds))} s, at most {max(mib):,.0f} MiB",
+              "`scenarios/thousands/`: several regions, 1% loss, 10% faulty agents, no timer set, no trace")
+    table.add("the search for bugs", f"{schedules_per_second(table)} schedules per second", "4 PBFT replicas, with all checks")
+    return table.text()
+
+
+def peers(rows: Rows) -> str:
+    table = Table(rows, "simulator | CPU time | speed relative to SimPy", "---|--:|--:")
+    for label, case in (("Conclave's PBFT, edition 2", "PBFT, edition 2"),
+                        ("Conclave's PBFT, edition 1", "PBFT, edition 1"),
+                        ("Conclave with the protocol in Python, edition 2", "in Python, edition 2"),
+                        ("Conclave with the protocol in Python, edition 1", "in Python, edition 1"),
+                        ("SimPy 3.0.11 with callbacks", "SimPy"),
+                        ("SimGrid's actors on CM02", "SimGrid actors"),
+                        ("ns-3 3.37 with raw point-to-point frames", "ns-3")):
+        speed = table.figure("peers/", "seconds", "SimPy") / table.figure("peers/", "seconds", case)
+        table.add(label, table.time("peers/", case), f"{number(speed)} ×")
+    return table.text()
+
+
+def thousands(rows: Rows) -> str:
+    table = Table(rows, "scenario | CPU time | memory", "---|--:|--:")
+    for name in THOUSANDS:
+        table.add(f"`{name}.yaml`", table.time(f"thousands/{name}."), table.memory(f"thousands/{name}."))
+    return table.text()
+
+
+def large(rows: Rows) -> str:
+    table = Table(rows, "run | work | CPU time | memory", "---|---|--:|--:")
+    for label, work, row, case in (
+            ("3,000 PBFT replicas", "one decision with processing costs", "realistic/costs_3000", "conclave"),
+            ("10,000 PBFT replicas", "the same", "realistic/costs_10000", "conclave"),
+            ("100 Mysticeti validators", "a million transactions", "realistic/mysticeti_100", "conclave"),
+            ("10,000 GossipSub peers", "ten messages of 1 kB", "gossip/gossipsub", "10 000 peers"),
+            ("100,000 GossipSub peers", "the same", "gossip/gossipsub", "conclave"),
+            ("5,000 SWIM members", "20 failures in 300 simulated seconds", "gossip/swim", "conclave"),
+            ("1,000 language-model agents", "a million calls", "models/calls", "conclave")):
+        table.add(label, work, table.time(row, case), table.memory(row, case))
+    return table.text()
+
+
+def search(rows: Rows) -> str:
+    table = Table(rows, "command | schedules per CPU second", "---|--:")
+    table.add(f"`conclave {rows['search']['command']}`", schedules_per_second(table))
+    return table.text()
+
+
+def steady(rows: Rows) -> str:
+    table = Table(rows, "row | work | CPU time per message", "---|---|--:")
+    for name, work in (("pbft_ed25519", "five PBFT replicas order 20,000 requests in 20 s"),
+                       ("pbft_modelled", "the same with modelled signatures"),
+                       ("auction", "100 bidders compete for 1,000 tasks"),
+                       ("delivery", "100 peers send 100,000 messages with `exactly_once, fifo` and 1% loss")):
+        table.add(f"`{name}`", work, f"{number(table.figure(f'steady/{name}:', 'microseconds_each'))} µs")
+    return table.text()
+
+
+def allocation(rows: Rows) -> str:
+    table = Table(rows, "workload | size | event loop | memory", "---|---|--:|--:")
+    for label, size, row in (("one hierarchy", "10,000 members, one job of 10,000 tasks", "10 000 members"),
+                             ("concurrent auctions", "1,000 auctions, 100 bidders each", "1 000 auctions")):
+        table.add(label, size, table.time(row), table.memory(row))
+    return table.text()
+
+
+def tcp(rows: Rows) -> str:
+    table = Table(rows, "work | CPU time with TCP | memory | relative to the time without TCP", "---|--:|--:|--:")
+    for label, row in (("Waku with 1,000 peers and 500 kB", "tcp/waku"), ("PBFT with 3,000 replicas", "tcp/pbft"),
+                       ("GossipSub with 100,000 peers", "tcp/gossipsub")):
+        ratio = table.figure(row, "seconds") / table.figure(row, "seconds", "without TCP")
+        table.add(label, table.time(row), table.memory(row), f"{number(ratio)} ×")
+    return table.text()
+
+
+def sweep(rows: Rows) -> str:
+    table = Table(rows, "case | runs per second", "---|--:")
+    for case in ("1 worker", "1 worker on one core", "2 workers", "simulation alone"):
+        table.add(case, number(table.figure("a sweep", "per_second", case)))
+    return table.text()
+
+
+BLOCKS: dict[str, Callable[[Rows], str]] = {
+    block.__name__: block for block in (readme, peers, thousands, large, search, steady, allocation, tcp, sweep)}
