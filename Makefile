@@ -187,8 +187,9 @@ explore: build ## search for schedules that break the protocols (SCHEDULES=10000
 	$(BUILD)/conclave explore scenarios/consensus/$$file.yaml --schedules $(SCHEDULES) --jobs $(JOBS) --out $(BUILD)/found_$$file.yaml "$$@" || exit 1; done
 
 bugs: MUTANTS := ON
-bugs: build ## the benchmark of `explore`: known bugs beside `swarm`; rewrites its tables in docs/validation.md (hours; ARGS=--help)
-	@/usr/bin/python3 analysis/search_times.py --build $(BUILD) --write docs/validation.md $(ARGS)
+bugs: build ## the benchmark of `explore`: known bugs beside `swarm`; rewrites docs/validation/bug-tables.md (hours; ARGS=--help)
+	@/usr/bin/python3 analysis/search_times.py --build $(BUILD) --write docs/validation/bug-tables.md $(ARGS)
+	@/usr/bin/python3 -B tests/docs/pages.py $(BUILD)/conclave --update docs/validation.md
 
 RUNS ?= 20000
 chaos: TARGET := --target conclave_unit
@@ -199,7 +200,7 @@ chaos: build ## random adversaries against each consensus protocol and the deliv
 	xargs -n 2 -P $(JOBS) sh -c 'CHAOS_FIRST=$$0 CHAOS_SEEDS='$$per' nice $(BUILD)/tests/conclave_unit --test-case="$$1" || exit 255'
 
 published: TARGET := --target conclave
-published: build ## the published figures of HotStuff and PBFT beside ours (docs/validation.md)
+published: build ## the published figures of HotStuff and PBFT beside ours (docs/validation/consensus-measurements.md)
 	@/usr/bin/python3 analysis/published.py --program $(BUILD)/conclave
 
 check: CMAKE_FLAGS += $(STRICT)

@@ -1,6 +1,6 @@
 """The benchmark of `conclave explore`: the schedules that it needs for each known bug, beside the seeds that `swarm` needs.
 
-    python3 analysis/search_times.py --build build --write docs/validation.md
+    python3 analysis/search_times.py --build build --write docs/validation/bug-tables.md
 
 Each part is a table in Markdown. Times are CPU times and include shrinking and the confirming run. The exit code is 1 if a
 repaired protocol raises an alarm, or the unmutated program fails a mutant's counterexample.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints the JSON file of closed_forms.py as a Markdown table, for docs/validation.md.
+"""Prints the JSON file of closed_forms.py as a Markdown table, for docs/validation/delivery.md.
 
 usage: table_closed_forms.py CLOSED_FORMS.json
 """

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Compares GossipSub with Waku's study of 1,000 nodes, and prints the table of docs/validation.md.
+"""Compares GossipSub with Waku's study of 1,000 nodes, and prints the table of docs/validation/gossipsub.md.
 
     python3 analysis/waku.py --program build/conclave
 """

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares the dissemination layers with known answers, and prints the table of docs/validation.md.
+"""Compares the dissemination layers with known answers, and prints the table of docs/validation/gossip.md.
 
     tests/cli/gossip_known_answers.py PROGRAM [MESSAGES]
 

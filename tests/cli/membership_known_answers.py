@@ -1,4 +1,4 @@
-"""Compares SWIM on the real engine with its known answers, and prints the table of docs/validation.md.
+"""Compares SWIM on the real engine with its known answers, and prints the table of docs/validation/membership.md.
 
 CONCLAVE=build/conclave python3 tests/cli/membership_known_answers.py
 """

@@ -1,4 +1,4 @@
-"""Providers and callers against derived answers. Run by itself, it prints the table of docs/validation.md."""
+"""Providers and callers against derived answers. Run by itself, it prints the table of docs/validation/language-models.md."""
 
 import collections
 import math

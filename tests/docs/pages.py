@@ -26,7 +26,9 @@ PROTOCOL_TUTORIAL = PROJECT / "docs/tutorial-protocol.md"  # compiles against th
 
 
 def all_pages() -> list[pathlib.Path]:
-    return sorted([*PROJECT.glob("*.md"), *PROJECT.glob("docs/**/*.md"), *PROJECT.glob("platforms/*.md")])
+    """The pages of a folder come before the page of the same name, which may summarise them."""
+    patterns = ("*.md", "docs/**/*.md", "platforms/*.md", "tests/envelope/*.md")
+    return sorted(page for pattern in patterns for page in PROJECT.glob(pattern))
 
 
 def marked_pages() -> list[pathlib.Path]:

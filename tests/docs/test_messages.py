@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Runs doctest cases and prints their MESSAGE lines as a fenced block, for docs/validation.md.
+"""Runs doctest cases and prints their MESSAGE lines as a fenced block, for docs/validation/.
 
 usage: test_messages.py TEST_BINARY FILTER
 """

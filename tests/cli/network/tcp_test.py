@@ -89,7 +89,7 @@ class Window(TcpTest):
 
 
 class Linux(TcpTest):
-    """Mixed traffic, against measurements of Linux with Cubic (docs/validation.md)."""
+    """Mixed traffic, against measurements of Linux with Cubic (docs/validation/tcp.md)."""
 
     def latencies_ms(self, platform, agents, network=None):
         """Of each sender's messages, in their order."""

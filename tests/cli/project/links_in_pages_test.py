@@ -48,8 +48,8 @@ class Manual(unittest.TestCase):
         self.assertEqual([], [page.name for page in PROJECT.glob("docs/*.md") if page not in listed])
 
     def test_indexes_list_every_page_of_their_folder(self):
-        for folder in (PROJECT / "docs/reference", PROJECT / "docs/decisions"):
-            index = folder / "README.md"
+        indexes = {PROJECT / "docs" / name: PROJECT / "docs" / name / "README.md" for name in ("reference", "decisions")}
+        for folder, index in (indexes | {PROJECT / "docs/validation": PROJECT / "docs/validation.md"}).items():
             listed = {index, *(file for file, _ in links(index))}
             self.assertEqual([], [page.name for page in folder.glob("*.md") if page not in listed])
 
