@@ -1,5 +1,5 @@
-// The scenario reference in Markdown, generated from the declared options. docs/scenarios.md and docs/reference/ each
-// hold one part.
+// The scenario reference in Markdown, generated from the declared options. Each page in docs/reference/options/
+// holds one part.
 #pragma once
 
 #include <string>

@@ -51,7 +51,7 @@ class Manual(unittest.TestCase):
         indexes = {PROJECT / "docs" / name: PROJECT / "docs" / name / "README.md" for name in ("reference", "decisions")}
         for folder, index in (indexes | {PROJECT / "docs/validation": PROJECT / "docs/validation.md"}).items():
             listed = {index, *(file for file, _ in links(index))}
-            self.assertEqual([], [page.name for page in folder.glob("*.md") if page not in listed])
+            self.assertEqual([], [page.name for page in folder.rglob("*.md") if page not in listed])
 
     def test_named_source_files_exist(self):
         files = [str(file) for folder in ("src", "tests", "analysis", "docs") for file in (PROJECT / folder).rglob("*.*")]

@@ -11,20 +11,20 @@ class Reference(CliTest):
     def test_every_component_is_in_the_part_of_its_family(self):
         components = json.loads(self.expect(OK, self.conclave("list", "--json")).stdout)
         whole = self.expect(OK, self.conclave("explain", "--all")).stdout
-        pages = [PROJECT / "docs/scenarios.md", *PROJECT.glob("docs/reference/*.md")]
+        pages = PROJECT.glob("docs/reference/options/*.md")
         stored = "".join(page.read_text(encoding="utf-8") for page in pages)
         for family in {component["family"] for component in components} | {"scenario"}:
             with self.subTest(family):
                 part = self.expect(OK, self.conclave("explain", "--reference", family)).stdout
                 self.assertTrue(part in whole, "`explain --all` lacks this part")
-                self.assertTrue(f"conclave explain --reference {family} -->" in stored, "docs/reference needs a page for it")
+                self.assertTrue(f"conclave explain --reference {family} -->" in stored, "docs/reference/options needs a page for it")
                 if family != "scenario":
                     self.assertCountEqual([each["name"] for each in components if each["family"] == family],
                                           re.findall(r"^### (\w+)$", part, re.MULTILINE))
 
     def test_every_checker_is_in_a_table_of_the_guide(self):
         rows = [line for page in PROJECT.glob("docs/*.md") for line in page.read_text(encoding="utf-8").splitlines()
-                if line.startswith("| ") and page.name not in ("scenarios.md", "validation.md", "performance.md")]
+                if line.startswith("| ") and page.name not in ("validation.md", "performance.md")]
         named = {name for row in rows for cell in row.split("|")[1:3] for name in re.findall(r"`(\w+)`", cell)}
         components = json.loads(self.expect(OK, self.conclave("list", "--json")).stdout)
         self.assertEqual([], [each["name"] for each in components if each["kind"] == "checker" and each["name"] not in named])
