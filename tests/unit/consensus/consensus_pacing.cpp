@@ -12,8 +12,8 @@
 namespace conclave {
 namespace {
 
-constexpr Time pacing_time(std::int64_t milliseconds) {
-  return kStartOfRun + std::chrono::milliseconds(milliseconds);
+constexpr Time pacing_time(std::int64_t time_ms) {
+  return kStartOfRun + std::chrono::milliseconds(time_ms);
 }
 
 ClientRequestPtr request_of_size(std::uint32_t bytes, std::uint32_t client = 9) {
