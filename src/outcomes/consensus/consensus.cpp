@@ -64,11 +64,12 @@ class ConsensusOutcome final : public StreamedOutcome {
       : roster_(facts.roster), workload_(facts), diagnosis_(facts, workload_.timeline()), timers_(facts) {}
 
   EventKinds interests() const override {
-    return RequestLedger::kInterests | (timers_.needs_timer_events() ? EventKinds{EventKind::timer} : EventKinds{});
+    return RequestLedger::kInterests | EventKinds{EventKind::dropped} |
+           (timers_.needs_timer_events() ? EventKinds{EventKind::timer} : EventKinds{});
   }
 
   void observe(const Event& event) override {
-    if (event.kind == EventKind::timer) return timers_.observe(event);
+    if (event.kind == EventKind::timer || event.kind == EventKind::dropped) return timers_.observe(event);
     workload_.observe(event);
     if (event.kind != EventKind::emitted) return;
     const Record& record = *event.record;

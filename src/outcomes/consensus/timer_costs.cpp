@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/fault_events.hpp"
 #include "core/units.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
@@ -44,6 +45,13 @@ bool TimerCosts::needs_timer_events() const {
 }
 
 void TimerCosts::observe(const Event& event) {
+  if (event.kind == EventKind::dropped) {
+    const auto reason = static_cast<DropReason>(event.amount);
+    if (reason == DropReason::partition || reason == DropReason::link_off) cut_at_ = event.time;
+    disturbed_ = true;
+    return;
+  }
+  if (event.kind == EventKind::emitted && event.record->as<FaultInjected>()) disturbed_ = true;
   if (!roster_.truthful(event.agent)) return;
   GroupCosts& costs = std::prev(groups_.upper_bound(event.agent))->second;
   if (event.kind == EventKind::emitted) return on_emitted(event, costs);
@@ -81,9 +89,26 @@ void TimerCosts::charge(Cost& cost, const GroupCosts& costs, Time now) const {
   cost.expiries++;
   const Time stalled_since = std::max(costs.progressed_at, open_since_);
   if (!open_ || now == stalled_since || now - stalled_since < cost.length / 2) return;
-  cost.stalls += cost.charged_until <= stalled_since ? 1 : 0;
-  cost.waited += now - std::max(stalled_since, cost.charged_until);
-  cost.charged_until = now;
+  if (cost.stalls.empty() || cost.stalls.back().charged.until <= stalled_since)
+    cost.stalls.push_back({.charged = {stalled_since, stalled_since}});
+  Stall& stall = cost.stalls.back();
+  cost.waited += now - std::exchange(stall.charged.until, now);
+  stall.cut = cut_at_ > stalled_since;
+}
+
+bool TimerCosts::GroupCosts::is_retry(std::string_view option) const {
+  return retry != nullptr && option == retry->option;
+}
+
+bool TimerCosts::overlaps_leader_timeout(TimeWindow window) const {
+  for (const auto& [first, costs] : groups_)
+    for (const auto& [option, cost] : costs.by_option) {
+      if (costs.is_retry(option)) continue;
+      const auto next = std::ranges::partition_point(
+          cost.stalls, [&](const Stall& stall) { return stall.charged.until <= window.from; });
+      if (next != cost.stalls.end() && next->charged.from < window.until) return true;
+    }
+  return false;
 }
 
 nlohmann::ordered_json TimerCosts::value() const {
@@ -94,7 +119,7 @@ nlohmann::ordered_json TimerCosts::value() const {
       nlohmann::ordered_json entry{{"option", timer_path(*costs.group, option)}};
       if (cost.length > Duration::zero()) entry["value_ns"] = cost.length.count();
       entry["expiries"] = cost.expiries;
-      entry["stalls"] = cost.stalls;
+      entry["stalls"] = cost.stalls.size();
       entry["waited_ns"] = cost.waited.count();
       all.push_back(std::move(entry));
     }
@@ -103,19 +128,27 @@ nlohmann::ordered_json TimerCosts::value() const {
 
 std::optional<Advisory> TimerCosts::note(Time end) const {
   const Duration busy = busy_ + (open_ ? end - open_since_ : Duration::zero());
-  // Agents retransmit in vain while they wait for a leader's timeout, so that one is named first.
   for (const bool of_retries : {false, true})
     for (const auto& [first, costs] : groups_)
       for (const auto& [option, cost] : costs.by_option) {
-        if (of_retries != (costs.retry && option == costs.retry->option) || cost.stalls < kStallsForNote) continue;
-        const double percent = 100 * static_cast<double>(cost.waited.count()) / static_cast<double>(busy.count());
+        // Agents retransmit in vain if nothing is missing, and while they wait for a leader's timeout.
+        if (of_retries != costs.is_retry(option) || (of_retries && !disturbed_)) continue;
+        std::uint64_t stalls = 0;
+        Duration waited{};
+        for (const Stall& stall : cost.stalls) {
+          if (stall.cut || (of_retries && overlaps_leader_timeout(stall.charged))) continue;
+          stalls++;
+          waited += stall.charged.until - stall.charged.from;
+        }
+        if (stalls < kStallsForNote) continue;
+        const double percent = 100 * static_cast<double>(waited.count()) / static_cast<double>(busy.count());
         if (percent < kStalledPercentForNote) continue;
         const std::string path = timer_path(*costs.group, option);
         return Advisory("costly_timer",
                         fmt::format("requests waited {} times for `{}`, {} in all, which is {:.0f}% of the time in "
                                     "which any was open; the results depend on this timer",
-                                    cost.stalls, path, rounded(cost.waited), percent),
-                        {{"option", path}, {"stalls", cost.stalls}, {"waited_ns", cost.waited}, {"busy_ns", busy}});
+                                    stalls, path, rounded(waited), percent),
+                        {{"option", path}, {"stalls", stalls}, {"waited_ns", waited}, {"busy_ns", busy}});
       }
   return std::nullopt;
 }

@@ -3,6 +3,7 @@
 // A group stalls while requests are open and it makes no progress: replicas execute no new slot, or clients get no
 // result. A timer is charged with a stall up to its last expiry in it, if the stall had lasted for half the timer by
 // then. Shorter gaps show that only some agent was waiting. Several timers can be charged with the same stall.
+// An expiry need not have ended the stall, so the note leaves out the stalls that have another explanation.
 #pragma once
 
 #include <cstdint>
@@ -16,6 +17,7 @@
 #include "core/advisory.hpp"
 #include "core/checker.hpp"
 #include "core/event.hpp"
+#include "core/time_window.hpp"
 
 namespace conclave {
 
@@ -27,7 +29,7 @@ class TimerCosts {
 
   /// False if no group has a timer that it could count, so that timer events need not be built.
   bool needs_timer_events() const;
-  /// Takes the timer events and the emitted ones of all agents.
+  /// Takes the `timer`, `dropped` and `emitted` events of all agents.
   void observe(const Event& event);
   /// Whether any request is open from now on.
   void set_open(bool open, Time now);
@@ -37,12 +39,15 @@ class TimerCosts {
   std::optional<Advisory> note(Time end) const;
 
  private:
+  struct Stall {
+    TimeWindow charged;  ///< from its start to the timer's last expiry in it
+    bool cut = false;    ///< a partition or link outage dropped a message meanwhile
+  };
   struct Cost {
     Duration length{};  ///< of the timer before any backoff
     std::uint64_t expiries = 0;
-    std::uint64_t stalls = 0;
     Duration waited{};
-    Time charged_until{};
+    std::vector<Stall> stalls{};  ///< in the order of time
   };
   struct GroupCosts {
     const Group* group = nullptr;
@@ -50,16 +55,21 @@ class TimerCosts {
     std::uint64_t executed = 0;  ///< the highest slot
     Time progressed_at{};
     std::map<std::string, Cost, std::less<>> by_option{};
+
+    bool is_retry(std::string_view option) const;
   };
 
   void on_emitted(const Event& event, GroupCosts& costs);
   Cost& cost_of(GroupCosts& costs, std::string_view option) const;
   void charge(Cost& cost, const GroupCosts& costs, Time now) const;
+  bool overlaps_leader_timeout(TimeWindow window) const;
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
   std::map<AgentId, GroupCosts> groups_;  ///< by their first agent
   std::vector<Time> executed_at_;         ///< by agent
+  bool disturbed_ = false;                ///< a message was dropped, or a fault has acted on an agent
+  Time cut_at_{};                         ///< when a partition or link outage last dropped a message
   bool open_ = false;
   Time open_since_{};
   Duration busy_{};  ///< the time with open requests before `open_since_`

@@ -153,13 +153,16 @@ std::int64_t peak_utilisation(const std::vector<Clients>& all) {
   return std::min(percent, kUtilisationPercentMax);
 }
 
-std::uint32_t sessions_for(const Clients& clients, const Group& replicas) {
+std::uint32_t sessions_for(const Clients& clients, const Deployment& deployment, const Group& replicas) {
   constexpr std::uint64_t kSessionsMin = 8;  // few arrivals vary by more than three standard deviations
   constexpr Duration kPlainTimeout = std::chrono::seconds(1);
   if (!clients.open_loop) return 1;
   // A faulty leader that rotates stalls the group in each turn. Only full batches drain the backlog between the turns.
   const ReplicaTraits& traits = replica_traits(replicas);
-  const bool stalls_recur = traits.rotates_leader && !traits.every_replica_proposes;
+  const bool stalls_recur =
+      traits.every_replica_proposes
+          ? !configured_option<bool>(deployment.estimate, replicas, "skip_absent_leaders").value_or(true)
+          : traits.rotates_leader;
   const Duration open_for = clients.latency + (stalls_recur ? kPlainTimeout : Duration::zero());
   const std::uint64_t needed = std::max(clients.offered->most_for_one_agent(open_for), kSessionsMin);
   // More than keep the leader busy for twice that time would only move the queue from the clients to the leader.
@@ -179,7 +182,7 @@ std::vector<Clients> all_clients(const Deployment& deployment, const Group& repl
   for (Clients& clients : all) {
     const Duration loaded = loaded_latency(deployment, replicas, clients.idle_latency, busy);
     clients.latency = std::min(2 * loaded + kAllowance, kLongestDuration);
-    const std::uint64_t each = clients.outstanding ? *clients.outstanding : sessions_for(clients, replicas);
+    const std::uint64_t each = clients.outstanding ? *clients.outstanding : sessions_for(clients, deployment, replicas);
     clients.sessions = std::min(each * clients.group->agents.count, clients.path.senders.requests);
   }
   return all;
@@ -308,7 +311,7 @@ ClientLoad load_for_timers(const Deployment& deployment, const Derivation& deriv
 
 std::uint32_t default_sessions(const Deployment& deployment, const Group& replicas) {
   for (const Clients& clients : all_clients(deployment, replicas))
-    if (clients.group->name == deployment.group.name) return sessions_for(clients, replicas);
+    if (clients.group->name == deployment.group.name) return sessions_for(clients, deployment, replicas);
   return 1;
 }
 

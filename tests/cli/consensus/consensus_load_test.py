@@ -85,6 +85,36 @@ class Costs(ConsensusTest):
         self.assertAlmostEqual(4, timeout["waited_ns"] / 1e9, delta=0.05)
         self.assertIn("waited 4 times for `agents.replica.simplex.timeout`", " ".join(result["notes"]))
 
+    def blamed(self, content):
+        return re.findall(r"times for `agents\.\w+\.\w+\.(\w+)`", " ".join(self.complete(content)["notes"]))
+
+    def test_a_retry_timer_is_named_only_if_something_was_missing(self):
+        content = scenario("pbft", 4, {"requests": 10, "every": "1s"}, star={"latency": "50ms"}, options={"resend": "80ms"},
+                           client={"retry": "200ms"})
+        self.assertEqual([], self.blamed(content))
+        loss = {"link": "loss", "probability": "20%"}
+        self.assertEqual(["resend"], self.blamed(scenario("pbft", 4, {"requests": 20, "every": "1s"}, faults=[loss],
+                                                          options={"view_timeout": "1min"})))
+
+    def test_the_wait_for_a_view_change_is_not_blamed_on_retransmission(self):
+        equivocate = {"behaviour": "equivocate", "agents": "replica[0]", "from": "10s"}
+        content = scenario("pbft", 4, {"requests": 300, "every": "100ms"}, client={"outstanding": 50}, faults=[equivocate], seed=7)
+        self.assertGreaterEqual(timers(self.complete(content))["resend"]["stalls"], 3)
+        self.assertEqual([], self.blamed(content))
+
+    def test_the_wait_for_the_end_of_a_partition_is_not_blamed_on_a_timer(self):
+        splits = [{"link": "partition", "between": ["replica[0..1]", "replica[2..3]"], "at": f"{at}s", "lasts": "4s"}
+                  for at in (3, 11, 19)]
+        for protocol in ("raft", "simplex"):
+            with self.subTest(protocol):
+                self.assertEqual([], self.blamed(scenario(protocol, 4, {"requests": 25, "every": "1s"}, faults=splits)))
+
+    def test_sessions_do_not_decide_the_cost_of_waiting_for_a_crashed_leader_of_mysticeti(self):
+        options = {"skip_absent_leaders": False}
+        results = [self.simulate(loaded("mysticeti", 0.01, n=7, options=options, faults=[CRASH], client=client))
+                   for client in ({}, {"outstanding": 1000})]
+        self.assertLess(latency(results[0], "p50"), 2 * latency(results[1], "p50"))
+
     def test_the_timers_of_layers_and_disks_are_not_counted(self):
         content = scenario("pbft", 4, {"requests": 200, "every": "10ms"})
         content["agents"][0]["disk"] = {"sync": "1ms"}
