@@ -110,9 +110,9 @@ class Costs(ConsensusTest):
                 self.assertEqual([], self.blamed(scenario(protocol, 4, {"requests": 25, "every": "1s"}, faults=splits)))
 
     def test_sessions_do_not_decide_the_cost_of_waiting_for_a_crashed_leader_of_mysticeti(self):
-        options = {"skip_absent_leaders": False}
-        results = [self.simulate(loaded("mysticeti", 0.01, n=7, options=options, faults=[CRASH], client=client))
-                   for client in ({}, {"outstanding": 1000})]
+        workload = {"arrivals": "poisson", "every": "100ms", "duration": "20s"}
+        results = [self.simulate(scenario("mysticeti", 7, workload, options={"skip_absent_leaders": False}, client=client,
+                                          star={"latency": "10ms"}, faults=[CRASH])) for client in ({}, {"outstanding": 1000})]
         self.assertLess(latency(results[0], "p50"), 2 * latency(results[1], "p50"))
 
     def test_the_timers_of_layers_and_disks_are_not_counted(self):
