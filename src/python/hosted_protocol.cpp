@@ -26,7 +26,7 @@ class HostedProtocol final : public Protocol {
                     .out = &out,
                     .family_state = &family_state_,
                     .model_calls = model_calls_.get()};
-    if (!model_calls_ || !model_calls_->caller().handle(view, input, out))
+    if (!model_calls_ || !model_calls_->handle(view, input, out))
       instance_.run(context, [&](const Object& self) { handle(self, input, context); });
     if (!model_calls_) return;
     while (const std::optional<ConversationResult> result = model_calls_->caller().take_result())

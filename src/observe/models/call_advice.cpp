@@ -7,6 +7,7 @@
 
 #include "core/group_stack.hpp"
 #include "core/reporting.hpp"
+#include "core/wording.hpp"
 #include "observe/models/providers.hpp"
 #include "words/models/events.hpp"
 
@@ -48,8 +49,8 @@ class CallAdvice final : public WarningSource {
     }
     if (truncated_ > 0)
       found.note("truncated_replies",
-                 fmt::format("`max_tokens` ended {} replies early; their answers are as accurate as whole ones here",
-                             truncated_),
+                 fmt::format("`max_tokens` ended {} early; their answers are as accurate as whole ones here",
+                             counted(truncated_, "reply", "replies")),
                  {{"calls", truncated_}});
     return found;
   }

@@ -22,6 +22,7 @@ bool ResultCount::observe(const Event& event) {
     add_result(wanted->task);
   } else if (const auto* done = event.record->as<TaskCompleted>(); done && close(event.agent, done->task)) {
     remove_result(done->task);
+    has_plain_completion_ = true;
   } else if (const auto* accepted = event.record->as<ResultAccepted>();
              accepted && close(event.agent, accepted->task)) {
     (key_.is_right(*accepted) ? correct_ : wrong_)++;

@@ -32,12 +32,12 @@ class ResultCount {
   std::uint64_t correct() const { return correct_; }
   std::uint64_t wrong() const { return wrong_; }
   /// Abandoned, or unfinished.
-  std::uint64_t undecided() const { return abandoned_ + unfinished_; }
-  std::uint64_t unfinished() const { return unfinished_; }
+  std::uint64_t undecided() const { return seeks_answers() ? abandoned_ + unfinished_ : 0; }
+  std::uint64_t unfinished() const { return seeks_answers() ? unfinished_ : 0; }
   /// The share of all results that is correct. Requires total() > 0.
   double accuracy() const { return static_cast<double>(correct_) / static_cast<double>(total()); }
   /// Groups with the same workload have the same tasks.
-  std::uint64_t distinct_tasks() const { return results_of_task_.size(); }
+  std::uint64_t distinct_tasks() const { return seeks_answers() ? results_of_task_.size() : 0; }
   /// The 95% interval of the share that `count` results have. The results of one task may all be equal, so it has
   /// Kish's effective sample size, which is distinct_tasks() if all tasks have equally many. Requires total() > 0.
   ShareInterval interval(std::uint64_t count) const {
@@ -45,6 +45,8 @@ class ResultCount {
   }
 
  private:
+  /// False if tasks succeed only without an answer. The failed ones alone would then give an accuracy of 0.
+  bool seeks_answers() const { return !has_plain_completion_ || correct_ + wrong_ > 0; }
   void add_result(TaskKey task);
   void remove_result(TaskKey task);
   bool close(AgentId owner, TaskKey task);
@@ -59,6 +61,7 @@ class ResultCount {
   std::uint64_t wrong_ = 0;
   std::uint64_t abandoned_ = 0;
   std::uint64_t unfinished_ = 0;
+  bool has_plain_completion_ = false;
 };
 
 }  // namespace conclave

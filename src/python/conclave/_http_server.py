@@ -40,18 +40,20 @@ class RequestParser:
         self._head: Request | None = None
         self._chunks = bytearray()
         self._in_trailer = False
+        self.awaits_continue = False  # the client sends the body only after the status 100
 
     def next(self) -> Request | None:
         """Removes a request from the buffer, if it is complete. Raises MalformedRequest."""
         if self._head is None and (text := self._take_until(2 * _LINE_END)) is not None:
             self._head = _parse_head(text)
+            self.awaits_continue = self._head.headers.get("expect", "").lower() == "100-continue"
         if self._head is None:
             return None
         chunked = self._head.headers.get("transfer-encoding", "").lower() == "chunked"
         body = self._take_chunks() if chunked else self._take(_length(self._head.headers.get("content-length", "0"), 10))
         if body is None:
             return None
-        request, self._head = self._head._replace(body=body), None
+        request, self._head, self.awaits_continue = self._head._replace(body=body), None, False
         return request
 
     def _take(self, size: int) -> bytes | None:
@@ -135,6 +137,9 @@ class HttpConnection(asyncio.Protocol):
         try:
             if request := self._parser.next():
                 self._task = self._spawn(self._answer(request))
+            elif self._parser.awaits_continue:
+                self._parser.awaits_continue = False
+                self._transport.write(b"HTTP/1.1 100 Continue" + 2 * _LINE_END)
         except MalformedRequest as error:
             self._send(Response(400, str(error).encode(), {"Content-Type": "text/plain"}), closes=True)
 

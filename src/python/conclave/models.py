@@ -21,6 +21,7 @@ TURNS_MAX = 100_000
 BUDGET_MAX = 10_000_000
 _PICOS = 10**12  # in one unit of money
 _KEY_MAX = 2**64 - 1
+_AGENT_MAX = 2**31 - 1
 _KEYWORDS = frozenset(("input_tokens", "output_tokens", "cached_tokens", "turns", "growth", "kind", "budget", "context_tokens",
                        "model", "key", "inputs", "sample", "account", "purpose", "max_tokens"))
 _UNNAMED = 2**32  # above every rank, so that tasks without a request have keys of their own
@@ -72,9 +73,14 @@ class Review(NamedTuple):
 
 
 class Account(NamedTuple):
-    """A budget that the providers keep for all calls that name it, from any agent. `key` is above 0."""
+    """One budget for all calls that name it, from any agent and to any provider. `key` is above 0.
+
+    `keeper` is the ModelAgent from which each call first claims its cost. By default it is the run's first one; if all can call
+    only one provider agent, that provider keeps the account.
+    """
     key: int
     limit: float
+    keeper: int | None = None
 
 
 class ModelError(Exception):
@@ -164,6 +170,7 @@ class _Request(NamedTuple):
     inputs: list[tuple[int, int]]
     purpose: str
     max_tokens: int | None
+    account_keeper: int | None
     part_of: tuple[int, int] | None = None  # the owner and the key of the task that bears the cost
     context: tuple[Any, ...] | None = None  # that of the conversation's last reply
     prefixes: Sequence[tuple[int, int]] = ()  # for the provider's cache: keys and token counts
@@ -446,7 +453,8 @@ def _request(task: int, sample: int, reviewed: int | None, request: int, argumen
                     _integer("account.key", account.key, least=1) if account else 0,
                     (_money("account.limit", account.limit) if account else None) or 0, text("model") or "", text("key") or "",
                     [_task_and_answer("inputs", each) for each in given.get("inputs", ())], text("purpose") or "work",
-                    count("max_tokens", 1))
+                    count("max_tokens", 1),
+                    _integer("account.keeper", account.keeper, 0, _AGENT_MAX) if account and account.keeper is not None else None)
 
 
 def _failure(ended: _Ended, key: str) -> ModelError:

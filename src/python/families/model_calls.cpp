@@ -81,8 +81,16 @@ void ModelAgentOptions::check(const Deployment& deployment, const Value& written
 ModelCalls::ModelCalls(const ModelAgentOptions& options, const Deployment& deployment)
     : options_(options),
       caller_(options.caller, deployment),
+      keepers_(deployment),
       first_provider_(provider_options(deployment.estimate, *deployment.roster.find(options.caller.provider))),
       request_tokens_(offered_tokens(deployment.estimate, deployment.group.agents, deployment.self)) {}
+
+bool ModelCalls::handle(const View& view, const Input& input, Outbox& out) {
+  const auto* message = std::get_if<Message>(&input);
+  const auto* claim = message ? message->body->as<BudgetClaim>() : nullptr;
+  if (claim) accounts_.on_claim(message->from, *claim, out);
+  return claim || caller_.handle(view, input, out);
+}
 
 CallPlan ModelCalls::plan_of(const Object& request) const {
   CallPlan plan = options_.calls;
@@ -140,6 +148,8 @@ void ModelCalls::begin(const View& view, std::uint64_t key, const Object& reques
     conversation.part_of = {whole->at(0).as<AgentId>(), whole->at(1).as<std::uint64_t>()};
   if (const auto context = call_argument<std::vector<Object>>(request, "context"))
     conversation.context = context_from_python(*context);
+  if (conversation.account.key != 0)
+    conversation.account_keeper = keepers_.keeper(call_argument<AgentId>(request, "account_keeper"), view.roster);
   check(conversation);
   caller_.begin(view, key, std::move(conversation), out);
 }

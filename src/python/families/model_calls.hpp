@@ -5,7 +5,9 @@
 #include <optional>
 #include <span>
 
+#include "protocols/models/caller/budget_keeper.hpp"
 #include "protocols/models/caller/model_caller.hpp"
+#include "python/families/account_keepers.hpp"
 #include "python/families/model_agent_options.hpp"
 #include "python/object.hpp"
 
@@ -17,6 +19,8 @@ class ModelCalls {
   ModelCalls(const ModelAgentOptions& options, const Deployment& deployment);
 
   ModelCaller& caller() { return caller_; }
+  /// Returns true if the input was for the caller, or a claim on an account that this agent keeps.
+  bool handle(const View& view, const Input& input, Outbox& out);
   /// `request` is a `conclave.models._Request`. Throws UserError for a call that no provider could serve.
   void begin(const View& view, std::uint64_t key, const Object& request, Outbox& out);
   /// Gives a result to the agent, which continues the task that waits for it.
@@ -35,6 +39,8 @@ class ModelCalls {
 
   const ModelAgentOptions& options_;
   ModelCaller caller_;
+  AccountKeepers keepers_;
+  BudgetKeeper accounts_;
   std::optional<ProviderOptions> first_provider_;
   std::span<const RecordedTokens> request_tokens_;
 };

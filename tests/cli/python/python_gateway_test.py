@@ -201,6 +201,20 @@ class Replies(GatewayTest):
                           "404 404 small"], notes)
         self.assertIn("has no model `large`: expected one of small", (self.folder / "run/verdict.json").read_text())
 
+    def test_a_client_that_waits_for_the_status_100_gets_it(self):
+        notes = self.main(r"""
+            head = "GET /v1/models HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 2\r\nConnection: close\r\n\r\n"
+            self.note([status for status, _ in await exchange(self, head, "{", "}")])
+            """)
+        self.assertEqual(["[100, 200]"], notes)
+
+    def test_a_compressed_body_is_rejected_as_such(self):
+        notes = self.main(r"""
+            (status, text), = await exchange(self, "POST /v1/chat/completions HTTP/1.0\r\nContent-Encoding: gzip\r\n\r\n")
+            self.note(status, "without compression" in text)
+            """)
+        self.assertEqual(["400 True"], notes)
+
     def test_chunks_pipelining_and_malformed_requests(self):
         notes = self.main(r"""
             text = json.dumps({"model": "small", "messages": [user("hi")]})

@@ -13,10 +13,10 @@ IMPORTS = "from conclave.models import *\n\n"
 
 
 def scenario(options=None, protocol="mine", count=1, workload=None, model=None, more_models=(), faults=(),
-             checks=("model_accounting",), **provider):
+             checks=("model_accounting",), providers=1, **provider):
     return json.dumps({
         "seed": 1, "python": ["mine.py"], "platform": {"star": {"hosts": 4, "latency": "1ms"}}, "stop_at": "1h",
-        "agents": [{"group": "provider", "count": 1, "stack": ["model_provider"],
+        "agents": [{"group": "provider", "count": providers, "stack": ["model_provider"],
                     "model_provider": {"models": [{**MODEL, **(model or {})}, *more_models], **provider}},
                    {"group": "user", "count": count, "stack": [protocol], protocol: {"calls": CALLS, **(options or {})},
                     **({"workload": workload} if workload else {})}],
@@ -102,6 +102,26 @@ class Calls(ModelsTest):
                     """, options, **settings)
                 self.assertEqual([expected], self.notes())
 
+    def test_an_account_is_one_budget_for_all_providers(self):
+        crash = [{"behaviour": "crash", "agents": "user[0]", "at": "0s"}]
+        for keeper, faults in (("None", []), ("self.peers[1]", crash)):
+            with self.subTest(keeper):
+                self.main(f"""
+                    account = Account(7, 0.021, {keeper})
+                    await asyncio.gather(*(self.call(account=account) for _ in range(20)), return_exceptions=True)
+                    """, count=2, providers=3, faults=faults, checks=["model_accounting", "model_budgets"])
+                self.assertEqual(0.02, self.simulate()["outcome"]["models"]["cost"])
+
+    def test_the_keeper_of_an_account_is_a_model_agent(self):
+        self.main("""
+            try:
+                await self.call(account=Account(7, 1, self.group("provider")[0]))
+            except ValueError as error:
+                self.note(error)
+            await self.call()
+            """)
+        self.assertEqual(["account.keeper: expected an agent that is a ModelAgent, found provider[0]"], self.notes())
+
     def test_a_conversation_grows_and_keeps_its_budget(self):
         self.main("""
             chat = self.conversation(budget=0.0045)
@@ -166,6 +186,18 @@ class Tasks(ModelsTest):
         self.agent(self.TOOL_LOOP, {"caller": {"retries": 0}}, workload={"requests": 10, "every": "1s"}, limits={"requests": 5})
         work = self.simulate("--strict", code=CHECK_FAILED)["work"]["model_requests"]
         self.assertEqual((0, 10), (work["completed"], work["failed"]))
+
+    def test_tasks_without_answers_have_no_accuracy_even_if_some_fail(self):
+        for end, expected in (("self.complete(task)", (0, None)), ("self.accept(reply)", (4, 0.75))):
+            with self.subTest(end):
+                self.agent(f"""
+                    async def on_request(self, number, payload_bytes):
+                        task = self.begin_task(number)
+                        reply = await self.call(task)
+                        self.abandon(task, "no luck") if number == 1 else {end}
+                    """, workload={"requests": 4, "every": "1s"})
+                answers = self.simulate()["outcome"]["models"]["answers"]
+                self.assertEqual(expected, (answers["results"], answers["accuracy"]))
 
     def test_a_task_pays_for_its_parts_and_for_the_unnamed_calls_of_its_coroutine(self):
         self.agent("""
