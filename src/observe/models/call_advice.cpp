@@ -49,7 +49,7 @@ class CallAdvice final : public WarningSource {
     }
     if (truncated_ > 0)
       found.note("truncated_replies",
-                 fmt::format("`max_tokens` ended {} early; their answers are as accurate as whole ones here",
+                 fmt::format("`max_tokens` ended {} early; such answers are as accurate as whole ones here",
                              counted(truncated_, "reply", "replies")),
                  {{"calls", truncated_}});
     return found;

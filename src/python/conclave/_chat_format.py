@@ -15,7 +15,7 @@ class InvalidRequest(Exception):
 
     def __init__(self, text: str, parameter: str | None = None, status: int = 400, code: str | None = None) -> None:
         super().__init__(text)
-        self.summary = text if status == 404 else f"`{parameter}` is invalid" if parameter else "the body is no JSON object"
+        self.summary = text if status != 400 else f"`{parameter}` is invalid" if parameter else "the body is no JSON object"
         self.response = _error(status, "invalid_request_error", code, text, parameter)
 
 

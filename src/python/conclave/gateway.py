@@ -112,7 +112,8 @@ class ChatGateway(ModelAgent):
                 raise InvalidRequest(f"unknown request `{request.method} {path[:80]}`: expected `POST /v1/chat/completions` or "
                                      "`GET /v1/models`", status=404, code="unknown_url")
             if (encoding := request.headers.get("content-encoding", "identity")).lower() != "identity":
-                raise InvalidRequest(f"expected a body without compression, found `Content-Encoding: {encoding[:80]}`")
+                raise InvalidRequest(f"expected a body without compression, found `Content-Encoding: {encoding[:80]}`",
+                                     status=415)
             return await self._conclave_complete(parse_request(request.body), part_of)
         except InvalidRequest as error:
             # The client's retries or fallbacks could hide that the scenario does not fit its code.

@@ -205,6 +205,7 @@ class Replies(GatewayTest):
         notes = self.main(r"""
             head = "GET /v1/models HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 2\r\nConnection: close\r\n\r\n"
             self.note([status for status, _ in await exchange(self, head, "{", "}")])
+            await post(self, QUESTION)
             """)
         self.assertEqual(["[100, 200]"], notes)
 
@@ -212,8 +213,9 @@ class Replies(GatewayTest):
         notes = self.main(r"""
             (status, text), = await exchange(self, "POST /v1/chat/completions HTTP/1.0\r\nContent-Encoding: gzip\r\n\r\n")
             self.note(status, "without compression" in text)
+            await post(self, QUESTION)
             """)
-        self.assertEqual(["400 True"], notes)
+        self.assertEqual(["415 True"], notes)
 
     def test_chunks_pipelining_and_malformed_requests(self):
         notes = self.main(r"""
