@@ -11,6 +11,7 @@
 #include "cli/style.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
+#include "core/wording.hpp"
 #include "explorer/exact_counterexample.hpp"
 #include "explorer/exploration.hpp"
 #include "explorer/generators.hpp"
@@ -106,7 +107,8 @@ void print(const Json& report) {
     fmt::print("{} warning: {}\n", style.red("!"), warning.get<std::string>());
   if (!report.contains("found")) return fmt::print("{} nothing found within these bounds\n", style.green("✔"));
   const Json& found = report["found"];
-  fmt::print("\n{} {}: {}\n", style.red("✘"), found["check"].get<std::string>(), found["detail"].get<std::string>());
+  fmt::print("\n{} {}: {}\n", style.red("✘"), found["check"].get<std::string>(),
+             with_singulars(found.value("reworded", found["detail"].get<std::string>())));
   for (std::size_t i = 0; i < found["faults"].size(); i++) {
     fmt::print("    {}\n", found["faults"][i].get<std::string>());
     if (i < found["causes"].size()) fmt::print("      {}\n", found["causes"][i].get<std::string>());

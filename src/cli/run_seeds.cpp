@@ -14,6 +14,7 @@
 #include "cli/style.hpp"
 #include "core/json.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
 #include "run/seed_range.hpp"
@@ -77,7 +78,7 @@ class SeedsPrinter {
       if (shown++ == kFailedSeedsShown) break;
       for (const Json& check : results_.runs[number]["failed"])
         out += fmt::format("  {} {}  {}\n", style.red("✘"), check["name"].get<std::string>(),
-                           check["detail"].get<std::string>());
+                           with_singulars(check.value("reworded", check["detail"].get<std::string>())));
       out += fmt::format("    {}\n", style.dim("reproduce: " + repeat_command(number)));
     }
     if (shown > 0) out += '\n';

@@ -11,6 +11,7 @@
 #include "cli/run_sources.hpp"
 #include "cli/style.hpp"
 #include "core/json.hpp"
+#include "core/wording.hpp"
 #include "explorer/exact_counterexample.hpp"
 #include "explorer/failure_shrinker.hpp"
 #include "process/interrupt.hpp"
@@ -45,7 +46,8 @@ void print(const ShrinkCommand& command, const ShrunkScenario& small) {
                                   {"repeat", reproduce}}));
     return;
   }
-  fmt::print("{} {}: {}\n", Style(colour_allowed(stdout)).red("✘"), small.check, small.detail);
+  fmt::print("{} {}: {}\n", Style(colour_allowed(stdout)).red("✘"), small.check,
+             with_singulars(small.reworded.empty() ? small.detail : small.reworded));
   fmt::print("    faults: {} before, {} after {} runs\n", small.faults_before, small.faults, small.runs);
   for (std::size_t i = 0; i < small.faults; i++) {
     fmt::print("    {}\n", flow_text(small.document.find("faults")->items[i]));

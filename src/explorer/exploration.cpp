@@ -266,9 +266,11 @@ std::optional<bool> confirm(const std::string& text, const std::string& file, co
   if (!answer) return std::nullopt;
   const Json run = parse_json<Json>(*answer);
   const auto& checks = run["checks"];
-  if (std::none_of(checks.begin(), checks.end(),
-                   [&](const Json& check) { return check["name"] == found["check"] && check["verdict"] == "fail"; }))
-    return false;
+  const auto failed = std::find_if(checks.begin(), checks.end(), [&](const Json& check) {
+    return check["name"] == found["check"] && check["verdict"] == "fail";
+  });
+  if (failed == checks.end()) return false;
+  if (failed->contains("reworded")) found["reworded"] = failed->at("reworded");
   if (explains) found["no_return"] = run["no_return"];
   return true;
 }
@@ -405,6 +407,7 @@ std::optional<Json> report_written_failure(const Exploration& exploration, const
   Json& found = report["found"] = {{"check", check},           {"detail", small->detail},   {"deviations", 0},
                                    {"before_shrinking", 0},    {"shrunk", small->complete}, {"generator", nullptr},
                                    {"workload", "as_written"}, {"confirmed", true},         {"held", small->held}};
+  if (!small->reworded.empty()) found["reworded"] = small->reworded;
   describe_file(request, faults_in(small->document), small->causes, found);
   warn_of_unfinished_shrinking(request.out, report);
   return report;

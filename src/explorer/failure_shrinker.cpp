@@ -51,6 +51,7 @@ class FailureShrinker {
     reason_ = reason_of(check_);
     Value small = shrink_document(document, scenario.roster, [this](const auto& all) { return first_that_fails(all); });
     ShrunkScenario shrunk{std::move(small), check_["name"], check_["detail"], fault_count(document)};
+    shrunk.reworded = check_.value("reworded", "");
     shrunk.complete = !control_.should_stop();
     make_faults_exact(shrunk);
     shrunk.faults = fault_count(shrunk.document);
@@ -80,6 +81,7 @@ class FailureShrinker {
     if (confirmed.is_null()) return;
     shrunk.document = std::move(document);
     shrunk.detail = confirmed["detail"];
+    shrunk.reworded = confirmed.value("reworded", "");
     shrunk.causes = exact->causes;
     shrunk.complete = exact->complete;
   }

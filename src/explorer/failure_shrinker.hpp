@@ -34,6 +34,7 @@ struct ShrunkScenario {
   bool complete = true;  ///< no limit ended the shrinking
   std::vector<std::string> causes{};
   nlohmann::ordered_json held{};  ///< see test_robustness()
+  std::string reworded{};         ///< see Verdict
 };
 
 /// `scenario` is the file, loaded with the overrides while `inputs` recorded. The control's progress counts runs. After

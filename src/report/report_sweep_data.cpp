@@ -75,7 +75,7 @@ class SweepTable {
  private:
   static Json result_of(const RunRecord& run) {
     Json checks = Json::array();
-    for (const FailedCheck& check : run.failed_checks) checks.push_back(Json::array({check.name, check.detail}));
+    for (const FailedCheck& check : run.failed_checks) checks.push_back(Json::array({check.name, check.message()}));
     const RunTopics topics(run);
     const auto listed = [](const std::vector<AdvisoryTopic>& all) {
       Json list = Json::array();

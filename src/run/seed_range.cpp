@@ -21,8 +21,11 @@ std::string numbers_of_run(const Scenario& scenario) {
   const nlohmann::json results = report_value(judge_run(scenario, run));
   Json numbers = Json::object(), failed = Json::array();
   for (const std::string& path : number_paths(results)) numbers[path] = *find_number(results, path);
-  for (const auto& check : results.at("checks"))
-    if (check.at("verdict") == "fail") failed.push_back({{"name", check.at("name")}, {"detail", check.at("detail")}});
+  for (const auto& check : results.at("checks")) {
+    if (check.at("verdict") != "fail") continue;
+    failed.push_back({{"name", check.at("name")}, {"detail", check.at("detail")}});
+    if (check.contains("reworded")) failed.back()["reworded"] = check.at("reworded").get<std::string>();
+  }
   return json_line({{"failed", failed}, {"numbers", numbers}});
 }
 

@@ -97,8 +97,10 @@ class Exporter {
                {"scenario", scenario_of(run)},
                {"content", from.content}}}};
     row["failed_checks"] = Json::array();
-    for (const FailedCheck& check : run.failed_checks)
+    for (const FailedCheck& check : run.failed_checks) {
       row["failed_checks"].push_back({{"name", check.name}, {"detail", check.detail}});
+      if (!check.reworded.empty()) row["failed_checks"].back()["reworded"] = check.reworded;
+    }
     row["warnings"] = run.warnings;
     row["notes"] = run.notes;
     if (!run.advisories.empty()) row["advisories"] = parse_json<Json>(run.advisories);

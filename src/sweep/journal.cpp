@@ -101,8 +101,10 @@ Json to_json(const RunRecord& run) {
             {"host", run.host},
             {"resolved", run.resolved},
             {"metrics", std::move(metrics)}};
-  for (const FailedCheck& check : run.failed_checks)
+  for (const FailedCheck& check : run.failed_checks) {
     line["failed_checks"].push_back(Json::array({check.name, check.detail}));
+    if (!check.reworded.empty()) line["failed_checks"].back().push_back(check.reworded);
+  }
   if (!run.warnings.empty()) line["warnings"] = run.warnings;
   if (!run.notes.empty()) line["notes"] = run.notes;
   if (!run.advisories.empty()) line["advisories"] = run.advisories;
@@ -124,7 +126,7 @@ RunRecord run_of(const Json& line) {
                 .resolved = line.value("resolved", "")};
   for (const Json& metric : line.at("metrics")) run.metrics.push_back({metric.at(0), metric.at(1), metric.at(2)});
   for (const Json& check : line.value("failed_checks", Json::array()))
-    run.failed_checks.push_back({check.at(0), check.at(1)});
+    run.failed_checks.push_back({check.at(0), check.at(1), check.size() > 2 ? check.at(2).get<std::string>() : ""});
   run.warnings = line.value("warnings", std::vector<std::string>());
   run.notes = line.value("notes", std::vector<std::string>());
   run.advisories = line.value("advisories", "");

@@ -97,7 +97,9 @@ void keep_verdict(const SortedJson& results, RunRecord& run) {
   run.fingerprint = results.at("fingerprint").get<std::string>();
   run.decisions_fingerprint = results.at("decisions_fingerprint").get<std::string>();
   for (const SortedJson& check : results.at("checks"))
-    if (check.at("verdict") != "pass") run.failed_checks.push_back({check.at("name"), one_line(check.at("detail"))});
+    if (check.at("verdict") != "pass")
+      run.failed_checks.push_back(
+          {check.at("name"), one_line(check.at("detail")), one_line(check.value("reworded", ""))});
 }
 
 void keep_advisories(SortedJson advisories, RunRecord& run) {

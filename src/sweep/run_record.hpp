@@ -24,6 +24,8 @@ struct Metric {
 struct FailedCheck {
   std::string name;
   std::string detail;
+  std::string reworded{};  ///< see Verdict; earlier versions stored none
+  const std::string& message() const { return reworded.empty() ? detail : reworded; }
   bool operator==(const FailedCheck&) const = default;
 };
 

@@ -11,18 +11,20 @@ namespace {
 
 /// A report in what core/codec.hpp writes: it knows neither fractions nor maps.
 struct Parts {
-  std::vector<std::string> texts, names, units, missing, hints, checks, details, warnings, inputs, hashes, notes;
+  std::vector<std::string> texts, names, units, missing, hints, checks, details, reworded, warnings, inputs, hashes,
+      notes;
   std::vector<std::uint64_t> values;
 
   static void each(auto& parts, const auto& visit) {
     for (auto* list : {&parts.texts, &parts.names, &parts.units, &parts.missing, &parts.hints, &parts.checks,
-                       &parts.details, &parts.warnings, &parts.inputs, &parts.hashes, &parts.notes})
+                       &parts.details, &parts.reworded, &parts.warnings, &parts.inputs, &parts.hashes, &parts.notes})
       visit(*list);
     visit(parts.values);
   }
   bool match() const {
     return texts.size() == 8 && units.size() == names.size() && values.size() == names.size() &&
-           hints.size() == missing.size() && details.size() == checks.size() && hashes.size() == inputs.size();
+           hints.size() == missing.size() && details.size() == checks.size() && reworded.size() == checks.size() &&
+           hashes.size() == inputs.size();
   }
 };
 
@@ -43,6 +45,7 @@ std::string RunReport::bytes() const {
   for (const FailedCheck& check : run.failed_checks) {
     parts.checks.push_back(check.name);
     parts.details.push_back(check.detail);
+    parts.reworded.push_back(check.reworded);
   }
   parts.warnings = run.warnings;
   parts.notes = run.notes;
@@ -74,7 +77,7 @@ std::optional<RunReport> RunReport::read(std::string_view bytes) {
     report.run.metrics.push_back({parts.names[i], parts.units[i], std::bit_cast<double>(parts.values[i])});
   for (std::size_t i = 0; i < parts.missing.size(); i++) report.missing[parts.missing[i]] = parts.hints[i];
   for (std::size_t i = 0; i < parts.checks.size(); i++)
-    report.run.failed_checks.push_back({parts.checks[i], parts.details[i]});
+    report.run.failed_checks.push_back({parts.checks[i], parts.details[i], parts.reworded[i]});
   report.run.warnings = parts.warnings;
   report.run.notes = parts.notes;
   for (std::size_t i = 0; i < parts.inputs.size(); i++) report.run.inputs.push_back({parts.inputs[i], parts.hashes[i]});

@@ -76,6 +76,10 @@ CREATE TABLE IF NOT EXISTS failed_checks (
   run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, name TEXT NOT NULL, detail TEXT NOT NULL
 ) STRICT;
 CREATE INDEX IF NOT EXISTS failed_checks_of_run ON failed_checks (run);
+CREATE TABLE IF NOT EXISTS reworded_checks (
+  run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, detail TEXT NOT NULL, reworded TEXT NOT NULL
+) STRICT;
+CREATE INDEX IF NOT EXISTS reworded_checks_of_run ON reworded_checks (run);
 CREATE TABLE IF NOT EXISTS warnings (
   run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, text TEXT NOT NULL
 ) STRICT;
@@ -162,6 +166,7 @@ struct Store::Parts {
   bool has_details = false;
   bool has_run_notes = false;
   bool has_advisories = false;
+  bool has_reworded_checks = false;
 
   /// Runs `work`, and tells its errors in terms of the file.
   template <class Work>
@@ -227,6 +232,7 @@ struct Store::Parts {
     has_details = database->tableExists("run_inputs");
     has_run_notes = database->tableExists("run_notes");
     has_advisories = database->tableExists("run_advisories");
+    has_reworded_checks = database->tableExists("reworded_checks");
     has_notes = database->tableExists("notes");
   }
 
@@ -307,6 +313,12 @@ struct Store::Parts {
              [&](const std::string& name, const std::string& detail) {
                run.failed_checks.push_back({name, detail});
              });
+    if (has_reworded_checks && !run.failed_checks.empty())
+      each_row("SELECT detail, reworded FROM reworded_checks WHERE run = ?",
+               [&](const std::string& detail, const std::string& reworded) {
+                 for (FailedCheck& check : run.failed_checks)
+                   if (check.detail == detail) check.reworded = reworded;
+               });
     each_row("SELECT text, '' FROM warnings WHERE run = ? ORDER BY rowid",
              [&](const std::string& text, const std::string&) { run.warnings.push_back(text); });
     if (has_run_notes)
@@ -329,8 +341,11 @@ struct Store::Parts {
       (statement.bind(column++, texts), ...);
       statement.exec();
     };
-    for (const FailedCheck& check : run.failed_checks)
+    for (const FailedCheck& check : run.failed_checks) {
       insert_row("INSERT INTO failed_checks VALUES (?, ?, ?)", check.name, check.detail);
+      if (!check.reworded.empty())
+        insert_row("INSERT INTO reworded_checks VALUES (?, ?, ?)", check.detail, check.reworded);
+    }
     for (const std::string& warning : run.warnings) insert_row("INSERT INTO warnings VALUES (?, ?)", warning);
     for (const std::string& note : run.notes) insert_row("INSERT INTO run_notes VALUES (?, ?)", note);
     if (!run.advisories.empty()) insert_row("INSERT OR REPLACE INTO run_advisories VALUES (?, ?)", run.advisories);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/json.hpp"
+#include "core/wording.hpp"
 
 namespace conclave {
 
@@ -44,7 +45,7 @@ void RunTally::add(const RunRecord& run) {
     Check& check = by_check[failed.name];
     if (check.runs++ > 0 && std::pair(check.first.point, check.first.seed) < std::pair(run.point, run.seed)) continue;
     check.first = {.point = run.point, .seed = run.seed};
-    check.detail = failed.detail;
+    check.detail = with_singulars(failed.message());
   }
   for (const std::string& warning : std::set(run.warnings.begin(), run.warnings.end())) by_warning[warning]++;
   for (const std::string& note : std::set(run.notes.begin(), run.notes.end())) by_note[note]++;

@@ -41,7 +41,11 @@ class AuctionDeletion final : public Checker {
     for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(deletions_);
     if (deletions_ == 0) return {false, "no losing bid whose absence could be judged", 0};
-    return {true, fmt::format("{} losing bids left out one by one, the winners stay", deletions_), deletions_};
+    Verdict verdict{true, fmt::format("{} losing bids left out one by one, the winners stay", deletions_), deletions_};
+    if (deletions_ < losers_)
+      verdict.reworded = fmt::format("{}; a sample of the {} losing bidders, with at most {} of each auction",
+                                     verdict.detail, losers_, kDeletionsMax);
+    return verdict;
   }
 
  private:
@@ -64,6 +68,7 @@ class AuctionDeletion final : public Checker {
         losers.push_back(bid->bidder);
     std::sort(losers.begin(), losers.end());
     losers.erase(std::unique(losers.begin(), losers.end()), losers.end());
+    losers_ += losers.size();
     const std::size_t every = losers.size() / kDeletionsMax + 1;
     for (std::size_t i = 0; i < losers.size(); i += every) {
       std::vector<ConsideredBid> left = replay.considered();
@@ -80,6 +85,7 @@ class AuctionDeletion final : public Checker {
   const bool all_;
   OpenAuctions open_;
   std::uint64_t deletions_ = 0;
+  std::uint64_t losers_ = 0;  ///< of the judged auctions
   AuctionViolation violation_;
 };
 

@@ -1,6 +1,7 @@
 // How the events of model calls appear in reports.
 
 #include "core/reporting.hpp"
+#include "core/work_path.hpp"
 
 namespace conclave {
 namespace {
@@ -18,6 +19,14 @@ const bool registered = add_phrases({
     {"provider_avoided", "avoids {model} at {@provider} for {~duration}"},
     {"provider_started", "starts with its full allowances, and has billed nothing"},
 });
+
+const bool conversation_stages_registered =
+    add_work_path({.family = "models",
+                   .thing = "",
+                   .name = "conversation {0} of {1}",
+                   .stages = {{"conversation_began", "", "conversation", "the replies to its calls"},
+                              {"conversation_ended", "", "conversation"}},
+                   .needs_kind = true});
 
 }  // namespace
 }  // namespace conclave

@@ -115,6 +115,16 @@ class Stalls(CliTest):
                                    "{ failure_detection: { within: 2s } }"),
                           r"the failure of node\[2\] waits for the suspicion to time out", r"lists node\[2\] as dead")
 
+    def test_a_conversation_waits_for_a_lost_reply(self):
+        self.assert_steps(
+            scenario(["{ group: provider, count: 1, stack: [model_provider], "
+                      "model_provider: { models: [{ name: a, first_token: 1s }] } }",
+                      "{ group: user, count: 1, stack: [model_client], workload: { requests: 1 }, "
+                      "model_client: { calls: { input_tokens: 10, output_tokens: 10 } } }"],
+                     "{ link: partition, between: [user, provider], at: 500ms, lasts: 5s }",
+                     "{ model_progress: { within: 10s } }", stop_at="1h"),
+            r"conversation 1 of user\[0\] waits for the replies", "blocked by a partition")
+
     def test_a_passing_run_follows_one_slot(self):
         told = self.explained(SMALL.replace("pbft", "raft").replace("every: 100ms", "every: 50ms"))
         self.assertEqual({"1"}, set(re.findall(r"request (\d+)", told)))

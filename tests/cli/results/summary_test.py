@@ -37,6 +37,25 @@ class Summary(CliTest):
                                  r"✘ completion job 1 of owner\[0\], offered at 0.000000 s, took [\d.]+ s and ended [\d.]+ m?s "
                                  r"after its deadline of 0.500000 s required: every task .* \(`within: 500ms`\)")
 
+    def test_other_commands_show_the_reworded_failure(self):
+        self.write("a.yaml", JOB + "edition: 2\n")
+        self.write("s.yaml", "scenario: a.yaml\n")
+        for command in ("run a.yaml --seeds 2", "shrink a.yaml", "explore a.yaml", "sweep run s.yaml", "sweep status s.yaml"):
+            with self.subTest(command):
+                self.assertRegex(self.conclave(*command.split()).stdout, r"completion.* job 1 of .* after its deadline")
+        self.expect(OK, self.conclave("sweep", "run", "s.yaml", "--shard", "1/1", "--journals", "parts"))
+        self.expect(OK, self.conclave("sweep", "merge", "merged.sqlite", "parts"))
+        self.assertRegex(self.conclave("sweep", "export", "merged.sqlite", "--format", "jsonl").stdout,
+                         r'"detail":"[^"]*hears of the end[^"]*","reworded":"[^"]*after its deadline')
+
+    def test_a_sample_of_losing_bidders_is_marked(self):
+        for bidders, sampled in ((5, False), (70, True)):
+            printed = self.printed(
+                "platform: { star: { hosts: 71 } }\ncrypto: { signatures: modelled }\nstop_at: 1min\nchecks: [auction_deletion]\n"
+                "agents:\n  - { group: buyer, count: 1, stack: [auctioneer], workload: { requests: 1 } }\n"
+                f"  - {{ group: bidder, count: {bidders}, stack: [bidder] }}\n")
+            self.assertEqual(sampled, f"a sample of the {bidders - 1} losing bidders" in " ".join(printed.split()), printed)
+
     def test_the_results_keep_their_texts_and_expect_matches_both(self):
         lenient = JOB.replace("500ms", "5s")
         printed = self.printed(lenient)
