@@ -51,7 +51,7 @@ class Summary(CliTest):
     def test_a_sample_of_losing_bidders_is_marked(self):
         for bidders, sampled in ((5, False), (70, True)):
             printed = self.printed(
-                "platform: { star: { hosts: 71 } }\ncrypto: { signatures: modelled }\nstop_at: 1min\nchecks: [auction_deletion]\n"
+                "seed: 1\nplatform: { star: { hosts: 71 } }\nstop_at: 1min\nchecks: [auction_deletion]\n"
                 "agents:\n  - { group: buyer, count: 1, stack: [auctioneer], workload: { requests: 1 } }\n"
                 f"  - {{ group: bidder, count: {bidders}, stack: [bidder] }}\n")
             self.assertEqual(sampled, f"a sample of the {bidders - 1} losing bidders" in " ".join(printed.split()), printed)
