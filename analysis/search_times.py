@@ -296,7 +296,7 @@ class Benchmark:
     def generators_row(self, case: Case) -> list[str]:
         """Leaves out the generator that drew the counterexample, or with `--leave-out each` every one in turn."""
         first = explore(case, 1, self.bounds)
-        names = generator_names() if self.options.leave_out == "each" else [first.generator]
+        names = generator_names() if self.options.leave_out == "each" else [first.generator or ""]
         without = {name: explore(case, 1, [*self.bounds, f"--without-generator={name}"]) for name in names if name}
         needed = ", ".join(f"`{name}`" for name, result in without.items() if not result.found)
         own = without.get(first.generator or "")

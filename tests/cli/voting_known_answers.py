@@ -1,4 +1,4 @@
-"""Compares voting on the real engine with the beta-binomial distribution, and prints the table of docs/validation/language-models.md.
+"""Compares simulated voting with the beta-binomial distribution, and prints the table of docs/validation/language-models.md.
 
 CONCLAVE=build/conclave python3 tests/cli/voting_known_answers.py
 """

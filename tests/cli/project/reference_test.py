@@ -17,7 +17,7 @@ class Reference(CliTest):
             with self.subTest(family):
                 part = self.expect(OK, self.conclave("explain", "--reference", family)).stdout
                 self.assertTrue(part in whole, "`explain --all` lacks this part")
-                self.assertTrue(f"conclave explain --reference {family} -->" in stored, "docs/reference/options needs a page for it")
+                self.assertTrue(f"conclave explain --reference {family} -->" in stored, "it has no page of options")
                 if family != "scenario":
                     self.assertCountEqual([each["name"] for each in components if each["family"] == family],
                                           re.findall(r"^### (\w+)$", part, re.MULTILINE))
