@@ -149,6 +149,7 @@ agents:
       reply: 0B
       commits: signatures
       mac: 0ns
+      backoff: 2
   - group: client
     count: 2
     stack: [consensus_client]
