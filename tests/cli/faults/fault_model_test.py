@@ -75,7 +75,7 @@ class Periods(FaultModelTest):
             name = properties.get("behaviour", properties.get("link")).get("const")  # users' own faults have none
             if name and (missing := keys - set(properties)):
                 lacking[name] = missing
-        self.assertEqual({}, lacking)
+        self.assertEqual({"clock_error": keys}, lacking)  # it replaces errors that are sampled for the whole run
 
     def test_a_crash_with_an_end_restarts(self):
         for period in ("at: 1s, until: 2s", "from: 1s, lasts: 1s, state: lost", "when: { slot: 3 }, lasts: 1s"):

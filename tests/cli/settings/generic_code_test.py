@@ -32,6 +32,7 @@ OTHER_MEANINGS = {
     "core/event.cpp partition": "a reason for a drop",
     "core/recording.cpp replay": "a choice for the failures in a recording",
     "engine/run.cpp fifo": "a queueing discipline",
+    "report/space_time_svg.cpp loss": "the style of a lost message",
     "explorer/exploration.hpp twins": "a search method",
     "explorer/search_scenario.cpp replay": "a key of workloads",
     "host/disk_section.cpp jitter": "a key of disks",

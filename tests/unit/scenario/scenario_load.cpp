@@ -134,7 +134,6 @@ agents:
       window: 3
     pbft:
       f: 1
-      context: any
       batch: 100
       batch_delay: 0ns
       pipeline: 8
@@ -142,14 +141,15 @@ agents:
       window: 256
       view_timeout: 2s
       resend: 500ms
-      retransmit: paced
       certificates: list
       new_view: full
-      state: 0B
-      reply: 0B
       commits: signatures
       mac: 0ns
       backoff: 2
+      retransmit: paced
+      state: 0B
+      context: any
+      reply: 0B
   - group: client
     count: 2
     stack: [consensus_client]
@@ -163,9 +163,9 @@ agents:
     consensus_client:
       replicas: replica
       retry: 1s
-      retransmit: paced
       read_only: 0%
       quorum_replies: false
+      retransmit: paced
 faults:
   - behaviour: test_liar
     agents: "replica[3]"
