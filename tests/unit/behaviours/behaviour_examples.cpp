@@ -22,7 +22,8 @@ TEST_CASE("every behaviour says what it is for, and its example loads") {
         "  - { group: peer, count: 30, stack: [flood, gossip_peer] }\n"
         "  - { group: client, count: 2, stack: [consensus_client] }\n"
         "  - { group: member, count: 21, stack: [hierarchy_member] }\n"
-        "  - { group: provider, count: 1, stack: [model_provider], model_provider: { models: [{ name: small }] } }\n"
+        "  - { group: provider, count: 1, stack: [model_provider],\n"
+        "      model_provider: { models: [{ name: small, first_token: 1s, per_token: 1ms }] } }\n"
         "  - { group: n, count: 3, program: [cat], speaks: maelstrom }\nfaults:\n  " +
         std::string(component.example) + "\nstop_at: 10s\n";
     const Loaded loaded = load_scenario_text(yaml, "example.yaml");
