@@ -102,7 +102,7 @@ std::string judge_written(Scenario scenario, const SearchControl& control) {
     result["warnings"].push_back(fmt::format("the scenario as written was checked only until {}; use `conclave run`",
                                              rounded(end.at - kStartOfRun)));
   for (const CheckResult& check : report.checks) {
-    if (check.violated() && (result["violated"] == "" || check.name == kExceptionCheck))
+    if (check.violated() && (result["violated"].get<std::string>().empty() || check.name == kExceptionCheck))
       result["violated"] = check.name;
     if (!check.verdict.holds && !check.violated() && !end.interrupted) result["vacuous"].push_back(check.name);
   }

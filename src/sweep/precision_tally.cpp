@@ -8,9 +8,9 @@ namespace conclave {
 
 std::string PointPrecision::text() const {
   const std::optional<double> relative = precision.relative();
-  const std::string width = precision.all_equal ? "all values are equal"
-                            : relative          ? fmt::format("±{:.3g}%", *relative * 100)
-                                                : "no estimate";
+  std::string width = precision.all_equal ? "all values are equal"
+                      : relative          ? fmt::format("±{:.3g}%", *relative * 100)
+                                          : "no estimate";
   if (precision.values == runs) return width;
   return fmt::format("{} ({} of {} runs {} a value)", width, precision.values, runs,
                      precision.values == 1 ? "has" : "have");
