@@ -43,7 +43,7 @@ def points(sweep: Any, by: str, metrics: tuple[str, ...]) -> Any:
 
 def draw_load(axes: Any, table: Any, metric: str) -> None:
     for (stack, label), colour, marker in zip(LABELS.items(), style.COLOURS, style.MARKERS):
-        own = table[table["stack"] == stack]
+        own = table[table["stack"] == stack].dropna(subset=[metric])  # far beyond saturation, no measured request ends
         axes.plot(own["load"], own[metric], color=colour, linewidth=1)
         axes.plot([], [], color=colour, marker=marker, markersize=5, linewidth=1, label=label)
         for saturated, part in own.groupby(own["completed"] < SUSTAINED):
