@@ -106,7 +106,7 @@ outside: package wheel ## install the packages and the wheel on an empty Debian 
 
 fetched: TARGET := --target conclave
 fetched: build ## build a project that fetches Conclave with git, with ASan and UBSan, and run the shipped scenarios in it
-	$(call install,git clang libclang-rt-dev)
+	$(call install,git)
 	@tests/installed/fetched_test.sh $(BUILD)/conclave .
 
 container: ## build on Debian 13 by the recipe for containers, and run the scenarios there (root only): 15 minutes

@@ -11,11 +11,9 @@ cd "$folder"
 "$program" new protocol ledger --from "file://$(git -C "$source" rev-parse --path-format=absolute --git-common-dir)" >/dev/null
 sed -i "s/GIT_TAG main/GIT_TAG $(git -C "$source" rev-parse HEAD)/" ledger/CMakeLists.txt
 cat "$source/tests/installed/planted_faults.cpp" >>ledger/ledger.cpp
-# Clang without optimisation compiles in half of GCC's time. Undefined behaviour traps, which compiles faster than a message
-# does. ASan then prints the stack.
+# Undefined behaviour traps, which compiles faster than a message does. ASan then prints the stack.
 export ASAN_OPTIONS=handle_sigill=1
-cmake -S ledger -B ledger/build -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_CXX_COMPILER=clang++ \
-      -DCMAKE_CXX_FLAGS="-O0 -w -fsanitize-undefined-trap-on-error" \
+cmake -S ledger -B ledger/build -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_CXX_FLAGS="-Og -fsanitize-undefined-trap-on-error" \
       -DCONCLAVE_SANITIZE=ON -DCMAKE_DISABLE_FIND_PACKAGE_Conclave=ON >/dev/null
 cmake --build ledger/build --target ledger_conclave ledger_conclave_quorum_one_too_small | tail -n 1
 for fault in heap-buffer-overflow heap-use-after-free ILL; do
