@@ -14,10 +14,9 @@ agents:
       bid_window: 5s
       answer_within: 5s
       grace: 5s
-      round: 500ms
       tasks: [{ name: job, reserve: 60, within: 30s }]
     workload: { requests: 50, every: 100ms }
   - { group: bidder, count: 10, stack: [bidder], bidder: { capacity: 1000, cost_least: 0, cost_most: 60, margin: 20s, patience: 10s } }
 faults: [ { link: loss, probability: 10% } ]
-stop_at: 250s
+stop_at: 3h     # until every task is done or has failed
 checks: [auction_holders, auction_progress, auction_payments]

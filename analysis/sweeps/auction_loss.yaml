@@ -5,9 +5,14 @@ parameters:
   - list:
       - { agents.auctioneer.stack: [auctioneer], agents.bidder.stack: [bidder] }
       - { agents.auctioneer.stack: [exactly_once, auctioneer], agents.bidder.stack: [exactly_once, bidder] }
-  - zip:
-      agents.auctioneer.auctioneer.mechanism: [second_price, contract_net, contract_net, contract_net, bertsekas]
-      agents.auctioneer.auctioneer.scoring: [weighted_sum, weighted_sum, topsis, min_max, weighted_sum]
+  - variants:
+      - agents.auctioneer.auctioneer.mechanism: second_price
+        agents.auctioneer.auctioneer.scoring: weighted_sum
+      - agents.auctioneer.auctioneer.mechanism: contract_net
+        agents.auctioneer.auctioneer.scoring: [weighted_sum, topsis, min_max]
+      - agents.auctioneer.auctioneer.mechanism: bertsekas
+        agents.auctioneer.auctioneer.scoring: weighted_sum
+        agents.auctioneer.auctioneer.round: 500ms
   - grid:
       faults[0].probability: [0%, 5%, 10%, 20%, 30%, 40%]
 repetitions: 10

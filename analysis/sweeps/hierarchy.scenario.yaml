@@ -15,6 +15,6 @@ agents:
     count: 1
     stack: [job_owner]
     job_owner: { electors: 1, job: { tasks: 10, work: 1Mf } }
-    workload: { requests: 1, every: 1s, start: 300ms }
+    workload: { requests: 1, every: 1s, start: 1s }     # after the root has processed all registrations
 stop_at: 5s
 checks: [tree, completion]

@@ -3,7 +3,7 @@
 edition: 2
 title: consensus on a WAN under Poisson load
 seed: 1
-platform: { file: platforms/wan_5_regions.xml }
+platform: { file: ../../platforms/wan_5_regions.xml }
 crypto: { signatures: modelled, sign: 20us, verify: 50us }
 agents:
   - group: replica

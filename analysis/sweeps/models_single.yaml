@@ -3,8 +3,12 @@ title: a single agent against the offered load
 scenario: ../../scenarios/models/study_single.yaml
 set: { agents.user.workload.requests: 400 }
 parameters:
+  - list:
+      - { agents.user.model_client.caller.model: small }
+      - agents.user.model_client.caller.model: large
+        agents.provider.model_provider.models:       # as in study_auction.yaml
+          - { name: large, first_token: 600ms, per_token: 15ms, prices: { input: 3, output: 15 }, accuracy: 90% }
   - grid:
-      agents.user.model_client.caller.model: [small, large]
       agents.user.workload.every: [6s, 3s, 2s, 1500ms, 1s, 600ms]
 repetitions: 5
 metrics:
