@@ -170,6 +170,7 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
     warnings.push_back(fmt::format("up to {} agents of `{}` are faulty, and its protocol tolerates only f = {}",
                                    adversary.faulty + adversary.byzantine, adversary.group.name, *adversary.f));
   if (result.found) return warnings;
+  if (result.state.schedules == 0) warnings.emplace_back("the search ended before its first schedule");
   if (result.cut > 0)
     warnings.push_back(fmt::format(
         "{} executions were stopped after {} events, and checked only that far; the protocol may send without end",
@@ -181,7 +182,7 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
   if (adversary.links != LinkAssumption::timely && !adversary.timeouts.empty() &&
       Time(adversary.timeouts.back()) >= adversary.heal_at)
     warnings.push_back(fmt::format("no fault outlasts a timer of {}, because faults end at {}; set a later `heal_at`",
-                                   text(adversary.timeouts.back()), text(scenario.heal_at)));
+                                   rounded(adversary.timeouts.back()), rounded(scenario.heal_at)));
   const auto reached = [&](CoverageGoal goal) { return result.state.situations[static_cast<std::size_t>(goal)] > 0; };
   const bool changes_views = survey.has_views && !replica_traits(adversary.group).every_replica_proposes;
   if (adversary.f && !survey.declares_meaning) {

@@ -225,14 +225,14 @@ const ParamTable& ReplaySection::params() {
                    "in turn")
           .add("time", &ReplaySection::time,
                "title of the column of arrival times; by default one such as `time`, `timestamp` or `arrival`")
-          .add("time_unit", &ReplaySection::time_unit, "duration of the number 1 in that column, if it gives no unit",
-               {.least = Duration(1)})
+          .add("time_unit", &ReplaySection::time_unit,
+               "duration of the number 1 in that column; replaces the title's unit", {.least = Duration(1)})
           .add("payload", &ReplaySection::payload,
                "title of the column of sizes; by default `payload`, `size` or `bytes`, unless the workload sets "
                "`payload`")
           .only_if("stack reads workload.payload")
           .add("payload_unit", &ReplaySection::payload_unit,
-               "size of the number 1 in that column, if it gives no unit; for example 4B for a token",
+               "size of the number 1 in that column, such as 4B for a token; replaces the title's unit",
                {.least = ByteCount{1}, .most = kPayloadMax})
           .add("input_tokens", &ReplaySection::input_tokens,
                "title of the column of input tokens; by default one such as `input_tokens` or `ContextTokens`")

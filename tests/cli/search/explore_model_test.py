@@ -104,6 +104,10 @@ checks: [belief]
         self.assertIn("not enforced: `within: 2s` of `auction_progress`\n", printed)
         self.assertEqual(["`done: 100%` of `auction_progress`"], self.explore(auction, "--schedules", 2)["relaxed"])
 
+    def test_tasks_that_fail_with_another_seed_are_no_violation(self):
+        report = self.explore(PROJECT / "scenarios/hierarchy/review_loop.yaml", "--schedules", 150)
+        self.assertIn("`failed_most: 0` of `completion`", report["relaxed"])
+
     def test_they_last_longer_if_the_timers_do(self):
         report = self.explore(SMALL, "--schedules", 200, "--set", "agents.replica.pbft.view_timeout=5min")
         self.assertGreater(report["fault_model"]["heal_at_s"], 60)
