@@ -91,6 +91,20 @@ class Progress(SimplexTest):
         self.assertEqual(sum(each["proposer"] == "replica[0]" for each in rounds), result["sent"]["simplex_fetch"])
         self.assertNotIn("simplex_nullify", result["sent"])
 
+    def test_a_leader_waits_for_a_large_parent_instead_of_repeating_its_requests(self):
+        """The next leader gets each block 100 ms late, and so after its notarization."""
+        late = [{"link": "slow", "by": "100ms", "kinds": ["simplex_proposal"], "senders": f"replica[{rank}]",
+                 "receivers": f"replica[{(rank + 1) % 4}]"} for rank in range(4)]
+        content = simplex(4, {"requests": 8, "every": "1us", "payload": "100kB"}, options={"batch": 1}, client={"outstanding": 8},
+                          star={"latency": "5ms", "bandwidth": "20Mbps"}, faults=late)
+        self.assertEqual(8 * 3, self.complete(content)["sent"]["simplex_proposal"])
+
+    def test_a_leader_does_not_time_out_for_a_large_parent_that_is_lost(self):
+        lost = {"link": "loss", "kinds": ["simplex_proposal"], "senders": "replica[0]", "receivers": "replica[1]"}
+        content = simplex(4, {"requests": 8, "every": "1us", "payload": "100kB"}, options={"batch": 1}, client={"outstanding": 8},
+                          star={"latency": "5ms", "bandwidth": "20Mbps"}, faults=[lost])
+        self.assertNotIn("simplex_nullify", self.complete(content)["sent"])
+
     def test_a_replica_asks_for_a_missing_nullification(self):
         """Three leaders in a row are silent, and replica[9] is needed although it has not seen the end of view 2."""
         lost = {"link": "loss", "receivers": "replica[9]", "when": {"view": 2, "phase": "nullify"}}

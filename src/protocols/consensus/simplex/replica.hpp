@@ -40,7 +40,7 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   std::size_t absorb(std::span<const Ballot> run) override;
   std::uint32_t verifications(std::uint32_t tally) const override;
 
-  enum Timer : std::uint32_t { kViewTimer, kResendTimer, kFetchTimer, kTransferTimer };
+  enum Timer : std::uint32_t { kViewTimer, kResendTimer, kFetchTimer, kTransferTimer, kParentTimer };
 
  private:
   static constexpr std::uint64_t kVoteBytes = 120;
@@ -77,6 +77,7 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   bool may_skip(std::uint64_t number) const;
   Parent parent_to_extend() const;
   bool needs_empty_block(const SimplexBlockName& parent) const;
+  bool waits_for_parent(const SimplexBlockName& parent, const Batch& batch, Outbox& out);
   void propose(const View& view, Outbox& out);
   void on_proposal(const View& view, AgentId from, const SimplexProposalPtr& proposal, Outbox& out);
   std::string fault_of(const View& view, const SimplexBlockPtr& block, Outbox& out);
@@ -166,9 +167,11 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   Accusations accusations_;
 
   // Timers.
-  std::uint64_t timed_view_ = 0;  ///< for which the timers run; 0 while no request waits
-  std::uint64_t backoffs_ = 0;    ///< of the timeout
-  std::uint64_t resends_ = 0;     ///< in this view
+  std::uint64_t timed_view_ = 0;         ///< for which the timers run; 0 while no request waits
+  std::uint64_t backoffs_ = 0;           ///< of the timeout
+  std::uint64_t resends_ = 0;            ///< in this view
+  std::uint64_t parent_awaited_in_ = 0;  ///< the view for which the parent timer was last set
+  bool parent_overdue_ = false;
   AbsentLeaders absent_;
 
   // Retransmission and catching up.

@@ -69,6 +69,7 @@ void Simplex::step(const View& view, const Input& input, Outbox& out) {
         if (timer.key.name == kViewTimer) on_timeout(view, out);
         if (timer.key.name == kResendTimer) resend(view, out);
         if (timer.key.name == kFetchTimer) on_fetch_timer(view, out);
+        if (timer.key.name == kParentTimer) parent_overdue_ = true;
         if (timer.key.name == kTransferTimer) transfer_.on_timer(view, chain_.root().height, out);
       },
       [&](const WorkFinished& sync) {
@@ -186,6 +187,18 @@ bool Simplex::needs_empty_block(const SimplexBlockName& parent) const {
   return round && (parent.view + 1 < view_ || round->nullify.weight() > 0 || resends_ > 0);
 }
 
+/// Votes can overtake a large block. A leader without its parent cannot tell which requests that holds, and would send
+/// them again. So it waits for the parent, but no longer than such a copy would take, because the parent may be lost.
+bool Simplex::waits_for_parent(const SimplexBlockName& parent, const Batch& batch, Outbox& out) {
+  if (parent.view <= chain_.root().view || chain_.has_view(parent.view) || pacing_.small(batch.bytes())) return false;
+  if (std::exchange(parent_awaited_in_, view_) != view_) {
+    parent_overdue_ = false;
+    const Duration copy = repeated(pacing_.transmission(batch.bytes()), replicas_.count - 1) + round_trip_;
+    out.set_timer({kParentTimer}, std::min(copy, options_.timeout / 4));
+  }
+  return !parent_overdue_;
+}
+
 void Simplex::propose(const View& view, Outbox& out) {
   if (leader(view_) != view.self || !service_.waiting() || rounds_[view_].proposal) return;
   const Parent parent = parent_to_extend();
@@ -193,6 +206,7 @@ void Simplex::propose(const View& view, Outbox& out) {
   Batch batch{.requests =
                   service_.batch(options_.batch, chain_.under_way(parent.block), ByteBudget(options_.batch_bytes))};
   if (batch.requests.empty() && !needs_empty_block(parent.block)) return;
+  if (waits_for_parent(parent.block, batch, out)) return;
   SimplexProposal made{.block = view.crypto.sign(SimplexBlock{.view = view_,
                                                               .parent_view = parent.block.view,
                                                               .height = parent.block.height + 1,
