@@ -17,6 +17,11 @@ namespace {
 
 using SentKinds = std::map<std::string_view, std::uint64_t>;
 
+/// The values of `struck_`. A behaviour that runs a second instance says so only once, when the agent starts. It is
+/// then armed, and triggers as soon as the run reaches its window.
+enum FaultState : char { kIdle, kArmed, kTriggered };
+constexpr std::string_view kSecondInstanceStarted = "doubled";
+
 MessageRole role_of(std::string_view kind) {
   const RecordType* type = find_record_type(kind);
   return type ? type->make(nullptr)->meaning().role : MessageRole::none;
@@ -103,8 +108,10 @@ void FaultCoverage::observe(const Event& event) {
   if (scenario_.suspects.contains(event.agent)) roster_.mark(event.agent, fault_class_of(injected->behaviour));
   for (std::size_t i = 0; i < struck_.size(); i++) {
     const BehaviourFault& fault = scenario_.faults[i];
-    if (struck_[i] || fault.behaviour.name != injected->behaviour || event.time < fault.behaviour.window.from) continue;
-    struck_[i] = std::find(fault.agents.begin(), fault.agents.end(), event.agent) != fault.agents.end();
+    if (struck_[i] == kTriggered || fault.behaviour.name != injected->behaviour) continue;
+    const bool early = event.time < fault.behaviour.window.from;
+    if (early && injected->what != kSecondInstanceStarted) continue;
+    if (std::ranges::find(fault.agents, event.agent) != fault.agents.end()) struck_[i] = early ? kArmed : kTriggered;
   }
 }
 
@@ -112,8 +119,9 @@ std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {
   const SentKinds sent = result.metrics.sent_by_kind.by_name();
   std::vector<Advisory> all;
   for (std::size_t i = 0; i < struck_.size(); i++) {
-    if (struck_[i]) continue;
     const BehaviourFault& fault = scenario_.faults[i];
+    if (struck_[i] == kTriggered || (struck_[i] == kArmed && result.last_event >= fault.behaviour.window.from))
+      continue;
     std::vector<std::string> kinds;
     if (const Value* named = fault.behaviour.options.find("kinds"))
       for (const Value& kind : named->items) kinds.push_back(kind.text);

@@ -127,6 +127,13 @@ class FaultsThatNeverStrike(CliTest):
         [warning] = self.warnings("{ behaviour: silent, agents: 'replica[3]', from: 9s }")
         self.assertIn("`behaviour: silent` of replica[3] never triggered", warning)
 
+    def test_two_instances_trigger_when_their_period_begins(self):
+        for behaviour in ("twins", "two_faced"):
+            with self.subTest(behaviour):
+                self.assertEqual([], self.warnings(f"{{ behaviour: {behaviour}, agents: 'replica[3]', from: 1ms }}"))
+                [warning] = self.warnings(f"{{ behaviour: {behaviour}, agents: 'replica[3]', from: 9s }}")
+                self.assertIn("never triggered", warning)
+
     def test_a_fault_that_strikes_is_not_named(self):
         self.assertEqual([], self.warnings("{ behaviour: silent, agents: 'replica[3]' }"))
         self.assertEqual([], self.warnings("{ link: reorder, spread: 1ms, kinds: [prepare] }"))
