@@ -71,6 +71,13 @@ std::vector<StakeRow> read_stake_rows(std::string_view text, const std::optional
   if (rows.rows.empty()) throw TableError("there is no row with a number");
   if (!chosen && rows.is_sheet() && !rows.has(columns[0])) columns[0].chosen = only_numeric_column(rows);
   Table table(rows, columns, messages.report);
+  if (const Table::Source* place = place_column ? table.find(1) : nullptr) {
+    // A title that is chosen for the places is not offered to the stake.
+    const Table::Source* stake = table.find(0);
+    if (stake ? stake->index == place->index : rows.has(columns[0]))
+      throw CellError(place->at, fmt::format("`host_column: {}` names the column with the stake", *place_column),
+                      "expected a column with the name of a host or region for each member");
+  }
   for (std::size_t column = 0; column < columns.size(); column++) table.require(column);
   AmountReader reader;
   std::vector<StakeRow> members;

@@ -190,6 +190,11 @@ class Forms(StakeTest):
         content["agents"][0]["hosts"] = ["asia-0"]
         self.assertIn("both place the members", self.rejected(content))
 
+    def test_the_column_of_the_stake_places_nobody(self):
+        for keys in ({"host_column": "stake"}, {"host_column": 1}, {"host_column": "stake", "column": "stake"}):
+            with self.subTest(**keys):
+                self.assertIn("names the column with the stake", self.rejected(self.placed("stake,region\n1,asia\n", 1, **keys)))
+
     def test_bad_tables(self):
         for table, message in (("a,b\n1,2\n3,4\n", "several columns hold numbers"), ("stake\n1\n2\n3\n", "`rows: largest`"),
                                ("name,stake\na,\nb,2\n", "is missing"), ("stake\n1.2M\n900K\n", "different units"),
