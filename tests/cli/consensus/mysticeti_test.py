@@ -167,6 +167,14 @@ class CatchingUp(MysticetiTest):
         usual, lossy = (self.loaded(faults, tcp, 20) for faults in ([], [{"link": "loss", "probability": "1%"}]))
         self.assertLess(lossy["bytes"], 1.1 * usual["bytes"])
 
+    def test_a_short_stall_under_tcp_causes_no_fetch_and_a_long_one_does(self):
+        for delay, fetches in (("400ms", False), ("1200ms", True)):
+            with self.subTest(delay):
+                late = [{"link": "slow", "senders": "replica[1..2]", "kinds": ["mysticeti_block"], "by": delay}]
+                sent = self.simulate(generating(4, {"requests": 1}, network={"transport": "tcp"}, faults=late))["sent"]
+                self.assertIn("mysticeti_status", sent)
+                self.assertEqual(fetches, "mysticeti_fetch" in sent)
+
     def test_a_fault_on_the_blocks_of_leaders_also_strikes_fetched_ones(self):
         content = generating(7, {"requests": 4, "every": "500ms"}, faults=[{"link": "loss", "when": {"role": "proposal"}}],
                              stop_at="5s")

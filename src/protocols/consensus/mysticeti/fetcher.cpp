@@ -14,6 +14,10 @@ constexpr std::uint64_t kRoundsFetchedByParents = 2;
 /// A Byzantine validator can name parents that do not exist, so an idle validator gives up on them.
 constexpr std::uint32_t kIdleRetriesMax = 4;
 constexpr std::uint32_t kRetriesAfterRestart = 2;
+/// Under TCP, so many retries of a stall only ask for missing parents. TCP is probably repairing the loss, and a query
+/// for gaps would fetch its blocks a second time, and hold back the queries for an equivocator's blocks.
+constexpr std::uint32_t kRetriesLeftToTcp = 2;
+static_assert(kRetriesLeftToTcp < kIdleRetriesMax);
 /// The retry period grows to this multiple, also on a fast link.
 constexpr std::uint64_t kRetryPeriodsMax = 4;
 /// The blocks that one fetch names at most, per validator of the group.
@@ -280,6 +284,8 @@ void MysticetiFetcher::on_stalled_peer() {
 void MysticetiFetcher::on_retry_timer(const View& view, const MysticetiDag& dag, std::uint64_t made, Outbox& out) {
   retry_timer_set_ = false;
   attempts_++;
+  const bool left_to_tcp = pacing_.paced() && view.has_connections() && attempts_ <= kRetriesLeftToTcp &&
+                           retries_after_restart_ == 0 && !gaps_query_;
   retries_for_suspended_ -= retries_for_suspended_ > 0;
   retries_after_restart_ -= retries_after_restart_ > 0;
   for (std::uint32_t peer = 0; peer < n_; peer++)
@@ -288,6 +294,7 @@ void MysticetiFetcher::on_retry_timer(const View& view, const MysticetiDag& dag,
   std::erase_if(requested_, [&](const auto& entry) { return !pacing_.paced() || !entry.second.open(view.now); });
   due_.merge(served_);
   served_.clear();
+  if (left_to_tcp) return fetch_due(view, dag, out);
   if (pacing_.paced() && gaps_query_ && gaps_query_->open(view.now)) return;
   // The sender of a block has its history, unless it is faulty. So it is asked alternately with the other peers.
   const std::uint32_t self = view.peers.rank(view.self);
