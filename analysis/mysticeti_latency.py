@@ -45,10 +45,10 @@ def latencies_by_validator(folder: pathlib.Path, crashed: int) -> list[list[floa
     return list(latencies.values())
 
 
-def simulated_ms(program: str, validators: int, crashed: int) -> list[float]:
+def simulated_ms(program: str, validators: int, crashed: int, seed: int = 1) -> list[float]:
     """The latency at each of PERCENTILES. The authors' script stops the first validators."""
     settings = [f"--set=agents.validator.count={validators}", f"--set=agents.validator.workload.every={100 * validators}us",
-                f"--set=agents.validator.workload.burst={1000 // validators}"]
+                f"--set=agents.validator.workload.burst={1000 // validators}", f"--seed={seed}"]
     if crashed:
         settings.append(f'--set=faults=[{{behaviour: crash, agents: "validator[0..{crashed - 1}]", at: 0s}}]')
     with tempfile.TemporaryDirectory() as folder:
@@ -63,11 +63,12 @@ def simulated_ms(program: str, validators: int, crashed: int) -> list[float]:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--program", default="conclave")
-    program = parser.parse_args().program
+    parser.add_argument("--seed", type=int, default=1)
+    arguments = parser.parse_args()
     print("| validators | crashed | measured: median, p90, p99, ms | simulated, ms | difference |")
     print("|--:|--:|--:|--:|--:|")
     for (validators, crashed), measured in MEASURED_MS.items():
-        simulated = simulated_ms(program, validators, crashed)
+        simulated = simulated_ms(arguments.program, validators, crashed, arguments.seed)
         cells = ([str(each) for each in measured], [f"{each:.0f}" for each in simulated],
                  [f"{ours / theirs - 1:+.0%}" for ours, theirs in zip(simulated, measured)])
         print(f"| {validators} | {crashed} | {' | '.join(', '.join(cell) for cell in cells)} |")
