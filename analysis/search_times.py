@@ -247,11 +247,12 @@ class Benchmark:
         slow = [summary([explore(case, 1, self.bounds, case.slow)]) if repeats else "–"] if case.slow else []
         title = case.title + (" (crashes)" if any(result.crashed for result in results) else "")
         title += f" ({ALARM})" if any(result.alarm for result in results) else ""
-        return [title, summary(results), f"{max(result.cpu_s for result in results):.1f} s", *slow, self.swarm(case)]
+        finders = ", ".join(dict.fromkeys(f"`{result.generator}`" for result in results if result.generator)) or "–"
+        return [title, summary(results), finders, f"{max(result.cpu_s for result in results):.1f} s", *slow, self.swarm(case)]
 
     def published(self) -> Iterator[str]:
         cases = self.chosen(published(self.options.build, "original"))
-        yield from table(["bug", "schedules", "longest time", "`swarm` seeds"], self.each(self.row, cases))
+        yield from table(["bug", "schedules", "found by", "longest time", "`swarm` seeds"], self.each(self.row, cases))
 
     def compiled(self) -> Iterator[str]:
         return self.planted("C++")
@@ -261,12 +262,12 @@ class Benchmark:
 
     def planted(self, language: str) -> Iterator[str]:
         cases = [case for case in self.chosen(planted(self.options.build, repaired=False)) if language in case.title]
-        titles = ["bug", "schedules", "longest time", f"timers × {SLOW_FACTOR}", "`swarm` seeds"]
+        titles = ["bug", "schedules", "found by", "longest time", f"timers × {SLOW_FACTOR}", "`swarm` seeds"]
         yield from table(titles, self.each(self.row, cases))
 
     def mutants(self) -> Iterator[str]:
         rows = self.each(self.row, self.chosen(mutants(self.options.build)))
-        for line in table(["mutant", "schedules", "longest time", "`swarm` seeds"], rows):
+        for line in table(["mutant", "schedules", "found by", "longest time", "`swarm` seeds"], rows):
             self.alarms += ALARM in line
             yield line
 

@@ -94,10 +94,6 @@ std::optional<Schedule> with_late_delivery(const GeneratorInput& input) {
   return TimedFaults(input).deliver_late(input.parent);
 }
 
-std::optional<Schedule> with_timed_fault(const GeneratorInput& input) {
-  return TimedFaults(input).add(input.parent);
-}
-
 TimedFaults::TimedFaults(const GeneratorInput& input)
     : Sampler(input.random),
       steps_(input.execution.states.steps.begin(),
@@ -288,12 +284,6 @@ std::optional<Schedule> TimedFaults::deliver_late(const Schedule& schedule) {
   }
   if (varied.size() < kDeviationsMax && chance(40)) add_at(varied, later);
   return varied;
-}
-
-std::optional<Schedule> TimedFaults::add(Schedule schedule) {
-  if (steps_.empty()) return std::nullopt;
-  add_at(schedule, draw_step(kStartOfRun));
-  return schedule;
 }
 
 void TimedFaults::add_at(Schedule& schedule, const NotableStep& step) {

@@ -34,8 +34,6 @@ std::optional<Schedule> with_fault_at_step(const GeneratorInput& input);
 /// The messages of one step arrive just after a later step. If the parent lost them, the execution stays the same until
 /// they arrive.
 std::optional<Schedule> with_late_delivery(const GeneratorInput& input);
-/// Keeps all faults of the parent, and adds one at any step.
-std::optional<Schedule> with_timed_fault(const GeneratorInput& input);
 
 /// The implementation of those. Borrows the input. Without the execution's timers, lengths come from the survey.
 class TimedFaults : Sampler {
@@ -47,7 +45,6 @@ class TimedFaults : Sampler {
   std::optional<Schedule> draw_race();
   Schedule extend(const Schedule& schedule);
   std::optional<Schedule> deliver_late(const Schedule& schedule);
-  std::optional<Schedule> add(Schedule schedule);
   /// A time to wait from `at` on: a few hops, until just before or after a pending deadline, or a multiple of a timer.
   Duration draw_wait(Time at);
 

@@ -133,22 +133,6 @@ class MessageFaults : public Sampler {
     return tell;
   }
 
-  std::optional<Deviation> draw_alteration(AgentId byzantine) {
-    std::optional<Deviation> alteration = draw_tell(byzantine);
-    if (!alteration) return std::nullopt;
-    const auto point = std::ranges::find_if(points_, [&](const InjectionPoint& each) {
-      return each.from == byzantine && !each.of_layer && each.view == alteration->view &&
-             (!alteration->kind || each.kind == alteration->kind);
-    });
-    const std::vector<std::string_view> fields = fields_of(*point);
-    if (fields.empty()) return std::nullopt;
-    alteration->act = Deviation::Act::alter;
-    alteration->kind = point->kind;
-    alteration->field = FieldPath(any(fields));
-    alteration->says = kPlainFalseWords[random_.below(kPlainFalseWords.size())];
-    return alteration;
-  }
-
  private:
   /// Early views rather than late ones, then an even choice among kinds, then among the rest: a rare message counts as
   /// much as a common one. Returns nullptr if the sender has none.
@@ -223,15 +207,6 @@ std::optional<Schedule> with_link_fault(const GeneratorInput& input) {
   return schedule;
 }
 
-std::optional<Schedule> with_altered_field(const GeneratorInput& input) {
-  MessageFaults faults(input);
-  const std::optional<Deviation> alteration = faults.draw_alteration(faults.draw_byzantine());
-  if (!alteration) return std::nullopt;
-  Schedule schedule = input.parent;
-  schedule.push_back(*alteration);
-  return schedule;
-}
-
 std::optional<Schedule> with_twin_at_message(const GeneratorInput& input) {
   MessageFaults faults(input);
   Schedule schedule = input.parent;
@@ -242,18 +217,6 @@ std::optional<Schedule> with_twin_at_message(const GeneratorInput& input) {
   if (both || misses) faults.add_miss(schedule, byzantine);
   if (both || !misses)
     if (const std::optional<Deviation> tell = faults.draw_tell(byzantine)) schedule.push_back(*tell);
-  return schedule;
-}
-
-std::optional<Schedule> with_split_twin(const GeneratorInput& input) {
-  MessageFaults faults(input);
-  Schedule schedule = input.parent;
-  const AgentId byzantine = faults.draw_byzantine();
-  if ((byzantine_agents(schedule) & only(byzantine)) != 0) return std::nullopt;
-  const AgentSet others = everybody(input.roster) & ~only(byzantine), told = faults.some(others);
-  schedule.push_back({.act = Deviation::Act::tell, .agent = byzantine, .others = told});
-  if (told != others) schedule.push_back({.act = Deviation::Act::miss, .agent = byzantine, .others = others & ~told});
-  if (faults.chance(50)) faults.add_miss(schedule, byzantine);
   return schedule;
 }
 

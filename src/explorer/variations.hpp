@@ -19,11 +19,8 @@ std::vector<Deviation> single_deviations(const Execution& execution, const Roste
 std::optional<Schedule> draw_variation(const GeneratorInput& input);
 
 std::optional<Schedule> with_link_fault(const GeneratorInput& input);
-std::optional<Schedule> with_altered_field(const GeneratorInput& input);
 /// A twin misses some messages, or speaks in place of the first instance in some, or both.
 std::optional<Schedule> with_twin_at_message(const GeneratorInput& input);
-/// Each instance of a Byzantine agent deals with one part of the others, for the whole run.
-std::optional<Schedule> with_split_twin(const GeneratorInput& input);
 /// All Byzantine agents show one instance to some honest agents, and another to the rest.
 std::optional<Schedule> with_collusion(const GeneratorInput& input);
 /// Some clocks are at their upper bounds, and the others at their lower bounds.
