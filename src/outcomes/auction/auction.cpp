@@ -164,8 +164,7 @@ class AuctionOutcome final : public StreamedOutcome {
     if (totals.awards > 0) figures.add(fmt::format("awarded after {} median", rounded(totals.time_to_award)));
     if (ledger_.late_bids() > 0) figures.add_key(counted(ledger_.late_bids(), "late bid"));
     if (cut_off_ > 0) figures.add_key(counted(cut_off_, "auction") + " cut off before prices were agreed");
-    if (totals.phantoms > 0)
-      figures.add_key(counted(totals.phantoms, "contract") + " executed but reported as failed");
+    if (totals.phantoms > 0) figures.add_key(counted(totals.phantoms, "contract") + " executed but reported as failed");
     waste_.add_figures(figures, end.at);
     return figures;
   }
