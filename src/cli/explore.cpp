@@ -42,6 +42,7 @@ struct ExploreCommand : ExplorationOptions {
   unsigned byzantine = kToleratedByProtocol;
   bool reliable = false;
   bool lossy = false;
+  bool strict = false;
   bool json = false;
 };
 
@@ -99,14 +100,25 @@ void print_search(const Json& report) {
       fmt::print("  {:>10}  {}\n", count.get<std::uint64_t>(), kGoalLabels.at(goal++));
 }
 
-void print(const Json& report) {
+void print_nothing_found(const Json& report, bool strict, const Style& style) {
+  const bool searched = report["schedules"] != 0;
+  const char* result = searched ? "nothing found within these bounds" : "nothing was searched";
+  if (strict && !report["warnings"].empty())
+    return fmt::print("{} {}; --strict fails on the warnings\n", style.red("✘"), result);
+  fmt::print("{} {}\n", searched ? style.green("✔") : style.red("!"), result);
+}
+
+void print(const Json& report, bool strict) {
   const Style style(colour_allowed(stdout));
   const bool as_written = report.contains("found") && report["found"]["workload"] == "as_written";
   as_written ? fmt::print("the scenario fails as it is written, without a search\n") : print_search(report);
   for (const Json& warning : report["warnings"])
     fmt::print("{} warning: {}\n", style.red("!"), warning.get<std::string>());
-  if (!report.contains("found")) return fmt::print("{} nothing found within these bounds\n", style.green("✔"));
+  if (!report.contains("found")) return print_nothing_found(report, strict, style);
   const Json& found = report["found"];
+  if (!as_written && found["deviations"] == 0)
+    fmt::print("the search added no fault: the scenario fails by itself with {}\n",
+               found.contains("seed") ? "another seed" : "the requests and times of the search");
   fmt::print("\n{} {}: {}\n", style.red("✘"), found["check"].get<std::string>(),
              with_singulars(found.value("reworded", found["detail"].get<std::string>())));
   for (std::size_t i = 0; i < found["faults"].size(); i++) {
@@ -120,6 +132,8 @@ void print(const Json& report) {
   for (const Json& sentence : found.value("no_return", Json::array()))
     fmt::print("      {}\n", sentence.get<std::string>());
   fmt::print("    {}\n", robustness_text(found["held"]));
+  if (found.contains("further_searches"))
+    fmt::print("    from a further search, because the first counterexample could pass with other latencies\n");
   fmt::print("    reproduce: {}\n", found["repeat"].get<std::string>());
   if (found.contains("compare"))
     fmt::print("    a run passes if the faults end at {:.6f} s: {}\n", found["last_good_s"].get<double>(),
@@ -144,9 +158,10 @@ int execute(ExploreCommand& command) {
   }
   progress.clear();
   if (!report) return kExitInterrupted;
-  command.json ? fmt::print("{}\n", json_line(*report)) : print(*report);
+  command.json ? fmt::print("{}\n", json_line(*report)) : print(*report, command.strict);
   if (report->contains("found")) return kExitCheckFailed;
-  return report->at("interrupted") ? kExitInterrupted : kExitOk;
+  if (report->at("interrupted")) return kExitInterrupted;
+  return command.strict && !report->at("warnings").empty() ? kExitCheckFailed : kExitOk;
 }
 
 }  // namespace
@@ -187,6 +202,7 @@ void add_explore(const Command& app) {
   explore.option("--state", command->state, "save progress to FILE, and resume from it if it exists").of("FILE");
   explore.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   explore.option("-o,--out,--output", command->out, "write the counterexample here (default: found.yaml)").of("FILE");
+  explore.flag("--strict", command->strict, "fail on any warning, such as for a search that reached no view change");
   explore.flag("--json", command->json, "print one JSON object");
   explore.examples(R"(conclave explore scenarios/consensus/pbft_4.yaml --seconds 10      expect no violation
 conclave explore scenarios/consensus/pbft_4.yaml --byzantine 2     exceed f and get a counterexample)");

@@ -2,8 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
+#include <iterator>
+#include <set>
 #include <string>
 #include <utility>
+
+#include "scenario/yaml.hpp"
 
 namespace conclave {
 
@@ -17,6 +22,12 @@ constexpr std::size_t kNamedCopiesMax = 2000;
 constexpr std::size_t kFewCopies = 32;
 /// A replacement may add this many entries even if it is no more robust.
 constexpr std::size_t kAddedEntriesMax = 2;
+/// Pairs are removed only from a list of at most this many entries.
+constexpr std::size_t kPairedEntriesMax = 20;
+/// Fewer faults of one link keep the names of their messages.
+constexpr std::size_t kJoinedEntriesMin = 3;
+/// With more sampled clocks, none is pinned.
+constexpr std::size_t kPinnedClocksMax = 64;
 /// The trials that robustness() counts.
 constexpr int kPerturbations = 3;
 
@@ -44,6 +55,96 @@ FaultList with_replaced(const FaultList& faults, std::size_t first, std::size_t 
   return replaced;
 }
 
+/// The errors at the bounds, in the directions of the clock's own error first.
+std::vector<ClockSetting> extremes_of(const SampledClock& clock) {
+  std::vector<ClockSetting> extremes;
+  const std::int64_t ppm = clock.error.drift_ppm < 0 ? -clock.bound.drift_ppm : clock.bound.drift_ppm;
+  const Duration offset = clock.error.offset < Duration::zero() ? -clock.bound.offset : clock.bound.offset;
+  for (const ClockSetting each : {ClockSetting{ppm, offset}, {ppm, -offset}, {-ppm, offset}, {-ppm, -offset}})
+    if (std::ranges::count(extremes, each) == 0) extremes.push_back(each);
+  return extremes;
+}
+
+/// Replaces sampled clock errors by stated ones, for the agents whose clocks matter.
+class ClockPinner {
+ public:
+  using Fails = std::function<bool(const FaultList&)>;
+
+  ClockPinner(const Scenario& scenario, const FaultCase& failing, Fails fails)
+      : roster_(scenario.roster), fails_(std::move(fails)), pinned_(sampled_clocks(scenario, failing.seed)) {
+    for (const Value& fault : failing.faults)
+      if (!take_over(fault)) others_.push_back(fault);
+  }
+
+  /// Nothing if there are no clocks or too many, or if the failure does not survive their pinning.
+  std::optional<FaultList> pin() {
+    if (pinned_.empty() || pinned_.size() > kPinnedClocksMax || !fails_with(pinned_)) return std::nullopt;
+    for (std::size_t i = 0; i < pinned_.size(); i++) move_to_round_error(i);
+    for (std::size_t i = pinned_.size(); i-- > 0;) release(i);
+    return faults_with(pinned_);
+  }
+
+ private:
+  /// Returns whether the fault only sets sampled clocks.
+  bool take_over(const Value& fault) {
+    const std::optional<ClockSetting> error = pinned_error(fault);
+    const std::vector<AgentId> agents = error ? agents_of_fault(fault, roster_) : std::vector<AgentId>();
+    const auto clock_of = [&](AgentId id) { return std::ranges::find(pinned_, id, &SampledClock::agent); };
+    if (!error || agents.empty() ||
+        std::ranges::any_of(agents, [&](AgentId id) { return clock_of(id) == pinned_.end(); }))
+      return false;
+    for (const AgentId id : agents) clock_of(id)->error = *error;
+    return true;
+  }
+
+  FaultList faults_with(const std::vector<SampledClock>& clocks) const {
+    return with_replaced(others_, others_.size(), 0, pin_clocks(clocks, roster_));
+  }
+  bool fails_with(const std::vector<SampledClock>& clocks) const { return fails_(faults_with(clocks)); }
+
+  /// A bound leaves the widest margin, so that the other clocks matter less.
+  void move_to_round_error(std::size_t position) {
+    std::vector<ClockSetting> errors = extremes_of(pinned_[position]);
+    errors.emplace_back();
+    for (const ClockSetting& error : errors) {
+      std::vector<SampledClock> tried = pinned_;
+      tried[position].error = error;
+      if (error != pinned_[position].error && !fails_with(tried)) continue;
+      pinned_ = std::move(tried);
+      return;
+    }
+  }
+
+  /// Leaves the clock to the seed if the check fails at each of its bounds, with the clocks that were released before
+  /// at the same bounds and at the opposite ones.
+  void release(std::size_t position) {
+    std::vector<SampledClock> rest = pinned_;
+    rest.erase(rest.begin() + static_cast<std::ptrdiff_t>(position));
+    for (const ClockSetting& error : extremes_of(pinned_[position])) {
+      for (const std::int64_t side : {1, -1}) {
+        if (side < 0 && released_.empty()) continue;
+        std::vector<SampledClock> tried = pinned_;
+        tried[position].error = error;
+        for (SampledClock other : released_) {
+          other.error = {other.bound.drift_ppm * (error.drift_ppm < 0 ? -side : side),
+                         other.bound.offset * (error.offset < Duration::zero() ? -side : side)};
+          tried.push_back(other);
+        }
+        if (!fails_with(tried)) return;
+      }
+    }
+    if (!fails_with(rest)) return;
+    released_.push_back(pinned_[position]);
+    pinned_ = std::move(rest);
+  }
+
+  const Roster& roster_;
+  const Fails fails_;
+  std::vector<SampledClock> pinned_;
+  std::vector<SampledClock> released_;
+  FaultList others_;
+};
+
 class ExactShrinker {
  public:
   ExactShrinker(FaultTrials& trials, FaultCase& best, bool may_lengthen)
@@ -54,15 +155,19 @@ class ExactShrinker {
     tie_crashes();
     name_random_faults();
     remove_needless(best_);
+    pin_sampled_clocks();
     if (const FaultCase own{best_.faults, trials_.scenario().seed}; own.seed != best_.seed && fails(own)) best_ = own;
     robustness_ = robustness(best_);
     name_other_faults();
     remove_needless(best_);
     adopt(merge_named(best_.faults), best_);
     robustness_ = robustness(best_);
+    remove_pairs();
+    if (may_lengthen_) join_on_links();
     simplify();
     strengthen();
     remove_needless(best_);
+    order_by_time();
     return !spent();
   }
 
@@ -103,14 +208,64 @@ class ExactShrinker {
   /// Delta debugging (Zeller and Hildebrandt, 2002) of all entries but the first `kept`. Later entries go first,
   /// because their removal changes less of the execution.
   void remove_needless(FaultCase& target, std::size_t kept = 0) {
+    const auto remove = [&](std::size_t first, std::size_t count) {
+      const auto begin = target.faults.begin() + static_cast<std::ptrdiff_t>(first);
+      FaultList pins;
+      std::copy_if(begin, begin + static_cast<std::ptrdiff_t>(count), std::back_inserter(pins),
+                   [this](const Value& fault) { return is_pin(fault); });
+      return pins.size() < count && adopt(with_replaced(target.faults, first, count, pins), target);
+    };
     for (std::size_t length = target.faults.size() - kept; length > 0 && !spent();) {
       bool removed = false;
       for (std::size_t end = target.faults.size(); end > kept;) {
         const std::size_t count = std::min(length, end - kept);
         end -= count;
-        removed = adopt(with_replaced(target.faults, end, count, {}), target) || removed;
+        removed = remove(end, count) || removed;
       }
       length = length > 1 ? std::min((length + 1) / 2, target.faults.size() - kept) : removed ? 1 : 0;
+    }
+  }
+
+  /// Without its pin a clock is sampled again, which can fail by chance. So only ClockPinner removes pins.
+  bool is_pin(const Value& fault) const { return clocks_pinned_ && pinned_error(fault); }
+
+  void pin_sampled_clocks() {
+    const auto fails_with = [this](const FaultList& faults) { return fails({faults, best_.seed}); };
+    const std::optional<FaultList> pinned = ClockPinner(trials_.scenario(), best_, fails_with).pin();
+    clocks_pinned_ = pinned && adopt(*pinned, best_);
+  }
+
+  /// One fault can exist only to undo a side effect of another, so that neither can be removed alone.
+  void remove_pairs() {
+    if (best_.faults.size() > kPairedEntriesMax) return;
+    for (std::size_t later = best_.faults.size(); later-- > 1;) {
+      for (std::size_t earlier = later; earlier-- > 0 && later < best_.faults.size();) {
+        if (is_pin(best_.faults[later]) || is_pin(best_.faults[earlier])) continue;
+        if (!adopt_robust(with_replaced(with_replaced(best_.faults, later, 1, {}), earlier, 1, {}), 0)) continue;
+        remove_needless(best_);
+        robustness_ = robustness(best_);
+        later = best_.faults.size();
+        break;
+      }
+    }
+  }
+
+  /// Replaces several named faults of one link by one that affects all messages from their first to their last.
+  void join_on_links() {
+    std::set<std::string> tried;
+    for (bool joined = true; joined && !spent();) {
+      joined = false;
+      for (const JoinedFaults& join : joins_on_links(best_.faults, *trials_.log(best_), roster_)) {
+        if (join.entries.size() < kJoinedEntriesMin || !tried.insert(flow_text(join.fault)).second) continue;
+        FaultList faults = best_.faults;
+        faults[join.entries.front()] = join.fault;
+        for (std::size_t i = join.entries.size(); i-- > 1;) faults = with_replaced(faults, join.entries[i], 1, {});
+        joined = adopt_robust(std::move(faults), 0);
+        if (!joined) continue;
+        remove_needless(best_);
+        robustness_ = robustness(best_);
+        break;
+      }
     }
   }
 
@@ -189,6 +344,19 @@ class ExactShrinker {
     }
   }
 
+  /// The explanation follows the order of the list.
+  void order_by_time() {
+    const auto log = trials_.log(best_);
+    std::vector<std::pair<Time, std::size_t>> order;
+    for (std::size_t i = 0; i < best_.faults.size(); i++)
+      order.emplace_back(first_effect(best_.faults, i, *log, roster_), i);
+    if (std::ranges::is_sorted(order)) return;
+    std::ranges::sort(order);
+    FaultList faults;
+    for (const auto& [begins, entry] : order) faults.push_back(best_.faults[entry]);
+    adopt_robust(std::move(faults), 0);
+  }
+
   /// Moves durations away from the values at which the order of two inputs changes.
   void strengthen() {
     for (std::size_t i = 0; i < best_.faults.size(); i++) {
@@ -209,6 +377,7 @@ class ExactShrinker {
   FaultCase& best_;
   const Roster& roster_;
   const bool may_lengthen_;
+  bool clocks_pinned_ = false;
   int robustness_ = 0;  ///< of `best_`
 };
 

@@ -7,7 +7,8 @@
 namespace conclave {
 
 /// Requires that `failing` is established in the trials. With `may_lengthen`, delays and downtimes may grow by up to a
-/// hop. Returns false if it ended at its limit of work. If the trials throw, `failing` is the best case so far.
+/// hop, and the faults of a link may spread to the messages between them. Returns false if it ended at its limit of
+/// work. If the trials throw, `failing` is the best case so far.
 bool shrink_exactly(FaultTrials& trials, FaultCase& failing, bool may_lengthen);
 
 }  // namespace conclave

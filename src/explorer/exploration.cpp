@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <bit>
 #include <filesystem>
+#include <map>
 #include <stdexcept>
 #include <utility>
 
@@ -41,6 +42,14 @@ using Json = nlohmann::ordered_json;
 constexpr double kShrinkGraceSeconds = 2;
 constexpr double kSearchGraceSeconds = 4;
 constexpr double kConfirmGraceSeconds = 5;
+
+/// How many further searches may look for a counterexample that survives other latencies.
+constexpr std::uint64_t kFurtherSearchesMax = 3;
+/// Each has this many times the schedules of the first search, within these bounds.
+constexpr std::uint64_t kFurtherSchedulesFactor = 4, kFurtherSchedulesMin = 1000, kFurtherSchedulesMax = 20'000;
+
+/// The text of each, by its path.
+using WrittenFiles = std::map<std::string, std::string>;
 
 /// What all stages of an exploration read.
 struct Exploration {
@@ -203,8 +212,19 @@ Json fault_model_json(const Adversary& adversary) {
   return model;
 }
 
+std::string removed_losses_warning(const SearchScenario& searched) {
+  const Scenario& scenario = searched.concurrent.quick;
+  std::optional<std::string> reason = needs_timely_gossip(scenario);
+  if (reason && searched.written.heal_at == Duration::zero())
+    reason = "gossip survives them only with some probability";
+  return fmt::format(
+      "the scenario's `loss` and `partition` faults were left out, because {}; --lossy keeps them, and `{} run "
+      "--seeds N` tests them without a search",
+      reason.value_or(needs_reliable_links(scenario).value_or("")), program_name());
+}
+
 /// Without `found`.
-Json search_report(const Exploration& exploration, const SearchResult& result) {
+Json search_report(const Exploration& exploration, const SearchResult& result, bool as_written = false) {
   const auto& [request, inputs, searched, control, survey, adversary] = exploration;
   const Scenario& scenario = searched.concurrent.quick;
   Json situations = Json::object();
@@ -229,10 +249,7 @@ Json search_report(const Exploration& exploration, const SearchResult& result) {
               {"search_s", control.elapsed_s()},
               {"warnings", search_warnings(scenario, survey, adversary, result)},
               {"interrupted", interrupt_asked.load()}};
-  if (searched.losses_removed)
-    report["warnings"].push_back(
-        fmt::format("the scenario's `loss` and `partition` faults were left out, because {}; --lossy keeps them",
-                    needs_timely_gossip(scenario).value_or(needs_reliable_links(scenario).value_or(""))));
+  if (searched.losses_removed && !as_written) report["warnings"].push_back(removed_losses_warning(searched));
   return report;
 }
 
@@ -296,12 +313,13 @@ void describe_file(const ExplorationOptions& request, const FaultList& faults, c
   found["repeat"] = fmt::format("{} run {}", program_name(), shell_word(request.out));
 }
 
-/// Writes the counterexample and returns its text. `found` gets its description.
-std::string write_counterexample(const Exploration& exploration, const SearchVariant& variant,
-                                 const ExactCounterexample& exact, Json& found) {
+/// `found` gets the description of the counterexample.
+WrittenFiles write_counterexample(const Exploration& exploration, const SearchVariant& variant,
+                                  const ExactCounterexample& exact, Json& found) {
   const ExplorationOptions& request = exploration.request;
   Value document =
       with_case(searched_document(request, exploration.inputs, variant, exact.stop_at, exact.cut_at), exact.failing);
+  WrittenFiles files;
   found["detail"] = exact.detail;
   if (exact.failing.seed != variant.quick.seed) found["seed"] = exact.failing.seed;
   describe_file(request, exact.failing.faults, exact.causes, found);
@@ -315,16 +333,16 @@ std::string write_counterexample(const Exploration& exploration, const SearchVar
     if (no_return->last_good) {
       const std::string good = good_file(request.out);
       const Value searched = searched_document(request, exploration.inputs, variant, exact.stop_at);
-      write_file(good, page(request, with_case(searched, no_return->good)));
+      files[good] = page(request, with_case(searched, no_return->good));
       expect.set("good", Value::scalar(std::filesystem::path(good).filename(), true));
       found["last_good_s"] = seconds(*no_return->last_good);
       found["good_scenario"] = good;
       found["compare"] = fmt::format("{} report {} {}", program_name(), shell_word(request.out), shell_word(good));
     }
   }
-  std::string written = page(request, document);
-  write_file(request.out, written);
-  return written;
+  files[request.out] = page(request, document);
+  for (const auto& [path, text] : files) write_file(path, text);
+  return files;
 }
 
 /// The `execution` of shrink_schedule().
@@ -338,14 +356,18 @@ ExactCounterexample as_found(const Json& execution, const std::string& detail) {
   return found;
 }
 
+std::string unconfirmed_text(const ExplorationOptions& request) {
+  return request.out + " holds a counterexample that no timed run has confirmed yet";
+}
+
 void warn_of_unfinished_shrinking(const std::string& out, Json& report) {
   if (report["found"]["shrunk"] == false)
     report["warnings"].push_back(fmt::format(
         "a limit of time or work ended the shrinking; continue with `{} shrink {}`", program_name(), shell_word(out)));
 }
 
-/// Makes the report's counterexample exact, writes its files and confirms it. Returns false after an interrupt.
-bool publish(const Exploration& exploration, Json& report) {
+/// Makes the report's counterexample exact, writes its files and confirms it. Returns nothing after an interrupt.
+std::optional<WrittenFiles> publish(const Exploration& exploration, Json& report) {
   const auto& [request, inputs, searched, control, survey, adversary] = exploration;
   Json schedule = std::move(report["found"]);
   const Json execution = std::move(schedule["execution"]);
@@ -357,7 +379,7 @@ bool publish(const Exploration& exploration, Json& report) {
       make_exact({variant.quick, execution["check"], &variant}, inexact.failing,
                  {adversary.links != LinkAssumption::timely, &own, control.time_left(kShrinkGraceSeconds)}, control);
   Json found;
-  std::string written;
+  WrittenFiles files;
   std::optional<bool> confirmed = false;
   bool is_exact = false;
   for (const ExactCounterexample* tried : {exact ? &*exact : nullptr, &inexact}) {
@@ -365,25 +387,63 @@ bool publish(const Exploration& exploration, Json& report) {
     found = schedule;
     is_exact = tried != &inexact;
     found["shrunk"] = schedule["shrunk"] == true && (is_exact ? tried->complete : !control.should_stop());
-    written = write_counterexample(exploration, variant, *tried, found);
-    confirmed = confirm(written, request.out, control, found);
+    files = write_counterexample(exploration, variant, *tried, found);
+    confirmed = confirm(files[request.out], request.out, control, found);
   }
   const std::string check = found["check"];
   if (confirmed == false)
     throw std::logic_error(fmt::format("{} fails `{}` in the search but not in a timed run", request.out, check));
-  const std::string unconfirmed = request.out + " holds a counterexample that no timed run has confirmed yet";
-  if (!confirmed && interrupt_asked) {
-    fmt::print(stderr, "{}\n", unconfirmed);
-    return false;
-  }
+  if (!confirmed && interrupt_asked) return std::nullopt;
   found["confirmed"] = confirmed.has_value();
-  found["held"] = test_robustness(written, request.out, check, control.time_left(kConfirmGraceSeconds));
+  found["held"] = test_robustness(files[request.out], request.out, check, control.time_left(kConfirmGraceSeconds));
   report["found"] = std::move(found);
   warn_of_unfinished_shrinking(request.out, report);
   if (!is_exact && !control.should_stop())
     report["warnings"].push_back("the faults are as the search found them, because no exact ones were confirmed");
-  if (!confirmed) report["warnings"].push_back(unconfirmed);
-  return true;
+  if (!confirmed) report["warnings"].push_back(unconfirmed_text(request));
+  return files;
+}
+
+/// The report of a search with a counterexample for this check. Nothing if there is none, also after a crash or a stop.
+std::optional<Json> search_again(const Exploration& exploration, const SearchOptions& options, const Json& check) {
+  const auto find = [&] {
+    hear_interrupts();
+    const SearchResult result = search({exploration.searched, exploration.adversary, exploration.control}, options);
+    if (!result.found) return json_line(Json());
+    Json report = search_report(exploration, result);
+    report["found"] = shrink_schedule(exploration, *result.found);
+    return json_line(report);
+  };
+  const auto answer = exploration.control.in_child(find, kSearchGraceSeconds);
+  const Json report = answer ? parse_json<Json>(*answer) : Json();
+  return !report.is_null() && report["found"]["check"] == check ? std::optional(report) : std::nullopt;
+}
+
+/// No fault makes a message faster, so shrinking cannot widen every race with a timer. If the published counterexample
+/// passes with other latencies, replaces it by the first one of a further search that does not.
+void prefer_lasting(const Exploration& exploration, SearchOptions options, const WrittenFiles& files, Json& report) {
+  const auto& [request, inputs, searched, control, survey, adversary] = exploration;
+  if (report["found"]["held"]["other_latencies"] != false) return;
+  if (report["found"]["generator"].is_null()) {  // every seed would find the same single deviation
+    if (options.method != SearchMethod::all || report["found"]["deviations"] == 0) return;
+    options.method = SearchMethod::random;
+  }
+  options.known = nullptr;
+  options.remember = nullptr;
+  options.schedules =
+      std::min(options.schedules, std::clamp(kFurtherSchedulesFactor * report["schedules"].get<std::uint64_t>(),
+                                             kFurtherSchedulesMin, kFurtherSchedulesMax));
+  for (std::uint64_t further = 1; further <= kFurtherSearchesMax && !control.should_stop(); further++) {
+    options.seed = request.seed + further;
+    std::optional<Json> other = search_again(exploration, options, report["found"]["check"]);
+    if (!other) return;
+    if (publish(exploration, *other) && (*other)["found"]["held"]["other_latencies"] == true) {
+      for (const char* key : {"found", "warnings"}) report[key] = (*other)[key];
+      report["found"]["further_searches"] = further;
+      return;
+    }
+    for (const auto& [path, text] : files) write_file(path, text);
+  }
 }
 
 /// The report for a scenario that fails without a search. Returns nothing after an interrupt.
@@ -392,7 +452,7 @@ std::optional<Json> report_written_failure(const Exploration& exploration, const
   const ExplorationOptions& request = exploration.request;
   SearchResult none;
   none.found.emplace();
-  Json report = search_report(exploration, none);
+  Json report = search_report(exploration, none, true);
   const ShrinkOptions options{.file = request.file,
                               .overrides = {.set = request.set},
                               .check = check,
@@ -487,7 +547,13 @@ std::optional<Json> search_and_publish(const Exploration& exploration) {
   if (!answer) throw UserError(request.file + ": an execution was still running well after --seconds, and was killed");
   Json report = parse_json<Json>(*answer);
   if (report.contains("output_error")) throw UserError(report["output_error"].get<std::string>());
-  if (report.contains("found") && !publish(exploration, report)) return std::nullopt;
+  if (!report.contains("found")) return report;
+  const std::optional<WrittenFiles> files = publish(exploration, report);
+  if (!files) {
+    fmt::print(stderr, "{}\n", unconfirmed_text(request));
+    return std::nullopt;
+  }
+  prefer_lasting(exploration, options, *files, report);
   return report;
 }
 

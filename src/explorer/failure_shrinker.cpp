@@ -67,13 +67,15 @@ class FailureShrinker {
   /// Changes nothing unless a timed run confirms the result.
   void make_faults_exact(ShrunkScenario& shrunk) {
     const Loaded loaded = load_scenario_text(write_yaml(shrunk.document), options_.out);
-    if (!loaded.scenario || fault_count(shrunk.document) == 0 || control_.should_stop()) return;
+    if (!loaded.scenario || control_.should_stop()) return;
     const Scenario& scenario = *loaded.scenario;
+    const FaultList faults = fault_count(shrunk.document) > 0 ? shrunk.document.find("faults")->items : FaultList();
+    if (faults.empty() && sampled_clocks(scenario, scenario.seed).empty()) return;
     const auto check = std::ranges::find(scenario.checks, shrunk.check, &CheckerCatalog::Chosen::name);
     if (check == scenario.checks.end()) return;
     const std::optional<ExactCounterexample> exact =
-        make_exact({scenario, static_cast<std::uint32_t>(check - scenario.checks.begin())},
-                   {shrunk.document.find("faults")->items, scenario.seed}, {.time_limit = time_left()}, control_);
+        make_exact({scenario, static_cast<std::uint32_t>(check - scenario.checks.begin())}, {faults, scenario.seed},
+                   {.time_limit = time_left()}, control_);
     if (!exact) return;
     Value document = shrunk.document;
     document.set("faults", Value::list(exact->failing.faults));

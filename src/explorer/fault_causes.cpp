@@ -50,7 +50,11 @@ class FaultExplainer {
     std::string text = failing_.faults[entry].find("link") ? of_link(entry) : of_behaviour(entry, begins);
     if (entry >= kComparedFaultsMax) return text;
     FaultCase without = failing_;
-    without.faults.erase(without.faults.begin() + static_cast<std::ptrdiff_t>(entry));
+    if (pinned_error(without.faults[entry])) {  // a perfect clock, because a sampled one can have the same effect
+      for (const char* key : {"speed", "offset"}) remove_key(without.faults[entry], key);
+    } else {
+      without.faults.erase(without.faults.begin() + static_cast<std::ptrdiff_t>(entry));
+    }
     const auto other = trials_.log(without);
     std::string difference;
     for (const EventKind kind : {EventKind::emitted, EventKind::sent}) {
@@ -76,6 +80,7 @@ class FaultExplainer {
   }
 
   /// The first events of one kind that `log` has more often than `other`. Agents with the same action are joined.
+  /// The types of records take turns, so that many reordered decisions do not hide one missing answer.
   std::string only_in(const ExecutionLog& log, const ExecutionLog& other, EventKind kind) const {
     const auto counts = [kind](const Event& event) {
       return event.kind == kind && !event.record->as<FaultInjected>() && !is_disk_event(*event.record);
@@ -83,16 +88,19 @@ class FaultExplainer {
     std::map<std::pair<AgentId, std::string>, std::int64_t> left;
     for (const Event& event : other.events())
       if (counts(event)) left[{event.agent, action(event)}]++;
-    std::vector<std::string> actions;
+    std::multimap<std::size_t, std::string> turns;
+    std::map<std::string_view, std::size_t> of_type;
     std::map<std::string, std::set<std::uint32_t>> agents;
     for (const Event& event : log.events()) {
       if (!counts(event)) continue;
       const std::string done = action(event);
       if (--left[{event.agent, done}] >= 0) continue;
-      if (agents[done].empty()) actions.push_back(done);
+      if (agents[done].empty()) turns.emplace(of_type[event.record->type->name]++, done);
       agents[done].insert(index(event.agent));
     }
-    for (std::string& done : actions) done = fmt::format("{} {}", agents_text(agents[done], roster_), done);
+    std::vector<std::string> actions;
+    for (const auto& [turn, done] : turns)
+      actions.push_back(fmt::format("{} {}", agents_text(agents[done], roster_), done));
     return first_few(std::move(actions), "; ");
   }
 
@@ -151,7 +159,7 @@ class FaultExplainer {
     for (const AgentId id : agents_of_fault(fault, roster_)) agents.insert(index(id));
     std::string text = fmt::format("`{}` of {}", name, agents.empty() ? "the leader" : agents_text(agents, roster_));
     if (begins == kNever) return text + " reports no action.";
-    text += fmt::format(" begins at {}", rounded(begins - kStartOfRun));
+    if (!pinned_error(fault)) text += fmt::format(" begins at {}", rounded(begins - kStartOfRun));
     if (const auto trigger = trigger_of(fault, *log_, roster_))
       text += ", after it " + action(log_->events()[*trigger]);
     std::optional<Duration> lasts = duration_at(fault, "lasts");

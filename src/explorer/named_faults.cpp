@@ -25,6 +25,9 @@ constexpr std::size_t kEventFieldsMax = 2;
 /// A fault of more agents keeps its time.
 constexpr std::size_t kTiedAgentsMax = 16;
 
+constexpr std::string_view kClockPin = "clock_error";
+constexpr auto kTrueSpeed = static_cast<std::int64_t>(Factor::kOne);
+
 bool suits_a_name(const std::string& value) {
   const auto digit = [](unsigned char c) { return std::isdigit(c) != 0 || c == '-'; };
   const auto plain = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_' || c == '-' || c == ' '; };
@@ -54,6 +57,18 @@ void select_record(Value& entry, const RecordType& kind, const Moment& moment) {
   Value when = ParamType<Moment>::write(moment);
   std::erase_if(when.entries, [](const Value::Entry& key) { return key.value.kind == Value::Kind::null; });
   entry.set("when", std::move(when));
+}
+
+std::uint64_t ordinal_on_link(const ExecutionLog& log, const AffectedCopy& copy,
+                              const std::vector<const RecordType*>& kinds, const Moment& moment) {
+  std::uint64_t nth = 1;
+  for (const std::uint64_t identity : log.on_link(log.events()[copy.sending].agent, copy.to)) {
+    const std::optional<std::size_t> earlier = log.sending(identity);
+    if (!earlier || *earlier >= copy.sending) continue;
+    const Record& other = *log.events()[*earlier].record;
+    nth += is_or_encloses(other, kinds) && moment.matches(other);
+  }
+  return nth;
 }
 
 Value rule_for(const Fate& fate) {
@@ -184,14 +199,7 @@ FaultList name_messages(const ExecutionLog& log, const Roster& roster, const std
     const Event& sent = log.events()[copy.sending];
     const Record& message = protocol_message(*sent.record);
     Moment moment = naming == Naming::by_meaning ? moment_naming(message, kMessageFieldsMax) : Moment{};
-    const std::vector<const RecordType*> kinds{message.type};
-    std::uint64_t nth = 1;
-    for (const std::uint64_t identity : log.on_link(sent.agent, copy.to)) {
-      const std::optional<std::size_t> earlier = log.sending(identity);
-      if (!earlier || *earlier >= copy.sending) continue;
-      const Record& other = *log.events()[*earlier].record;
-      nth += is_or_encloses(other, kinds) && moment.matches(other);
-    }
+    const std::uint64_t nth = ordinal_on_link(log, copy, {message.type}, moment);
     moment.nth_on_link = NumberRanges{{{nth, nth}}};
     Value entry = rule_for(copy.fate);
     entry.set("senders", Value::scalar(roster.name(sent.agent)));
@@ -216,6 +224,39 @@ FaultList merge_named(FaultList faults) {
       std::move(faults), [](Value& fault) { return fault.find("senders"); }, join_agents);
 }
 
+std::vector<JoinedFaults> joins_on_links(const FaultList& faults, const ExecutionLog& log, const Roster& roster) {
+  const auto link_of = [&](const AffectedCopy& copy) { return std::pair(log.events()[copy.sending].agent, copy.to); };
+  std::map<std::pair<std::pair<AgentId, AgentId>, std::string>, std::vector<std::size_t>> groups;
+  for (std::size_t i = 0; i < faults.size(); i++) {
+    const std::vector<AffectedCopy> copies = affected_copies(log, {i});
+    if (!is_named(faults[i]) || copies.empty()) continue;
+    if (std::ranges::all_of(copies, [&](const AffectedCopy& copy) { return link_of(copy) == link_of(copies.front()); }))
+      groups[{link_of(copies.front()), faults[i].find("link")->text}].push_back(i);
+  }
+  std::vector<JoinedFaults> joins;
+  for (const auto& [key, entries] : groups) {
+    const std::vector<AffectedCopy> copies = affected_copies(log, entries);
+    std::vector<const RecordType*> kinds;
+    Value names = Value::list();
+    for (const AffectedCopy& copy : copies) {
+      const RecordType* kind = protocol_message(*log.events()[copy.sending].record).type;
+      if (std::ranges::count(kinds, kind) > 0) continue;
+      kinds.push_back(kind);
+      names.items.push_back(Value::scalar(std::string(kind->name)));
+    }
+    Moment moment;
+    moment.nth_on_link = NumberRanges{
+        {{ordinal_on_link(log, copies.front(), kinds, {}), ordinal_on_link(log, copies.back(), kinds, {})}}};
+    Value entry = rule_for(std::ranges::max(copies, {}, [](const AffectedCopy& copy) { return copy.fate.delay; }).fate);
+    entry.set("senders", Value::scalar(roster.name(key.first.first)));
+    entry.set("receivers", Value::scalar(roster.name(key.first.second)));
+    select_record(entry, *kinds.front(), moment);
+    entry.set("kinds", std::move(names));
+    joins.push_back({entries, std::move(entry)});
+  }
+  return joins;
+}
+
 std::optional<FaultList> tie_to_steps(const Value& fault, const ExecutionLog& log, const Roster& roster) {
   const Value* name = fault.find("behaviour");
   const ComponentInfo* behaviour = name ? find_component(BehaviourKind::kName, name->text) : nullptr;
@@ -236,6 +277,41 @@ std::optional<FaultList> tie_to_steps(const Value& fault, const ExecutionLog& lo
     if (const auto until = duration_at(fault, "until")) entry.set("lasts", Value::scalar(text(*until - *at)));
   }
   return any ? std::optional(std::move(tied)) : std::nullopt;
+}
+
+FaultList pin_clocks(const std::vector<SampledClock>& clocks, const Roster& roster) {
+  FaultList pins;
+  for (const auto& [id, error, bound] : clocks) {
+    const Value name = Value::scalar(roster.name(id));
+    if (const auto same = std::ranges::find(pins, error, pinned_error); same != pins.end()) {
+      same->set("agents", join_agents(*same->find("agents"), name));
+      continue;
+    }
+    Value& entry = pins.emplace_back(Value::map());
+    entry.set("behaviour", Value::scalar(std::string(kClockPin)));
+    entry.set("agents", name);
+    entry.set("speed", Value::scalar(text(Factor{static_cast<std::uint64_t>(kTrueSpeed + error.drift_ppm)})));
+    if (error.offset != Duration::zero())
+      entry.set("offset",
+                Value::scalar((error.offset < Duration::zero() ? "-" : "") + text(std::chrono::abs(error.offset))));
+  }
+  return pins;
+}
+
+std::optional<ClockSetting> pinned_error(const Value& fault) {
+  const Value* behaviour = fault.find("behaviour");
+  if (!behaviour || behaviour->text != kClockPin) return std::nullopt;
+  ClockSetting error;
+  Diagnostics none;
+  if (const Value* speed = fault.find("speed"))
+    if (const std::optional<Factor> factor = ParamType<Factor>::read(*speed, none))
+      error.drift_ppm = static_cast<std::int64_t>(factor->millionths) - kTrueSpeed;
+  if (const Value* offset = fault.find("offset")) {
+    const bool behind = offset->text.starts_with('-');
+    const Value size = Value::scalar(offset->text.substr(behind || offset->text.starts_with('+') ? 1 : 0));
+    error.offset = ParamType<Duration>::read(size, none).value_or(Duration{}) * (behind ? -1 : 1);
+  }
+  return error;
 }
 
 std::optional<std::size_t> trigger_of(const Value& fault, const ExecutionLog& log, const Roster& roster) {

@@ -9,6 +9,7 @@
 
 #include "core/value.hpp"
 #include "explorer/execution_log.hpp"
+#include "scenario/clock_drift.hpp"
 
 namespace conclave {
 
@@ -38,9 +39,24 @@ FaultList name_messages(const ExecutionLog& log, const Roster& roster, const std
 FaultList merge_named(FaultList faults);
 bool is_named(const Value& fault);
 
+/// One entry in place of several.
+struct JoinedFaults {
+  std::vector<std::size_t> entries;  ///< ascending
+  Value fault;
+};
+
+/// For each link and rule, the named entries that affect only that link, and an entry that affects all messages of
+/// their kinds from their first to their last. It has the longest of their delays.
+std::vector<JoinedFaults> joins_on_links(const FaultList& faults, const ExecutionLog& log, const Roster& roster);
+
 /// For a crash or a disk fault with `at`: an entry for each agent, tied by `after` to the last step in which that agent
 /// sent or emitted something. Nothing for other faults, and if no agent had such a step.
 std::optional<FaultList> tie_to_steps(const Value& fault, const ExecutionLog& log, const Roster& roster);
+
+/// Entries that give the agents these errors in place of sampled ones. Agents with equal errors share one.
+FaultList pin_clocks(const std::vector<SampledClock>& clocks, const Roster& roster);
+/// The error that such an entry sets; nothing for any other fault.
+std::optional<ClockSetting> pinned_error(const Value& fault);
 
 /// The position of the event that triggered a fault with `after`.
 std::optional<std::size_t> trigger_of(const Value& fault, const ExecutionLog& log, const Roster& roster);

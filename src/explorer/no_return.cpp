@@ -14,6 +14,10 @@ namespace {
 /// Extended executions would be most of the cost, so only one in this many continuations gets one.
 constexpr std::uint32_t kExtendedEvery = 25;
 
+bool same_step(const Event& one, const Event& other) {
+  return one.time == other.time && one.agent == other.agent && one.kind == other.kind;
+}
+
 class Continuations {
  public:
   Continuations(FaultTrials& trials, const FaultCase& failing, const FaultList& own)
@@ -30,13 +34,16 @@ class Continuations {
                                                                      : kNever);
     }
     for (const Value& fault : own) own_.insert(flow_text(fault));
-    any_seed_ = trials.fails({failing.faults, failing.seed + 1}) && trials.fails({failing.faults, failing.seed + 2});
+    const auto same_with = [&](std::uint64_t seed) {
+      return std::ranges::equal(log->events(), trials.log({failing.faults, seed})->events(), same_step);
+    };
+    any_seed_ = same_with(failing.seed + 1) && same_with(failing.seed + 2);
   }
 
   const std::vector<Time>& points() const { return points_; }
 
-  /// The faults end just after the point, and each message then takes up to half a hop longer. If the failure needs its
-  /// seed, continuations differ only in the size of those delays.
+  /// The faults end just after the point, and each message then takes up to half a hop longer. If another seed would
+  /// change the execution, and so also its past, continuations differ only in the size of those delays.
   FaultCase from(Time point, std::uint32_t number) const {
     const Duration end = point + Duration(1) - kStartOfRun;
     FaultCase continued{{}, failing_.seed + (any_seed_ ? number : 0)};

@@ -320,10 +320,9 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
   std::vector<std::string> relaxed = relaxed_checks(given);
   if (leave_out_unsearched(given, common)) given = loaded_with(file, common);
   // The shortened workload would send its last messages during losses that the scenario's own workload outlasts.
-  // Gossip is checked from the start, so it must not meet losses that the scenario's `heal_at` excuses.
-  const bool excused_losses = needs_timely_gossip(given) && given.heal_at > Duration::zero();
+  // Gossip survives losses only with some probability, and each schedule would sample them anew.
   const bool losses_removed =
-      !options.lossy && (needs_reliable_links(given) || excused_losses) && leave_out_losses(given, common);
+      !options.lossy && (needs_reliable_links(given) || needs_timely_gossip(given)) && leave_out_losses(given, common);
   const bool derives = given.heal_at == Duration::zero();
   const Duration heal =
       derives ? std::max(default_heal_at(given), latest_start(given) + options.least_heal_at) : given.heal_at;

@@ -223,6 +223,8 @@ void Library::bind() {
 void Library::declare() {
   const std::vector<Object> kinds = elements_of(described_["kinds"].get());
   for (std::size_t i = 0; i < kinds_.size(); i++) at_declaration(kinds[i], [&] { declare_record_type(kinds_[i]); });
+  for (const DeclaredKind& kind : kinds_)
+    if (!kind.phrase.empty()) python_phrases()[std::string(kind.name)] = kind.phrase;
   declare_exception_check(*this);
   for (Component& component : components_)
     at_declaration(component.declaration, [&] { binding_of(component).declare(component); });
@@ -248,6 +250,7 @@ void Library::deactivate() {
   const Library* library = std::exchange(active_library, nullptr);
   if (!library) return;
   for (const DeclaredKind& kind : library->kinds_) withdraw_record_type(kind);
+  python_phrases().clear();
   for (const Component& component : library->components_) binding_of(component).withdraw(component.name);
   CheckerCatalog::withdraw(kExceptionCheck);
 }

@@ -212,6 +212,9 @@ CausalTrace::CausalTrace(const std::filesystem::path& trace) {
   const TraceReader header(trace);
   roster_ = header.roster();
   has_fault_classes_ = header.has_fault_classes();
+  const nlohmann::json phrases = header.header().value("phrases", nlohmann::json::object());
+  for (const auto& [kind, words] : phrases.items())
+    if (words.is_string()) phrases_[kind] = words.get<std::string>();
   LineReader lines(trace);
   std::string_view line;
   lines.next(line);  // the header
@@ -223,6 +226,11 @@ CausalTrace::CausalTrace(const std::filesystem::path& trace) {
 std::string_view CausalTrace::text(const CausalTraceRow& row) const {
   const CausalTraceRow& said = row.arrival() ? rows_[row.cause] : row;
   return std::string_view(texts_).substr(said.text_begin, said.text_size);
+}
+
+std::string_view CausalTrace::phrase(const CausalTraceRow& row) const {
+  const auto found = phrases_.find(subject(row));
+  return found == phrases_.end() ? std::string_view() : found->second;
 }
 
 FaultEffect CausalTrace::effect(const CausalTraceRow& row) const {

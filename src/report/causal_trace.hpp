@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -50,6 +51,8 @@ class CausalTrace {
   /// Kinds of messages and names of records; the first is empty. An envelope goes by the message inside it.
   const std::vector<std::string>& names() const { return names_; }
   const std::string& subject(const CausalTraceRow& row) const { return names_[row.subject]; }
+  /// The phrase that the header has for the kind of an emitted record; empty if it has none.
+  std::string_view phrase(const CausalTraceRow& row) const;
   /// The body of a message or an emitted record, as JSON; that of an arrival is where it was sent.
   std::string_view text(const CausalTraceRow& row) const;
   /// What the row does to its agent's process.
@@ -69,6 +72,7 @@ class CausalTrace {
   std::vector<CausalTraceRow> rows_;
   std::vector<std::string> names_;
   std::string texts_;
+  std::map<std::string, std::string> phrases_;
 };
 
 }  // namespace conclave

@@ -39,6 +39,27 @@ std::vector<DownPeriod> resumed_stalls(const CausalTrace& trace) {
   return stalls;
 }
 
+/// From the sending of each message that a link fault affected to its arrival or loss, or each action of a behaviour.
+std::vector<TimeWindow> effects_of(std::size_t position, const CausalTrace& trace, const KnownFaults& faults) {
+  const bool of_link = faults[position].type == ListedFault::Type::link;
+  std::vector<TimeWindow> effects;
+  for (const CausalTraceRow& row : trace.rows()) {
+    const Time at{Duration(row.time_ns)};
+    if (of_link && faults.has_affected(position, trace, row))
+      effects.push_back({Time(Duration(trace.rows()[row.cause].time_ns)), at});
+    if (!of_link && row.kind == EventKind::emitted && trace.subject(row) == FaultInjected::kName &&
+        std::ranges::count(faults.sources_of(trace, row), position) > 0)
+      effects.push_back({at, at});
+  }
+  return effects;
+}
+
+bool same_row(const FaultPeriods& one, const FaultPeriods& other) {
+  return one.fault == other.fault && std::ranges::equal(one.periods, other.periods, [](TimeWindow a, TimeWindow b) {
+           return a.from == b.from && a.until == b.until;
+         });
+}
+
 }  // namespace
 
 std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFaults& faults,
@@ -62,11 +83,15 @@ std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFau
     // Under TCP a link fault drops segments, of which the trace has no event.
     const bool in_force = acted[i] || faults[i].type != ListedFault::Type::behaviour;
     if (found[i].periods.empty() && in_force && nanoseconds(faults[i].window.from) <= trace.end_ns())
-      found[i].periods.push_back(faults[i].window);
+      found[i].periods = faults.is_selective(i) ? effects_of(i, trace, faults) : std::vector{faults[i].window};
   }
-  std::erase_if(found, [](const FaultPeriods& one) { return one.periods.empty(); });
-  for (FaultPeriods& one : found) one.periods = merged_periods(std::move(one.periods));
-  return found;
+  std::vector<FaultPeriods> distinct;  // the trace does not tell faults apart that differ only in `when` or `after`
+  for (FaultPeriods& one : found) {
+    one.periods = merged_periods(std::move(one.periods));
+    if (!one.periods.empty() && std::ranges::none_of(distinct, [&](const auto& other) { return same_row(one, other); }))
+      distinct.push_back(std::move(one));
+  }
+  return distinct;
 }
 
 }  // namespace conclave

@@ -15,8 +15,9 @@ struct FaultPeriods {
   std::vector<TimeWindow> periods;  ///< in order and apart; one that never ends lasts until kNever
 };
 
-/// In the order of the scenario. A fault that takes agents down or stalls their disks lasts as long as that does. Any
-/// other has its planned period, but a behaviour only if it has had an effect.
+/// In the order of the scenario. A fault that takes agents down or stalls their disks lasts as long as that does. One
+/// with `when` has the times of its effects. Any other has its planned period, but a behaviour only if it has had an
+/// effect.
 std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFaults& faults,
                                         std::span<const DownPeriod> down);
 

@@ -3,13 +3,46 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "core/component.hpp"
 #include "core/fault_events.hpp"
+#include "core/link_rule.hpp"
+#include "scenario/selection.hpp"
 #include "trace/line_fields.hpp"
 
 namespace conclave {
 
-KnownFaults::KnownFaults(const Value& resolved, const nlohmann::ordered_json& cause_test, const std::string& check) {
+void KnownFaults::read_selection(const Value& written, const CausalTrace& trace, Entry& entry) {
+  const auto given = [&](std::string_view key) {
+    const Value* value = written.is_map() ? written.find(key) : nullptr;
+    return value && value->kind != Value::Kind::null ? value : nullptr;
+  };
+  const auto agents = [&](std::string_view key) {
+    Diagnostics errors;  // only the run determines a leader
+    const auto chosen = given(key) ? select_agents(*given(key), trace.roster(), errors) : std::vector<AgentRange>();
+    return errors.empty() ? chosen : std::vector<AgentRange>();
+  };
+  entry.selective = given("when") != nullptr;
+  if (entry.fault.type == ListedFault::Type::behaviour) {
+    for (const AgentRange range : agents("agents")) entry.agents.emplace_back(index(range.first), range.count);
+    return;
+  }
+  entry.senders = agents("senders");
+  entry.receivers = agents("receivers");
+  // The trace names an envelope after the message inside it.
+  if (const Value* kinds = given("kinds"))
+    for (const Value& kind : kinds->items)
+      if (std::ranges::count(trace.names(), kind.text) > 0) entry.kinds.push_back(kind.text);
+  entry.loses = traits_of(LinkKind::kName, entry.fault.name).fault.loses_messages;
+  entry.duplicates = given("copies") != nullptr;
+  Diagnostics none;
+  if (const Value* by = given("by")) entry.least_delay = ParamType<Duration>::read(*by, none).value_or(Duration(1));
+}
+
+KnownFaults::KnownFaults(const Value& resolved, const CausalTrace& trace, const nlohmann::ordered_json& cause_test,
+                         const std::string& check) {
   for (ListedFault& fault : list_faults(resolved)) entries_.push_back({std::move(fault)});
+  if (const Value* written = resolved.is_map() ? resolved.find("faults") : nullptr)
+    for (std::size_t i = 0; i < written->items.size(); i++) read_selection(written->items[i], trace, entries_[i]);
   if (!cause_test.contains("checks") || cause_test.at("faults").size() != entries_.size()) return;
   for (std::size_t i = 0; i < entries_.size(); i++)
     entries_[i].agents = cause_test.at("faults")[i].value("agents", entries_[i].agents);
@@ -49,6 +82,20 @@ bool KnownFaults::can_produce(const Entry& entry, const CausalTrace& trace, cons
   if (row.ignored()) return fault.window.from <= Time(Duration(row.time_ns));
   return row.kind == EventKind::emitted && trace.subject(row) == FaultInjected::kName &&
          LineFields::find_text(trace.text(row), "behaviour") == fault.name;
+}
+
+bool KnownFaults::has_affected(std::size_t position, const CausalTrace& trace, const CausalTraceRow& row) const {
+  const Entry& entry = entries_[position];
+  const auto includes = [](const std::vector<AgentRange>& ranges, std::uint32_t number) {
+    return ranges.empty() ||
+           std::ranges::any_of(ranges, [&](AgentRange range) { return range.contains(agent(number)); });
+  };
+  if (!row.arrival() || !includes(entry.senders, row.peer) || !includes(entry.receivers, row.agent) ||
+      (!entry.kinds.empty() && std::ranges::count(entry.kinds, trace.subject(row)) == 0) ||
+      !entry.fault.window.contains(Time(Duration(trace.rows()[row.cause].time_ns))))
+    return false;
+  if (entry.loses) return row.kind == EventKind::dropped && can_produce(entry, trace, row);
+  return entry.duplicates ? row.copy > 0 : row.amount >= static_cast<std::uint64_t>(entry.least_delay.count());
 }
 
 std::vector<std::size_t> KnownFaults::sources_of(const CausalTrace& trace, const CausalTraceRow& row) const {

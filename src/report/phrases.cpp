@@ -56,18 +56,13 @@ std::string show(char as, std::string_view value, const Roster& roster, const Sh
   return named == short_names.end() ? cut_off(value, 80) : named->second;
 }
 
-}  // namespace
-
-std::string event_words(std::string_view name, std::string_view json, const Roster& roster,
+std::string fill_phrase(std::string_view words, std::string_view json, const Roster& roster,
                         const ShortNames& short_names) {
-  const auto phrase = std::find_if(phrases().begin(), phrases().end(),
-                                   [name](const Phrase& candidate) { return candidate.record == name; });
-  if (phrase == phrases().end()) return "emits " + spoken(name);
   std::string out;
-  std::string_view words = phrase->words;
   for (std::size_t open = words.find('{'); open != words.npos; open = words.find('{')) {
-    out += words.substr(0, open);
     const std::size_t close = words.find('}', open);
+    if (close == words.npos || close == open + 1) break;
+    out += words.substr(0, open);
     std::string_view path = words.substr(open + 1, close - open - 1);
     const char as = path.front();
     if (as == '@' || as == '~' || as == '#') path.remove_prefix(1);
@@ -76,6 +71,14 @@ std::string event_words(std::string_view name, std::string_view json, const Rost
   }
   out += words;
   return out.erase(out.find_last_not_of(' ') + 1);  // nothing was asked with it
+}
+
+}  // namespace
+
+std::string event_words(std::string_view name, std::string_view json, const Roster& roster,
+                        const ShortNames& short_names) {
+  const auto phrase = std::ranges::find(phrases(), name, &Phrase::record);
+  return phrase == phrases().end() ? "emits " + spoken(name) : fill_phrase(phrase->words, json, roster, short_names);
 }
 
 std::string_view value_at(std::string_view object, std::string_view path) {
@@ -108,6 +111,8 @@ std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const 
     case EventKind::worked: return fmt::format("work of {} {}", who, row.amount ? "is done" : "has failed");
     case EventKind::emitted:
       if (trace.subject(row) == "job_accepted") return who + " " + job_result_words(trace, row);
+      if (const std::string_view phrase = trace.phrase(row); !phrase.empty())
+        return who + " " + with_singulars(fill_phrase(phrase, trace.text(row), trace.roster(), short_names));
       return who + " " + with_singulars(event_words(trace.subject(row), trace.text(row), trace.roster(), short_names));
   }
   return who;

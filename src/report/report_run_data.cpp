@@ -229,7 +229,7 @@ ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const
   ExplainedRun run;
   if (trace) {
     Diagnostics none;  // it has been read before
-    const KnownFaults faults(parse_yaml(scenario, none).value_or(Value()), verdict.value("cause_test", Json()),
+    const KnownFaults faults(parse_yaml(scenario, none).value_or(Value()), *trace, verdict.value("cause_test", Json()),
                              check ? check->value("name", "") : "");
     run = {check ? tell(*trace, traced_check(*check, *trace, faults)) : tell_of_first(*trace),
            down_periods(*trace, faults)};

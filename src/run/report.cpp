@@ -10,6 +10,7 @@
 #include "run/advisory_json.hpp"
 #include "run/streamed_run.hpp"
 #include "run/work_summary.hpp"
+#include "scenario/python_files.hpp"
 #include "scenario/yaml.hpp"
 #include "trace/output.hpp"
 
@@ -129,6 +130,8 @@ std::string trace_header(const Scenario& scenario, const RunPlan& plan) {
               {"network", plan.network},      {"simgrid", plan.simgrid_version}, {"executor", plan.executor},
               {"hosts", plan.hosts}};
   for (const AgentId id : scenario.suspects) header["suspects"].push_back(index(id));
+  // A report of the run's folder does not import the Python files.
+  if (!scenario.python.empty() && !python_phrases().empty()) header["phrases"] = python_phrases();
   return json_line(header);
 }
 

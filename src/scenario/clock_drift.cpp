@@ -41,6 +41,20 @@ double smallest_rate_ratio(const std::vector<RateFault>& faults, AgentRange agen
 
 }  // namespace
 
+std::vector<SampledClock> sampled_clocks(const Scenario& scenario, std::uint64_t seed) {
+  std::vector<SampledClock> clocks;
+  for (const GroupSection& group : scenario.groups) {
+    if (!group.clock) continue;
+    for (const AgentId id : scenario.roster.find(group.name)->agents) {
+      const ClockError error = group.clock->sample(seed, scenario.roster.random_key(id));
+      clocks.push_back({id,
+                        {error.drift_ppb / 1000, error.offset},
+                        {static_cast<std::int64_t>(group.clock->drift.ppm), group.clock->offset}});
+    }
+  }
+  return clocks;
+}
+
 double largest_clock_drift(const GroupSection& group, const Scenario& scenario) {
   const Group* members = scenario.roster.find(group.name);
   if (!members || members->agents.count < 2) return 0;

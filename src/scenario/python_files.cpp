@@ -35,6 +35,11 @@ bool set_python_loader(PythonLoader loader) {
   return true;
 }
 
+std::map<std::string, std::string>& python_phrases() {
+  static std::map<std::string, std::string> phrases;
+  return phrases;
+}
+
 void import_python_files(const std::vector<std::string>& files) {
   Diagnostics diagnostics;
   std::vector<std::filesystem::path> paths;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,6 +19,9 @@ inline constexpr std::string_view kExceptionCheck = "no_exceptions";
 /// files it does not start Python. Throws UserError.
 using PythonLoader = std::string (*)(const std::vector<std::filesystem::path>& files);
 bool set_python_loader(PythonLoader loader);
+
+/// The phrases of the events that the current files declare, by kind. The module `python` keeps them up to date.
+std::map<std::string, std::string>& python_phrases();
 
 /// For commands that describe components without a scenario. Throws UserError.
 void import_python_files(const std::vector<std::string>& files);

@@ -36,6 +36,54 @@ checks: [{ completion: { failed_most: 0 } }]
 """
 CRASH = SMALL + 'faults: [{ behaviour: crash, agents: "replica[0]", at: 50ms }, ' \
                 '{ behaviour: crash, agents: "replica[1]", at: 70ms }]\n'
+GREETER = '''\
+import conclave
+
+@conclave.message
+class Hello:
+    number: int
+
+@conclave.event(phrase="sends greeting {number} as {@sender} {}{")
+class Greeted:
+    number: int
+    sender: int
+
+@conclave.event
+class Heard:
+    pass
+
+@conclave.protocol("greeter")
+class Greeter(conclave.Agent):
+    def on_start(self):
+        for number in (1, 2, 3):
+            self.set_timer(number, number)
+
+    def on_timer(self, number):
+        if number:
+            self.broadcast(Hello(number))
+            self.emit(Greeted(number, self.id))
+
+    def on_message(self, sender, message):
+        self.emit(Heard())
+        self.set_timer(0, 0.5)
+'''
+COUNTEREXAMPLE = """\
+seed: 1
+python: [greeter.py]
+platform: { star: { hosts: 2, latency: 50ms } }
+agents: [{ group: node, count: 2, stack: [greeter] }]
+faults:
+  - { link: loss, senders: "node[0]", kinds: [greeter_hello], when: { fields: { number: 2 }, nth_on_link: 1 } }
+  - { link: slow, by: 500ms, senders: "node[1]", when: { nth_on_link: 3 } }
+  - { behaviour: crash, agents: "node[1]", after: { kinds: [greeter_heard], when: { nth: 2 } } }
+stop_at: 5s
+checks: [{ progress: { within: 1s } }]
+expect:
+  verdict: fail
+  because: no request is made
+  lost_from: 1s
+  causes: ["`greeter_hello number=2` is lost. Only without it: node[1] hears it."]
+"""
 # Keeps the text of the next file that the page saves, instead of downloading it.
 SAVED_SVG = """new Promise(done => {
     URL.createObjectURL = blob => (blob.text().then(done), "#");
@@ -80,6 +128,18 @@ class Causes(Pages):
         blocks = self.browser.run("[...document.querySelectorAll('[data-dag] title')].map(title => title.textContent).join()")
         self.assertRegex(blocks, r" at 9\d\d\.\d+ ms")
         self.assertRegex(blocks, r" at [5-7]\.\d+ s")
+
+    def test_a_counterexample_has_its_phrases_and_the_times_of_its_messages(self):
+        self.write("greeter.py", GREETER)
+        self.conclave("run", self.write("a.yaml", COUNTEREXAMPLE), "--out", "out", "--trace")
+        (self.folder / "greeter.py").unlink()
+        self.open(self.report("out"))
+        self.assertEqual(["loss of greeter_hello from node[0]: from 2 s until 2.1 s", "slow from node[1]: from 3 s until 3.6 s",
+                          "crash of node[1]: from 3.1 s until the end"], self.timeline())
+        self.assertIn("node[1] sends greeting 1 as node[1]", self.text("main"))
+        self.assertEqual("greeter_hello number=2", self.text("[aria-label='faults and their effects'] code"))
+        self.assertEqual("Only without it: node[1] hears it.", self.text("[aria-label='faults and their effects'] li li"))
+        self.assertNotIn("`", self.text("main"))
 
     def test_rejections_are_named_and_tasks_add_up(self):
         self.open(self.report(self.write("a.yaml", REJECTED)))

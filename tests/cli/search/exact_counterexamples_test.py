@@ -108,6 +108,107 @@ faults: [{ behaviour: power_failure, agents: replica, at: 2500123us, until: 2600
 stop_at: 8s
 checks: [durability]
 """
+RACER = '''\
+import conclave
+
+@conclave.message
+class Reply:
+    pass
+
+@conclave.message
+class Note:
+    step: str
+
+@conclave.message
+class Tick:
+    number: int
+
+@conclave.protocol("racer")
+class Racer(conclave.Agent):
+    """fails if a reply beats a timer although a greeting is missing, or if ticks overtake each other three times"""
+
+    def on_start(self):
+        self.greeted, self.waits, self.latest, self.overtaken = False, True, 0, 0
+        self.set_timer(0, 0.00402)
+        self.broadcast(Note("ask" if self.id == self.peers[0] else "greet"))
+        for number in range(1, 40):
+            self.set_timer(number, number / 20)
+
+    def on_timer(self, number):
+        self.waits = False
+        self.broadcast(Tick(number))
+
+    @conclave.on(Tick)
+    def tick(self, sender, message):
+        self.overtaken += message.number < self.latest
+        self.latest = message.number
+        assert self.overtaken < 3
+
+    @conclave.on(Note)
+    def note(self, sender, message):
+        self.greeted = self.greeted or message.step == "greet"
+        if message.step == "ask":
+            self.send(sender, Reply())
+
+    @conclave.on(Reply)
+    def reply(self, sender, message):
+        assert self.greeted or not self.waits
+'''
+RACE = """\
+seed: 1
+python: [race.py]
+platform: { star: { hosts: 2, latency: 1ms } }
+agents: [{ group: node, count: 2, stack: [racer] }]
+stop_at: 3s
+checks: [no_exceptions]
+"""
+LENDER = '''\
+import conclave
+
+@conclave.message
+class Grant:
+    pass
+
+@conclave.event(phrase="{verb} the lease")
+class Lease:
+    verb: str
+
+@conclave.protocol("lease")
+class Holder(conclave.Agent):
+    """the first agent lends its lease to the second for 1 s, and takes it back after 1.1 s"""
+
+    def on_start(self):
+        if self.id == self.peers[0]:
+            self.send(self.peers[1], Grant())
+            self.set_timer(0, 1.1)
+
+    def on_message(self, sender, message):
+        self.emit(Lease("takes"))
+        self.set_timer(1, 1)
+
+    def on_timer(self, key):
+        self.emit(Lease("drops" if key else "takes"))
+
+@conclave.checker("exclusive", traits=conclave.Traits(checks="safety"))
+class Exclusive(conclave.Checker):
+    """one agent holds the lease at a time"""
+
+    def __init__(self):
+        self.holders = 0
+
+    @conclave.on(Lease)
+    def lease(self, agent, event):
+        self.holders += 1 if event.verb == "takes" else -1
+        self.require(self.holders < 2, "two agents hold the lease")
+'''
+LENT = """\
+seed: 1
+python: [lender.py]
+platform: { star: { hosts: 4, latency: 1ms } }
+agents: [{ group: node, count: 4, stack: [lease], clock: { drift: 8% } }]
+stop_at: 2s
+checks: [exclusive]
+"""
 
 
 class Case(CliTest):
@@ -145,6 +246,36 @@ class Exact(Case):
     def test_so_does_shrink_after_swarm(self):
         swarm = ORDERS + "swarm: { of: seller, victims: 0, faults: 1, draw: [{ link: reorder, probability: 20%, spread: 1s }] }\n"
         self.assert_names_the_late_try("small.yaml", self.call("shrink", swarm, "--swarm"))
+
+    def test_a_race_with_a_timer_is_replaced_by_a_lasting_counterexample(self):
+        self.write("race.py", RACER)
+        found = self.call("explore", RACE, "--schedules=500")["found"]
+        self.assertEqual({"other_seeds": True, "other_latencies": True}, found["held"])
+        self.assertIn("further_searches", found)
+        self.rerun("found.yaml", "--set=platform.star.latency=1010us")
+
+    def test_a_race_with_a_timer_stays_if_there_is_no_other(self):
+        self.write("race.py", RACER.replace("self.overtaken < 3", "True"))
+        found = self.call("explore", RACE, "--schedules=50", "--without=delays")["found"]
+        self.assertEqual((False, None), (found["held"]["other_latencies"], found.get("further_searches")))
+        self.assertIn(found["causes"][0].split("`")[1], " ".join((self.folder / "found.yaml").read_text().split()))
+        self.rerun("found.yaml")
+
+    def shrink_losses(self, violation, *numbers):
+        """The run fails if the condition holds for the ticks that are missing at the 20th."""
+        self.write("race.py", RACER.replace("        assert self.overtaken < 3", f"""\
+        missing = self.missing = getattr(self, "missing", set(range(1, 20))) - {{message.number}}
+        assert message.number != 20 or not ({violation})"""))
+        loss = '{ link: loss, senders: "node[0]", when: { fields: { number: %d }, nth_on_link: 1 } }'
+        return self.call("shrink", RACE + f"faults: [{', '.join(loss % number for number in numbers)}]\n")["causes"]
+
+    def test_faults_of_one_link_are_joined(self):
+        cause, = self.shrink_losses("missing >= {3, 5, 7}", 3, 5, 7)
+        self.assertRegex(cause, "^5 messages")
+
+    def test_faults_that_only_undo_each_other_are_removed(self):
+        cause, = self.shrink_losses("missing in ({5}, {3, 5, 7})", 3, 5, 7)
+        self.assertIn("number=5", cause)
 
     def test_a_power_failure_is_tied_to_a_step(self):
         report = self.call("shrink", UNSYNCED)
@@ -259,6 +390,30 @@ checks: [belief]
         self.assertGreater(report["tried"]["clock_faults"], 20)
         without = self.call("explore", SMALL, "--schedules=2", code=OK)
         self.assertEqual("no group has a `clock`", without["not_tried"]["clock_faults"])
+
+    def assert_pins_both_clocks(self, file, report):
+        self.assertEqual({"other_seeds": True, "other_latencies": True}, report["held"])
+        self.assertEqual([("node[0]", "1.08"), ("node[1]", "0.92")],
+                         re.findall(r'agents: "(.*)"\n +speed: (.*)', (self.folder / file).read_text()))
+        self.assertRegex(report["causes"][0], r"of node\[0\]: clock runs at 1.08 times")
+        for seed in range(2, 6):
+            self.rerun(file, f"--seed={seed}")
+
+    def test_the_clocks_that_matter_are_pinned(self):
+        self.write("lender.py", LENDER)
+        found = self.call("explore", LENT, "--schedules=300", "--without=delays", "--without=pauses", "--without=restarts",
+                          "--without=duplicates")["found"]
+        self.assert_pins_both_clocks("found.yaml", found)
+
+    def test_the_point_of_no_return_keeps_the_clocks(self):
+        self.write("lender.py", LENDER.replace("set_timer(0, 1.1)", "set_timer(0, 1.02)"))  # most seeds fail, but not 3
+        found = self.call("explore", LENT, "--set=seed=3", "--schedules=300", "--without=delays", "--without=pauses",
+                          "--without=restarts", "--without=duplicates")["found"]
+        self.assertEqual(0, found.get("no_return_s"))
+
+    def test_a_failure_of_the_seed_alone_gets_its_clocks(self):
+        self.write("lender.py", LENDER)
+        self.assert_pins_both_clocks("small.yaml", self.call("shrink", LENT, "--seed=52"))
 
 
 if __name__ == "__main__":

@@ -152,6 +152,36 @@ class Warnings(ExploreTest):
         report = self.explore(PROJECT / "scenarios/consensus/raft_5.yaml", "--schedules", 1, *endless)
         self.assertIn("stopped after 1048576 events", "".join(report["warnings"]))
 
+    def test_of_a_search_without_a_schedule(self):
+        # The first execution is the scenario as written. The next belongs to the survey, and lasts beyond --seconds.
+        self.write("fragile.py", Crashes.PROTOCOL.replace("        self.senders = set()\n", """\
+        self.senders = set()
+        if self.id == self.peers[0]:
+            while os.path.exists("begun") and not os.path.exists("late"):
+                pass
+            open("begun", "w").close()
+"""))
+        self.write("s.yaml", Crashes.SCENARIO)
+        for code, *options in ((OK,), (CHECK_FAILED, "--strict")):
+            search = subprocess.Popen([PROGRAM, "explore", "s.yaml", "--seconds=1", *options], cwd=self.folder,
+                                      env=clean_environment(), stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+            self.addCleanup(end, search)
+            wait_until((self.folder / "begun").exists, "the first execution")
+            time.sleep(1)
+            self.write("late", "")
+            printed = search.communicate(timeout=STOPS_WITHIN_S)[0]
+            self.assertEqual(code, search.returncode)
+            self.assertRegex(printed, r"(?s)^0 schedules.*ended before its first schedule.*nothing was searched")
+            for name in ("begun", "late"):
+                (self.folder / name).unlink()
+
+    def test_strict_passes_without_a_warning(self):
+        self.explore(SMALL, "--schedules", 60, "--method", "by_view", "--strict")
+
+    def test_of_losses_that_gossip_survives_only_by_chance(self):
+        report = self.explore(PROJECT / "scenarios/coded/slices.yaml", "--schedules", 60)
+        self.assertRegex(report["warnings"][-1], "`loss` .* left out, because gossip survives them only with some probability")
+
     def test_of_a_search_without_a_view_change(self):
         self.assertIn("never reached a view change", self.explore(SMALL, "--schedules", 2)["warnings"][0])
         self.assertEqual([], self.explore(SMALL, "--schedules", 60, "--method", "by_view")["warnings"])

@@ -11,7 +11,14 @@ function fill(element, attributes, children) {
   return element;
 }
 
-export const h = (name, attributes = {}, ...children) => fill(document.createElement(name), attributes, children);
+/** The elements that hold sentences, in which the program marks names with backticks as it does in the console. */
+const PROSE = new Set(["h1", "p", "li", "dd", "td"]);
+
+const withCode = (child) =>
+  typeof child === "string" ? child.split(/`([^`]+)`/).map((part, i) => (i % 2 ? h("code", {}, part) : part)) : child;
+
+export const h = (name, attributes = {}, ...children) =>
+  fill(document.createElement(name), attributes, PROSE.has(name) ? children.flat(Infinity).map(withCode) : children);
 export const svg = (name, attributes = {}, ...children) =>
   fill(document.createElementNS(SVG, name), attributes, children);
 

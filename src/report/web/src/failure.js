@@ -29,6 +29,12 @@ export function possibleCauses({ causes = [], cause_test: test }) {
   return evidence.length > 0 && section("Possible causes", sentences("possible causes", evidence));
 }
 
+/** An entry of `causes` in a counterexample. Its comparisons with a run without the fault get their own lines. */
+function faultAndEffects(text) {
+  const [fault, ...effects] = text.split(/ (?=Only with(?:out)? it: |Without it, )/);
+  return h("li", {}, fault, effects.length > 0 && h("ul", { class: "quiet" }, effects.map((effect) => h("li", {}, effect))));
+}
+
 /** What the page of a failed run starts with. */
 export function failureCause({ verdict, story, effects, test_causes: command }) {
   const check = verdict.checks.find((one) => one.name === story.check && one.required);
@@ -36,7 +42,8 @@ export function failureCause({ verdict, story, effects, test_causes: command }) 
   return [
     check && h("p", { class: "findings" }, "The check ", h("code", {}, check.name), ` requires: ${check.required}`),
     needed && h("p", { class: "findings" }, h("strong", {}, "The failure needs: "), needed),
-    effects.length > 0 && section("Faults and their effects", sentences("faults and their effects", effects)),
+    effects.length > 0 && section("Faults and their effects",
+      h("ul", { class: "findings", "aria-label": "faults and their effects" }, effects.map(faultAndEffects))),
     possibleCauses(verdict),
     testedCauses(verdict.cause_test, command),
   ];

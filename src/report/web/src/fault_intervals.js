@@ -21,7 +21,7 @@ export function faultIntervals(faults, end) {
 }
 
 function periodsText(periods, end) {
-  const text = ([from, until]) => `from ${from ? duration(from) : "the start"} until ${(until ?? end) >= end ? "the end" : duration(until)}`;
+  const text = ([from, until]) => until !== null && duration(from) === duration(until) ? `at ${duration(from)}` : `from ${from ? duration(from) : "the start"} until ${(until ?? end) >= end ? "the end" : duration(until)}`;
   if (throughout(periods[0], end)) return "the whole run";
   return periods.slice(0, PERIODS_NAMED).map(text).join(", ") + (periods.length > PERIODS_NAMED ? `, and ${count(periods.length - PERIODS_NAMED)} more` : "");
 }
