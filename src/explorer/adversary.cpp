@@ -278,7 +278,7 @@ void Adversary::confine(Schedule& schedule, Duration hop) const {
 const GroupSection& attacked_group(const Scenario& scenario, const std::string& name) {
   if (name.empty()) {
     return *std::ranges::max_element(scenario.groups, {}, [](const GroupSection& group) {
-      const bool serves = !protocol_info(group).traits.client && !group.protocol.name.ends_with("client");
+      const bool serves = !protocol_info(group).traits.client;
       return std::tuple(serves, !group.workload && tolerated_by(group), !group.workload, group.count);
     });
   }

@@ -41,15 +41,17 @@ void list_fields(const Record& record, const std::string& prefix, std::size_t de
   record.type->show(*copy, list);
 }
 
-std::string_view draw_false_word(codec::FieldKind kind, Random& random) {
+std::vector<std::string_view> false_words(codec::FieldKind kind) {
   using Kind = codec::FieldKind;
-  const auto among = [&random](std::initializer_list<std::string_view> words) {
-    return words.begin()[random.below(words.size())];
-  };
-  if (kind == Kind::digest || kind == Kind::structure) return among({"invented", "earlier"});
-  if (kind == Kind::unsigned_integer || kind == Kind::signed_integer) return among({"nothing", "next", "earlier"});
-  if (kind == Kind::optional) return among({"nothing", "one"});
-  return among({"nothing", "one", "earlier"});
+  if (kind == Kind::digest || kind == Kind::structure) return {"invented", "earlier"};
+  if (kind == Kind::unsigned_integer || kind == Kind::signed_integer) return {"nothing", "next", "earlier"};
+  if (kind == Kind::optional) return {"nothing", "one"};
+  return {"nothing", "one", "earlier"};
+}
+
+/// `byzantine` are the agents that are Byzantine already.
+bool may_forge(const InjectionPoint& point, AgentSet byzantine, const Adversary& adversary) {
+  return !point.of_layer && adversary.is_candidate(point.from) && adversary.admits(byzantine | only(point.from));
 }
 
 /// An even choice among kinds, or one of the last to appear, because only faults cause those.
@@ -58,8 +60,7 @@ const InjectionPoint* draw_forged_message(std::span<const InjectionPoint> points
   std::vector<const InjectionPoint*> left;
   std::vector<const RecordType*> kinds;
   for (const InjectionPoint& point : points) {
-    if (point.of_layer || !adversary.is_candidate(point.from) || !adversary.admits(byzantine | only(point.from)))
-      continue;
+    if (!may_forge(point, byzantine, adversary)) continue;
     left.push_back(&point);
     if (std::ranges::find(kinds, point.kind) == kinds.end()) kinds.push_back(point.kind);
   }
@@ -72,6 +73,28 @@ const InjectionPoint* draw_forged_message(std::span<const InjectionPoint> points
 }
 
 }  // namespace
+
+std::vector<Schedule> each_forgery(const Schedule& parent, const InjectionPoint& point, const Roster& roster,
+                                   const Adversary& adversary) {
+  std::vector<Schedule> all;
+  if (parent.size() >= kDeviationsMax || !may_forge(point, byzantine_agents(parent), adversary)) return all;
+  std::vector<ForgedField> fields;
+  list_fields(*point.sample, "", 0, fields);
+  const auto repeated = std::ranges::unique(fields, {}, &ForgedField::path);
+  fields.erase(repeated.begin(), repeated.end());
+  for (const ForgedField& field : fields) {
+    for (const std::string_view says : false_words(field.kind)) {
+      if (says == "earlier") continue;  // the first message of a kind has no predecessor
+      all.emplace_back(parent).push_back({.act = Deviation::Act::alter,
+                                          .agent = point.from,
+                                          .others = everybody(roster) & ~only(point.from),
+                                          .kind = point.kind,
+                                          .field = FieldPath(field.path),
+                                          .says = says});
+    }
+  }
+  return all;
+}
 
 std::optional<Schedule> with_forgery(const GeneratorInput& input) {
   const auto& [parent, execution, roster, adversary, hop, random] = input;
@@ -92,7 +115,7 @@ std::optional<Schedule> with_forgery(const GeneratorInput& input) {
                        .kind = point->kind,
                        .view = sampler.chance(50) ? point->view : NumberFilter{},
                        .field = FieldPath(field.path),
-                       .says = draw_false_word(field.kind, random)};
+                       .says = sampler.any(false_words(field.kind))};
   const AgentSet receivers = sampler.chance(75) ? everybody(roster) : sampler.some(everybody(roster));
   AgentSet forgers = only(point->from);
   byzantine |= forgers;

@@ -154,11 +154,7 @@ class JobRun {
   }
 
   void try_walks() {
-    constexpr std::uint64_t kRareOneIn = 50;
-    std::uint8_t rare = 0;
-    for (std::size_t i = 0; i < kSituations; i++)
-      if (state_.situations[i] * kRareOneIn < state_.schedules) rare |= static_cast<std::uint8_t>(1u << i);
-    Walks walks(runner_.run_with_timers({}), rare, variant_.quick.roster, context_.adversary, runner_.hop(),
+    Walks walks(runner_.run_with_timers({}), state_, variant_.quick.roster, context_.adversary, runner_.hop(),
                 job_.draws);
     while (!done()) {
       Generated next = with_clocks(walks.next());

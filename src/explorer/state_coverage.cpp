@@ -30,6 +30,10 @@ std::uint64_t counted(AgentSet agents) {
 
 }  // namespace
 
+StateFeature sending_feature(std::uint32_t tag) {
+  return static_cast<StateFeature>(mix(tag) % kStateFeatures);
+}
+
 StateCoverage::StateCoverage(const Roster& roster)
     : roster_(roster), agents_(roster.size()), next_numbers_(std::size_t{roster.size()} * roster.size()) {}
 
@@ -59,6 +63,7 @@ void StateCoverage::observe(const Event& event) {
 ReachedStates StateCoverage::conclude() {
   for (AgentState& state : agents_) end_step(state);
   std::vector<StateFeature>& features = reached_.features;
+  for (const auto& [tag, senders] : senders_) features.push_back(sending_feature(tag));
   std::ranges::sort(features);
   features.erase(std::unique(features.begin(), features.end()), features.end());
   std::ranges::stable_sort(reached_.steps, {}, &NotableStep::at);

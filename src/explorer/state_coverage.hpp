@@ -1,6 +1,7 @@
 // The abstract states that an execution reaches, as a set of features. None of them needs a message's meaning:
 //
 //   - a step: the group, the kind of input, whether a message is a duplicate or was overtaken, and the kinds of output
+//   - a kind of message that was sent
 //   - two different steps in a row at one agent
 //   - the number of agents that have emitted each of the first few distinct events of a kind
 //
@@ -22,6 +23,9 @@ namespace conclave {
 using StateFeature = std::uint32_t;
 /// Features are hashes below this number.
 inline constexpr StateFeature kStateFeatures = 1u << 18;
+
+/// Of the executions in which a message with this tag is sent.
+StateFeature sending_feature(std::uint32_t tag);
 
 /// The most final thing that a step has emitted.
 enum class Finality : std::uint8_t { none, certificate, decision };

@@ -3,12 +3,35 @@
 #include <algorithm>
 #include <bit>
 #include <optional>
+#include <span>
+#include <vector>
 
 #include "explorer/sampler.hpp"
 
 namespace conclave {
 
 namespace {
+
+/// Replicas lead in the order of their ranks, each for some views.
+struct Rotation {
+  std::uint64_t views_led = 1;
+  std::uint64_t offset = 0;
+  AgentId leader(std::uint64_t view, AgentRange replicas) const {
+    return replicas[(view / views_led + offset) % replicas.count];
+  }
+};
+
+/// The rotations that explain who proposed in each view. All of them if none does, as with elected leaders.
+std::vector<Rotation> likely_rotations(std::span<const InjectionPoint> points, AgentRange replicas) {
+  std::vector<Rotation> all;
+  for (const std::uint64_t views_led : {1u, 2u})
+    for (std::uint64_t offset = 0; offset < replicas.count; offset++) all.push_back({views_led, offset});
+  std::vector<Rotation> fitting = all;
+  for (const InjectionPoint& point : points)
+    if (replicas.contains(point.from) && !point.view.any() && point.sample->meaning().role == MessageRole::proposal)
+      std::erase_if(fitting, [&](Rotation each) { return each.leader(point.view.number, replicas) != point.from; });
+  return fitting.empty() ? all : fitting;
+}
 
 class ViewByView : Sampler {
  public:
@@ -124,14 +147,14 @@ class ViewByView : Sampler {
 
   /// One leader after the other is cut off, for a view or a few, mostly for as many as the one before, and nothing else
   /// happens: each takes away what it alone knows.
-  Schedule draw_in_turn() {
-    const std::uint64_t islands = 1 + random_.below(6), views_led = 1 + random_.below(2);
-    const std::uint64_t offset = random_.below(group_.agents.count);
+  Schedule draw_in_turn(std::span<const InjectionPoint> points) {
+    const std::uint64_t islands = 1 + random_.below(6);
+    const Rotation rotation = any(likely_rotations(points, group_.agents));
     std::uint64_t view = first_view_ + random_.below(4);
     std::uint64_t views = 0;
     for (std::uint64_t i = 0; i < islands; i++) {
       if (i == 0 || chance(20)) views = 1 + random_.below(3);
-      const AgentId leader = group_.agents[(view / views_led + offset) % group_.agents.count];
+      const AgentId leader = rotation.leader(view, group_.agents);
       add({.act = Deviation::Act::part, .others = only(leader), .view = {view}, .further_views = views - 1});
       view += views;
     }
@@ -296,7 +319,7 @@ std::optional<Schedule> draw_twin_partitions(const GeneratorInput& input) {
 }
 
 std::optional<Schedule> draw_isolated_leaders(const GeneratorInput& input) {
-  return ViewByView(input).draw_in_turn();
+  return ViewByView(input).draw_in_turn(input.execution.injection_points);
 }
 
 std::optional<Schedule> draw_fork(const GeneratorInput& input) {

@@ -1,8 +1,10 @@
 #include "explorer/walk.hpp"
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
 
+#include "explorer/forgeries.hpp"
 #include "explorer/sampler.hpp"
 
 namespace conclave {
@@ -13,14 +15,28 @@ constexpr std::uint64_t kWalkLengthMax = 6;
 constexpr std::uint64_t kHeldSchedules = 120;
 /// A walk loses at most this many kinds of repair messages.
 constexpr std::size_t kLostRepairsMax = 5;
+/// A situation or a kind of message is rare if fewer than one in this many executions have it.
+constexpr std::uint64_t kRareOneIn = 50;
+/// The generator that the forgeries of rare messages belong to.
+constexpr std::string_view kForgery = "forgery";
 
 }  // namespace
 
-Walks::Walks(Execution baseline, std::uint8_t rare, const Roster& roster, const Adversary& adversary, Duration hop,
-             Stream draws)
-    : baseline_(std::move(baseline)), roster_(roster), adversary_(adversary), hop_(hop), random_(draws), rare_(rare) {}
+Walks::Walks(Execution baseline, const SearchState& state, const Roster& roster, const Adversary& adversary,
+             Duration hop, Stream draws)
+    : baseline_(std::move(baseline)), state_(state), roster_(roster), adversary_(adversary), hop_(hop), random_(draws) {
+  for (std::size_t i = 0; i < kSituations; i++)
+    if (is_rare(state.situations[i])) rare_ |= static_cast<std::uint8_t>(1u << i);
+}
 
 Generated Walks::next() {
+  interrupted_ = !forgeries_.empty();
+  if (interrupted_) {  // in random order, because the job may end first
+    std::swap(forgeries_[random_.below(forgeries_.size())], forgeries_.back());
+    Generated forged{std::move(forgeries_.back()), kForgery};
+    forgeries_.pop_back();
+    return forged;
+  }
   if (left_ == 0) begin();
   left_--;
   const Mix mix = !execution_ ? Mix::walk_start : held_ ? Mix::walk_held : Mix::walk;
@@ -28,12 +44,14 @@ Generated Walks::next() {
 }
 
 void Walks::advance(const Schedule& schedule, Execution execution) {
-  for (const InjectionPoint& point : execution.injection_points)
-    if (std::ranges::find(repairs_, point.kind) == repairs_.end() &&
-        point.sample->meaning().role == MessageRole::none &&
-        std::ranges::find(baseline_.injection_points, point.kind, &InjectionPoint::kind) ==
-            baseline_.injection_points.end())
+  if (interrupted_) return;
+  for (const InjectionPoint& point : execution.injection_points) {
+    const std::vector<InjectionPoint>& usual = baseline_.injection_points;
+    if (std::ranges::find(usual, point.kind, &InjectionPoint::kind) != usual.end()) continue;
+    if (point.sample->meaning().role == MessageRole::none && std::ranges::find(repairs_, point.kind) == repairs_.end())
       repairs_.push_back(point.kind);
+    plan_forgeries(schedule, point);
+  }
   if ((execution.situations & rare_) != 0) {
     rare_ &= static_cast<std::uint8_t>(~execution.situations);
     held_ = true;
@@ -43,6 +61,21 @@ void Walks::advance(const Schedule& schedule, Execution execution) {
   }
   parent_ = schedule;
   execution_ = std::move(execution);
+}
+
+bool Walks::is_rare(std::uint64_t executions) const {
+  return executions * kRareOneIn < state_.schedules;
+}
+
+/// Single deviations forge only the messages of the fault-free execution, and random forgeries seldom meet a rare one.
+void Walks::plan_forgeries(const Schedule& schedule, const InjectionPoint& point) {
+  const auto hits = state_.hits.find(sending_feature(point.kind->tag));
+  if (hits != state_.hits.end() && !is_rare(hits->second)) return;
+  if (std::ranges::count(forged_, point.kind) > 0 || std::ranges::count(adversary_.without_generators, kForgery) > 0)
+    return;
+  const std::vector<Schedule> forgeries = each_forgery(schedule, point, roster_, adversary_);
+  if (!forgeries.empty()) forged_.push_back(point.kind);
+  forgeries_.insert(forgeries_.end(), forgeries.begin(), forgeries.end());
 }
 
 /// Some walks lose the messages that would repair their other faults. That leaves the fault-free execution as it is.
