@@ -69,7 +69,11 @@ class KnownAnswers(MysticetiTest):
     def test_the_measured_medians_on_aws(self):
         for setting in ((10, 2), (7, 2)):  # the manual's table has the 49 validators as well
             measured = mysticeti_latency.MEASURED_MS[setting][0]
-            self.assertAlmostEqual(measured, mysticeti_latency.simulated_ms(PROGRAM, *setting)[0], delta=0.2 * measured)
+            self.assertAlmostEqual(measured, mysticeti_latency.simulated_ms(PROGRAM, *setting, 8)[0], delta=0.2 * measured)
+
+    def test_percentiles_are_interpolated_in_the_buckets_of_the_authors(self):
+        latencies = [200] * 20 + [260] * 60 + [510] * 20
+        self.assertEqual([375, 625, 737.5], [mysticeti_latency.interpolated_percentile(latencies, each) for each in (50, 90, 99)])
 
 
 class Faults(MysticetiTest):
