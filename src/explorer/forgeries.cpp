@@ -80,8 +80,8 @@ std::vector<Schedule> each_forgery(const Schedule& parent, const InjectionPoint&
   if (parent.size() >= kDeviationsMax || !may_forge(point, byzantine_agents(parent), adversary)) return all;
   std::vector<ForgedField> fields;
   list_fields(*point.sample, "", 0, fields);
-  const auto repeated = std::ranges::unique(fields, {}, &ForgedField::path);
-  fields.erase(repeated.begin(), repeated.end());
+  const auto same_path = [](const ForgedField& a, const ForgedField& b) { return a.path == b.path; };
+  fields.erase(std::unique(fields.begin(), fields.end(), same_path), fields.end());
   for (const ForgedField& field : fields) {
     for (const std::string_view says : false_words(field.kind)) {
       if (says == "earlier") continue;  // the first message of a kind has no predecessor
