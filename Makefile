@@ -40,7 +40,7 @@ CLUSTER := slurmctld slurmd slurm-client munge
 GO := golang-go
 
 # What only `make lint`, `make matrix` and `make fuzz` need on top.
-TOOLS := clang clang-format clang-tidy libclang-rt-dev flake8 mypy
+TOOLS := clang clang-format clang-tidy libclang-dev llvm-dev libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
 .PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package wheel interpreters outside outside-tools container test test-slow test-all test-times test-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden pictures docs format clean closed-forms big figures

@@ -7,6 +7,7 @@ the headers of tests/ that are among the files. A header that none of the given 
 """
 
 import concurrent.futures
+import functools
 import json
 import os
 import pathlib
@@ -20,35 +21,53 @@ TESTS = pathlib.Path(__file__).resolve().parent
 INCLUDE = '#define registered registered_{number}\n#include "{file}"  // NOLINT(bugprone-suspicious-include)\n#undef registered\n'
 # Its flags serve for the files that this build does not compile, such as the fuzzers.
 ANY_TEST = TESTS / "lab/notebook.cpp"
-FILES_MAX = 40
+PLUGIN = TESTS / "tidy_scope.cpp"
+FILES_MAX = 120
+PLANTED = "#include <string>\nnamespace planted { bool is_empty(const std::string& text) { return text.size() == 0; } }\n"
 INCLUDED = re.compile(r'^#include "(.*)"', re.MULTILINE)
 HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864"}
 DEFINITION = re.compile(r"^(?:(?:struct|class|enum class|enum|using) |(?!namespace|template)\w[^(={\n]*[ &*])"
                         r"(\w+)(?=[ ({\[])(?! *::)", re.MULTILINE)
+ALIAS = re.compile(r"^using (\w+) = (.*);", re.MULTILINE)
 COMPILER_ERROR = re.compile(r"^(\S+?):\d+:\d+: error: .*\[clang-diagnostic-error\]$", re.MULTILINE)
 
 
+@functools.cache
+def defined_in(file):
+    """The names that a file appears to define, each with a value that is equal for definitions that do not clash."""
+    text = file.read_text()
+    names = set(DEFINITION.findall(text)) - {"registered", "namespace", "final"}
+    overloaded = {name for name in names if file.suffix == ".hpp" and name.islower()}
+    return dict.fromkeys(names, file) | dict.fromkeys(overloaded, "function") | dict(ALIAS.findall(text))
+
+
 def units_of(files):
-    """Groups files so that no two of a group appear to define the same name."""
+    """Groups files so that no name appears to have two meanings in a group. A clash costs further runs."""
     units = []
     for file in files:
-        names = set(DEFINITION.findall(file.read_text())) - {"registered", "namespace", "final"}
-        unit = next((unit for unit in units if len(unit[0]) < FILES_MAX and not unit[1] & names), None)
-        if unit is None:
-            units.append(unit := ([], set()))
-        unit[0].append(file)
-        unit[1].update(names)
-    return [unit[0] for unit in units]
+        names = {name: value for each in [file, *sorted(included_by([file]))] for name, value in defined_in(each).items()}
+        for members, known in units:
+            if len(members) < FILES_MAX and all(known.get(name, value) == value for name, value in names.items()):
+                members.append(file)
+                known.update(names)
+                break
+        else:
+            units.append(([file], names))
+    return [members for members, _ in units]
+
+
+@functools.cache
+def includes_of(file):
+    folders = (file.parent, TESTS.parent / "src", TESTS)
+    paths = (folder / name for name in INCLUDED.findall(file.read_text()) for folder in folders)
+    return {path for path in paths if path.is_file()}
 
 
 def included_by(sources):
     """The project's headers that the sources include, directly or not."""
     found, pending = set(), list(sources)
     while pending:
-        file = pending.pop()
-        folders = (file.parent, TESTS.parent / "src", TESTS)
-        paths = (folder / name for name in INCLUDED.findall(file.read_text()) for folder in folders)
-        new = {path for path in paths if path.is_file()} - found
+        new = includes_of(pending.pop()) - found
         found |= new
         pending += new
     return found
@@ -61,19 +80,30 @@ class Tidy:
         self.commands = {pathlib.Path(entry["file"]): entry["command"]
                          for entry in json.loads((build / "compile_commands.json").read_text())}
         self.header_filter = "|".join(["src/.*", *(re.escape(str(file)) for file in files if TESTS in file.parents)])
+        self.llvm_headers = "-isystem" + subprocess.check_output(["llvm-config", "--includedir"], text=True).strip()
+        self.plugin = self.folder / "tidy_scope.so"
+        subprocess.run(["clang++", "-std=c++17", "-shared", "-fPIC", self.llvm_headers, PLUGIN, "-o", self.plugin], check=True)
+
+    def finds_planted_fault(self):
+        """Guards against a plugin that hides the project's code too."""
+        file = self.folder / "src/planted.cpp"
+        file.parent.mkdir(exist_ok=True)
+        file.write_text(PLANTED)
+        return "readability-container-size-empty" in self.findings([file])
 
     def flags(self, files):
         """The include folders and definitions of all the files."""
         commands = (self.commands.get(file, self.commands[ANY_TEST]).replace("-isystem ", "-isystem") for file in files)
         words = [word for command in commands for word in shlex.split(command) if word.startswith(("-I", "-isystem", "-D"))]
-        return ["-std=c++20", "-ferror-limit=0", "-Wreserved-identifier", *dict.fromkeys(words)]
+        return ["-std=c++20", "-ferror-limit=0", "-Wreserved-identifier", self.llvm_headers, *dict.fromkeys(words)]
 
     def run(self, files):
         unit = self.folder / str(files[0].relative_to(TESTS.parent)).replace("/", "_").replace(".hpp", "_hpp.cpp")
         unit.write_text("".join(INCLUDE.format(number=number, file=file) for number, file in enumerate(files)))
         config = TESTS / ".clang-tidy" if TESTS in files[0].parents else TESTS.parent / ".clang-tidy"
         return subprocess.run(["clang-tidy", "--quiet", f"--header-filter={self.header_filter}", f"--config-file={config}", unit,
-                               "--", *self.flags(files)], capture_output=True, text=True, env=os.environ | HUGE_PAGES)
+                               f"--load={self.plugin}", "--", *self.flags(files)],
+                              capture_output=True, text=True, env=os.environ | HUGE_PAGES)
 
     def findings(self, files):
         """Compiler errors may only mean that two files clash, so the files with errors get units of their own."""
@@ -96,10 +126,14 @@ def main(build, jobs, names):
     sources = [file for file in files if file.suffix == ".cpp"]
     included = included_by(sources)
     sources += [file for file in files if file.suffix == ".hpp" and file not in included]
-    tests = [file for file in sources if TESTS in file.parents]
+    # LLVM's headers must come before any using-directive.
+    tests = sorted((file for file in sources if TESTS in file.parents), key=lambda file: file != PLUGIN)
     units = units_of(file for file in sources if file not in tests) + units_of(tests)
+    tidy = Tidy(build, files)
+    if not tidy.finds_planted_fault():
+        return "clang-tidy misses a planted fault"
     with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
-        found = "".join(pool.map(Tidy(build, files).findings, sorted(units, key=len, reverse=True)))
+        found = "".join(pool.map(tidy.findings, sorted(units, key=len, reverse=True)))
     print(found, end="")
     return bool(found)
 

@@ -4,6 +4,7 @@
 
 #include "core/clock_tolerance.hpp"
 #include "core/relay_estimate.hpp"
+#include "core/roster.hpp"
 
 namespace conclave {
 namespace {
