@@ -1,5 +1,6 @@
 """Auctions and hierarchies recover from lost messages and partitions."""
 
+import json
 import subprocess
 import sys
 import unittest
@@ -42,6 +43,25 @@ checks: [auction_holders, {{ auction_progress: {{ done: 100% }} }}, auction_bids
 class Hierarchies(CliTest):
     def simulate(self, scenario):
         return self.run_json(self.write("recovery.yaml", scenario), "--no-trace")["outcome"]["hierarchy"]
+
+    def test_a_root_that_has_seen_no_job_makes_room_for_newcomers(self):
+        faults = """{ link: loss, kinds: [hierarchy_job], receivers: "member[1..2]", until: 5s },
+  { link: partition, agents: "member[11..20]", until: 5s }, { behaviour: crash, agents: "member[0]", at: 3s }"""
+        for structure in ("flat", "best"):
+            with self.subTest(structure):
+                scenario = hierarchy(21, "tasks: 10, work: 20Mf", faults, options=f"structure: {structure}")
+                tree = self.run_json(self.write("recovery.yaml", scenario), "--no-trace")["checks"][0]
+                self.assertIn("20 members in one tree", tree["detail"])
+
+    def test_a_root_without_a_copy_of_the_organisation_designs_one(self):
+        faults = """{ link: loss, kinds: [hierarchy_constitution], senders: "member[0]" },
+  { behaviour: crash, agents: "member[0]", at: 500ms }"""
+        scenario = hierarchy(7, "tasks: 40, layers: 4, work: 200Mf", faults, options="structure: deep")
+        self.run_json(self.write("recovery.yaml", scenario), "--out=run")
+        lines = (self.folder / "run/trace.jsonl").read_text().splitlines()
+        elected, designed = ([json.loads(line)["t"] for line in lines if f'"name":"{name}"' in line]
+                             for name in ("leader_elected", "structure_designed"))
+        self.assertIn(elected[-1], designed)
 
     def test_members_join_after_a_partition_at_start_up(self):
         outcome = self.simulate(hierarchy(21, "tasks: 100, work: 1Gf",

@@ -85,8 +85,8 @@ void HierarchyMember::registration_over(const View& view, Outbox& out) {
 
 /// Again, if somebody has come for whom there is no room in the organisation as it is.
 void HierarchyMember::found(const View& view, Outbox& out) {
-  if (!staffing_.registration_closed() || !leads_ || !office_.can_plan()) return;
-  if (placed()) {
+  if (!staffing_.registration_closed() || !leads_ || (!placed() && !office_.can_plan())) return;
+  if (placed() && place_.epoch().term == known_.term) {  // a place from an earlier term is only one branch
     if (staffing_.waiting().empty()) return;
     if (!may_change(view)) return out.set_timer({.name = kRegister}, staffing_.calm_left(view.now));
     staffing_.note_change(view.now);
@@ -118,7 +118,7 @@ void HierarchyMember::admit(const View& view, Outbox& out) {
       out.emit(MemberDeclined{.member = each});
     }
   }
-  if (!staffing_.waiting().empty() && office_.can_plan() && may_change(view)) return found(view, out);
+  if (!staffing_.waiting().empty() && may_change(view)) return found(view, out);
   if (about != kNobody) reorganise(view, std::move(nodes), "somebody has come", about, out);
   found(view, out);  // when it may
 }

@@ -154,6 +154,7 @@ std::uint32_t RootOffice::kinds_left_to_root(const std::vector<OrgNode>& nodes, 
 
 /// Roles are designed for the mix of skills in whole jobs, so this includes the tasks that they will create.
 std::vector<JobTask> RootOffice::all_tasks() const {
+  if (!latest_job_) return {JobTask{.kind = kNoSkill}};
   std::vector<JobTask> all;
   const auto add = [&](const HierarchyJob& job) {
     for (const auto* tasks : {&job.tasks, &job.later}) all.insert(all.end(), tasks->begin(), tasks->end());
@@ -182,7 +183,6 @@ PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, co
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
 JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
   const std::vector<JobTask> tasks = all_tasks();
-  const HierarchyJob& job = jobs_.empty() ? *latest_job_ : *jobs_.begin()->second.job;
   const auto plan_as = [&](StructureKind structure) {
     PlanningRules rules = rules_;
     rules.structure = structure;
@@ -190,12 +190,13 @@ JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
   };
   const auto makespan_of = [&](std::vector<OrgNode> nodes) {
     rate(nodes);
+    const HierarchyJob& job = jobs_.empty() ? *latest_job_ : *jobs_.begin()->second.job;
     const Duration makespan = expect({}, job, nodes).makespan;
     return makespan.count() > 0 ? makespan : kLongestDuration;  // nobody works
   };
   const bool open = rules_.structure == StructureKind::best;
   JobPlan wanted = plan_as(open ? StructureKind::tree : rules_.structure);
-  if (!open && profiles_.size() > kComparedMost) return wanted;
+  if (!latest_job_ || (!open && profiles_.size() > kComparedMost)) return wanted;
   const Duration expected = makespan_of(wanted.nodes);
   std::pair quickest(expected, wanted.structure);
   for (const auto& [structure, text] : Choices<StructureKind>::kNames)

@@ -63,7 +63,7 @@ class RootOffice {
   bool can_plan() const { return latest_job_ != nullptr; }
   std::uint32_t ability_to_lead(AgentId agent) const { return profiles_.at(agent).abilities[kLead]; }
 
-  /// An organisation for the jobs that are there. Requires can_plan().
+  /// An organisation for the jobs that are there. Before the first job, it gives all roles equal shares.
   std::vector<OrgNode> found(const View& view, Epoch epoch, Outbox& out);
   /// Has those work who have no reports. Signs the appointment of every manager that has none for this epoch, and says
   /// who has a role that it had not `before`. Works out which kinds of tasks nobody is for.
