@@ -92,7 +92,7 @@ void print_search(const Json& report) {
   if (!report.contains("found")) fmt::print("{}\n", not_tried_text(report));
   if (!report.contains("found") && !report["relaxed"].empty())
     fmt::print("not enforced: {}\n", join_text(report["relaxed"].get<std::vector<std::string>>(), ", "));
-  if (!report.contains("found") && !report["changed"].empty())
+  if (!report["changed"].empty())
     fmt::print("changed: {}\n", join_text(report["changed"].get<std::vector<std::string>>(), "; "));
   std::size_t goal = 0;
   if (!report["fault_model"]["f"].is_null())  // the situations are those of consensus
@@ -133,7 +133,7 @@ void print(const Json& report, bool strict) {
     fmt::print("      {}\n", sentence.get<std::string>());
   fmt::print("    {}\n", robustness_text(found["held"]));
   if (found.contains("further_searches"))
-    fmt::print("    from a further search, because the first counterexample could pass with other latencies\n");
+    fmt::print("    from a further search, because the first counterexample was long or depended on latencies\n");
   fmt::print("    reproduce: {}\n", found["repeat"].get<std::string>());
   if (found.contains("compare"))
     fmt::print("    a run passes if the faults end at {:.6f} s: {}\n", found["last_good_s"].get<double>(),

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "cli/style.hpp"
-#include "cli/wrapped_line.hpp"
+#include "report/wrapped_line.hpp"
 #include "core/join_text.hpp"
 #include "core/units.hpp"
 #include "core/wording.hpp"

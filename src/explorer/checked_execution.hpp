@@ -47,6 +47,8 @@ class CheckedExecution {
   /// Ends the execution by the rule of run/settled_end.hpp, once `heal_at` and the faults of `timed` are this long
   /// past, and so is the last emitted event. Work that is open then fails its check.
   void end_when_quiet(Duration quiet) { quiet_ = quiet; }
+  /// Ends the execution at this time. Only a failure that is final means anything then.
+  void end_at(Duration end) { variant_.stop_at = end; }
   /// Call it once. Only the check `wanted` can fail, if that is set. Throws ExecutionStopped.
   Judgement run(std::vector<Observer*> observers, const StopCondition& stop,
                 std::optional<std::uint32_t> wanted = std::nullopt);

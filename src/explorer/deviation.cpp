@@ -7,8 +7,8 @@
 #include <map>
 #include <string>
 
-#include "core/drift.hpp"
 #include "core/units.hpp"
+#include "explorer/named_faults.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -109,25 +109,12 @@ Value collusion(const Deviation& deviation, const Roster& roster) {
 }
 
 void add_clock_errors(const Deviation& skew, const Scenario& scenario, Value& faults) {
-  for (const Value& group : scenario.resolved.find("agents")->items) {
-    const Value* clock = group.find("clock");
-    if (!clock || !clock->is_map()) continue;
-    Diagnostics none;
-    const std::uint64_t ppm = ParamType<Drift>::read(*clock->find("drift"), none).value_or(Drift{}).ppm;
-    const Duration offset = ParamType<Duration>::read(*clock->find("offset"), none).value_or(Duration{});
-    const AgentSet members = set_of(scenario.roster.find(group.find("group")->text)->agents);
-    for (const bool fast : {true, false}) {
-      const AgentSet agents = members & (fast ? skew.others : ~skew.others);
-      if (agents == 0) continue;
-      Value entry = Value::map();
-      entry.set("behaviour", Value::scalar("clock_error"));
-      entry.set("agents", selection(agents, scenario.roster));
-      if (ppm > 0) entry.set("speed", Value::scalar(text(Factor{fast ? Factor::kOne + ppm : Factor::kOne - ppm})));
-      if (offset > Duration::zero())
-        entry.set("offset", Value::scalar((fast == skew.nth.any() ? "" : "-") + text(offset)));
-      faults.items.push_back(std::move(entry));
-    }
+  std::vector<SampledClock> clocks = sampled_clocks(scenario, scenario.seed);
+  for (auto& [id, error, bound] : clocks) {
+    const bool fast = (skew.others & only(id)) != 0;
+    error = {fast ? bound.drift_ppm : -bound.drift_ppm, fast == skew.nth.any() ? bound.offset : -bound.offset};
   }
+  for (Value& pin : pin_clocks(clocks, scenario.roster)) faults.items.push_back(std::move(pin));
 }
 
 Value part(const Deviation& deviation, const Roster& roster) {

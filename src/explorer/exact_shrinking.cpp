@@ -16,8 +16,8 @@ namespace {
 
 /// In the unit of FaultTrials::cost().
 constexpr std::uint64_t kShrinkCostMax = 6000;
-/// Random faults are replaced by their first so many messages.
-constexpr std::size_t kNamedCopiesMax = 2000;
+/// Random faults are replaced by at most so many messages.
+constexpr std::size_t kNamedCopiesMax = 4096;
 /// Any other link fault is replaced by single messages if it affects no more.
 constexpr std::size_t kFewCopies = 32;
 /// A replacement may add this many entries even if it is no more robust.
@@ -153,6 +153,7 @@ class ExactShrinker {
   bool shrink() {
     remove_needless(best_);
     tie_crashes();
+    pin_kept_writes();
     name_random_faults();
     remove_needless(best_);
     pin_sampled_clocks();
@@ -276,6 +277,19 @@ class ExactShrinker {
         adopt(with_replaced(best_.faults, i, 1, *tied), best_);
   }
 
+  /// Replaces the random number of unsynced writes that survive a power failure.
+  void pin_kept_writes() {
+    for (std::size_t i = 0; i < best_.faults.size(); i++) {
+      const Value* keeps = best_.faults[i].find("keeps");
+      if (!has_option(best_.faults[i], "keeps") || (keeps && keeps->text != "random")) continue;
+      for (const char* count : {"0", "all", "1", "2", "3", "4", "5", "6", "7", "8"}) {
+        FaultList pinned = best_.faults;
+        pinned[i].set("keeps", Value::scalar(count));
+        if (adopt(std::move(pinned), best_)) break;
+      }
+    }
+  }
+
   /// All at once, because the random numbers of a link fault depend on its position.
   void name_random_faults() {
     const auto log = trials_.log(best_);
@@ -288,11 +302,14 @@ class ExactShrinker {
         faults.push_back(best_.faults[i]);
     }
     if (random.empty()) return;
-    std::vector<AffectedCopy> copies = affected_copies(*log, random);
-    copies.resize(std::min(copies.size(), kNamedCopiesMax));
-    const std::size_t kept = faults.size();
-    if (adopt(with_replaced(faults, kept, 0, name_messages(*log, roster_, copies, Naming::by_meaning)), best_))
-      remove_needless(best_, kept);
+    const std::vector<AffectedCopy> copies = affected_copies(*log, random);
+    // Whatever happens to later messages, the execution up to them stays the same. So a short prefix often fails.
+    for (std::size_t count = kFewCopies; count <= kNamedCopiesMax; count *= 2) {
+      const auto end = copies.begin() + static_cast<std::ptrdiff_t>(std::min(count, copies.size()));
+      const FaultList named = name_messages(*log, roster_, {copies.begin(), end}, Naming::by_meaning);
+      if (adopt(with_replaced(faults, faults.size(), 0, named), best_)) return remove_needless(best_, faults.size());
+      if (end == copies.end()) return;
+    }
   }
 
   /// Each link fault that is not named yet. Replacements go to the end, so the earlier entries keep their positions.

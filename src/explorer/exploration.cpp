@@ -43,7 +43,7 @@ constexpr double kShrinkGraceSeconds = 2;
 constexpr double kSearchGraceSeconds = 4;
 constexpr double kConfirmGraceSeconds = 5;
 
-/// How many further searches may look for a counterexample that survives other latencies.
+/// How many further searches may look for a better counterexample.
 constexpr std::uint64_t kFurtherSearchesMax = 3;
 /// Each has this many times the schedules of the first search, within these bounds.
 constexpr std::uint64_t kFurtherSchedulesFactor = 4, kFurtherSchedulesMin = 1000, kFurtherSchedulesMax = 20'000;
@@ -419,11 +419,19 @@ std::optional<Json> search_again(const Exploration& exploration, const SearchOpt
   return !report.is_null() && report["found"]["check"] == check ? std::optional(report) : std::nullopt;
 }
 
-/// No fault makes a message faster, so shrinking cannot widen every race with a timer. If the published counterexample
-/// passes with other latencies, replaces it by the first one of a further search that does not.
-void prefer_lasting(const Exploration& exploration, SearchOptions options, const WrittenFiles& files, Json& report) {
+/// Whether a counterexample can pass with other latencies, and by how many faults it exceeds a schedule. Less is
+/// better.
+using Weakness = std::pair<bool, std::size_t>;
+
+Weakness weakness_of(const Json& found) {
+  return {found["held"]["other_latencies"] == false, std::max(found["faults"].size(), kDeviationsMax) - kDeviationsMax};
+}
+
+/// Shrinking stays close to one execution. It cannot widen every race with a timer, because no fault makes a message
+/// faster, nor shorten a long way to the failure. So a weak counterexample is replaced by those of further searches.
+void prefer_lasting(const Exploration& exploration, SearchOptions options, WrittenFiles files, Json& report) {
   const auto& [request, inputs, searched, control, survey, adversary] = exploration;
-  if (report["found"]["held"]["other_latencies"] != false) return;
+  if (weakness_of(report["found"]) == Weakness()) return;
   if (report["found"]["generator"].is_null()) {  // every seed would find the same single deviation
     if (options.method != SearchMethod::all || report["found"]["deviations"] == 0) return;
     options.method = SearchMethod::random;
@@ -437,10 +445,15 @@ void prefer_lasting(const Exploration& exploration, SearchOptions options, const
     options.seed = request.seed + further;
     std::optional<Json> other = search_again(exploration, options, report["found"]["check"]);
     if (!other) return;
-    if (publish(exploration, *other) && (*other)["found"]["held"]["other_latencies"] == true) {
+    const std::optional<WrittenFiles> written = publish(exploration, *other);
+    const Json& found = (*other)["found"];
+    // Without causes its faults are as the search found them, and after a stop it may be untested.
+    if (written && !found["causes"].empty() && !control.should_stop() &&
+        weakness_of(found) < weakness_of(report["found"])) {
       for (const char* key : {"found", "warnings"}) report[key] = (*other)[key];
       report["found"]["further_searches"] = further;
-      return;
+      if (weakness_of(report["found"]) == Weakness()) return;
+      files = *written;
     }
     for (const auto& [path, text] : files) write_file(path, text);
   }

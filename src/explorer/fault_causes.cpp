@@ -13,6 +13,7 @@
 #include "core/utf8.hpp"
 #include "explorer/schedule_runner.hpp"
 #include "report/phrases.hpp"
+#include "run/fault_list.hpp"
 
 namespace conclave {
 
@@ -50,8 +51,8 @@ class FaultExplainer {
     std::string text = failing_.faults[entry].find("link") ? of_link(entry) : of_behaviour(entry, begins);
     if (entry >= kComparedFaultsMax) return text;
     FaultCase without = failing_;
-    if (pinned_error(without.faults[entry])) {  // a perfect clock, because a sampled one can have the same effect
-      for (const char* key : {"speed", "offset"}) remove_key(without.faults[entry], key);
+    if (std::optional<Value> neutral = neutral_fault(without.faults[entry])) {
+      without.faults[entry] = std::move(*neutral);
     } else {
       without.faults.erase(without.faults.begin() + static_cast<std::ptrdiff_t>(entry));
     }
@@ -126,7 +127,10 @@ class FaultExplainer {
 
   std::string of_link(std::size_t entry) const {
     const std::vector<AffectedCopy> copies = affected_copies(*log_, {entry});
-    if (copies.empty()) return fmt::format("`{}` affects the links.", failing_.faults[entry].find("link")->text);
+    if (copies.empty()) {  // it acts on bandwidth or on TCP segments
+      const ListedFault listed = listed_fault(failing_.faults[entry], false);
+      return fmt::format("Link fault: {}{}.", listed.what, listed.when);
+    }
     const Fate& fate = copies.front().fate;
     const Event &first = log_->events()[copies.front().sending], &last = log_->events()[copies.back().sending];
     const bool one = &first == &last;

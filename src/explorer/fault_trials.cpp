@@ -7,12 +7,21 @@
 
 namespace conclave {
 
+namespace {
+
+/// Matching this many faults takes about as long as the rest of an execution.
+constexpr std::size_t kFaultsPerCost = 100;
+/// Shorter executions would save nothing.
+constexpr std::int64_t kHorizonHopsMin = 100;
+
+}  // namespace
+
 FaultTrials::FaultTrials(const TrialSubject& subject, StopCondition stop)
     : subject_(subject),
       run_(subject.scenario),
       hop_(longest_latency(run_, subject.scenario.roster)),
       stop_([this, stop = std::move(stop)] {
-        cost_++;
+        cost_ += cost_per_poll_;
         return stop();
       }) {}
 
@@ -24,28 +33,43 @@ std::optional<Scenario> FaultTrials::variant_of(const FaultCase& tried) const {
   return variant;
 }
 
-Judgement FaultTrials::judge(const FaultCase& tried, bool extend) {
+Judgement FaultTrials::judge(const FaultCase& tried, bool extend, std::optional<Duration> end) {
   std::optional<Scenario> variant = variant_of(tried);
   if (!variant) return {};
-  Judgement quick = CheckedExecution(run_, *variant, subject_.scenario).run({}, stop_, subject_.check);
+  cost_per_poll_ = 1 + tried.faults.size() / kFaultsPerCost;
+  CheckedExecution execution(run_, *variant, subject_.scenario);
+  if (end) execution.end_at(*end);
+  Judgement quick = execution.run({}, stop_, subject_.check);
   if (!quick.failure || !extend || !subject_.searched) return quick;
   return judge_extended(run_, *variant, *subject_.searched, stop_, subject_.check);
 }
 
 const Judgement& FaultTrials::establish(const FaultCase& tried) {
-  return judgement_ = judge(tried, true);
+  judgement_ = judge(tried, true);
+  horizon_.reset();
+  if (!failure_is_final(subject_.scenario, subject_.check)) return judgement_;
+  for (Duration end = subject_.scenario.stop_at / 4; end > kHorizonHopsMin * hop_; end /= 2) {
+    if (!is_alike(judge(tried, false, end))) break;
+    horizon_ = 2 * end;
+  }
+  return judgement_;
+}
+
+bool FaultTrials::is_alike(const Judgement& judged) const {
+  return judged.failure && judgement_.failure && judged.failure->same_as(*judgement_.failure);
 }
 
 bool FaultTrials::fails_alike(const FaultCase& tried) {
   const bool extend = !failure_is_final(subject_.scenario, subject_.check);
-  Judgement judged = judge(tried, extend);
-  if (!judged.failure || !judgement_.failure || !judged.failure->same_as(*judgement_.failure)) return false;
+  Judgement judged = judge(tried, extend, horizon_);
+  if (!is_alike(judged)) return false;
   judgement_.failure = judged.failure;
   if (extend) judgement_ = std::move(judged);
   return true;
 }
 
 bool FaultTrials::fails(const FaultCase& tried, bool extend) {
+  if (horizon_ && judge(tried, false, horizon_).failure) return true;
   return judge(tried, extend && !failure_is_final(subject_.scenario, subject_.check)).failure.has_value();
 }
 

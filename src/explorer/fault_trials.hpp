@@ -32,7 +32,7 @@ class FaultTrials {
   const Judgement& establish(const FaultCase& tried);
   /// Of the last case that was established or failed alike.
   const Judgement& judgement() const { return judgement_; }
-  /// Whether the check fails on the same subject.
+  /// Whether the check fails on the same subject. A final failure must also come about as early as the established one.
   bool fails_alike(const FaultCase& tried);
   /// Whether the check fails at all. Without `extend`, work that is late counts as failed.
   bool fails(const FaultCase& tried, bool extend = false);
@@ -41,19 +41,23 @@ class FaultTrials {
 
   const Scenario& scenario() const { return subject_.scenario; }
   Duration hop() const { return hop_; }
-  /// The work so far: one for each execution, and one for each kEventsPerPoll events.
+  /// The work so far: one for each execution, and one for each kEventsPerPoll events. Long lists of faults count
+  /// several times, because each message is compared with each entry.
   std::uint64_t cost() const { return cost_; }
 
  private:
   std::optional<Scenario> variant_of(const FaultCase& tried) const;
-  Judgement judge(const FaultCase& tried, bool extend);
+  Judgement judge(const FaultCase& tried, bool extend, std::optional<Duration> end = std::nullopt);
+  bool is_alike(const Judgement& judged) const;
 
   const TrialSubject subject_;
   const Run run_;
   const Duration hop_;
   const StopCondition stop_;
   std::uint64_t cost_ = 0;
+  std::uint64_t cost_per_poll_ = 1;  ///< of the current execution
   Judgement judgement_;
+  std::optional<Duration> horizon_;  ///< 2 to 4 times as long as the established failure takes, if that is final
 };
 
 }  // namespace conclave

@@ -156,6 +156,12 @@ Value step_trigger(const ExecutionLog& log, std::size_t output, Time at) {
 
 }  // namespace
 
+bool has_option(const Value& fault, std::string_view option) {
+  const Value* name = fault.find("behaviour");
+  const ComponentInfo* behaviour = name ? find_component(BehaviourKind::kName, name->text) : nullptr;
+  return behaviour && std::ranges::count(behaviour->params->names(), option) > 0;
+}
+
 std::optional<Duration> duration_at(const Value& map, std::string_view key) {
   const Value* value = map.is_map() ? map.find(key) : nullptr;
   Diagnostics none;
@@ -258,10 +264,8 @@ std::vector<JoinedFaults> joins_on_links(const FaultList& faults, const Executio
 }
 
 std::optional<FaultList> tie_to_steps(const Value& fault, const ExecutionLog& log, const Roster& roster) {
-  const Value* name = fault.find("behaviour");
-  const ComponentInfo* behaviour = name ? find_component(BehaviourKind::kName, name->text) : nullptr;
   const std::optional<Duration> at = fault.find("at") ? duration_at(fault, "at") : duration_at(fault, "from");
-  if (!behaviour || !at || std::ranges::count(behaviour->params->names(), "after") == 0) return std::nullopt;
+  if (!at || !has_option(fault, "after")) return std::nullopt;
   const std::vector<AgentId> agents = agents_of_fault(fault, roster);
   if (agents.size() > kTiedAgentsMax) return std::nullopt;
   FaultList tied;

@@ -65,6 +65,8 @@ Time first_effect(const FaultList& faults, std::size_t entry, const ExecutionLog
 
 /// The agents of a behaviour; empty if only the run determines them.
 std::vector<AgentId> agents_of_fault(const Value& fault, const Roster& roster);
+/// Whether the entry is a behaviour that takes this option.
+bool has_option(const Value& fault, std::string_view option);
 /// Nothing unless the map has a duration under this key.
 std::optional<Duration> duration_at(const Value& map, std::string_view key);
 void remove_key(Value& map, std::string_view key);

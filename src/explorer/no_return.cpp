@@ -1,6 +1,7 @@
 #include "explorer/no_return.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 #include <string>
 
@@ -41,6 +42,9 @@ class Continuations {
   }
 
   const std::vector<Time>& points() const { return points_; }
+
+  /// When each fault first has an effect, latest first.
+  std::set<Time, std::greater<>> onsets() const { return {begins_.begin(), begins_.end()}; }
 
   /// The faults end just after the point, and each message then takes up to half a hop longer. If another seed would
   /// change the execution, and so also its past, continuations differ only in the size of those delays.
@@ -97,6 +101,11 @@ std::optional<NoReturn> point_of_no_return(FaultTrials& trials, const FaultCase&
       if (number) found = {point, point, continuations.from(point, *number)};
       return number.has_value();
     };
+    // A later fault can undo a failure that was certain, so bisection starts at the last fault that is needed.
+    for (const Time onset : continuations.onsets()) {
+      const auto at = std::lower_bound(first, points.end(), onset);
+      if (count == 1 && at != first && at != points.end() && can_pass(*(at - 1))) first = at;
+    }
     auto last = first;  // a failing point costs all continuations, so the steps begin small
     for (std::ptrdiff_t step = 1; last != points.end() && can_pass(*last); step *= 2) {
       first = last + 1;

@@ -83,6 +83,9 @@ class Telling {
     } else {
       if (begins_work(trace, evidence_.front())) rate_consequences(evidence_.front(), evidence_.back());
       rate_causes(check.agents);
+      // A message can matter without a chain of messages to the evidence, for example through a timer that it sets.
+      for (std::size_t i = 0; i < evidence_.back(); i++)
+        if (check.faults.is_needed_message(trace, rows_[i])) raise(i, Relevance::direct);
     }
     for (std::size_t i = 0; i < rows_.size(); i++)
       if (relevance_[i] != Relevance::none && check.faults.need_of(trace, rows_[i]) == KnownFaults::Need::ruled_out)

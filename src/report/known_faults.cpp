@@ -120,6 +120,16 @@ KnownFaults::Need KnownFaults::need_of(const CausalTrace& trace, const CausalTra
   return ruled_out && !unknown ? Need::ruled_out : Need::unknown;
 }
 
+bool KnownFaults::is_needed_message(const CausalTrace& trace, const CausalTraceRow& row) const {
+  for (std::size_t i = 0; i < entries_.size(); i++) {
+    const Entry& entry = entries_[i];
+    if (entry.need == Need::needed && entry.selective && entry.fault.type == ListedFault::Type::link &&
+        has_affected(i, trace, row))
+      return true;
+  }
+  return false;
+}
+
 const ListedFault* KnownFaults::dropped_by(const CausalTrace& trace, const CausalTraceRow& row) const {
   const ListedFault* found = nullptr;
   for (const Entry& entry : entries_) {

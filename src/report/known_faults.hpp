@@ -36,6 +36,9 @@ class KnownFaults {
   /// ruled out only if the check fails with the necessary faults alone.
   Need need_of(const CausalTrace& trace, const CausalTraceRow& row) const;
 
+  /// Whether the failure needs a selective link fault that has affected the message of this row.
+  bool is_needed_message(const CausalTrace& trace, const CausalTraceRow& row) const;
+
   /// The link fault that dropped the message of a row; null unless exactly one can have.
   const ListedFault* dropped_by(const CausalTrace& trace, const CausalTraceRow& row) const;
   /// The latest end of the faults that can have produced the row; kNever if there is none.

@@ -141,8 +141,10 @@ std::vector<std::string> what_happened(const CausalTrace& trace, std::int64_t ti
     const bool lost = row.kind == EventKind::dropped && trace.rows()[row.cause].time_ns == time_ns;
     const bool here = row.time_ns == time_ns;
     std::vector<std::string>& sentences = lost || row.kind == EventKind::emitted ? told : heard;
-    if ((lost || (here && (row.kind == EventKind::emitted || row.input()))) && sentences.size() < kSentencesMax)
-      sentences.push_back(in_words(trace, row));
+    if (!(lost || (here && (row.kind == EventKind::emitted || row.input()))) || sentences.size() == kSentencesMax)
+      continue;
+    if (std::string sentence = in_words(trace, row); std::ranges::count(sentences, sentence) == 0)
+      sentences.push_back(std::move(sentence));
   }
   return told.empty() ? heard : told;
 }

@@ -329,8 +329,8 @@ const Value* expected(const Value& resolved, std::string_view key) {
 }
 
 /// What a search has written about each fault of its counterexample.
-Json effects_json(const Value& resolved) {
-  Json effects = Json::array();
+std::vector<std::string> fault_effects(const Value& resolved) {
+  std::vector<std::string> effects;
   if (const Value* causes = expected(resolved, "causes"))
     for (const Value& cause : causes->items) effects.push_back(cause.text);
   return effects;
@@ -404,23 +404,25 @@ ReportPage report_of_run(const RunResults& run) {
   }
   about["work_plots"] = work_plots(run.folder, about["verdict"], trace ? &*trace : nullptr);
   about["story"] = story_json(explained, trace, places);
-  about["effects"] = effects_json(resolved);
+  about["effects"] = fault_effects(resolved);
   add_console_texts(about["verdict"], resolved);
   return {about["verdict"].at("title"), story.sentence, columns.pack(std::move(about))};
 }
 
 std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>& frame) {
   const CausalTrace trace(find_trace(run.folder));
+  const std::string scenario = read_text(run.folder / "scenario.yaml");
   auto [story, down, faults, check] =
-      explain_run(frame ? Json{{"checks", Json::array()}} : read_json(run.folder / kVerdictFile),
-                  read_text(run.folder / "scenario.yaml"), &trace);
+      explain_run(frame ? Json{{"checks", Json::array()}} : read_json(run.folder / kVerdictFile), scenario, &trace);
   if (frame) story = tell_of_time(trace, frame->from.count(), frame->until.count());
   if (frame && story.arrows.size() > kPictureArrowsMax)
     throw UserError(
         fmt::format("{} messages were sent in that interval, and at most {} can be drawn\n      = narrow it with "
                     "--from and --until",
                     story.arrows.size(), kPictureArrowsMax));
-  std::string picture = frame ? draw(trace, story, down) : draw_with_words(trace, story, down);
+  Diagnostics none;  // it has been read before
+  const std::vector<std::string> causes = fault_effects(parse_yaml(scenario, none).value_or(Value()));
+  std::string picture = frame ? draw(trace, story, down) : draw_with_words(trace, story, down, causes);
   if (picture.empty()) throw UserError("there is nothing to draw: no message was sent in that interval");
   return picture;
 }

@@ -7,12 +7,14 @@
 #include <iterator>
 #include <map>
 #include <set>
+#include <sstream>
 #include <tuple>
 #include <vector>
 
 #include "core/units.hpp"
 #include "report/diagram_lanes.hpp"
 #include "report/phrases.hpp"
+#include "report/wrapped_line.hpp"
 #include "trace/xml_text.hpp"
 
 namespace conclave {
@@ -121,10 +123,11 @@ class Drawing {
     axis_ = y - kLane / 2 + kBottom - 10;
   }
 
-  std::string svg() {
+  /// `footer` has lines to go below the steps.
+  std::string svg(const std::vector<std::string>& footer = {}) {
     out_ = fmt::format(
         R"(<svg xmlns="http://www.w3.org/2000/svg" class="story" viewBox="0 0 {} {}" role="img"><title>{}</title><style>{}</style>)",
-        kWidth, axis_ + 10 + (words_ ? kLine * static_cast<double>(story_.steps.size()) + 10 : 0),
+        kWidth, axis_ + 10 + (words_ ? kLine * static_cast<double>(story_.steps.size() + footer.size()) + 10 : 0),
         markup_text(story_.sentence), kStyle);
     if (words_) write(0, 20, "sentence", story_.sentence);
     draw_legend();
@@ -136,6 +139,8 @@ class Drawing {
       draw_decision(scale_.x(row(at).time_ns), lanes_.at(row(at).agent) - 8);
     for (std::size_t i = 0; i < story_.steps.size(); i++) draw_step(i);
     if (words_) write_steps();
+    for (std::size_t i = 0; i < footer.size(); i++)
+      write(footer[i].starts_with(' ') ? 10 : 0, line_y(story_.steps.size() + i), "", footer[i]);
     return out_ + "</svg>";
   }
 
@@ -214,10 +219,12 @@ class Drawing {
     }
   }
 
+  double line_y(std::size_t line) const { return axis_ + 26 + kLine * static_cast<double>(line); }
+
   void write_steps() {
     for (std::size_t i = 0; i < story_.steps.size(); i++) {
       const ExplanationStep& step = story_.steps[i];
-      const double y = axis_ + 26 + kLine * static_cast<double>(i);
+      const double y = line_y(i);
       draw_number(i, kNumberRadius + 1, y - 4);
       write(28, y, "", time_label(step.time_in(trace_)));
       write(kLeft, y, "", step.text + (step.fault.empty() ? "" : " (" + spoken(step.fault) + ")"));
@@ -318,9 +325,15 @@ std::string draw(const CausalTrace& trace, const Explanation& story, std::span<c
   return story.steps.empty() && story.arrows.empty() ? std::string() : Drawing(trace, story, down, false).svg();
 }
 
-std::string draw_with_words(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down) {
+std::string draw_with_words(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down,
+                            std::span<const std::string> causes) {
   if (story.steps.empty() && story.arrows.empty()) return {};
-  return Drawing(trace, story, down, true).svg();
+  std::stringstream text;
+  if (!causes.empty()) text << "\nFaults and their effects:\n";
+  for (const std::string& cause : causes) text << wrapped_line("• ", 2, cause, LineBreaks::between_words);
+  std::vector<std::string> footer;
+  for (std::string line; std::getline(text, line);) footer.push_back(line);
+  return Drawing(trace, story, down, true).svg(footer);
 }
 
 std::string markup_text(std::string_view text) {

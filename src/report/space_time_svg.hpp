@@ -12,8 +12,9 @@ namespace conclave {
 /// An SVG drawing, light or dark as its reader likes it. Long times in which nothing happens are cut short, and marked.
 /// Empty when the story has neither steps nor messages.
 std::string draw(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down = {});
-/// The same with the sentence above it and the steps in words below.
-std::string draw_with_words(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down);
+/// The same with the sentence above it and the steps in words below, followed by the `causes` of a counterexample.
+std::string draw_with_words(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down,
+                            std::span<const std::string> causes);
 
 /// A text for HTML and SVG.
 std::string markup_text(std::string_view text);

@@ -62,7 +62,7 @@ std::string CauseRuns::perform(const FaultSet& faults) const {
       const bool kept = std::ranges::binary_search(faults, fault);
       const bool link = is_link(fault) && std::any_of(std::ranges::lower_bound(faults, fault), faults.end(), is_link);
       if (link) idle_links.push_back(!kept);
-      if (kept || link) entries.push_back(std::move(entry));
+      if (std::optional<Value> left = kept || link ? entry : neutral_fault(entry)) entries.push_back(std::move(*left));
     }
   }
   Loaded loaded = load_scenario_text(write_yaml(document), file_);

@@ -2,12 +2,14 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <optional>
 #include <string_view>
 
 #include "core/join_text.hpp"
 #include "core/params.hpp"
 #include "core/units.hpp"
+#include "host/clock_options.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -34,6 +36,8 @@ std::optional<Time> entry_time(const Value& entry, std::string_view key) {
   const std::optional<Duration> time = value ? ParamType<Duration>::read(*value, none) : std::nullopt;
   return time ? std::optional(Time(*time)) : std::nullopt;
 }
+
+}  // namespace
 
 ListedFault listed_fault(const Value& entry, bool outage) {
   ListedFault fault;
@@ -67,8 +71,6 @@ ListedFault listed_fault(const Value& entry, bool outage) {
   return fault;
 }
 
-}  // namespace
-
 std::vector<ListedFault> list_faults(const Value& resolved) {
   std::vector<ListedFault> faults;
   for (const std::string_view section : {"faults", "outages"}) {
@@ -79,6 +81,14 @@ std::vector<ListedFault> list_faults(const Value& resolved) {
     }
   }
   return faults;
+}
+
+std::optional<Value> neutral_fault(Value entry) {
+  const std::vector<std::string> errors = ClockErrorOptions::params().names();
+  const auto is_error = [&](const Value::Entry& option) { return std::ranges::count(errors, option.key) > 0; };
+  if (!is_clock_fault(entry_text(entry, "behaviour")) || std::erase_if(entry.entries, is_error) == 0)
+    return std::nullopt;
+  return entry;
 }
 
 }  // namespace conclave

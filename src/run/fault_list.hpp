@@ -1,6 +1,7 @@
 // The entries of `faults` and `outages` of a resolved scenario, as one list.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,7 +20,13 @@ struct ListedFault {
   TimeWindow window;
 };
 
+/// Sets all but `entry`.
+ListedFault listed_fault(const Value& entry, bool outage);
 /// The faults in their order, then the outages. Entries that are no maps have no name.
 std::vector<ListedFault> list_faults(const Value& resolved);
+
+/// What replaces an entry in a run without it. That is nothing, unless the entry fixes the error of a clock: then the
+/// clock becomes perfect, because a sampled error could have the same effect.
+std::optional<Value> neutral_fault(Value entry);
 
 }  // namespace conclave

@@ -43,6 +43,10 @@ class Explore(CliTest):
         checks = self.run_json("found.yaml", code=CHECK_FAILED)["checks"]
         self.assertEqual("fail", next(check["verdict"] for check in checks if check["name"] == "agreement"))
 
+    def test_leaders_are_isolated_in_the_observed_order(self):
+        found = self.explore(DBFT.with_name("chained_hotstuff.yaml"), "--schedules", 3000, code=CHECK_FAILED)["found"]
+        self.assertEqual("isolated_leaders", found["generator"])
+
     def test_a_concealed_certificate_is_found(self):
         found = self.explore(DBFT.with_name("zyzzyva.yaml"), "--schedules", 10000, code=CHECK_FAILED)["found"]
         self.assertEqual(("agreement", True), (found["check"], found["confirmed"]))
@@ -108,6 +112,11 @@ class Planted(CliTest):
 
     def test_a_bug_that_needs_a_loss_and_a_power_failure_takes_few_schedules(self):
         self.assertTrue(self.explore("commit", "commit_not_synced", schedules=1000)["found"]["confirmed"])
+
+    def test_a_long_counterexample_is_replaced_by_a_shorter_one(self):
+        found = self.explore("planted_paxos", "mixed_ballots")["found"]
+        self.assertIn("further_searches", found)
+        self.assertLessEqual(len(found["faults"]), 12)
 
     def test_figure_8_does_not_depend_on_the_number_of_jobs(self):
         reports = [{**self.explore("planted_raft", "figure_8", jobs=jobs), "search_s": 0} for jobs in (1, 3)]

@@ -3,6 +3,7 @@
 import json
 import re
 import unittest
+from xml.etree import ElementTree
 
 from support import CHECK_FAILED, INTERNAL, OK, PROJECT, SMALL, USAGE, CliTest
 
@@ -242,6 +243,9 @@ class Exact(Case):
         self.assert_names_the_late_try("found.yaml", found)
         self.rerun("found_good.yaml", code=OK)
         self.expect(OK, self.conclave("report", "found.yaml"))
+        self.expect(OK, self.conclave("report", "found.yaml", "-o", "found.svg"))
+        drawn = " ".join(text.strip() for text in ElementTree.parse(self.folder / "found.svg").getroot().itertext())
+        self.assertIn(found["causes"][0], drawn)
 
     def test_so_does_shrink_after_swarm(self):
         swarm = ORDERS + "swarm: { of: seller, victims: 0, faults: 1, draw: [{ link: reorder, probability: 20%, spread: 1s }] }\n"
@@ -284,6 +288,20 @@ class Exact(Case):
         self.assertNotRegex(small, r"(?m)^ +(at|until):")
         self.assertIn("after it ", report["causes"][0])
         self.rerun("small.yaml", "--set=platform.star.latency=1010us")
+
+    def test_the_writes_that_survive_a_power_failure_are_pinned(self):
+        self.call("shrink", UNSYNCED.replace(", keeps: 0", ""), "--seed=5")
+        self.assertEqual({"0"}, set(re.findall(r"keeps: (\w+)", (self.folder / "small.yaml").read_text())))
+
+    def test_the_console_states_the_changes_of_the_search(self):
+        result = self.expect(CHECK_FAILED, self.conclave("explore", self.write("s.yaml", ORDERS), "--schedules=200"))
+        self.assertIn("changed: `buyer` has 2 to 20 of its 20 requests", result.stdout)
+
+    def test_the_diagram_has_a_needed_message_that_is_no_ancestor_of_the_violation(self):
+        self.write("lender.py", LENDER)
+        late = LENT.replace(", clock: { drift: 8% }", "") + "faults: [{ link: slow, by: 500ms, when: { nth_on_link: 1 } }]\n"
+        self.expect(OK, self.conclave("report", self.write("s.yaml", late), "-o", "late.svg"))
+        self.assertIn("grant from node[0] to node[1] is delayed by 500 ms", (self.folder / "late.svg").read_text())
 
 
 class Selectors(Case):
@@ -410,6 +428,14 @@ checks: [belief]
         found = self.call("explore", LENT, "--set=seed=3", "--schedules=300", "--without=delays", "--without=pauses",
                           "--without=restarts", "--without=duplicates")["found"]
         self.assertEqual(0, found.get("no_return_s"))
+
+    def test_the_cause_test_compares_a_pinned_clock_with_a_perfect_one(self):
+        self.write("lender.py", LENDER)
+        pins = [{"behaviour": "clock_error", "agents": f"node[{rank}]", "speed": speed}
+                for rank, speed in enumerate((1.08, 0.92, 1.08))]
+        scenario = self.write("s.yaml", LENT + f"faults: {json.dumps(pins)}\n")
+        check, = self.run_json(scenario, "--seed=52", code=CHECK_FAILED)["cause_test"]["checks"]  # its sampled clocks fail too
+        self.assertEqual(([0, 1], [2]), (check.get("necessary"), check.get("redundant")))
 
     def test_a_failure_of_the_seed_alone_gets_its_clocks(self):
         self.write("lender.py", LENDER)

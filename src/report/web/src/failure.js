@@ -38,10 +38,12 @@ function faultAndEffects(text) {
 /** What the page of a failed run starts with. */
 export function failureCause({ verdict, story, effects, test_causes: command }) {
   const check = verdict.checks.find((one) => one.name === story.check && one.required);
-  const needed = verdict.cause_test?.summary?.find((line) => line.startsWith("necessary: "))?.slice("necessary: ".length);
+  const faults = (role) => verdict.cause_test?.summary?.find((line) => line.startsWith(role))?.slice(role.length);
+  const [needed, sufficient] = ["necessary: ", "sufficient: "].map(faults);
   return [
     check && h("p", { class: "findings" }, "The check ", h("code", {}, check.name), ` requires: ${check.required}`),
     needed && h("p", { class: "findings" }, h("strong", {}, "The failure needs: "), needed),
+    sufficient && h("p", { class: "findings" }, h("strong", {}, "These faults together cause it: "), sufficient),
     effects.length > 0 && section("Faults and their effects",
       h("ul", { class: "findings", "aria-label": "faults and their effects" }, effects.map(faultAndEffects))),
     possibleCauses(verdict),
