@@ -71,12 +71,13 @@ add_library(conclave_core OBJECT ${CORE_SOURCES})
 target_link_libraries(conclave_core PUBLIC conclave_options nlohmann_json::nlohmann_json)
 conclave_unity_build(conclave_core)
 
-# Protocols are fully optimised. The other components take a small part of a run, and are in a library of their own.
+# Protocols and solvers are fully optimised. The other components take a small part of a run, and are in a library of their own.
 file(GLOB_RECURSE PLAIN_SOURCES CONFIGURE_DEPENDS src/words/*.cpp src/observe/*.cpp src/links/*.cpp src/checkers/*.cpp
      src/outcomes/*.cpp src/behaviours/*.cpp src/protocols/*/mechanisms/*.cpp src/protocols/*/scoring/*.cpp
      src/protocols/*/contexts/*.cpp src/protocols/*/workloads/*.cpp)
+list(FILTER PLAIN_SOURCES EXCLUDE REGEX "/src/${AUCTION_SOLVERS}")
 add_library(conclave_plain_components OBJECT ${PLAIN_SOURCES})
-file(GLOB_RECURSE COMPONENT_SOURCES CONFIGURE_DEPENDS src/protocols/*.cpp src/programs/*.cpp)
+file(GLOB_RECURSE COMPONENT_SOURCES CONFIGURE_DEPENDS src/protocols/*.cpp src/programs/*.cpp src/words/*.cpp)
 list(REMOVE_ITEM COMPONENT_SOURCES ${PLAIN_SOURCES})
 add_library(conclave_components OBJECT ${COMPONENT_SOURCES})
 # A component is a small file under large headers: half the time of a whole build without the precompiled ones.

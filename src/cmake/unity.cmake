@@ -6,7 +6,9 @@ option(CONCLAVE_TOGETHER "Compile several files as one translation unit" ON)
 
 # The large units, as NAME:REGEX. The first match of a file's path below src/ counts. Any other folder is a unit of its own.
 set(OBSERVERS "(words|observe|checkers|outcomes)")
+set(AUCTION_SOLVERS "words/auction/(best_assignment|lowest_prices)")
 set(CONCLAVE_UNITS
+    "auction:${AUCTION_SOLVERS}"
     "auction_observers:${OBSERVERS}/auction/"
     "job_observers:${OBSERVERS}/(hierarchy|models)/"
     "peer_observers:${OBSERVERS}/(maelstrom|gossip|overlay|membership|coded)/"
