@@ -18,7 +18,7 @@ import sys
 import tempfile
 from collections.abc import Callable, Iterator
 from concurrent.futures import ProcessPoolExecutor
-from typing import Any
+from typing import Any, TypeVar
 
 PROJECT = pathlib.Path(__file__).resolve().parent.parent
 BUGS = PROJECT / "tests/bugs"
@@ -27,7 +27,10 @@ SAFETY_CHECKS = ("agreement", "belief", "certificates", "durability", "integrity
 SLOW_FACTOR = 100
 # The bugs that a few thousand schedules find, for the parts `robustness` and `generators`.
 NOT_QUICK = "FaB|hBFT|stale_acknowledgement|stale_accepted|promise_not_raised|Raft, Python"
+# Those that the part `generators` adds, for the attacks that need walks or twins.
+QUICK_MUTANTS = "client_believes_f|hotstuff_counts_heads|tendermint_votes_before_sync|votes_not_bound_to_digest"
 ALARM = "the unmutated program fails too"
+Measured = TypeVar("Measured")
 
 PUBLISHED = {
     "chained_hotstuff": "chained HotStuff commits across a gap between views",
@@ -226,7 +229,7 @@ class Benchmark:
     def chosen(self, cases: Iterator[Case]) -> list[Case]:
         return [case for case in cases if re.search(self.options.only, case.title)]
 
-    def each(self, function: Callable[[Case], list[str]], cases: list[Case]) -> Iterator[list[str]]:
+    def each(self, function: Callable[[Case], Measured], cases: list[Case]) -> Iterator[Measured]:
         with ProcessPoolExecutor(self.options.jobs) as pool:
             yield from pool.map(function, cases)
 
@@ -294,18 +297,28 @@ class Benchmark:
         titles = ["bug", "faults", "another seed", "1% more latency", "an unrelated message"]
         yield from table(titles, self.each(self.robustness_row, self.quick()))
 
-    def generators_row(self, case: Case) -> list[str]:
-        """Leaves out the generator that drew the counterexample, or with `--leave-out each` every one in turn."""
+    def without_each_generator(self, case: Case) -> dict[str | None, Result]:
+        """The search with all generators has the key None. It is the only one if no generator found the bug."""
         first = explore(case, 1, self.bounds)
-        names = generator_names() if self.options.leave_out == "each" else [first.generator or ""]
-        without = {name: explore(case, 1, [*self.bounds, f"--without-generator={name}"]) for name in names if name}
-        needed = ", ".join(f"`{name}`" for name, result in without.items() if not result.found)
-        own = without.get(first.generator or "")
-        return [case.title, summary([first]), f"`{first.generator}`" if own else "–", summary([own]) if own else "–", needed or "–"]
+        names = generator_names() if first.generator else []
+        return {None: first, **{name: explore(case, 1, [*self.bounds, f"--without-generator={name}"]) for name in names}}
 
     def generators(self) -> Iterator[str]:
-        titles = ["bug", "schedules", "found by", "schedules without it", "not found without"]
-        yield from table(titles, self.each(self.generators_row, self.quick()))
+        cases = [case for case in self.quick() if "Python" not in case.title]
+        cases += [case for case in self.chosen(mutants(self.options.build)) if re.search(QUICK_MUTANTS, case.title)]
+        searched = zip(cases, self.each(self.without_each_generator, cases))
+        bugs = {case.title: results for case, results in searched if results[None].generator}
+
+        def row(name: str) -> list[str]:
+            ratios = {title: results[name].executions / results[None].executions for title, results in bugs.items()}
+            worst = max(ratios, key=ratios.__getitem__)
+            drawn = sum(results[None].generator == name for results in bugs.values())
+            missed = "; ".join(title for title, results in bugs.items() if not results[name].found)
+            return [f"`{name}`", str(drawn), f"{statistics.geometric_mean(ratios.values()):.2f}",
+                    f"{ratios[worst]:.1f} ({worst})" if ratios[worst] > 1 else "–", missed or "–"]
+
+        titles = ["generator", f"finds, of {len(bugs)}", "mean ratio", "largest ratio", "missed without it"]
+        yield from table(titles, map(row, generator_names() if bugs else []))
 
     def measure(self, part: str) -> str:
         options = self.options
@@ -335,8 +348,6 @@ def main() -> int:
     parser.add_argument("--schedules", type=int, default=1_000_000, help="limit of each search")
     parser.add_argument("--jobs", type=int, default=1, help="rows that are measured at once, each on one core")
     parser.add_argument("--method", default="all", help="as for `conclave explore`")
-    parser.add_argument("--leave-out", choices=("finder", "each"), default="finder",
-                        help="in the part `generators`: only the one that finds a bug, or each in turn")
     parser.add_argument("--swarm", type=int, default=5000, metavar="SEEDS", help="limit of `swarm`; 0 leaves it out")
     parser.add_argument("--no-slow", dest="slow", action="store_false", help="leave out the searches with longer timers")
     parser.add_argument("--write", type=pathlib.Path, metavar="PAGE", help="replace the marked tables of this page")
