@@ -133,7 +133,7 @@ void print(const Json& report, bool strict) {
     fmt::print("      {}\n", sentence.get<std::string>());
   fmt::print("    {}\n", robustness_text(found["held"]));
   if (found.contains("further_searches"))
-    fmt::print("    from a further search, because the first counterexample was long or depended on latencies\n");
+    fmt::print("    from a further search, because the first counterexample was long or fragile\n");
   fmt::print("    reproduce: {}\n", found["repeat"].get<std::string>());
   if (found.contains("compare"))
     fmt::print("    a run passes if the faults end at {:.6f} s: {}\n", found["last_good_s"].get<double>(),

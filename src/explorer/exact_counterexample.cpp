@@ -52,7 +52,8 @@ Json exact_json(const TrialSubject& subject, FaultCase failing, const ExactOptio
     if (!trials.establish(failing).failure) return nullptr;
     result["complete"] = complete;
     result["causes"] = explain_faults(trials, failing);
-    if (const auto no_return = options.own ? point_of_no_return(trials, failing, *options.own) : std::nullopt) {
+    if (const auto no_return =
+            options.own && complete ? point_of_no_return(trials, failing, *options.own) : std::nullopt) {
       result["no_return_ns"] = nanoseconds(no_return->at);
       if (no_return->last_good) result["last_good_ns"] = nanoseconds(*no_return->last_good);
       result["good"] = case_json(no_return->good);

@@ -14,7 +14,7 @@ namespace conclave {
 
 struct ExactOptions {
   bool may_lengthen = true;        ///< see shrink_exactly()
-  const FaultList* own = nullptr;  ///< if set, the point of no return is found too; see there
+  const FaultList* own = nullptr;  ///< if set, a complete result gets its point of no return; see there
   Duration time_limit;             ///< of wall-clock time, after which it returns the best case so far
 };
 

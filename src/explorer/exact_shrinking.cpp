@@ -16,6 +16,9 @@ namespace {
 
 /// In the unit of FaultTrials::cost().
 constexpr std::uint64_t kShrinkCostMax = 6000;
+/// A search gives up on a list that stays this long, because another counterexample is cheaper.
+constexpr std::size_t kLongListEntries = 100;
+constexpr std::uint64_t kLongListCostMax = 1000;
 /// Random faults are replaced by at most so many messages.
 constexpr std::size_t kNamedCopiesMax = 4096;
 /// Any other link fault is replaced by single messages if it affects no more.
@@ -173,7 +176,10 @@ class ExactShrinker {
   }
 
  private:
-  bool spent() const { return trials_.cost() >= kShrinkCostMax; }
+  bool spent() const {
+    const bool replaceable = trials_.in_search() && best_.faults.size() > kLongListEntries;
+    return trials_.cost() >= (replaceable ? kLongListCostMax : kShrinkCostMax);
+  }
   bool fails(const FaultCase& tried) { return !spent() && trials_.fails_alike(tried); }
 
   bool adopt(FaultList faults, FaultCase& target) {

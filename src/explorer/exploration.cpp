@@ -419,12 +419,23 @@ std::optional<Json> search_again(const Exploration& exploration, const SearchOpt
   return !report.is_null() && report["found"]["check"] == check ? std::optional(report) : std::nullopt;
 }
 
-/// Whether a counterexample can pass with other latencies, and by how many faults it exceeds a schedule. Less is
-/// better.
-using Weakness = std::pair<bool, std::size_t>;
+/// Of a counterexample; less is better.
+struct Weakness {
+  bool fragile = false;    ///< it can pass with other latencies
+  bool random = false;     ///< it has a random fault, and needs its seed
+  std::size_t excess = 0;  ///< faults beyond those of a schedule
+  auto operator<=>(const Weakness&) const = default;
+};
 
 Weakness weakness_of(const Json& found) {
-  return {found["held"]["other_latencies"] == false, std::max(found["faults"].size(), kDeviationsMax) - kDeviationsMax};
+  const auto is_random = [](const std::string& fault) {
+    Diagnostics none;
+    return parse_yaml(fault, none).value_or(Value::map()).find("probability") != nullptr;
+  };
+  const auto faults = found["faults"].get<std::vector<std::string>>();
+  return {found["held"]["other_latencies"] == false,
+          found["held"]["other_seeds"] == false && std::ranges::any_of(faults, is_random),
+          std::max(faults.size(), kDeviationsMax) - kDeviationsMax};
 }
 
 /// Shrinking stays close to one execution. It cannot widen every race with a timer, because no fault makes a message
@@ -441,9 +452,15 @@ void prefer_lasting(const Exploration& exploration, SearchOptions options, Writt
   options.schedules =
       std::min(options.schedules, std::clamp(kFurtherSchedulesFactor * report["schedules"].get<std::uint64_t>(),
                                              kFurtherSchedulesMin, kFurtherSchedulesMax));
-  for (std::uint64_t further = 1; further <= kFurtherSearchesMax && !control.should_stop(); further++) {
-    options.seed = request.seed + further;
-    std::optional<Json> other = search_again(exploration, options, report["found"]["check"]);
+  // Random faults take a long way to a failure, and faults at single steps a short one. So those are tried first.
+  const Weakness first = weakness_of(report["found"]);
+  const std::uint64_t timed = options.method == SearchMethod::all && (first.random || first.excess > 0) ? 1 : 0;
+  for (std::uint64_t further = 1; further <= timed + kFurtherSearchesMax && !control.should_stop(); further++) {
+    SearchOptions again = options;
+    again.seed = request.seed + further - timed;
+    if (further == timed) again.method = SearchMethod::timed;
+    std::optional<Json> other = search_again(exploration, again, report["found"]["check"]);
+    if (!other && further == timed) continue;
     if (!other) return;
     const std::optional<WrittenFiles> written = publish(exploration, *other);
     const Json& found = (*other)["found"];

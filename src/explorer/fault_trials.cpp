@@ -56,7 +56,10 @@ const Judgement& FaultTrials::establish(const FaultCase& tried) {
 }
 
 bool FaultTrials::is_alike(const Judgement& judged) const {
-  return judged.failure && judgement_.failure && judged.failure->same_as(*judgement_.failure);
+  if (!judged.failure || !judgement_.failure) return false;
+  // A search has met its subject by chance, and most faults may only serve to reach that one.
+  if (subject_.searched && failure_is_final(subject_.scenario, subject_.check)) return true;
+  return judged.failure->same_as(*judgement_.failure);
 }
 
 bool FaultTrials::fails_alike(const FaultCase& tried) {

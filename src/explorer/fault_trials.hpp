@@ -32,7 +32,8 @@ class FaultTrials {
   const Judgement& establish(const FaultCase& tried);
   /// Of the last case that was established or failed alike.
   const Judgement& judgement() const { return judgement_; }
-  /// Whether the check fails on the same subject. A final failure must also come about as early as the established one.
+  /// Whether the check fails on the same subject. A final failure must come about as early as the established one,
+  /// and may have any subject in a search.
   bool fails_alike(const FaultCase& tried);
   /// Whether the check fails at all. Without `extend`, work that is late counts as failed.
   bool fails(const FaultCase& tried, bool extend = false);
@@ -40,6 +41,7 @@ class FaultTrials {
   std::unique_ptr<ExecutionLog> log(const FaultCase& tried);
 
   const Scenario& scenario() const { return subject_.scenario; }
+  bool in_search() const { return subject_.searched != nullptr; }
   Duration hop() const { return hop_; }
   /// The work so far: one for each execution, and one for each kEventsPerPoll events. Long lists of faults count
   /// several times, because each message is compared with each entry.

@@ -25,7 +25,7 @@ class Walks(CliTest):
                                      ("tendermint_votes_before_sync", "all", "disk_stall"),
                                      ("tendermint_decided_by_f_plus_one", "walk", "misses"),
                                      ("client_counts_heads", "walk", "field: result"),
-                                     ("snapshot_digest_unchecked", "walk", "snapshot"),
+                                     ("snapshot_digest_unchecked", "all", "snapshot"),
                                      ("hotstuff_counts_heads", "walk", "two_faced"),
                                      ("raft_snapshot_ahead_of_state", "walk", "sustained")):
             with self.subTest(name):
