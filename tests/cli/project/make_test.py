@@ -10,7 +10,8 @@ from support import PROJECT
 
 INCLUDE = re.compile(r"^\s*#\s*include\s*<([^>]+)>", re.MULTILINE)
 # Headers of the peer in the benchmark: only `make peer` installs it, and the build does without.
-OPTIONAL = "ns3/"
+# The same holds for those of the plugin that `make lint` compiles.
+OPTIONAL = ("ns3/", "clang/")
 
 
 def run(*command, **options):
