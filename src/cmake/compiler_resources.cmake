@@ -31,7 +31,7 @@ function(conclave_free_memory result)
   set(${result} ${free} PARENT_SCOPE)
 endfunction()
 
-set(COMPILER_MIB 2000)  # the peak of the largest unit
+set(COMPILER_MIB 2300)  # the peak of the largest unit
 conclave_free_memory(FREE_MIB)
 math(EXPR COMPILERS "${FREE_MIB} / ${COMPILER_MIB}")
 if(COMPILERS EQUAL 0)
