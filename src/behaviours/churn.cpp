@@ -98,7 +98,8 @@ const bool registered = BehaviourCatalog::add<Churn>(
               "With `state: lost` a new instance gets Start. With `state: disk` it recovers from its `disk`, as after "
               "`power_failure`. The agent keeps its name and its overlay neighbours.",
      .example = "- { behaviour: churn, agents: \"replica[3]\", up: 2s, down: 500ms, until: 8s }",
-     .traits = {.fault = {.kind = BenignFault::restart, .state_option = "state", .factors = "shape"}}});
+     .traits = {.fault = {.kind = BenignFault::restart, .state_option = "state", .factors = "shape"},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -60,7 +60,8 @@ const bool registered = BehaviourCatalog::add<CorruptBytes>(
      .about = "Flips bits in the encoded message, the same bits for all its receivers. A message that no longer "
               "decodes is dropped as `undecodable`. One that still decodes arrives altered, and signatures and "
               "validation must reject it. This tests decoders, and fields that no signature covers.",
-     .example = "- { behaviour: corrupt_bytes, agents: \"replica[3]\", bits: 3, probability: 10% }"});
+     .example = "- { behaviour: corrupt_bytes, agents: \"replica[3]\", bits: 3, probability: 10% }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -65,7 +65,8 @@ const bool registered = BehaviourCatalog::add<Delay>(
      .about = "Each message leaves `by` later than it should, plus a random time of up to `spread`, so messages can"
               " overtake each other. This models a leader that stays just below every timeout, or votes that arrive"
               " too late to matter. At most 65,536 messages are held; further ones leave at once.",
-     .example = "- { behaviour: delay, agents: \"replica[0]\", by: 50ms, spread: 20ms, kinds: [pre_prepare] }"});
+     .example = "- { behaviour: delay, agents: \"replica[0]\", by: 50ms, spread: 20ms, kinds: [pre_prepare] }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -122,7 +122,7 @@ const bool registered = BehaviourCatalog::add<Equivocate>(
               "digests, or else the strings, or else the numbers. This is the Byzantine fault that quorums are "
               "designed for.",
      .example = "- { behaviour: equivocate, agents: \"replica[3]\", kinds: [prepare, commit], share: 50% }",
-     .traits = {.fault = {.alters_fields = true}}});
+     .traits = {.fault = {.alters_fields = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

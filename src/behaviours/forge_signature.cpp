@@ -72,7 +72,8 @@ const bool registered = BehaviourCatalog::add<ForgeSignature>(
      .about = "Wherever one of its messages names the sender, the agent names another agent, chosen at random for "
               "each message, and signs with its own key. The network still reports the true sender. This finds "
               "missing verification, and code that trusts the name inside a message.",
-     .example = "- { behaviour: forge_signature, agents: \"replica[3]\", kinds: [prepare, commit] }"});
+     .example = "- { behaviour: forge_signature, agents: \"replica[3]\", kinds: [prepare, commit] }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

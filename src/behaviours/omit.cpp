@@ -67,7 +67,8 @@ const bool registered = BehaviourCatalog::add<Omit>(
               "independently per receiver, and each arriving message is ignored with probability `receives`. This "
               "models full buffers, broken network cards, and attackers that imitate them. Unlike `link: loss`, it "
               "is a fault of the agent.",
-     .example = "- { behaviour: omit, agents: \"replica[3]\", sends: 10%, receives: 5%, kinds: [prepare] }"});
+     .example = "- { behaviour: omit, agents: \"replica[3]\", sends: 10%, receives: 5%, kinds: [prepare] }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

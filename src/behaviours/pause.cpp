@@ -102,7 +102,7 @@ const bool registered = BehaviourCatalog::add<Pause>(
          "This models a stopped process, a long garbage collection or a machine that swaps. While it lasts, other "
          "agents cannot tell it from a crash.",
      .example = "- { behaviour: pause, agents: \"replica[0]\", from: 2s, until: 5s }",
-     .traits = {.fault = {.kind = BenignFault::pause}}});
+     .traits = {.fault = {.kind = BenignFault::pause}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -92,7 +92,8 @@ const bool registered = BehaviourCatalog::add<Replay>(
      .about = "The agent remembers the last `memory` messages that it sent or received. After each input it sends "
               "one of them, with `probability`, to a random agent. Their signatures are valid. This tests "
               "deduplication, and whether messages are bound to their view, round, sender and request.",
-     .example = "- { behaviour: replay, agents: \"replica[3]\", probability: 20%, memory: 100, to: anyone }"});
+     .example = "- { behaviour: replay, agents: \"replica[3]\", probability: 20%, memory: 100, to: anyone }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -322,7 +322,8 @@ const bool registered = BehaviourCatalog::add<SecondSelf>(
               " it in the next, or propose different valid values, without protocol-specific code. `conclave "
               "explore` writes its Byzantine agents in this form.",
      .example = "- { behaviour: second_self, agents: \"replica[0]\", misses: [{ agents: [\"client[0]\"] }], "
-                "tells: [{ agents: [\"replica[3]\"], when: { view: 0 } }] }"});
+                "tells: [{ agents: [\"replica[3]\"], when: { view: 0 } }] }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

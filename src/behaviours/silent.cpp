@@ -32,7 +32,8 @@ const bool registered = BehaviourCatalog::add<Silent>(
      .about = "The protocol keeps running, receives all messages and decides with the others, but none of its "
               "messages is sent. This is the mildest Byzantine fault: the others lose exactly its votes and "
               "replies, and there is no evidence of it.",
-     .example = "- { behaviour: silent, agents: \"replica[3]\", from: 1s, until: 4s }"});
+     .example = "- { behaviour: silent, agents: \"replica[3]\", from: 1s, until: 4s }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -44,7 +44,7 @@ const bool registered = BehaviourCatalog::add<Slow>(
               "`probability` and a large `by` it models garbage-collection pauses. With `kinds` only those messages"
               " are slow; otherwise timers and requests are too.",
      .example = "- { behaviour: slow, agents: \"replica[3]\", by: 5ms, from: 1s, until: 4s }",
-     .traits = {.fault = {.kind = BenignFault::slowness}}});
+     .traits = {.fault = {.kind = BenignFault::slowness}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -73,7 +73,8 @@ const bool registered = BehaviourCatalog::add<Twins>(
               " agents, so together they propose and vote twice. This gives equivocation with valid content in any "
               "protocol, without protocol-specific code. All twins of a run split the other agents in the same way. "
               "Outside `from` and `until`, both instances receive everything and only the first one sends.",
-     .example = "- { behaviour: twins, agents: \"replica[0]\", split: halves }"});
+     .example = "- { behaviour: twins, agents: \"replica[0]\", split: halves }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -98,7 +98,8 @@ const bool registered = BehaviourCatalog::add<Withhold>(
      .about = "Messages selected by `kinds` and `when` do not reach the agents in `to`. With `shown` they are sent "
               "later, after the agent's next message of that protocol step: for example a vote after the view has "
               "changed, or a certificate that the others no longer expect. `delay` does the same by time.",
-     .example = "- { behaviour: withhold, agents: \"replica[3]\", when: { role: vote }, shown: { role: new_view } }"});
+     .example = "- { behaviour: withhold, agents: \"replica[3]\", when: { role: vote }, shown: { role: new_view } }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 namespace conclave {
@@ -141,6 +142,10 @@ struct Traits {
   StackTraits stack{};
   CheckerTraits checker{};
   FaultTraits fault{};
+  /// True if a run may end early (docs/reference/editions.md). A protocol, layer or behaviour promises that it emits
+  /// and raises nothing more once the work has ended and the run is silent. A checker or outcome promises that it does
+  /// not need the remaining heartbeats. Without a value the run continues, and a long idle one suggests the trait.
+  std::optional<bool> idle_when_silent{};
 };
 
 }  // namespace conclave

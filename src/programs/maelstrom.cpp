@@ -394,7 +394,9 @@ const bool registered = ProtocolCatalog::add<MaelstromNode>(
      .family = "maelstrom",
      .summary = "runs an external program that speaks Maelstrom's JSON protocol on standard input and output",
      .uses_host = true,
-     .traits = {.reads = "wall_clock, overlay if maelstrom_client.topology is overlay", .external = true}});
+     .traits = {.reads = "wall_clock, overlay if maelstrom_client.topology is overlay",
+                .external = true,
+                .idle_when_silent = false}});
 
 }  // namespace
 }  // namespace conclave

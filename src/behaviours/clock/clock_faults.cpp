@@ -114,7 +114,7 @@ const bool registered =
                   "These replace the errors that it would sample from its group's `clock`, so they hold for every "
                   "seed. `conclave explore` uses this to put clocks at their declared bounds.",
          .example = "- { behaviour: clock_error, agents: \"replica[0]\", speed: 0.9995, offset: -200ms }",
-         .traits = {.fault = {.kind = BenignFault::clock}}}) &&
+         .traits = {.fault = {.kind = BenignFault::clock}, .idle_when_silent = true}}) &&
     BehaviourCatalog::add<ClockDrift>(
         {.name = "clock_drift",
          .family = "any",
@@ -125,7 +125,7 @@ const bool registered =
                   "agent stays honest, so every check applies to it. A slow clock makes a lease last too long for its "
                   "holder, and a fast clock makes timeouts expire early.",
          .example = "- { behaviour: clock_drift, agents: \"replica[0]\", rate: 0.5, from: 1s, until: 5s }",
-         .traits = {.fault = {.kind = BenignFault::clock, .factors = "rate"}}}) &&
+         .traits = {.fault = {.kind = BenignFault::clock, .factors = "rate"}, .idle_when_silent = true}}) &&
     BehaviourCatalog::add<ClockFreeze>(
         {.name = "clock_freeze",
          .family = "any",
@@ -136,7 +136,7 @@ const bool registered =
                   "honest, so every check applies to it. Together with `pause` this models a suspended machine, "
                   "which does not notice how long it was away.",
          .example = "- { behaviour: clock_freeze, agents: \"replica[0]\", from: 1s, until: 3s }",
-         .traits = {.fault = {.kind = BenignFault::clock, .stops_clock = true}}}) &&
+         .traits = {.fault = {.kind = BenignFault::clock, .stops_clock = true}, .idle_when_silent = true}}) &&
     BehaviourCatalog::add<ClockStep>(
         {.name = "clock_step",
          .family = "any",
@@ -146,7 +146,8 @@ const bool registered =
                   "timers are not affected. The agent stays honest, so every check applies to it. This exposes code "
                   "that orders events by timestamp, or that measures intervals on the wall clock.",
          .example = "- { behaviour: clock_step, agents: \"replica[0]\", at: 1s, by: -2s }",
-         .traits = {.applies_if = "stack reads wall_clock", .fault = {.kind = BenignFault::clock}}});
+         .traits = {
+             .applies_if = "stack reads wall_clock", .fault = {.kind = BenignFault::clock}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -112,7 +112,8 @@ const bool registered =
          .about = "The origin encodes a second payload, in which the digests are inverted, and gives its fragments to "
                   "some of the relays. A receiver delivers the payload of each root of which it gets enough "
                   "fragments: both, one or none. The origin answers repair requests only for the first root.",
-         .example = "- { behaviour: two_roots, agents: \"replica[0]\", share: 50% }"}) &&
+         .example = "- { behaviour: two_roots, agents: \"replica[0]\", share: 50% }",
+         .traits = {.idle_when_silent = true}}) &&
     BehaviourCatalog::add<InvalidCodeword>(
         {.name = "invalid_codeword",
          .family = "coded",
@@ -120,7 +121,8 @@ const bool registered =
          .about = "The origin replaces every second fragment before it computes the root. All proofs hold, but "
                   "different subsets of the fragments decode to different payloads. Receivers detect this when they "
                   "encode the payload again, and reject the root.",
-         .example = "- { behaviour: invalid_codeword, agents: \"replica[0]\", probability: 50% }"});
+         .example = "- { behaviour: invalid_codeword, agents: \"replica[0]\", probability: 50% }",
+         .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

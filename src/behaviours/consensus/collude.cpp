@@ -93,7 +93,8 @@ const bool registered = BehaviourCatalog::add<Collude>(
      .about = "In each view the colluders follow one plan, derived from the seed: they behave honestly, stay silent, "
               "withhold their votes from the victims, ignore the victims, or equivocate. Intended for runs over many "
               "seeds. Up to f colluders must never violate safety.",
-     .example = "- { behaviour: collude, agents: \"replica[5..6]\" }"});
+     .example = "- { behaviour: collude, agents: \"replica[5..6]\" }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

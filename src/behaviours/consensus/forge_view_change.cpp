@@ -96,7 +96,8 @@ const bool registered = BehaviourCatalog::add<ForgeViewChange>(
      .summary = "sends false view-change messages",
      .about = "Its view-change, timeout and new-view messages name a far later view, are outdated, or carry invalid "
               "certificates. Its own signature on them is valid. Add `impatient` to make it send them often.",
-     .example = "- { behaviour: forge_view_change, agents: \"replica[2]\", forgery: proof }"});
+     .example = "- { behaviour: forge_view_change, agents: \"replica[2]\", forgery: proof }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -53,7 +53,8 @@ const bool registered = BehaviourCatalog::add<HiddenLock>(
          "Votes and new-view messages go only to the confidant, so on a slow or faulty network only that replica locks "
          "a value. This attacks the liveness of protocols that do not collect locks, and the safety of protocols that "
          "release a lock too easily. Add `proposal` to `roles` if proposals carry the certificates.",
-     .example = "- { behaviour: hidden_lock, agents: \"replica[3]\", confidant: \"replica[1]\", until: 2s }"});
+     .example = "- { behaviour: hidden_lock, agents: \"replica[3]\", confidant: \"replica[1]\", until: 2s }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -45,7 +45,7 @@ const bool registered = BehaviourCatalog::add<IgnoreContext>(
               "its proposals, with the reason in `proposal_refused`, and replace it as leader. It keeps the requests "
               "that it has accepted when the period ends.",
      .example = "- { behaviour: ignore_context, agents: \"replica[0]\" }",
-     .traits = {.applies_if = "context is given and context is not any"}});
+     .traits = {.applies_if = "context is given and context is not any", .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -42,7 +42,8 @@ const bool registered = BehaviourCatalog::add<Impatient>(
      .summary = "times out long before the others do",
      .about = "Every timer of its protocol fires `factor` times sooner, so it asks for a view change soon after "
               "entering each view. Up to f such replicas must not be able to depose a correct leader.",
-     .example = "- { behaviour: impatient, agents: \"replica[2]\", factor: 20 }"});
+     .example = "- { behaviour: impatient, agents: \"replica[2]\", factor: 20 }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

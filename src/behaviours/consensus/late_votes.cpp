@@ -73,7 +73,8 @@ const bool registered = BehaviourCatalog::add<LateVotes>(
      .summary = "delays its votes until just before the timeout",
      .about = "It sends each vote `margin` before the earliest timer of its protocol would fire. This finds races "
               "between timeouts and quorums, and shows the cost of the f slowest replicas when their votes are needed.",
-     .example = "- { behaviour: late_votes, agents: \"replica[3]\", margin: 2ms }"});
+     .example = "- { behaviour: late_votes, agents: \"replica[3]\", margin: 2ms }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

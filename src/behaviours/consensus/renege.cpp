@@ -66,7 +66,8 @@ const bool registered = BehaviourCatalog::add<Renege>(
      .summary = "has replicas agree on a message and sends another",
      .about = "For senders with the `committed` layer. It changes a message after the replicas have agreed on it, and "
               "attaches their replies for the original. `kinds` refers to the inner message.",
-     .example = "- { behaviour: renege, agents: \"member[5]\", kinds: [award], fields: [payment] }"});
+     .example = "- { behaviour: renege, agents: \"member[5]\", kinds: [award], fields: [payment] }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

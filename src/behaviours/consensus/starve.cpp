@@ -63,7 +63,8 @@ const bool registered = BehaviourCatalog::add<Starve>(
      .about = "It ignores messages signed by its victims, also forwarded ones, and sends them nothing. A primary that "
               "censors a single client must be replaced. A replica that the leader ignores must learn the decisions "
               "from others.",
-     .example = "- { behaviour: starve, agents: \"replica[0]\", victims: [\"client[1]\"] }"});
+     .example = "- { behaviour: starve, agents: \"replica[0]\", victims: [\"client[1]\"] }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -175,7 +175,8 @@ const bool registered = BehaviourCatalog::add<TwoFaced>(
          "an equivocating primary or a backup that votes twice. All such replicas collude, instance by instance. Of 3f "
          "+ 1 replicas, f can stall a view and f + 1 can violate agreement. Use at least two clients. Outside `from` "
          "and `until`, both instances receive everything and only the first one sends.",
-     .example = "- { behaviour: two_faced, agents: \"replica[0..1]\", first_part: 2 }"});
+     .example = "- { behaviour: two_faced, agents: \"replica[0..1]\", first_part: 2 }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -49,7 +49,7 @@ const bool registered = BehaviourCatalog::add<DiskSlow>(
               "the disk is slow from the start. Timers are derived for the healthy disks. A quorum protocol should "
               "not wait for one slow follower. The group needs a `disk`.",
      .example = "- { behaviour: disk_slow, agents: \"replica[1]\", factor: 20 }",
-     .traits = {.fault = {.kind = BenignFault::storage, .controls_disk = true}}});
+     .traits = {.fault = {.kind = BenignFault::storage, .controls_disk = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -30,7 +30,7 @@ const bool registered = BehaviourCatalog::add<DiskStall>(
               "runs its timers, and sends the messages that wait for no sync. So its peers may take it for healthy. "
               "The group needs a `disk`.",
      .example = "- { behaviour: disk_stall, agents: \"replica[0]\", at: 1s, lasts: 2s }",
-     .traits = {.fault = {.kind = BenignFault::storage, .controls_disk = true}}});
+     .traits = {.fault = {.kind = BenignFault::storage, .controls_disk = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

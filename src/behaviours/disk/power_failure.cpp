@@ -65,7 +65,7 @@ const bool registered = BehaviourCatalog::add<PowerFailure>(
               "records alone. A protocol that syncs before it answers stays safe even if all replicas fail at once. "
               "The group needs a `disk`.",
      .example = "- { behaviour: power_failure, agents: \"replica[0]\", at: 1s, lasts: 500ms, keeps: 0 }",
-     .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true}}});
+     .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

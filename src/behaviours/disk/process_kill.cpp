@@ -30,7 +30,7 @@ const bool registered = BehaviourCatalog::add<ProcessKill>(
               "new instance recovers from all written records. Those that were not synced are still not durable, so a "
               "later power failure can lose them. The group needs a `disk`.",
      .example = "- { behaviour: process_kill, agents: \"replica[0]\", at: 1s, lasts: 500ms }",
-     .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true}}});
+     .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

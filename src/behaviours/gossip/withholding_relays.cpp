@@ -76,7 +76,8 @@ const bool registered =
          .about = "The peer receives messages and publishes its own, but sends neither the payloads nor the ids of "
                   "other origins. It keeps its mesh links, so its neighbours do not replace it. It works with every "
                   "dissemination layer.",
-         .example = "- { behaviour: no_forward, agents: \"peer[1..20]\" }"}) &&
+         .example = "- { behaviour: no_forward, agents: \"peer[1..20]\" }",
+         .traits = {.idle_when_silent = true}}) &&
     BehaviourCatalog::add<AdvertiseOnly>(
         {.name = "advertise_only",
          .family = "gossip",
@@ -84,7 +85,8 @@ const bool registered =
          .about = "The peer advertises the messages that it has, and ignores the requests that follow, which delays "
                   "the peers that asked it. It does not forward the payloads of other origins either. In layers "
                   "without advertisements (flood, forward_once, push, rumour) it equals `no_forward`.",
-         .example = "- { behaviour: advertise_only, agents: \"peer[1..20]\" }"});
+         .example = "- { behaviour: advertise_only, agents: \"peer[1..20]\" }",
+         .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -33,7 +33,8 @@ const bool registered = BehaviourCatalog::add<ClaimAndIdle>(
      .summary = "accepts tasks and does not execute them",
      .about = "The worker skips every computation and model call, but still lists the task in its heartbeats. Its "
               "manager must eventually give the task to another worker.",
-     .example = "- { behaviour: claim_and_idle, agents: \"member[12]\" }"});
+     .example = "- { behaviour: claim_and_idle, agents: \"member[12]\" }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

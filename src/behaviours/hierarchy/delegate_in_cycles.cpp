@@ -43,7 +43,8 @@ const bool registered = BehaviourCatalog::add<DelegateInCycles>(
      .summary = "delegates tasks back to its own manager",
      .about = "A manager that accepted an order from a subordinate would pass the task around in a cycle. Honest "
               "members reject such orders, so the tasks are only late until the delegating manager is dismissed.",
-     .example = "- { behaviour: delegate_in_cycles, agents: \"member[7]\" }"});
+     .example = "- { behaviour: delegate_in_cycles, agents: \"member[7]\" }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -37,7 +37,8 @@ const bool registered =
                                    .summary = "a manager that gives all tasks to one subordinate",
                                    .about = "No task is lost and no rule of the protocol is broken. The effect shows "
                                             "in the makespan and in the load distribution.",
-                                   .example = "- { behaviour: favour, agents: \"member[7]\" }"});
+                                   .example = "- { behaviour: favour, agents: \"member[7]\" }",
+                                   .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -46,7 +46,8 @@ const bool registered = BehaviourCatalog::add<FlipFlop>(
      .summary = "a manager that suspects live subordinates, one after another",
      .about = "Each false alarm causes one reorganisation, and another when the suspected member returns. The root "
               "must identify the manager before reorganisations crowd out the work.",
-     .example = "- { behaviour: flip_flop, agents: \"member[7]\", every: 600ms }"});
+     .example = "- { behaviour: flip_flop, agents: \"member[7]\", every: 600ms }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -38,7 +38,8 @@ const bool registered = BehaviourCatalog::add<Hoard>(
      .summary = "accepts tasks and does not delegate them",
      .about = "The manager keeps all or some of its tasks and appears alive. Heartbeats do not detect this. It takes a "
               "deadline for tasks (`enforce_deadlines` or `task_timeout`).",
-     .example = "- { behaviour: hoard, agents: \"member[7]\", from: 500ms }"});
+     .example = "- { behaviour: hoard, agents: \"member[7]\", from: 500ms }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

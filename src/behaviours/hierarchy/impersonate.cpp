@@ -71,7 +71,8 @@ const bool registered = BehaviourCatalog::add<Impersonate>(
      .summary = "acts as a manager without an appointment",
      .about = "It sends charters that name itself as the manager, with a higher epoch and an appointment that lacks "
               "the root's signature. This tests that members verify appointments.",
-     .example = "- { behaviour: impersonate, agents: \"member[12]\", every: 500ms }"});
+     .example = "- { behaviour: impersonate, agents: \"member[12]\", every: 500ms }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

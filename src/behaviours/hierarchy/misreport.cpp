@@ -53,7 +53,8 @@ const bool registered = BehaviourCatalog::add<Misreport>(
      .summary = "falsifies results on their way to the root",
      .about = "A manager alters the results of its subordinates, which invalidates their signatures. A worker signs a "
               "wrong result. This tests aggregation that trusts intermediate members.",
-     .example = "- { behaviour: misreport, agents: \"member[7]\", share: 10% }"});
+     .example = "- { behaviour: misreport, agents: \"member[7]\", share: 10% }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

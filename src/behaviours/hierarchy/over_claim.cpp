@@ -48,7 +48,8 @@ const bool registered = BehaviourCatalog::add<OverClaim>(
      .summary = "claims abilities that it does not have",
      .about = "Its profile claims every skill, but its work shows its real ability. This tests whether the root "
               "compares declared abilities with observed ones.",
-     .example = "- { behaviour: over_claim, agents: \"member[12]\" }"});
+     .example = "- { behaviour: over_claim, agents: \"member[12]\" }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -33,7 +33,8 @@ const bool registered = BehaviourCatalog::add<ReportTwice>(
      .summary = "reports every result twice",
      .about =
          "Each result is sent a second time. This tests that a task is settled once and that its result counts once.",
-     .example = "- { behaviour: report_twice, agents: \"member[12]\" }"});
+     .example = "- { behaviour: report_twice, agents: \"member[12]\" }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

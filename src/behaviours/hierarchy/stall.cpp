@@ -33,7 +33,8 @@ const bool registered =
                                   .summary = "passes on no work, but keeps sending heartbeats",
                                   .about = "It sends neither orders nor results. This models a hung manager or worker "
                                            "in which another thread still answers health checks.",
-                                  .example = "- { behaviour: stall, agents: \"member[7]\", from: 500ms }"});
+                                  .example = "- { behaviour: stall, agents: \"member[7]\", from: 500ms }",
+                                  .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

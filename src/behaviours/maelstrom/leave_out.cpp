@@ -77,7 +77,8 @@ const bool registered = BehaviourCatalog::add<LeaveOut>(
      .summary = "removes JSON members from a program's messages",
      .about = "The program runs unchanged, but its messages arrive without the named members. This tests how receivers "
               "handle an older message format or a malicious sender.",
-     .example = "- { behaviour: leave_out, agents: \"n[0]\", fields: [entries], when: { phase: append_entries } }"});
+     .example = "- { behaviour: leave_out, agents: \"n[0]\", fields: [entries], when: { phase: append_entries } }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

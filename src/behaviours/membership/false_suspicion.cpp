@@ -114,7 +114,8 @@ const bool registered = BehaviourCatalog::add<FalseSuspicion>(
               "dead. SWIM does not authenticate updates, so honest members spread the claim until the victim refutes "
               "it. With `accusers` the member also forges the confirmations that shorten Lifeguard's timeout. It "
               "needs a group of at least 3.",
-     .example = "- { behaviour: false_suspicion, agents: \"member[3]\", victims: [\"member[0]\"], every: 2s }"});
+     .example = "- { behaviour: false_suspicion, agents: \"member[3]\", victims: [\"member[0]\"], every: 2s }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

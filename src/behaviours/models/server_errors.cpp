@@ -46,7 +46,8 @@ const bool registered = BehaviourCatalog::add<ServerErrors>(
      .about = "Each call that arrives during the period fails at once with the reason `error`, so callers retry and "
               "fall back without waiting for their `timeout`. The call is not billed, and takes nothing from the "
               "limits. A model's option `errors` is the share that fails at all times.",
-     .example = "- { behaviour: server_errors, agents: provider, until: 5min, probability: 80% }"});
+     .example = "- { behaviour: server_errors, agents: provider, until: 5min, probability: 80% }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

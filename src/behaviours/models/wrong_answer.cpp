@@ -112,7 +112,8 @@ const bool registered = BehaviourCatalog::add<WrongAnswer>(
      .summary = "replaces a language model's answers with wrong ones, and inverts its reviews",
      .about = "It applies to any agent that calls a model, such as a voter, a worker, a bidder or a reviewer, and to "
               "a provider. The calls are still made and billed.",
-     .example = "- { behaviour: wrong_answer, agents: \"member[3]\", answer: common }"});
+     .example = "- { behaviour: wrong_answer, agents: \"member[3]\", answer: common }",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -157,11 +157,11 @@ class AuctionAwards final : public Checker {
   AuctionViolation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<AuctionAwards>({.name = "auction_awards",
-                                        .family = "auction",
-                                        .summary = "the best bid wins and is promised what the mechanism says",
-                                        .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<AuctionAwards>(
+    {.name = "auction_awards",
+     .family = "auction",
+     .summary = "the best bid wins and is promised what the mechanism says",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

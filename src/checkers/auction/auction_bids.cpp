@@ -141,11 +141,11 @@ class AuctionBids final : public Checker {
   Violation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<AuctionBids>({.name = "auction_bids",
-                                      .family = "auction",
-                                      .summary = "accepted bids were on time, authentic, and one per bidder",
-                                      .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<AuctionBids>(
+    {.name = "auction_bids",
+     .family = "auction",
+     .summary = "accepted bids were on time, authentic, and one per bidder",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

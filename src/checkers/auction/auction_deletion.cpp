@@ -89,11 +89,11 @@ class AuctionDeletion final : public Checker {
   AuctionViolation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<AuctionDeletion>({.name = "auction_deletion",
-                                          .family = "auction",
-                                          .summary = "no losing bid decides who wins",
-                                          .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<AuctionDeletion>(
+    {.name = "auction_deletion",
+     .family = "auction",
+     .summary = "no losing bid decides who wins",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

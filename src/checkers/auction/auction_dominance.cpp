@@ -216,7 +216,7 @@ const bool registered = CheckerCatalog::add<AuctionDominance>(
     {.name = "auction_dominance",
      .family = "auction",
      .summary = "truthfulness: no other price earns a bidder more than its true cost",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -151,11 +151,11 @@ class AuctionHolders final : public Checker {
   Violation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<AuctionHolders>({.name = "auction_holders",
-                                         .family = "auction",
-                                         .summary = "no task is held by two bidders at once",
-                                         .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<AuctionHolders>(
+    {.name = "auction_holders",
+     .family = "auction",
+     .summary = "no task is held by two bidders at once",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

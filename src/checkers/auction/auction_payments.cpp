@@ -149,7 +149,7 @@ const bool registered = CheckerCatalog::add<AuctionPayments>(
     {.name = "auction_payments",
      .family = "auction",
      .summary = "a fulfilled contract is paid once as awarded, between cost and reserve",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

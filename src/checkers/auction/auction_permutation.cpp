@@ -73,11 +73,11 @@ class AuctionPermutation final : public Checker {
   AuctionViolation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<AuctionPermutation>({.name = "auction_permutation",
-                                             .family = "auction",
-                                             .summary = "the order of arrival decides nothing",
-                                             .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<AuctionPermutation>(
+    {.name = "auction_permutation",
+     .family = "auction",
+     .summary = "the order of arrival decides nothing",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

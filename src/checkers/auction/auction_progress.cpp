@@ -180,7 +180,8 @@ const bool registered = CheckerCatalog::add<AuctionProgress>(
     {.name = "auction_progress",
      .family = "auction",
      .summary = "every task is done or reported failed in time",
-     .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "done: 0%, within: null"}}});
+     .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "done: 0%, within: null"},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -205,7 +205,7 @@ const bool registered = CheckerCatalog::add<AuctionTrust>(
     {.name = "auction_trust",
      .family = "auction",
      .summary = "every timely bid is considered and paid by the rule; also checks Byzantine auctioneers",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -104,7 +104,7 @@ const bool registered = CheckerCatalog::add<CodedConsistency>(
      .about = "Compares what honest members decode for each signed root. If the origin is honest, that must be the "
               "payload that it encoded. A member that never gets enough fragments is not judged.",
      .example = "checks: [coded_consistency]",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -109,7 +109,8 @@ const bool registered = CheckerCatalog::add<Accountability>(
     {.name = "accountability",
      .family = "consensus",
      .summary = "only Byzantine agents are accused, and transferable evidence verifies",
-     .traits = {.checker = {.property = PropertyKind::safety, .search_options = "least: 0"}}});
+     .traits = {.checker = {.property = PropertyKind::safety, .search_options = "least: 0"},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -69,11 +69,11 @@ class Agreement final : public Checker {
   Violation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<Agreement>({.name = "agreement",
-                                    .family = "consensus",
-                                    .summary = "no two honest replicas decide different values for one slot",
-                                    .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<Agreement>(
+    {.name = "agreement",
+     .family = "consensus",
+     .summary = "no two honest replicas decide different values for one slot",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

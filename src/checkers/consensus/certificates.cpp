@@ -226,7 +226,7 @@ const bool registered = CheckerCatalog::add<Certificates>(
     {.name = "certificates",
      .family = "consensus",
      .summary = "every certificate holds the votes of a quorum, and honest replicas vote once",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -65,11 +65,11 @@ class Commitment final : public Checker {
   Violation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<Commitment>({.name = "commitment",
-                                     .family = "consensus",
-                                     .summary = "messages that need agreement are accepted only in the agreed form",
-                                     .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<Commitment>(
+    {.name = "commitment",
+     .family = "consensus",
+     .summary = "messages that need agreement are accepted only in the agreed form",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

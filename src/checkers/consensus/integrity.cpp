@@ -137,11 +137,11 @@ class Integrity final : public Checker {
   Violation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<Integrity>({.name = "integrity",
-                                    .family = "consensus",
-                                    .summary = "slots and requests are decided and executed once, as decided",
-                                    .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<Integrity>(
+    {.name = "integrity",
+     .family = "consensus",
+     .summary = "slots and requests are decided and executed once, as decided",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -91,7 +91,7 @@ const bool registered =
         {.name = "nullification",
          .family = "consensus",
          .summary = "no view is both finalized and nullified, and notarized blocks skip only nullified views",
-         .traits = {.checker = {.property = PropertyKind::safety}}});
+         .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -195,10 +195,11 @@ class Progress final : public Checker {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<Progress>({.name = "progress",
-                                                       .family = "consensus",
-                                                       .summary = "requests of honest clients complete within a bound",
-                                                       .traits = {.checker = {.property = PropertyKind::liveness}}});
+const bool registered = CheckerCatalog::add<Progress>(
+    {.name = "progress",
+     .family = "consensus",
+     .summary = "requests of honest clients complete within a bound",
+     .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -220,7 +220,7 @@ const bool registered = CheckerCatalog::add<ReliableBroadcast>(
     {.name = "reliable_broadcast",
      .family = "consensus",
      .summary = "validity, no duplication, integrity, consistency and totality of broadcasts",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

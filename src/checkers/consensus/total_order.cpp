@@ -165,11 +165,11 @@ class TotalOrder final : public Checker {
   Violation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<TotalOrder>({.name = "total_order",
-                                     .family = "consensus",
-                                     .summary = "honest replicas execute the same requests in one order, without gaps",
-                                     .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<TotalOrder>(
+    {.name = "total_order",
+     .family = "consensus",
+     .summary = "honest replicas execute the same requests in one order, without gaps",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -49,11 +49,11 @@ class BoundedBuffers final : public DeliveryChecker {
   std::map<std::string, std::uint64_t> highest_;
 };
 
-const bool registered =
-    CheckerCatalog::add<BoundedBuffers>({.name = "bounded_buffers",
-                                         .family = "delivery",
-                                         .summary = "no buffer of a layer exceeds its bound",
-                                         .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<BoundedBuffers>(
+    {.name = "bounded_buffers",
+     .family = "delivery",
+     .summary = "no buffer of a layer exceeds its bound",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

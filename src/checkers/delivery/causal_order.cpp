@@ -140,11 +140,11 @@ class CausalOrder final : public DeliveryChecker {
   std::uint64_t received_ = 0;
 };
 
-const bool registered =
-    CheckerCatalog::add<CausalOrder>({.name = "causal_order",
-                                      .family = "delivery",
-                                      .summary = "no message is delivered after one that causally depends on it",
-                                      .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<CausalOrder>(
+    {.name = "causal_order",
+     .family = "delivery",
+     .summary = "no message is delivered after one that causally depends on it",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

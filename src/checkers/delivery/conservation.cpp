@@ -165,7 +165,9 @@ const bool registered = CheckerCatalog::add<Conservation>(
     {.name = "conservation",
      .family = "delivery",
      .summary = "every message is delivered, reported to its sender as given up, or still in flight",
-     .traits = {.links = LinkAssumption::reliable, .checker = {.property = PropertyKind::liveness}}});
+     .traits = {.links = LinkAssumption::reliable,
+                .checker = {.property = PropertyKind::liveness},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

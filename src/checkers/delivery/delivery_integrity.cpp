@@ -79,7 +79,7 @@ const bool registered = CheckerCatalog::add<DeliveryIntegrity>(
     {.name = "delivery_integrity",
      .family = "delivery",
      .summary = "every delivered message is unaltered and was addressed to its receiver",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -85,11 +85,11 @@ class DependencyOrder final : public DeliveryChecker {
   std::uint64_t met_ = 0;
 };
 
-const bool registered =
-    CheckerCatalog::add<DependencyOrder>({.name = "dependency_order",
-                                          .family = "delivery",
-                                          .summary = "messages are delivered after their declared dependencies",
-                                          .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<DependencyOrder>(
+    {.name = "dependency_order",
+     .family = "delivery",
+     .summary = "messages are delivered after their declared dependencies",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -24,7 +24,7 @@ const bool registered = CheckerCatalog::add<FifoOrder>(
     {.name = "fifo_order",
      .family = "delivery",
      .summary = "messages of one sender and conversation are delivered in the order in which they were sent",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

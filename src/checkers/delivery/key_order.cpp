@@ -23,7 +23,7 @@ const bool registered = CheckerCatalog::add<KeyOrder>(
     {.name = "key_order",
      .family = "delivery",
      .summary = "messages of one sender and key are delivered in the order in which they were sent",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -46,10 +46,11 @@ class NoDuplication final : public DeliveryChecker {
   std::uint64_t received_ = 0;
 };
 
-const bool registered = CheckerCatalog::add<NoDuplication>({.name = "no_duplication",
-                                                            .family = "delivery",
-                                                            .summary = "no message is delivered twice to one receiver",
-                                                            .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<NoDuplication>(
+    {.name = "no_duplication",
+     .family = "delivery",
+     .summary = "no message is delivered twice to one receiver",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -112,7 +112,7 @@ const bool registered = CheckerCatalog::add<SenderBelief>(
     {.name = "sender_belief",
      .family = "delivery",
      .summary = "confirmed messages were delivered, and each outcome is reported once",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

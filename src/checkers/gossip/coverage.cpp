@@ -368,7 +368,8 @@ const bool registered = CheckerCatalog::add<CoverageChecker>(
      .example = "checks: [{ coverage: { within: 2s, share: 99% } }]",
      .traits = {.links = LinkAssumption::timely,
                 .links_if = "catch_up is false",
-                .checker = {.property = PropertyKind::liveness, .timely_search_options = "ignore_heal_at: true"}}});
+                .checker = {.property = PropertyKind::liveness, .timely_search_options = "ignore_heal_at: true"},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -140,7 +140,7 @@ const bool registered = CheckerCatalog::add<AssignmentCertificate>(
     {.name = "assignment_certificate",
      .family = "hierarchy",
      .summary = "reported assignment costs are correct, and a dual certificate proves optimality",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

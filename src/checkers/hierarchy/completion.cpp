@@ -283,7 +283,8 @@ const bool registered = CheckerCatalog::add<Completion>(
      .family = "hierarchy",
      .summary = "every task is completed or reported, once, in time",
      // A search scales a given `within` to the length of its runs.
-     .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "within: 60s, failed_most: null"}}});
+     .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "within: 60s, failed_most: null"},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

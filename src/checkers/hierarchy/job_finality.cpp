@@ -124,11 +124,11 @@ class JobFinality final : public Checker {
   Violation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<JobFinality>({.name = "job_finality",
-                                      .family = "hierarchy",
-                                      .summary = "an accepted job is not begun, executed or paid for again",
-                                      .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<JobFinality>(
+    {.name = "job_finality",
+     .family = "hierarchy",
+     .summary = "an accepted job is not begun, executed or paid for again",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

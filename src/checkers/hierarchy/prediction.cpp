@@ -167,11 +167,11 @@ class Prediction final : public Checker {
   Violation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<Prediction>({.name = "prediction",
-                                     .family = "hierarchy",
-                                     .summary = "a job's makespan is predicted before it starts",
-                                     .traits = {.checker = {.property = PropertyKind::liveness, .searched = false}}});
+const bool registered = CheckerCatalog::add<Prediction>(
+    {.name = "prediction",
+     .family = "hierarchy",
+     .summary = "a job's makespan is predicted before it starts",
+     .traits = {.checker = {.property = PropertyKind::liveness, .searched = false}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -90,7 +90,8 @@ const bool registered = CheckerCatalog::add<Reorganisations>(
     {.name = "reorganisations",
      .family = "hierarchy",
      .summary = "voluntary reorganisations are worth their cost, and their rate is bounded",
-     .traits = {.checker = {.property = PropertyKind::safety, .search_options = "most: 1000000"}}});
+     .traits = {.checker = {.property = PropertyKind::safety, .search_options = "most: 1000000"},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -127,11 +127,11 @@ class RoleHolder final : public Checker {
   Violation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<RoleHolder>({.name = "role_holder",
-                                     .family = "hierarchy",
-                                     .summary = "one holder of a role in an epoch, fenced at every effect",
-                                     .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<RoleHolder>(
+    {.name = "role_holder",
+     .family = "hierarchy",
+     .summary = "one holder of a role in an epoch, fenced at every effect",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

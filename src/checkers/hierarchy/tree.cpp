@@ -275,7 +275,7 @@ const bool registered = CheckerCatalog::add<Tree>(
     {.name = "tree",
      .family = "hierarchy",
      .summary = "all live members form one tree within its span, and orphans get a new manager",
-     .traits = {.checker = {.property = PropertyKind::liveness}}});
+     .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -54,12 +54,14 @@ const bool registered =
                                  .family = "maelstrom",
                                  .summary = "every reply echoes its request",
                                  .traits = {.applies_if = "maelstrom_client.workload is echo",
-                                            .checker = {.property = PropertyKind::safety}}}) &&
+                                            .checker = {.property = PropertyKind::safety},
+                                            .idle_when_silent = true}}) &&
     CheckerCatalog::add<UniqueIds>({.name = "unique_ids",
                                     .family = "maelstrom",
                                     .summary = "no ID is issued twice",
                                     .traits = {.applies_if = "maelstrom_client.workload is unique-ids",
-                                               .checker = {.property = PropertyKind::safety}}});
+                                               .checker = {.property = PropertyKind::safety},
+                                               .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

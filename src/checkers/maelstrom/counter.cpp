@@ -51,7 +51,8 @@ const bool registered =
                                   .family = "maelstrom",
                                   .summary = "every final read returns the sum of all additions",
                                   .traits = {.applies_if = "maelstrom_client.workload is g-counter|pn-counter",
-                                             .checker = {.property = PropertyKind::safety}}});
+                                             .checker = {.property = PropertyKind::safety},
+                                             .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

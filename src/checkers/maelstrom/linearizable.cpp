@@ -94,11 +94,13 @@ class Linearizable final : public HistoryChecker {
   }
 };
 
-const bool registered = CheckerCatalog::add<Linearizable>(
-    {.name = "linearizable",
-     .family = "maelstrom",
-     .summary = "the reads, writes and compare-and-sets of each key are linearizable",
-     .traits = {.applies_if = "maelstrom_client.workload is lin-kv", .checker = {.property = PropertyKind::safety}}});
+const bool registered =
+    CheckerCatalog::add<Linearizable>({.name = "linearizable",
+                                       .family = "maelstrom",
+                                       .summary = "the reads, writes and compare-and-sets of each key are linearizable",
+                                       .traits = {.applies_if = "maelstrom_client.workload is lin-kv",
+                                                  .checker = {.property = PropertyKind::safety},
+                                                  .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -171,11 +171,13 @@ class Logs final : public HistoryChecker {
   Violation wrong_;
 };
 
-const bool registered = CheckerCatalog::add<Logs>(
-    {.name = "logs",
-     .family = "maelstrom",
-     .summary = "each log has one order and loses no message, and consumers skip none",
-     .traits = {.applies_if = "maelstrom_client.workload is kafka", .checker = {.property = PropertyKind::safety}}});
+const bool registered =
+    CheckerCatalog::add<Logs>({.name = "logs",
+                               .family = "maelstrom",
+                               .summary = "each log has one order and loses no message, and consumers skip none",
+                               .traits = {.applies_if = "maelstrom_client.workload is kafka",
+                                          .checker = {.property = PropertyKind::safety},
+                                          .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

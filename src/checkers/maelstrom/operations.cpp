@@ -67,7 +67,7 @@ const bool registered = CheckerCatalog::add<Operations>(
     {.name = "operations",
      .family = "maelstrom",
      .summary = "every kind of operation succeeds at least once; optionally checks availability",
-     .traits = {.checker = {.property = PropertyKind::liveness}}});
+     .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

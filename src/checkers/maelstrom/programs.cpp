@@ -50,10 +50,11 @@ class Programs final : public Checker {
   std::string real_time_;  ///< why, if they lived in it
 };
 
-const bool registered = CheckerCatalog::add<Programs>({.name = "programs",
-                                                       .family = "maelstrom",
-                                                       .summary = "no program exits early or writes an invalid message",
-                                                       .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<Programs>(
+    {.name = "programs",
+     .family = "maelstrom",
+     .summary = "no program exits early or writes an invalid message",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -61,7 +61,8 @@ const bool registered =
                                   .family = "maelstrom",
                                   .summary = "every added element is eventually read at every node",
                                   .traits = {.applies_if = "maelstrom_client.workload is broadcast|g-set",
-                                             .checker = {.property = PropertyKind::safety}}});
+                                             .checker = {.property = PropertyKind::safety},
+                                             .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

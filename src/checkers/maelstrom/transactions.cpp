@@ -371,7 +371,8 @@ const bool registered = CheckerCatalog::add<Transactions>(
      .family = "maelstrom",
      .summary = "transactions on lists or registers satisfy the given isolation level",
      .traits = {.applies_if = "maelstrom_client.workload is txn-list-append|txn-rw-register",
-                .checker = {.property = PropertyKind::safety}}});
+                .checker = {.property = PropertyKind::safety},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

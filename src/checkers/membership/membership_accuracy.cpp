@@ -182,7 +182,8 @@ const bool registered = CheckerCatalog::add<MembershipAccuracy>(
               "`strict` fits runs with crashes and light loss. A long partition or a "
               "Byzantine member can break it.",
      .example = "checks: [{ membership_accuracy: { mode: strict } }]",
-     .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "mode: eventual"}}});
+     .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "mode: eventual"},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -147,7 +147,7 @@ const bool registered = CheckerCatalog::add<ModelAccounting>(
      .about = "An honest provider admits or refuses each call once, even if the network duplicates it, and bills the "
               "price of the admitted tokens. An honest caller takes only replies that were sent, and ends each call "
               "once: by a reply, a refusal or its timeout.",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -95,7 +95,7 @@ const bool registered = CheckerCatalog::add<ModelBudgetsHold>(
      .about = "It adds up what honest providers bill, including abandoned calls and calls whose replies were lost. An "
               "agent that restarts without its state forgets what was spent, so its budget can be exceeded; the "
               "verdict then says so.",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -109,7 +109,7 @@ const bool registered = CheckerCatalog::add<ModelLimitsHold>(
      .summary = "providers admit no more requests, tokens and concurrent calls than their limits allow",
      .about = "It recomputes every bucket and window from the admitted calls, by the provider's own clock. A provider "
               "that restarts without its state begins with full allowances. Byzantine providers are not checked.",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

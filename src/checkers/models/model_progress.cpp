@@ -106,7 +106,7 @@ const bool registered = CheckerCatalog::add<ModelProgress>(
               "refusals and backoff count. A failure that the client reports ends a request too, unless `complete` is "
               "set. A search leaves it out, because one lost reply costs the caller's whole `timeout`.",
      .example = "checks: [{ model_progress: { within: 30s, complete: true } }]",
-     .traits = {.checker = {.property = PropertyKind::liveness, .searched = false}}});
+     .traits = {.checker = {.property = PropertyKind::liveness, .searched = false}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -83,7 +83,7 @@ const bool accuracy_registered = CheckerCatalog::add<ResultAccuracy>(
      .about = "It compares the results of honest agents with the truth, which no protocol sees. The shares follow "
               "from the accuracy that the scenario gives each model.",
      .example = "- { result_accuracy: { least: 80%, wrong_most: 10% } }",
-     .traits = {.checker = {.property = PropertyKind::safety, .searched = false}}});
+     .traits = {.checker = {.property = PropertyKind::safety, .searched = false}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -724,10 +724,11 @@ class AuctionOutcome final : public StreamedOutcome {
   std::uint64_t cut_off_ = 0;  ///< auctions in rounds that the deadline ended
 };
 
-const bool registered = OutcomeCatalog::add<AuctionOutcome>(
-    {.name = "auction",
-     .family = "auction",
-     .summary = "bids, scores, winners and why, payments, welfare and its optimum"});
+const bool registered =
+    OutcomeCatalog::add<AuctionOutcome>({.name = "auction",
+                                         .family = "auction",
+                                         .summary = "bids, scores, winners and why, payments, welfare and its optimum",
+                                         .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

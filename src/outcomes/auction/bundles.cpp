@@ -321,7 +321,8 @@ class Bundles final : public Outcome {
 const bool registered =
     OutcomeCatalog::add<Bundles>({.name = "bundles",
                                   .family = "auction",
-                                  .summary = "tasks shared out by CBBA: taken, twice, rounds, gap to the optimum"});
+                                  .summary = "tasks shared out by CBBA: taken, twice, rounds, gap to the optimum",
+                                  .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -177,7 +177,8 @@ class BroadcastOutcome final : public Outcome {
 const bool registered = OutcomeCatalog::add<BroadcastOutcome>(
     {.name = "broadcast",
      .family = "consensus",
-     .summary = "reliable broadcasts: how many all honest agents delivered, and their latency"});
+     .summary = "reliable broadcasts: how many all honest agents delivered, and their latency",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -323,7 +323,8 @@ class DeliveryOutcome final : public Outcome {
 const bool registered = OutcomeCatalog::add<DeliveryOutcome>(
     {.name = "delivery",
      .family = "delivery",
-     .summary = "messages delivered, retransmitted, given up and buffered, with latencies"});
+     .summary = "messages delivered, retransmitted, given up and buffered, with latencies",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

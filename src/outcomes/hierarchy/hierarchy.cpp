@@ -655,7 +655,8 @@ class HierarchyOutcome final : public Outcome {
 const bool registered = OutcomeCatalog::add<HierarchyOutcome>(
     {.name = "hierarchy",
      .family = "hierarchy",
-     .summary = "complexity, structure, roles, and what was predicted beside what was measured"});
+     .summary = "complexity, structure, roles, and what was predicted beside what was measured",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -152,7 +152,8 @@ class MaelstromOutcome final : public Outcome {
 const bool registered = OutcomeCatalog::add<MaelstromOutcome>(
     {.name = "maelstrom",
      .family = "maelstrom",
-     .summary = "client operations by result, messages per operation, and stable latencies"});
+     .summary = "client operations by result, messages per operation, and stable latencies",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

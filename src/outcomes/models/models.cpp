@@ -201,7 +201,8 @@ class ModelsOutcome final : public Outcome {
 const bool registered = OutcomeCatalog::add<ModelsOutcome>(
     {.name = "models",
      .family = "models",
-     .summary = "tasks and calls to language models: cost, tokens, refusals, retries, latency and correct results"});
+     .summary = "tasks and calls to language models: cost, tokens, refusals, retries, latency and correct results",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

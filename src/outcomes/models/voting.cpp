@@ -197,7 +197,8 @@ class VotingOutcome final : public Outcome {
 const bool voting_registered = OutcomeCatalog::add<VotingOutcome>(
     {.name = "voting",
      .family = "models",
-     .summary = "polls among model agents: their ends, missing votes, agreement on wrong answers and latency"});
+     .summary = "polls among model agents: their ends, missing votes, agreement on wrong answers and latency",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

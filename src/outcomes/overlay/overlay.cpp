@@ -59,8 +59,11 @@ class OverlayOutcome final : public Outcome {
   const Overlays* overlays_;
 };
 
-const bool registered = OutcomeCatalog::add<OverlayOutcome>(
-    {.name = "overlay", .family = "any", .summary = "degrees, components and distances of each overlay graph"});
+const bool registered =
+    OutcomeCatalog::add<OverlayOutcome>({.name = "overlay",
+                                         .family = "any",
+                                         .summary = "degrees, components and distances of each overlay graph",
+                                         .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

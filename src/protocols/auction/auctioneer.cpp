@@ -589,7 +589,8 @@ const bool registered =
                                       .traits = {.reads = "workload, workload.tokens, crypto, wall_clock",
                                                  .links = LinkAssumption::timely,
                                                  .links_if = "mechanism is bertsekas",
-                                                 .serves = "auctioned_tasks"}});
+                                                 .serves = "auctioned_tasks",
+                                                 .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

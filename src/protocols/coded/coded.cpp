@@ -350,7 +350,8 @@ const bool registered =
          .example = "- { group: replica, count: 31, stack: [coded, tendermint], coded: { relays: by_stake } }",
          .traits = {.reads = "crypto",
                     .replica = {.counts_stake = true},
-                    .stack = {.role = StackRole::dissemination, .opaque = true}}});
+                    .stack = {.role = StackRole::dissemination, .opaque = true},
+                    .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -215,7 +215,8 @@ const bool registered = ProtocolCatalog::add<Bracha>(
      .traits = {.reads = "workload, workload.payload",
                 .links = LinkAssumption::reliable,
                 .serves = "broadcasts",
-                .replica = {.executes_requests = false, .why_no_stake = kWhyBrachaHasNoStake}}});
+                .replica = {.executes_requests = false, .why_no_stake = kWhyBrachaHasNoStake},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

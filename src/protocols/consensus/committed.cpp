@@ -201,7 +201,7 @@ const bool registered = LayerCatalog::add<Committed>(
               "signed replies. The receiver rejects it without them. Both need the layer. See docs/pipeline.md.",
      .example = "- { group: lead, count: 7, stack: [committed, auctioned, hierarchy_member], committed: { messages: "
                 "[award], consensus_client: { replicas: board } } }",
-     .traits = {.reads = "crypto", .serves = "requests"}});
+     .traits = {.reads = "crypto", .serves = "requests", .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

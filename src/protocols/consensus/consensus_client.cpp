@@ -493,7 +493,8 @@ const bool registered =
                                            .summary = "sends the requests of its workload to a group of replicas",
                                            .traits = {.reads = "workload, workload.payload, crypto",
                                                       .client = true,
-                                                      .serves = "requests"}});
+                                                      .serves = "requests",
+                                                      .idle_when_silent = true}});
 const bool client_retries = declare_retry_timer("consensus_client", {"retry", 0});
 
 }  // namespace

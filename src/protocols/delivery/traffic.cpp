@@ -302,7 +302,8 @@ const bool registered = ProtocolCatalog::add<Traffic>(
                 "requests: 100 } }",
      .traits = {.reads = "workload, workload.payload",
                 .serves = "messages",
-                .stack = {.receivers = "to", .needs_reliability = "asks"}}});
+                .stack = {.receivers = "to", .needs_reliability = "asks"},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

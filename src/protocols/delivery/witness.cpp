@@ -87,7 +87,7 @@ const bool registered = LayerCatalog::add<Witness>(
               "receives under an identity that is independent of other layers. `no_duplication`, `conservation`, "
               "`causal_order` and the other delivery checkers use these records.",
      .example = "- { group: replica, count: 4, stack: [exactly_once, witness, pbft] }",
-     .traits = {.reads = "nothing", .serves = "messages"}});
+     .traits = {.reads = "nothing", .serves = "messages", .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -59,7 +59,9 @@ const bool registered =
          .example =
              "- { group: peer, count: 100, stack: [flood, gossip_peer], overlay: { random_regular: { degree: 6 } }, "
              "gossip_peer: { messages: 3 } }",
-         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}});
+         .traits = {.reads = "overlay, crypto if sign is true",
+                    .stack = {.role = StackRole::dissemination},
+                    .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -60,7 +60,9 @@ const bool registered =
                   "share of the peers without the message.",
          .example = "- { group: peer, count: 1000, stack: [forward_once, gossip_peer], forward_once: { fanout: 4 }, "
                     "gossip_peer: { messages: 3 } }",
-         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}});
+         .traits = {.reads = "overlay, crypto if sign is true",
+                    .stack = {.role = StackRole::dissemination},
+                    .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -83,7 +83,8 @@ const bool registered = ProtocolCatalog::add<GossipPeer>(
                 "gossip_peer: { messages: 10, payload: 10kB } }",
      .traits = {.reads = "workload, workload.payload, overlay",
                 .serves = "gossip_messages",
-                .stack = {.needs_dissemination = true}}});
+                .stack = {.needs_dissemination = true},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -163,7 +163,9 @@ const bool registered =
                   "peer requests those that it lacks, so it receives each payload about once. A peer that was down or "
                   "cut off catches up while its neighbours still offer the messages.",
          .example = "- { group: peer, count: 1000, stack: [pull, gossip_peer], gossip_peer: { messages: 3 } }",
-         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}}) &&
+         .traits = {.reads = "overlay, crypto if sign is true",
+                    .stack = {.role = StackRole::dissemination},
+                    .idle_when_silent = true}}) &&
     LayerCatalog::add<PushPull>(
         {.name = "push_pull",
          .family = "gossip",
@@ -172,7 +174,9 @@ const bool registered =
                   "and each requests those that it lacks. It needs fewer rounds than push or pull alone, and each "
                   "payload is received about once.",
          .example = "- { group: peer, count: 1000, stack: [push_pull, gossip_peer], gossip_peer: { messages: 3 } }",
-         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}});
+         .traits = {.reads = "overlay, crypto if sign is true",
+                    .stack = {.role = StackRole::dissemination},
+                    .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

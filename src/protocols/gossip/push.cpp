@@ -56,7 +56,9 @@ const bool registered =
                   "receiver does not answer. Push tolerates loss without any control traffic, but each peer sends the "
                   "whole payload in every round.",
          .example = "- { group: peer, count: 1000, stack: [push, gossip_peer], gossip_peer: { messages: 3 } }",
-         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}});
+         .traits = {.reads = "overlay, crypto if sign is true",
+                    .stack = {.role = StackRole::dissemination},
+                    .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -157,7 +157,9 @@ const bool registered =
                   "the message.",
          .example = "- { group: peer, count: 1000, stack: [rumour, gossip_peer], rumour: { k: 2 }, "
                     "gossip_peer: { messages: 3 } }",
-         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}});
+         .traits = {.reads = "overlay, crypto if sign is true",
+                    .stack = {.role = StackRole::dissemination},
+                    .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

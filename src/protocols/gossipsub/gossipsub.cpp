@@ -364,7 +364,9 @@ const bool registered =
                   "probe is replaced. There is one topic and no peer scoring.",
          .example = "- { group: peer, count: 1000, stack: [gossipsub, gossip_peer], overlay: { k_out: { k: 10 } }, "
                     "gossip_peer: { messages: 10, payload: 10kB } }",
-         .traits = {.reads = "overlay, crypto if sign is true", .stack = {.role = StackRole::dissemination}}});
+         .traits = {.reads = "overlay, crypto if sign is true",
+                    .stack = {.role = StackRole::dissemination},
+                    .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -180,11 +180,11 @@ const bool registered =
     ProtocolCatalog::add<KeyValueService>({.name = "maelstrom_kv",
                                            .family = "maelstrom",
                                            .summary = "key-value service for programs: lin-kv, seq-kv or lww-kv",
-                                           .traits = {.reads = "nothing"}}) &&
+                                           .traits = {.reads = "nothing", .idle_when_silent = true}}) &&
     ProtocolCatalog::add<TimestampService>({.name = "maelstrom_tso",
                                             .family = "maelstrom",
                                             .summary = "timestamp oracle for programs: lin-tso",
-                                            .traits = {.reads = "nothing"}});
+                                            .traits = {.reads = "nothing", .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

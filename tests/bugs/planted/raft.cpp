@@ -222,10 +222,11 @@ class PlantedRaft final : public Protocol {
   std::map<AgentId, Progress> followers_;  ///< empty unless it leads
 };
 
-const bool registered = ProtocolCatalog::add<PlantedRaft>({.name = "planted_raft",
-                                                           .family = "consensus",
-                                                           .summary = "Raft with a planted bug",
-                                                           .traits = {.replica = {.quorum = QuorumRule::majority}}});
+const bool registered = ProtocolCatalog::add<PlantedRaft>(
+    {.name = "planted_raft",
+     .family = "consensus",
+     .summary = "Raft with a planted bug",
+     .traits = {.replica = {.quorum = QuorumRule::majority}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -21,8 +21,10 @@ class UnrelatedMessage final : public Layer {
   }
 };
 
-const bool greeting_registered = LayerCatalog::add<UnrelatedMessage>(
-    {.name = "unrelated_message", .family = "any", .summary = "sends a message that changes nothing"});
+const bool greeting_registered = LayerCatalog::add<UnrelatedMessage>({.name = "unrelated_message",
+                                                                      .family = "any",
+                                                                      .summary = "sends a message that changes nothing",
+                                                                      .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

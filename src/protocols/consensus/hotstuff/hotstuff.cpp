@@ -390,7 +390,8 @@ const bool registered = ProtocolCatalog::add<HotStuff>({.name = "hotstuff",
                                                                                .votes = VotePattern::through_leader,
                                                                                .phases = 3,
                                                                                .syncs = 8,
-                                                                               .counts_stake = true}}});
+                                                                               .counts_stake = true},
+                                                                   .idle_when_silent = true}});
 const bool hotstuff_retries = declare_retry_timer("hotstuff", {"resend", HotStuff::kResendTimer});
 const bool leads = declare_weighted_leader_order(
     "hotstuff", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {

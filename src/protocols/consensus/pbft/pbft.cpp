@@ -190,7 +190,8 @@ const bool registered = ProtocolCatalog::add<Pbft>(
      .traits = {.reads = "crypto",
                 .replica = {.quorum = QuorumRule::byzantine,
                             .leader_timeout = "view_timeout",
-                            .why_no_stake = "its certificates and its view change count replicas, as in the paper"}}});
+                            .why_no_stake = "its certificates and its view change count replicas, as in the paper"},
+                .idle_when_silent = true}});
 const bool pbft_retries =
     declare_retry_timer("pbft", {"resend", kPbftResendTimer, RetransmissionTimer::Runs::periodically});
 const bool leads =

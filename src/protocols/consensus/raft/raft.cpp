@@ -166,7 +166,8 @@ const bool registered = ProtocolCatalog::add<Raft>({.name = "raft",
                                                                            .phases = 1,
                                                                            .syncs = 1,
                                                                            .why_no_stake = kWhyRaftHasNoStake,
-                                                                           .sync_option = "fsync"}}});
+                                                                           .sync_option = "fsync"},
+                                                               .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

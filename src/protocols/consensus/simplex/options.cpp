@@ -121,7 +121,8 @@ const bool registered = ProtocolCatalog::add<Simplex>({.name = "simplex",
                                                                               .leader_timeout = "timeout",
                                                                               .rotates_leader = true,
                                                                               .orders_reads = true,
-                                                                              .counts_stake = true}}});
+                                                                              .counts_stake = true},
+                                                                  .idle_when_silent = true}});
 const bool simplex_retries = declare_retry_timer("simplex", {"resend", Simplex::kResendTimer});
 const bool simplex_leader_order = declare_weighted_leader_order(
     "simplex", [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {

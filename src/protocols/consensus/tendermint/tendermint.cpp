@@ -276,7 +276,8 @@ const bool registered = ProtocolCatalog::add<Tendermint>({.name = "tendermint",
                                                                                  .rotates_leader = true,
                                                                                  .rounds_per_slot = true,
                                                                                  .orders_reads = true,
-                                                                                 .counts_stake = true}}});
+                                                                                 .counts_stake = true},
+                                                                     .idle_when_silent = true}});
 const bool tendermint_retries = declare_retry_timer("tendermint", {"gossip", Tendermint::kAsk});
 const bool leads = declare_weighted_leader_order(
     "tendermint", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {

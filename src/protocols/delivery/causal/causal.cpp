@@ -244,7 +244,8 @@ const bool registered = LayerCatalog::add<CausalLayer>(
               "`algorithm: matrix`; with `algorithm: acknowledged` their header is bounded, but a message may wait for "
               "a round trip before it leaves. It does not tolerate loss, so use it inside `exactly_once`.",
      .example = "- { group: peer, count: 5, stack: [exactly_once, causal, traffic], traffic: { answers: 50% } }",
-     .traits = {.reads = "nothing", .stack = {.role = StackRole::order, .envelope = "causal"}}});
+     .traits = {
+         .reads = "nothing", .stack = {.role = StackRole::order, .envelope = "causal"}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -231,7 +231,9 @@ const bool registered = LayerCatalog::add<Conversations>(
          "conversation. Messages without a conversation belong to conversation 0. Use it inside `exactly_once`.",
      .example = "- { group: peer, count: 4, stack: [exactly_once, conversations, traffic], conversations: { orders: "
                 "[strict, causal, none] }, traffic: { conversations: 3 } }",
-     .traits = {.reads = "nothing", .stack = {.role = StackRole::order, .envelope = "conversations"}}});
+     .traits = {.reads = "nothing",
+                .stack = {.role = StackRole::order, .envelope = "conversations"},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

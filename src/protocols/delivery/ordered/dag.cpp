@@ -347,7 +347,7 @@ const bool registered = LayerCatalog::add<Dag>(
      .about = "Buffers a message until its dependencies have been delivered. A message without dependencies never "
               "waits. A message without a label depends on all earlier ones. Use it inside `exactly_once`.",
      .example = "- { group: peer, count: 4, stack: [exactly_once, dag, traffic], traffic: { requires: 50% } }",
-     .traits = {.reads = "nothing", .stack = {.role = StackRole::order, .envelope = "dag"}}});
+     .traits = {.reads = "nothing", .stack = {.role = StackRole::order, .envelope = "dag"}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -41,7 +41,8 @@ const bool registered = LayerCatalog::add<Fifo>(
      .example = "- { group: replica, count: 4, stack: [exactly_once, fifo, pbft] }",
      .traits = {.reads = "nothing",
                 .links = LinkAssumption::reliable,
-                .stack = {.role = StackRole::order, .envelope = "sequenced", .per_hop = true}}});
+                .stack = {.role = StackRole::order, .envelope = "sequenced", .per_hop = true},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

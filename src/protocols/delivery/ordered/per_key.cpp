@@ -33,7 +33,8 @@ const bool registered = LayerCatalog::add<PerKey>(
      .example = "- { group: peer, count: 4, stack: [exactly_once, per_key, traffic], traffic: { keys: 8 } }",
      .traits = {.reads = "nothing",
                 .links = LinkAssumption::reliable,
-                .stack = {.role = StackRole::order, .envelope = "sequenced"}}});
+                .stack = {.role = StackRole::order, .envelope = "sequenced"},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

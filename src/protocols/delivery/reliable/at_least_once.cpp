@@ -30,7 +30,8 @@ const bool registered = LayerCatalog::add<AtLeastOnce>(
               "duplicates, as most consensus protocols do, or to test whether they do.",
      .example = "- { group: replica, count: 4, stack: [at_least_once, pbft] }",
      .traits = {.reads = "nothing",
-                .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true}}});
+                .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -98,7 +98,8 @@ const bool registered = LayerCatalog::add<AtMostOnce>(
               "acknowledgements and no retransmissions, so a lost message stays lost.",
      .example = "- { group: replica, count: 4, stack: [at_most_once, pbft] }",
      .traits = {.reads = "nothing",
-                .stack = {.role = StackRole::deduplication, .envelope = "numbered", .per_hop = true}}});
+                .stack = {.role = StackRole::deduplication, .envelope = "numbered", .per_hop = true},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -43,7 +43,8 @@ const bool registered = LayerCatalog::add<ExactlyOnce>(
          "layer. It costs a header of 40 bytes and acknowledgements, each of which may cover several messages.",
      .example = "- { group: replica, count: 4, stack: [exactly_once, pbft], exactly_once: { timeout: 50ms } }",
      .traits = {.reads = "nothing",
-                .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true}}});
+                .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -260,7 +260,7 @@ const bool registered = LayerCatalog::add<AtomicBroadcast>(
          "are not carried. Use it inside `exactly_once` and `fifo`.",
      .example = "- { group: peer, count: 5, stack: [exactly_once, fifo, atomic_broadcast, traffic], traffic: { "
                 "pattern: all } }",
-     .traits = {.reads = "crypto", .stack = {.role = StackRole::total_order}}});
+     .traits = {.reads = "crypto", .stack = {.role = StackRole::total_order}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave::atomic

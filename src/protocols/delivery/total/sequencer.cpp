@@ -455,7 +455,7 @@ const bool registered = LayerCatalog::add<Sequencer>(
               "that order. It is cheap but not fault-tolerant: if the sequencer may fail, use `atomic_broadcast`. "
               "Messages to other groups are not carried. Use it inside `exactly_once`.",
      .example = "- { group: peer, count: 5, stack: [exactly_once, sequencer, traffic], traffic: { pattern: all } }",
-     .traits = {.reads = "nothing", .stack = {.role = StackRole::total_order}}});
+     .traits = {.reads = "nothing", .stack = {.role = StackRole::total_order}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

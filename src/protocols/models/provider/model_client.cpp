@@ -183,7 +183,8 @@ const bool registered = ProtocolCatalog::add<ModelClient>(
               "the last call, or with `escalate_to` passes a rejected task to the next model. This is the single agent "
               "with which teams are compared.",
      .example = "model_client: { calls: { turns: 20, input_tokens: 2000, output_tokens: 300, growth: 500 } }",
-     .traits = {.reads = "workload, workload.tokens, workload.models", .serves = "model_requests"}});
+     .traits = {
+         .reads = "workload, workload.tokens, workload.models", .serves = "model_requests", .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

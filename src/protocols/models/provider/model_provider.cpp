@@ -305,7 +305,7 @@ const bool registered = ProtocolCatalog::add<ModelProvider>(
               "called.",
      .example = "model_provider: { models: [{ name: large, first_token: 400ms, per_token: 20ms }], limits: { "
                 "requests: 60 } }",
-     .traits = {.reads = "nothing"}});
+     .traits = {.reads = "nothing", .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -120,7 +120,7 @@ const bool registered = ProtocolCatalog::add<ModelVoter>(
      .about = "If its conversation fails, it abstains. Voters with different models belong in different groups.",
      .example = "- { group: voter, count: 5, stack: [model_voter], model_voter: { calls: { input_tokens: 2000, "
                 "output_tokens: 300 } } }",
-     .traits = {.reads = "crypto if consensus_client is given"}});
+     .traits = {.reads = "crypto if consensus_client is given", .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -228,7 +228,9 @@ const bool registered = ProtocolCatalog::add<VoteRequester>(
               "count the votes and agree on the result. The result is wrong if most answers are.",
      .example = "- { group: user, stack: [vote_requester], vote_requester: { samples: 5, calls: { input_tokens: 2000, "
                 "output_tokens: 300 } }, workload: { requests: 100, every: 1s } }",
-     .traits = {.reads = "workload, workload.tokens, crypto if consensus_client is given", .serves = "polls"}});
+     .traits = {.reads = "workload, workload.tokens, crypto if consensus_client is given",
+                .serves = "polls",
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave
