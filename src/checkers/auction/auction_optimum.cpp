@@ -38,6 +38,8 @@ class AuctionOptimum final : public Checker {
       placed_[{placed->auctioneer, placed->auction}].emplace_back(event.agent, placed);
     } else if (roster_.truthful(event.agent)) {
       book_.observe(event);
+      if (const auto* agreed = event.record->as<PricesAgreed>())
+        holders_[{event.agent, agreed->auction}] = agreed->holders;
     }
   }
 
@@ -113,7 +115,12 @@ class AuctionOptimum final : public Checker {
     if (!stalls_.follows_rounds(name.first, bidding)) return;
     Savings savings;
     for (const auto& [bidder, bid] : placed->second) {
-      if (!stalls_.follows_rounds(bidder, bidding)) return;
+      if (!stalls_.follows_rounds(bidder, bidding)) {
+        // If it holds nothing at the agreed prices, the bound still applies to the other bidders.
+        const auto holders = holders_.find(name);
+        if (holders == holders_.end() || std::ranges::count(holders->second, bidder) > 0) return;
+        continue;
+      }
       if (const AuctionTask* task = auction.task(bid->task))
         at(savings, bidder, auction, bid->task) = task->reserve - bid->cost;
     }
@@ -137,6 +144,7 @@ class AuctionOptimum final : public Checker {
   const Roster& roster_;
   StallTimeline stalls_;
   AuctionBook book_;
+  std::map<AuctionName, std::vector<AgentId>> holders_;  ///< at the agreed prices
   std::map<AuctionName, std::vector<std::pair<AgentId, std::shared_ptr<const BidPlaced>>>> placed_;
   std::uint64_t judged_ = 0;
   Millionths worst_ = 0;
@@ -147,7 +155,7 @@ const bool registered = CheckerCatalog::add<AuctionOptimum>(
     {.name = "auction_optimum",
      .family = "auction",
      .summary = "assignments of several tasks are as near to the best as their mechanism claims; VCG payments",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

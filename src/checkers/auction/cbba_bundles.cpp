@@ -42,8 +42,9 @@ class CbbaBundles final : public Checker, public TcpStalls {
     if (event.kind == EventKind::dropped) {
       const auto reason = static_cast<DropReason>(event.amount);
       if (reason == DropReason::partition || reason == DropReason::link_off) {
-        cut_off_.try_emplace(event.agent, event.time);
-        last_cut_ = event.time;
+        if (roster_.group_of(event.agent).agents.contains(event.peer)) cut_off_.try_emplace(event.agent, event.time);
+        for (const AgentId id : {event.agent, event.peer})
+          if (id != kNobody) last_cut_[roster_.group_of(id).agents.first] = event.time;
       }
       return;
     }
@@ -139,7 +140,8 @@ class CbbaBundles final : public Checker, public TcpStalls {
   }
 
   Time cut_until(AgentRange group) const {
-    Time until = last_cut_;
+    const auto last = last_cut_.find(group.first);
+    Time until = last == last_cut_.end() ? kStartOfRun : last->second;
     if (!stalling_cuts()) return until;
     for (const AgentId one : group)
       for (const AgentId other : group)
@@ -189,7 +191,7 @@ class CbbaBundles final : public Checker, public TcpStalls {
   const Roster& roster_;
   FaultTimeline faults_;
   std::map<AgentId, Time> cut_off_;  ///< when a partition first kept a message from each agent
-  Time last_cut_;
+  std::map<AgentId, Time> last_cut_;  ///< by the first agent of the group
   Time end_;
   BundleStreamLog streams_;
   std::map<AgentId, Members> groups_;                     ///< by the first agent of the group
@@ -201,7 +203,7 @@ const bool registered = CheckerCatalog::add<CbbaBundles>(
     {.name = "cbba_bundles",
      .family = "auction",
      .summary = "no task taken twice or forgotten, a promised share of the optimum, within N D rounds",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/consensus/replica_group.hpp"
 #include "checkers/consensus/safety_scope.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -25,7 +26,11 @@ namespace {
 
 class Belief final : public Checker {
  public:
-  Belief(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), last_executed_(facts.roster.size()) {}
+  Belief(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), last_executed_(facts.roster.size()) {
+    for (const Group& group : roster_.groups())
+      if (const Group* replicas = replica_group_of(group, facts))
+        for (const AgentId client : group.agents) served_by_.emplace(client, replicas->agents.first);
+  }
 
   void observe(const Event& event) override {
     if (!scope_.covers(event.agent)) return;
@@ -107,7 +112,7 @@ class Belief final : public Checker {
     services_[group].states[{slot, count}].insert(executed.result);
   }
 
-  /// Whether this may be the group that serves the client: any may serve one that only reads.
+  /// Whether this may be the group that serves the client: any may serve one that only reads and names no group.
   bool serves(AgentId group, AgentId client) const {
     const auto known = served_by_.find(client);
     return known == served_by_.end() || known->second == group;
@@ -187,7 +192,7 @@ class Belief final : public Checker {
   std::map<AgentId, std::optional<RequestName>> last_completed_;
   std::map<RequestName, std::map<Digest, AgentId>> results_;  ///< of honest executions
   std::map<AgentId, Service> services_;                       ///< by the first replica of the group
-  std::map<AgentId, AgentId> served_by_;                      ///< clients, and the group that has executed for them
+  std::map<AgentId, AgentId> served_by_;                      ///< clients, and the group that serves them
   std::vector<std::pair<std::uint64_t, std::uint32_t>> last_executed_;  ///< by agent: the slot, and which request of it
   std::map<RequestName, Asked> asked_;
   std::map<RequestName, EventPlace> served_;  ///< reads that a leader has answered
@@ -195,10 +200,11 @@ class Belief final : public Checker {
   std::uint64_t reads_ = 0;
 };
 
-const bool registered = CheckerCatalog::add<Belief>({.name = "belief",
-                                                     .family = "consensus",
-                                                     .summary = "results that honest clients accept are correct",
-                                                     .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered =
+    CheckerCatalog::add<Belief>({.name = "belief",
+                                 .family = "consensus",
+                                 .summary = "results that honest clients accept are correct",
+                                 .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

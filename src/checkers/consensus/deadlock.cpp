@@ -10,9 +10,12 @@
 
 #include <algorithm>
 #include <map>
+#include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
+#include "checkers/consensus/replica_group.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/group_stack.hpp"
@@ -38,26 +41,35 @@ class Deadlock final : public Checker {
     }
   };
 
-  Deadlock(const Options& options, const RunFacts& facts)
+  /// Checks the requests to `replicas`. Null selects the clients that name no group, for which any activity counts.
+  Deadlock(const Options& options, const RunFacts& facts, const Group* replicas)
       : roster_(facts.roster),
         heal_at_(facts.heal_at),
         stop_at_(facts.stop_at),
-        quiet_(options.quiet.value_or(default_quiet(facts))),
+        quiet_(options.quiet.value_or(default_quiet(facts, replicas))),
         timeline_(facts),
         layered_(facts.roster.size()) {
     for (const Group& group : roster_.groups())
       if (!stack_layers(facts.estimate, group).empty())
         for (const AgentId id : group.agents) layered_[index(id)] = true;
+    for (const Group& group : roster_.groups()) {
+      const bool client = replica_group_of(group, facts) == replicas;
+      client_.insert(client_.end(), group.agents.count, client);
+      involved_.insert(involved_.end(), group.agents.count, client || !replicas || &group == replicas);
+    }
   }
+
+  Duration longest_silence() const { return longest_; }
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
     if (timeline_.observe(event)) return on_fault(event);
     if (event.record->as<RunEndRequested>()) ended_by_agent_ = true;
-    if (!roster_.truthful(event.agent)) return;
+    if (!roster_.truthful(event.agent) || !involved_[index(event.agent)]) return;
     if (!suspended_.empty()) resume(event);
     if (const auto* issued = event.record->as<RequestIssued>()) {
+      if (!client_[index(event.agent)]) return;
       asked_++;
       add_open({{event.agent, issued->request}, event}, event.time);
     } else if (const auto* completed = event.record->as<RequestCompleted>()) {
@@ -94,9 +106,10 @@ class Deadlock final : public Checker {
  private:
   using Open = std::map<std::pair<AgentId, std::uint64_t>, EventPlace>;
 
-  static Duration default_quiet(const RunFacts& facts) {
+  static Duration default_quiet(const RunFacts& facts, const Group* replicas) {
     Duration quiet = std::chrono::seconds(10);
     for (const Group& group : facts.roster.groups()) {
+      if (replicas && &group != replicas) continue;
       const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
       if (protocol && protocol->family == "consensus")
         quiet = std::max(quiet, repeated(leader_timeout(facts.estimate, group), 2));
@@ -179,6 +192,8 @@ class Deadlock final : public Checker {
   const Duration quiet_;
   FaultTimeline timeline_;
   std::vector<bool> layered_;  ///< by agent: its stack has a layer
+  std::vector<bool> client_;   ///< by agent: its requests are checked
+  std::vector<bool> involved_;  ///< by agent: its events count as activity
   Open open_;
   Open suspended_;          ///< of clients that are down
   bool backs_off_ = false;  ///< a view has timed out since the last decision
@@ -190,10 +205,48 @@ class Deadlock final : public Checker {
   Time silent_since_ = kStartOfRun;
 };
 
-const bool registered = CheckerCatalog::add<Deadlock>({.name = "deadlock",
-                                                       .family = "consensus",
-                                                       .summary = "replicas stay active while requests are open",
-                                                       .traits = {.checker = {.property = PropertyKind::liveness}}});
+/// Checks each group of replicas separately, so that the activity of one hides no silence of another.
+class DeadlockByGroup final : public Checker {
+ public:
+  using Options = Deadlock::Options;
+
+  DeadlockByGroup(const Options& options, const RunFacts& facts) {
+    std::set<const Group*> known;
+    for (const Group& group : facts.roster.groups())
+      if (const Group* replicas = replica_group_of(group, facts); known.insert(replicas).second)
+        groups_.push_back(std::make_unique<Deadlock>(options, facts, replicas));
+  }
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
+
+  void observe(const Event& event) override {
+    for (const auto& group : groups_) group->observe(event);
+  }
+
+  /// The first failure, or else the verdict with the longest silence.
+  Verdict conclude(const RunEnd& end) override {
+    Verdict worst{true, ""};
+    Duration longest{};
+    std::uint64_t judged = 0;
+    for (const auto& group : groups_) {
+      Verdict verdict = group->conclude(end);
+      judged += verdict.judged.value_or(0);
+      if (worst.holds && (!verdict.holds || group->longest_silence() >= longest)) worst = std::move(verdict);
+      longest = std::max(longest, group->longest_silence());
+    }
+    worst.judged = judged;
+    return worst;
+  }
+
+ private:
+  std::vector<std::unique_ptr<Deadlock>> groups_;
+};
+
+const bool registered = CheckerCatalog::add<DeadlockByGroup>(
+    {.name = "deadlock",
+     .family = "consensus",
+     .summary = "replicas stay active while requests are open",
+     .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -1,7 +1,7 @@
 // Durability: a write that was acknowledged to a client survives. It is lost in one of two ways:
 //
 //   overwritten   after its execution, an honest replica decides or executes another value in its slot
-//   forgotten     after its last execution, every honest replica of the group restarts without it
+//   forgotten     after its last execution, every honest replica that had it (slot_holders.hpp) restarts without it
 //
 // A restart shows that a replica lacks a write in each of these cases:
 //
@@ -25,9 +25,11 @@
 #include <vector>
 
 #include "checkers/consensus/safety_scope.hpp"
+#include "checkers/consensus/slot_holders.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/recovery.hpp"
@@ -39,12 +41,14 @@ class Durability final : public Checker {
  public:
   Durability(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), timeline_(facts) {}
 
-  EventKinds interests() const override { return FaultTimeline::kInterests; }
+  EventKinds interests() const override { return FaultTimeline::kInterests | EventKinds{EventKind::delivered}; }
 
   void observe(const Event& event) override {
+    if (event.kind == EventKind::delivered) return holders_.note_delivery(event);
     timeline_.observe(event);
     if (event.kind != EventKind::emitted || !scope_.covers(event.agent)) return;
     const Observed at{event, ++observed_};
+    holders_.note_emitted(event);
     if (FaultTimeline::loses_state(event)) {
       restarts_[event.agent].push_back({at, 0});
       interrupted_.erase(event.agent);
@@ -66,7 +70,7 @@ class Durability final : public Checker {
   Verdict conclude(const RunEnd& end) override {
     for (auto& [group, log] : logs_) log.extend_states_downwards();
     std::uint64_t judged = 0;
-    unknown_ = 0;
+    unknown_ = unconfirmed_ = 0;
     Violation violation;
     for (const Acknowledgement& acknowledged : acknowledgements_) {
       const Write& write = writes_.at(acknowledged.request);
@@ -78,20 +82,26 @@ class Durability final : public Checker {
     }
     if (violation) return violation.verdict(judged);
     if (judged == 0) return {true, "nothing was judged: no write was acknowledged to an honest client", judged};
-    if (unknown_ > 0)
-      return {true, fmt::format("{} acknowledged writes, of which {} could not be judged", judged, unknown_), judged};
+    if (const std::uint64_t unjudged = unknown_ + unconfirmed_; unjudged > 0)
+      return {true, fmt::format("{} acknowledged writes, of which {} could not be judged", judged, unjudged), judged};
     return {true, fmt::format("{} acknowledged writes, none lost", judged), judged};
   }
 
   Advisories advisories() const override {
-    if (unknown_ == 0) return {};
-    return {
-        .warnings = {
-            {"unjudged_cases",
-             fmt::format("could not judge {} acknowledged writes: every replica that may hold them is down at the end; "
-                         "let the replicas restart before `stop_at`",
-                         unknown_),
-             {{"cases", unknown_}}}}};
+    Advisories found;
+    if (unknown_ > 0)
+      found.warn("unjudged_cases",
+                 fmt::format("could not judge {} acknowledged writes: every replica that may hold them is down at the "
+                             "end; let the replicas restart before `stop_at`",
+                             unknown_),
+                 {{"cases", unknown_}});
+    if (unconfirmed_ > 0)
+      found.note("unjudged_cases",
+                 fmt::format("could not judge {}: no replica that is known to have had the value still has it; emit "
+                             "`Voted` when a replica stores one",
+                             counted(unconfirmed_, "acknowledged write")),
+                 {{"cases", unconfirmed_}});
+    return found;
   }
 
  private:
@@ -210,18 +220,21 @@ class Durability final : public Checker {
     const AgentId executor = execution.at.place.agent;
     const std::uint64_t last_seen = log_of(executor).states.at(execution.slot);
     std::vector<EventPlace> evidence;
-    bool unknown = false;
+    bool unknown = false, unconfirmed = false;
     for (const AgentId replica : roster_.group_of(executor).agents) {
       if (!scope_.covers(replica)) continue;
       if (const auto restart = restart_without(replica, execution.slot, since_request.from, last_seen)) {
         evidence.push_back(*restart);
       } else if (!down_throughout(replica, since_request)) {
-        if (!down_at(replica, since_request.until)) return;
-        unknown = true;
+        const auto holding = holders_.of(replica, execution.slot, execution.value, since_request.from);
+        if (holding == SlotHolders::Holding::never) continue;
+        const bool down = down_at(replica, since_request.until);
+        if (!down && holding == SlotHolders::Holding::shown) return;
+        (down ? unknown : unconfirmed) = true;
       }
     }
-    if (unknown) unknown_++;
-    if (unknown || evidence.empty()) return;
+    if (unknown || unconfirmed) (unconfirmed ? unconfirmed_ : unknown_)++;
+    if (unknown || unconfirmed || evidence.empty()) return;
     std::ranges::stable_sort(evidence, {}, &EventPlace::time);
     const EventPlace last = evidence.back();
     const auto down = interrupted_.find(last.agent);
@@ -277,6 +290,7 @@ class Durability final : public Checker {
   const Roster& roster_;
   const SafetyScope scope_{roster_};
   FaultTimeline timeline_;
+  SlotHolders holders_{roster_};
   std::uint64_t observed_ = 0;
   std::map<ClientAndNumber, Write> writes_;
   std::vector<Acknowledgement> acknowledgements_;
@@ -284,7 +298,8 @@ class Durability final : public Checker {
   std::map<AgentId, std::vector<Restart>> restarts_;
   std::map<AgentId, Restart> interrupted_;  ///< replicas that have not restarted yet
   std::map<AgentId, DiskContent> disks_;
-  std::uint64_t unknown_ = 0;  ///< writes that only replicas that are down may hold
+  std::uint64_t unknown_ = 0;      ///< writes that only replicas that are down may hold
+  std::uint64_t unconfirmed_ = 0;  ///< writes that a running replica may hold without having shown it
 };
 
 const bool registered = CheckerCatalog::add<Durability>(
@@ -292,10 +307,10 @@ const bool registered = CheckerCatalog::add<Durability>(
      .family = "consensus",
      .summary = "a write that was acknowledged to a client survives",
      .about = "Fails if an honest replica puts another value into the slot of an acknowledged write, or if all honest "
-              "replicas of the group restart without that write, or are down with disks that lack it. It warns if "
+              "replicas that had that write restart without it, or are down with disks that lack it. It warns if "
               "all replicas that may hold a write are down at the end. A commit index need not be durable.",
      .example = "checks: [durability]",
-     .traits = {.checker = {.property = PropertyKind::durability}}});
+     .traits = {.checker = {.property = PropertyKind::durability}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -74,7 +74,8 @@ class Forensics final : public Checker {
     Verdict broken;
     for (auto& [first, group] : groups_) {
       decisions += group.decisions;
-      if (group.dispute && broken.detail.empty()) broken = judge(group);
+      if (!group.dispute || !broken.holds) continue;
+      if (Verdict verdict = judge(group); broken.detail.empty() || !verdict.holds) broken = std::move(verdict);
     }
     broken.judged = decisions;
     if (!broken.detail.empty()) return broken;
@@ -195,12 +196,12 @@ class Forensics final : public Checker {
   std::map<AgentId, Case> groups_;  ///< by the first replica
 };
 
-const bool registered =
-    CheckerCatalog::add<Forensics>({.name = "forensics",
-                                    .family = "consensus",
-                                    .summary = "after a violation of agreement, the messages of honest replicas "
-                                               "convict only Byzantine ones, and enough of them",
-                                    .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<Forensics>(
+    {.name = "forensics",
+     .family = "consensus",
+     .summary = "after a violation of agreement, the messages of honest replicas "
+                "convict only Byzantine ones, and enough of them",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -34,6 +34,13 @@ class SafetyScope {
     return roster_.truthful(id) || (index(id) < roster_.size() && only_omits_[index(id)]);
   }
 
+  /// True if the agent is Byzantine and may do more than drop or delay messages.
+  static bool may_forge(const Roster& roster, AgentId id) {
+    if (roster.truthful(id)) return false;
+    const auto faults = roster.planned_faults(id);
+    return std::ranges::any_of(faults, lies) || std::ranges::none_of(faults, omits);
+  }
+
  private:
   /// True if the behaviour does nothing but drop or delay messages, as a network can.
   static bool omits(const PlannedFault& fault) {

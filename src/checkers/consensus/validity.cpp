@@ -1,6 +1,7 @@
 // Validity: what an honest replica executes was asked for by a client. An honest client's request is known by its
 // RequestIssued event; a faulty client may send what it likes, so with one in the run an unknown value is only wrong if
-// nobody could have asked for it, which events cannot tell: such values are counted and reported.
+// nobody could have asked for it, which events cannot tell: such values are counted and reported. A client that only
+// drops or delays messages, or that uses another group, excuses no value in the name of an honest client.
 
 #include <fmt/core.h>
 
@@ -9,6 +10,7 @@
 #include <set>
 #include <vector>
 
+#include "checkers/consensus/replica_group.hpp"
 #include "checkers/consensus/safety_scope.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -20,12 +22,14 @@ namespace {
 
 class Validity final : public Checker {
  public:
-  Validity(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster.size()) {}
+  Validity(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster.size()) {
+    for (const Group& group : roster_.groups()) served_by_[&group] = replica_group_of(group, facts);
+  }
 
   void observe(const Event& event) override {
     if (const auto* issued = event.record->as<RequestIssued>()) {
       issued_.insert(issued->digest);
-      if (!scope_.covers(event.agent)) faulty_client_ = true;
+      if (SafetyScope::may_forge(roster_, event.agent)) exposed_.insert(served_by_.at(&roster_.group_of(event.agent)));
     }
     if (scope_.covers(event.agent)) note(event);
   }
@@ -35,7 +39,8 @@ class Validity final : public Checker {
     for (const auto& [digest, first] : executed_) {
       if (issued_.contains(digest)) continue;
       unknown++;
-      if (faulty_client_ || first.of_byzantine_client) continue;
+      const bool exposed = exposed_.contains(nullptr) || exposed_.contains(&roster_.group_of(first.at.agent));
+      if (exposed || first.of_byzantine_client) continue;
       return {false,
               fmt::format("{} executed {} at slot {} at {:.6f} s, which no client had asked for",
                           roster_.name(first.at.agent), digest.text(), first.sequence, seconds(first.at.time)),
@@ -78,13 +83,15 @@ class Validity final : public Checker {
   std::set<Digest> issued_;
   std::map<Digest, First> executed_;  ///< before any client had issued them
   std::uint64_t executions_ = 0;
-  bool faulty_client_ = false;
+  std::map<const Group*, const Group*> served_by_;  ///< by group of clients; null if unknown
+  std::set<const Group*> exposed_;                  ///< to a client that may forge requests; null stands for all
 };
 
-const bool registered = CheckerCatalog::add<Validity>({.name = "validity",
-                                                       .family = "consensus",
-                                                       .summary = "every executed request was issued by a client",
-                                                       .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<Validity>(
+    {.name = "validity",
+     .family = "consensus",
+     .summary = "every executed request was issued by a client",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "checkers/delivery_checker.hpp"
@@ -11,7 +12,7 @@
 namespace conclave {
 namespace {
 
-/// Receivers that are compared each with each; beyond, each with the next.
+/// Receivers that are compared each with each; beyond, each with the next, and with the next that has each message.
 constexpr std::size_t kAllPairsMax = 64;
 
 class CommonOrder final : public DeliveryChecker {
@@ -41,6 +42,7 @@ class CommonOrder final : public DeliveryChecker {
         compare(one->first, one->second, other->first, other->second);
       }
     }
+    if (receivers_.size() > kAllPairsMax && !failed()) compare_across_gaps();
     if (!failed() && common_ == 0)
       return {false, "no message was received by two agents, so nothing could be compared", 0};
     return verdict(fmt::format("{} receivers, {} messages in common, in one order", receivers_.size(), common_),
@@ -65,6 +67,23 @@ class CommonOrder final : public DeliveryChecker {
     }
   };
 
+  /// A receiver that lacks a message must not separate those that have it. These comparisons are not counted.
+  void compare_across_gaps() {
+    const std::uint64_t counted = common_;
+    std::map<MessageName, AgentId> last_receiver;
+    AgentId previous = kNobody;
+    for (const auto& entry : receivers_) {
+      std::set<AgentId> earlier;
+      entry.second.order.each([&](std::uint64_t, const Receiver::Receipt& receipt) {
+        const auto [last, added] = last_receiver.try_emplace(receipt.message(), entry.first);
+        if (!added) earlier.insert(std::exchange(last->second, entry.first));
+      });
+      earlier.erase(std::exchange(previous, entry.first));
+      for (const AgentId other : earlier) compare(other, receivers_.at(other), entry.first, entry.second);
+    }
+    if (counted > 0) common_ = counted;
+  }
+
   void compare(AgentId a, const Receiver& one, AgentId b, const Receiver& other) {
     MessageName before;
     std::uint64_t place = 0;
@@ -88,11 +107,11 @@ class CommonOrder final : public DeliveryChecker {
   std::uint64_t common_ = 0;
 };
 
-const bool registered =
-    CheckerCatalog::add<CommonOrder>({.name = "common_order",
-                                      .family = "delivery",
-                                      .summary = "any two agents deliver their common messages in the same order",
-                                      .traits = {.checker = {.property = PropertyKind::safety}}});
+const bool registered = CheckerCatalog::add<CommonOrder>(
+    {.name = "common_order",
+     .family = "delivery",
+     .summary = "any two agents deliver their common messages in the same order",
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -5,7 +5,7 @@
 //     absent votes could change that.
 //   - All honest replicas that count a poll reach the same result, and the requester accepts no other.
 //   - Each answer in a result that needs a review was accepted by a model. A Byzantine agent can fake a verdict, so
-//     this is checked only in runs without one.
+//     this is checked only if no agent that can take part in a review may forge messages.
 
 #include <fmt/core.h>
 
@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/consensus/safety_scope.hpp"
 #include "checkers/violation.hpp"
 #include "core/component.hpp"
 #include "words/models/vote_rule.hpp"
@@ -53,14 +54,21 @@ bool could_change(const PollClosed& closed, const VoteOptions& options) {
   return winner_of(completed, options) != closed.answer;
 }
 
+bool may_review(const Group& group) {
+  const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
+  const std::string_view family = protocol ? protocol->family : "any";
+  return family == "any" || family == "models" || family == "hierarchy" || family == "auction";
+}
+
 class ResultSupport final : public Checker {
  public:
   ResultSupport(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), estimate_(facts.estimate) {
-    for (const AgentId id : AgentRange{agent(0), roster_.size()}) all_honest_ = all_honest_ && roster_.truthful(id);
+    for (const AgentId id : AgentRange{agent(0), roster_.size()})
+      all_honest_ = all_honest_ && !(SafetyScope::may_forge(roster_, id) && may_review(roster_.group_of(id)));
   }
 
   void observe(const Event& event) override {
-    if (!roster_.truthful(event.agent) || violation_) return;
+    if (violation_ || (!roster_.truthful(event.agent) && !event.record->as<ReviewGiven>())) return;
     dispatch<VoteCast, PollClosed, ReviewGiven, ResultAccepted>(
         *event.record, Overload{
                            [&](const VoteCast& vote) {
@@ -173,7 +181,7 @@ const bool support_registered = CheckerCatalog::add<ResultSupport>(
      .summary = "an accepted result has the votes or the reviews that its rule requires",
      .about = "It recounts every poll from the votes that were cast. It holds for a wrong result that has enough "
               "support; `result_accuracy` compares results with the truth.",
-     .traits = {.checker = {.property = PropertyKind::safety}}});
+     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -37,6 +37,14 @@ class RestartScript {
                        .type = &kRecordType<Kind>,
                        .record = share(std::move(record))});
   }
+  void deliver(std::uint32_t from, std::uint32_t to) {
+    Event event;
+    event.time = Time(std::chrono::milliseconds(++events_));
+    event.kind = EventKind::delivered;
+    event.agent = agent(to);
+    event.peer = agent(from);
+    checker_->observe(event);
+  }
   static Digest value_of(std::uint64_t request) { return Digest::of(std::to_string(request)); }
   void issue(std::uint64_t request) { emit(client_, RequestIssued{.request = request, .digest = value_of(request)}); }
   void complete(std::uint64_t request) {
@@ -141,6 +149,32 @@ TEST_CASE("durability: one replica that may hold the write is enough") {
   for (RestartScript* script : {&undecided, &down, &running}) CHECK(script->verdict().holds);
   CHECK(running.verdict().judged == 1);
   CHECK_FALSE(none.verdict().holds);
+}
+
+TEST_CASE("durability: a replica that stays up counts only if it has voted for the write") {
+  for (const std::uint64_t voted : {1, 2}) {
+    RestartScript script("durability", 3);
+    for (const std::uint32_t replica : {0, 1, 2})
+      script.emit(replica,
+                  Voted{.phase = "append", .sequence = 1, .digest = RestartScript::value_of(replica == 2 ? voted : 1)});
+    script.write(1);
+    script.deliver(0, 2);
+    script.restart(0, 0);
+    script.restart(1, 0);
+    CHECK(script.verdict().holds == (voted == 1));
+  }
+}
+
+TEST_CASE("durability: without votes, a replica that has heard only the client lacks the write") {
+  for (const std::uint32_t sender : {0, 2}) {
+    RestartScript script("durability", 2);
+    script.write(1);
+    script.deliver(sender, 1);
+    script.restart(0, 0);
+    const Verdict verdict = script.verdict();
+    CHECK(verdict.holds == (sender == 0));
+    CHECK(verdict.detail.ends_with("could not be judged") == verdict.holds);
+  }
 }
 
 TEST_CASE("durability: a replica that was down all the time holds nothing") {
