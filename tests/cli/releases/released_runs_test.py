@@ -30,8 +30,9 @@ class ReleasedRuns(CliTest):
         report = json.loads(result.stdout)
         self.assertEqual((saved["schedules"], len(saved["entries"]), saved["situations"]),
                          (report["schedules"], report["kinds"], list(report["situations"].values())))
-        self.assertIn(f"version {self.version}", result.stderr)
-        self.assertEqual([original], [path.read_text() for path in self.folder.glob("search.state.before-*")])
+        if self.version not in self.conclave("--version").stdout:
+            self.assertIn(f"version {self.version}", result.stderr)
+            self.assertEqual([original], [path.read_text() for path in self.folder.glob("search.state.before-*")])
         more = self.conclave(*EXPLORE, "--state", "search.state", "--json", "--schedules", saved["schedules"] + 100)
         self.assertEqual(saved["schedules"] + 100, json.loads(self.expect(OK, more).stdout)["schedules"])
 
@@ -49,6 +50,10 @@ class ReleasedRuns(CliTest):
 
 class RunsOfC9df2c54(ReleasedRuns):
     commit, version = "c9df2c54", "0.2.0"
+
+
+class RunsOf0fb810b1(ReleasedRuns):
+    commit, version = "0fb810b1", "0.4.0"
 
 
 if __name__ == "__main__":
