@@ -164,6 +164,7 @@ envelope: build ## generated scenarios at default options (SCENARIOS=10000), law
 	@/usr/bin/python3 tests/envelope/envelope.py $(BUILD)/conclave --count $(SCENARIOS) --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/sustained.py $(BUILD)/conclave --count $(SUSTAINED) --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/degraded.py $(BUILD)/conclave --count $(DEGRADED) --jobs $(JOBS)
+	@/usr/bin/python3 tests/envelope/late_protocols.py $(BUILD)/conclave --jobs $(JOBS)
 
 MESSAGES ?= 1000000
 closed-forms: TARGET := --target conclave

@@ -9,3 +9,4 @@ stop_at: 60s
 checks: [auction_holders]
 expect:
   values: { outcome.bundles.taken: 8, outcome.bundles.done: 7 }
+  warnings: [incomplete_work]

@@ -15,3 +15,4 @@ stop_at: 60s
 checks: [auction_holders, auction_progress, auction_payments]
 expect:
   values: { outcome.auction.done: 3, outcome.auction.missed: 2, outcome.auction.gap: 0.3..0.5 }
+  warnings: [incomplete_work]

@@ -23,3 +23,4 @@ faults:
   - { link: loss, probability: 10% }
 stop_at: 100s
 checks: [auction_holders, auction_progress, auction_bids, auction_awards, auction_payments]
+expect: { warnings: [incomplete_work] }

@@ -14,3 +14,4 @@ stop_at: 20s
 checks: [agreement, validity, integrity, total_order, certificates, belief, { accountability: { least: 1 } }]
 expect:
   values: { outcome.consensus.requests_completed: 10 }
+  warnings: [incomplete_work]

@@ -8,7 +8,7 @@ agents:
   - { group: replica, count: 7, stack: [pbft], pbft: { f: 2 }, handling: 2us }
   - { group: client, count: 1, stack: [consensus_client], workload: { requests: 20, every: 100ms } }
 faults:
-  - { behaviour: impatient, agents: "replica[5..6]", factor: 50 }
+  - { behaviour: impatient, agents: "replica[5..6]", factor: 1000 }
   - { behaviour: forge_view_change, agents: "replica[5]", forgery: ahead }
   - { behaviour: forge_view_change, agents: "replica[6]", forgery: proof }
 stop_at: 10s

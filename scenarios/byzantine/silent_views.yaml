@@ -1,4 +1,4 @@
-# Replica 3 is silent in the views that it leads, 3, 7, 11…, and an honest backup in the others.
+# Replica 0 is silent in the views that it leads, 0, 4, 8…, and an honest backup in the others.
 edition: 2
 title: every fourth view is silent
 seed: 7
@@ -7,6 +7,6 @@ agents:
   - { group: replica, count: 4, stack: [pbft], pbft: { f: 1 }, handling: 2us }
   - { group: client, count: 1, stack: [consensus_client], workload: { requests: 20, every: 100ms } }
 faults:
-  - { behaviour: silent_views, agents: "replica[3]", every: 4, offset: 3 }
+  - { behaviour: silent_views, agents: "replica[0]", every: 4, offset: 0 }
 stop_at: 10s
-checks: [agreement, validity, integrity, total_order, certificates, accountability, belief, { progress: { within: 1s } }]
+checks: [agreement, validity, integrity, total_order, certificates, accountability, belief, { progress: { within: 5s } }]

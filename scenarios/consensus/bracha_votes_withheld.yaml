@@ -13,3 +13,4 @@ expect:
   verdict: fail
   because: two of four are no quorum
   checks: { reliable_broadcast: fail }
+  warnings: [incomplete_work]

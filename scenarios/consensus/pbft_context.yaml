@@ -10,3 +10,4 @@ agents:
   - { group: glutton, count: 1, stack: [consensus_client], workload: { requests: 1, payload: 2KiB } }
 stop_at: 4s
 checks: [agreement, validity, integrity, total_order, certificates, accountability]
+expect: { warnings: [incomplete_work] }

@@ -15,3 +15,4 @@ expect:
   because: no candidate can have a majority
   checks: { progress: fail }
   values: { outcome.consensus.rounds_decided: 0 }
+  warnings: [incomplete_work]

@@ -18,3 +18,4 @@ expect:
   because: six of nine replicas are no quorum
   checks: { progress: fail }
   values: { outcome.consensus.rounds_decided: 0 }
+  warnings: [incomplete_work]

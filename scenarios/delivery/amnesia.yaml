@@ -15,3 +15,4 @@ faults:
   - { link: loss, probability: 90%, kinds: [delivery_ack] }
 stop_at: 10s
 checks: [delivery_integrity, { no_duplication: { faulty: true } }]
+expect: { warnings: [incomplete_work] }

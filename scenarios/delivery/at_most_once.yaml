@@ -11,3 +11,4 @@ faults:
   - { link: reorder, probability: 30%, spread: 30ms }
 stop_at: 10s
 checks: [delivery_integrity, no_duplication, bounded_buffers]
+expect: { warnings: [incomplete_work] }

@@ -20,3 +20,4 @@ outages:
   - { host: host-1, at: 2s, until: 2500ms }
 stop_at: 20s
 checks: [delivery_integrity, no_duplication, fifo_order, common_order, total_order, agreement, bounded_buffers, { conservation: { within: 15s, complete: true } }]
+expect: { warnings: [incomplete_work] }

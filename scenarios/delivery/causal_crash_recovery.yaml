@@ -19,3 +19,4 @@ outages:
   - { host: host-3, at: 1200ms, until: 1700ms }
 stop_at: 20s
 checks: [delivery_integrity, no_duplication, fifo_order, causal_order, { sender_belief: { within: 10s } }, bounded_buffers, { conservation: { within: 15s, complete: true } }]
+expect: { warnings: [incomplete_work] }

@@ -59,3 +59,4 @@ checks:
   - { no_duplication: { group: once_agreed } }
   - { conservation: { group: once_agreed, complete: true } }
   - { common_order: { group: once_agreed } }
+expect: { warnings: [incomplete_work] }

@@ -22,3 +22,4 @@ outages:
   - { host: host-4, at: 500ms }
 stop_at: 10s
 checks: [delivery_integrity, no_duplication, sender_belief, bounded_buffers, { conservation: { within: 5s } }]
+expect: { warnings: [incomplete_work] }

@@ -16,3 +16,4 @@ faults:
   - { behaviour: forged_dependency, agents: "peer[4]", probability: 20%, from: 200ms }
 stop_at: 20s
 checks: [delivery_integrity, no_duplication, causal_order, bounded_buffers]
+expect: { warnings: [incomplete_work] }

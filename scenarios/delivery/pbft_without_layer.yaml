@@ -18,3 +18,4 @@ faults:
   - { link: loss, probability: 20% }
 stop_at: 20s
 checks: [agreement, validity, integrity, total_order, { progress: { within: 500ms } }]
+expect: { warnings: [incomplete_work] }

@@ -16,3 +16,4 @@ outages:
   - { host: host-0, at: 300ms, until: 800ms }
 stop_at: 20s
 checks: [delivery_integrity, no_duplication, common_order, bounded_buffers, { conservation: { within: 15s, complete: true } }]
+expect: { warnings: [incomplete_work] }

@@ -14,3 +14,4 @@ faults:
   - { behaviour: twins, agents: "replica[0]" }
 stop_at: 10s
 checks: [agreement, validity, integrity]
+expect: { warnings: [incomplete_work] }

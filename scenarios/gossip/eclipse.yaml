@@ -17,3 +17,4 @@ expect:
   verdict: fail
   because: no path of truthful peers leads to peer[20]
   checks: { coverage: { verdict: fail, says: "peer[20] is reachable only through Byzantine peers" } }
+  warnings: [incomplete_work]

@@ -11,3 +11,4 @@ agents:
     gossip_peer: { messages: 3 }
 stop_at: 1min
 checks: [{ coverage: { within: 2s, share: 90% } }]
+expect: { warnings: [incomplete_work] }

@@ -7,3 +7,4 @@ agents:
   - { group: peer, count: 1000, stack: [rumour, gossip_peer], rumour: { k: 2 }, gossip_peer: { messages: 3 } }
 stop_at: 1min
 checks: [{ coverage: { within: 5s, share: 90% } }]
+expect: { warnings: [incomplete_work] }

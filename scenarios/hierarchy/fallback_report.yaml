@@ -24,3 +24,4 @@ agents:
     workload: { requests: 1, every: 1s }
 stop_at: 20s
 checks: [tree, { completion: { within: 10s, failed_most: 40 } }, assignment_certificate, capacity, prediction]
+expect: { warnings: [incomplete_work] }

@@ -43,3 +43,4 @@ faults:
   - { link: duplicate, probability: 5% }
 stop_at: 5min
 checks: [model_limits, model_budgets, model_accounting]
+expect: { warnings: [incomplete_work] }

@@ -21,3 +21,4 @@ faults:
   - { behaviour: crash, agents: "voter[4]", at: 50s }
 stop_at: 5min
 checks: [result_support]
+expect: { warnings: [incomplete_work] }

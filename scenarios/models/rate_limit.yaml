@@ -25,3 +25,4 @@ stop_at: 2min
 checks: [model_limits, model_accounting]
 expect:
   values: { outcome.models.conversations.completed: 61 }
+  warnings: [incomplete_work]

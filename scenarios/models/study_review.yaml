@@ -35,3 +35,4 @@ agents:
         - { first: 0, abilities: [100, 0, 0] }
         - { first: 1, abilities: [0, 100, 0] }
         - { first: 2, abilities: [0, 0, 100], model: large }
+expect: { warnings: [incomplete_work] }

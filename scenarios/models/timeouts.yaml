@@ -23,3 +23,4 @@ stop_at: 5min
 checks: [model_budgets, model_accounting]
 expect:
   values: { outcome.models.cost: 0.24 }
+  warnings: [incomplete_work]

@@ -57,3 +57,4 @@ checks:
   - delivery_integrity
   - no_duplication
   - causal_order
+expect: { warnings: [incomplete_work] }

@@ -55,3 +55,4 @@ expect:
   verdict: fail
   because: what the network loses must be noticed and asked for by the protocols themselves, which takes longer than the job may
   checks: { completion: fail }
+  warnings: [incomplete_work]

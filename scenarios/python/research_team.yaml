@@ -21,3 +21,4 @@ agents:
     workload: { requests: 30, every: 5s }
 stop_at: 5min
 checks: [model_accounting]
+expect: { warnings: [incomplete_work] }

@@ -19,3 +19,4 @@ expect:
   verdict: fail
   because: the leader's clock is slower than `max_drift` allows
   checks: { belief: fail }
+  warnings: [unsafe_option]

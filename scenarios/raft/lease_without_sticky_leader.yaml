@@ -22,3 +22,4 @@ expect:
   verdict: fail
   because: a follower votes although it has just acknowledged a lease
   checks: { belief: fail }
+  warnings: [unsafe_option]

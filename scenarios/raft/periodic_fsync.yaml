@@ -19,3 +19,4 @@ expect:
   verdict: fail
   because: an acknowledged write was not synced
   checks: { agreement: fail, durability: fail }
+  warnings: [unsafe_option]

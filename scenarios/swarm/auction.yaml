@@ -40,3 +40,4 @@ swarm:
     - { link: reorder, probability: 1%..50%, spread: 1ms..50ms, until: 6s }
 stop_at: 60s
 checks: [auction_holders, auction_progress, auction_bids, auction_awards, auction_payments, auction_trust, accountability]
+expect: { warnings: [family_absent] }

@@ -37,3 +37,4 @@ stop_at: 3min
 checks: [auction_holders, { auction_progress: { done: 100% } }, auction_bids, auction_awards, auction_payments, accountability]
 expect:
   values: { outcome.auction.failed: 0, outcome.auction.done: 80..86, outcome.auction.open: 0..6 }
+  warnings: [incomplete_work]

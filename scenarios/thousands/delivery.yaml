@@ -32,3 +32,4 @@ faults:
 stop_at: 90s
 # No message is sent in the last 60 s, so `conservation` leaves none unchecked.
 checks: [delivery_integrity, no_duplication, fifo_order, bounded_buffers, { conservation: { within: 60s, complete: true } }]
+expect: { warnings: [incomplete_work] }

@@ -33,3 +33,4 @@ faults:
   - { behaviour: over_claim, agents: ["member[26..29]", "member[226..229]", "member[426..429]", "member[626..629]", "member[826..829]"] }
 stop_at: 60s
 checks: [tree, { completion: { within: 40s, failed_most: 0 } }, assignment_certificate, capacity, { role_holder: { exclusive: true } }]
+expect: { warnings: [] }

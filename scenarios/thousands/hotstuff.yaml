@@ -22,3 +22,4 @@ faults:
   - { behaviour: crash, agents: "replica[0]", at: 500ms }
 stop_at: 120s
 checks: [agreement, validity, integrity, total_order, certificates, accountability, belief, { progress: { within: 30s } }]
+expect: { warnings: [] }

@@ -23,3 +23,4 @@ faults:
   - { behaviour: crash, agents: "replica[0]", at: 2500ms }
 stop_at: 60s
 checks: [agreement, validity, integrity, total_order, certificates, accountability, belief, { progress: { within: 30s } }]
+expect: { warnings: [] }

@@ -19,3 +19,4 @@ faults:
   - { behaviour: crash, agents: "replica[leader]", at: 10s }
 stop_at: 40s
 checks: [agreement, validity, integrity, total_order, certificates, belief, { progress: { within: 20s } }]
+expect: { warnings: [] }

@@ -22,3 +22,4 @@ faults:
   - { behaviour: crash, agents: "replica[1]", at: 2500ms }
 stop_at: 60s
 checks: [agreement, validity, integrity, total_order, certificates, nullification, accountability, belief, { progress: { within: 30s } }]
+expect: { warnings: [] }

@@ -22,3 +22,4 @@ faults:
   - { behaviour: crash, agents: "replica[2]", at: 2500ms }
 stop_at: 60s
 checks: [agreement, validity, integrity, total_order, certificates, accountability, belief, { progress: { within: 30s } }]
+expect: { warnings: [] }

@@ -62,6 +62,7 @@ std::vector<std::pair<std::string_view, std::string>> trait_texts(const Componen
   if (traits.links != LinkAssumption::lossy)
     add("assumes", fmt::format("{}{}{}", kLinkTexts[static_cast<std::size_t>(traits.links)],
                                traits.links_if.empty() ? "" : " if ", condition_text(traits.links_if)));
+  if (traits.idle_when_silent == false) add("idle when silent", "no, so its runs do not end early");
   return texts;
 }
 

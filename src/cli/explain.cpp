@@ -18,12 +18,12 @@
 #include "core/component.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
+#include "core/result_units.hpp"
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
 #include "scenario/python_files.hpp"
 #include "scenario/sections.hpp"
 #include "sweep/blocks.hpp"
-#include "sweep/units.hpp"
 #include "trace/metric_info.hpp"
 #include "words/delivery/contracts.hpp"
 

@@ -11,12 +11,12 @@
 #include "cli/style.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
-#include "core/wording.hpp"
 #include "explorer/exact_counterexample.hpp"
 #include "explorer/exploration.hpp"
 #include "explorer/generators.hpp"
 #include "explorer/schedule_runner.hpp"
 #include "process/interrupt.hpp"
+#include "run/shown_verdict.hpp"
 
 namespace conclave {
 
@@ -119,8 +119,9 @@ void print(const Json& report, bool strict) {
   if (!as_written && found["deviations"] == 0)
     fmt::print("the search added no fault: the scenario fails by itself with {}\n",
                found.contains("seed") ? "another seed" : "the requests and times of the search");
-  fmt::print("\n{} {}: {}\n", style.red("✘"), found["check"].get<std::string>(),
-             with_singulars(found.value("reworded", found["detail"].get<std::string>())));
+  fmt::print(
+      "\n{} {}: {}\n", style.red("✘"), found["check"].get<std::string>(),
+      shown_verdict(found["check"].get<std::string>(), found.value("reworded", found["detail"].get<std::string>())));
   for (std::size_t i = 0; i < found["faults"].size(); i++) {
     fmt::print("    {}\n", found["faults"][i].get<std::string>());
     if (i < found["causes"].size()) fmt::print("      {}\n", found["causes"][i].get<std::string>());

@@ -113,13 +113,21 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
   const std::optional<TimeFrame> frame = frame_of(command);
   // A run whose trace was switched off can be too long to repeat, and its page does without one.
   const RunSource& only = sources.front();
-  if (sources.size() == 1 && !is_drawing(command) && only.is_folder() && !has_omitted_trace(only.path))
-    return write_page(report_of_run({only.path, arguments_of(only)}), out);
+  const bool needs_trace = sources.size() > 1 || is_drawing(command);
+  const auto write_as_stored = [&] { write_page(report_of_run({only.path, arguments_of(only)}), out); };
+  if (!needs_trace && only.is_folder() && !has_omitted_trace(only.path)) return write_as_stored();
   const Scratch scratch;
   // Runs without a trace cost little beside the report, so their events are not limited.
   const CauseBudget budget = command.cause_runs.budget({.events = std::nullopt});
-  const std::vector<fs::path> folders =
-      recorded_runs(sources, scratch.path(), command.runs.time_limit, frame ? std::nullopt : std::optional(budget));
+  std::vector<fs::path> folders;
+  try {
+    folders =
+        recorded_runs(sources, scratch.path(), command.runs.time_limit, frame ? std::nullopt : std::optional(budget));
+  } catch (const UnrepeatableRun& error) {
+    if (needs_trace) throw;
+    fmt::print(stderr, "conclave: warning: the page has no trace, because {}\n", error.what());
+    return write_as_stored();
+  }
   const RunResults first{folders.front(), arguments_of(sources.front())};
   if (sources.size() > 1) return write_page(report_of_two(first, {folders.back(), arguments_of(sources.back())}), out);
   if (!is_drawing(command)) return write_page(report_of_run(first), out);

@@ -21,12 +21,14 @@
 #include "cli/style.hpp"
 #include "core/hash.hpp"
 #include "core/join_text.hpp"
+#include "core/json.hpp"
 #include "core/signature_count.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
 #include "engine/cores.hpp"
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
+#include "regression/test_expect.hpp"
 #include "run/cost_notes.hpp"
 #include "run/determinism_check.hpp"
 #include "run/flow_estimate.hpp"
@@ -91,6 +93,19 @@ void add_cost_note(const RunCommand& command, Report& report) {
   if (note) report.notes.push_back(std::move(*note));
 }
 
+/// Only `conclave test` fails on these, because a run may have another seed or other settings than they assume.
+void note_unmet_values(const Expect& expect, std::ifstream& outcome, Report& report) {
+  if (expect.values.empty() || report.result.end.interrupted) return;
+  nlohmann::json results = report_value(report);
+  results["outcome"] = parse_json<nlohmann::json>(outcome);
+  outcome.clear();
+  outcome.seekg(0);
+  for (const ExpectedValue& value : expect.values)
+    for (const std::string& problem : unmet(value, results))
+      report.notes.push_back(
+          {"unmet_expectation", problem + "; `conclave test` fails on this", {{"path", value.path}}});
+}
+
 std::string repeat_command(const RunCommand& command, const Scenario& scenario) {
   std::string text = fmt::format("{} run {} --seed {}", program_name(), shell_word(command.file), scenario.seed);
   if (command.swarm) text += " --swarm";
@@ -143,12 +158,15 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   };
   recording.causes = &causes;
   if (command.tables) recording.keep_tables();
+  const Expect expect = expect_in(scenario.resolved).value_or(Expect());
+  for (const ExpectedValue& value : expect.values) recording.detail.cover(value.path);
   std::ifstream outcome;
   Report report = record_streamed_run(scenario, run, recording, std::move(options), outcome);
   logs.publish(report.folder);
   report.command = repeat_command(command, scenario);
   report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
   report.wall_time_s -= causes.wall_time_s();
+  note_unmet_values(expect, outcome, report);
   add_cost_note(command, report);
   if (command.json) {
     for (const Advisory& warning : report.result.warnings)

@@ -13,13 +13,14 @@
 #include "cli/progress.hpp"
 #include "cli/style.hpp"
 #include "core/json.hpp"
+#include "core/result_units.hpp"
 #include "core/units.hpp"
 #include "core/wording.hpp"
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
 #include "run/seed_range.hpp"
+#include "run/shown_verdict.hpp"
 #include "sweep/stop_rule.hpp"
-#include "sweep/units.hpp"
 
 namespace conclave {
 
@@ -66,7 +67,8 @@ class SeedsPrinter {
     return {{"scenario", command_.file},     {"first_seed", command_.first},
             {"runs", results_.done},         {"passed", results_.done - results_.failed.size()},
             {"failed", std::move(failures)}, {"all_equal", results_.all_equal()},
-            {"confidence", kConfidence},     {"numbers", std::move(results)}};
+            {"confidence", kConfidence},     {"numbers", std::move(results)},
+            {"warnings", warnings()}};
   }
 
   std::string text() const {
@@ -76,13 +78,16 @@ class SeedsPrinter {
     std::size_t shown = 0;
     for (const std::uint64_t number : results_.failed) {
       if (shown++ == kFailedSeedsShown) break;
-      for (const Json& check : results_.runs[number]["failed"])
-        out += fmt::format("  {} {}  {}\n", style.red("✘"), check["name"].get<std::string>(),
-                           with_singulars(check.value("reworded", check["detail"].get<std::string>())));
+      for (const ShownFailure& check : shown_failures(results_.runs[number]["failed"]))
+        out += fmt::format("  {} {}  {}\n", style.red(check.untested ? "?" : "✘"), check.name, check.text);
       out += fmt::format("    {}\n", style.dim("reproduce: " + repeat_command(number)));
     }
     if (shown > 0) out += '\n';
     out += table();
+    for (const Json& each : warnings())
+      out +=
+          fmt::format("  {} warning in {}, first with seed {}: {}\n", style.red("!"), counted(each.at("runs"), "run"),
+                      each.at("seed").get<std::uint64_t>(), with_singulars(each.at("warning").get<std::string>()));
     if (results_.all_equal())
       out +=
           fmt::format("\n  {} every seed gave the same numbers: nothing in this scenario is random\n", style.red("!"));
@@ -92,6 +97,22 @@ class SeedsPrinter {
   }
 
  private:
+  /// For each topic, its first warning and the number of runs that have it.
+  Json warnings() const {
+    Json all = Json::array();
+    std::map<std::string, std::size_t> positions;
+    for (std::size_t number = 0; number < results_.runs.size(); number++) {
+      if (!results_.runs[number].contains("warnings")) continue;
+      for (const auto& [topic, warning] : results_.runs[number].at("warnings").items()) {
+        const auto [position, added] = positions.try_emplace(topic, all.size());
+        if (added) all.emplace_back(warning)["seed"] = command_.first + number;
+        Json& first = all[position->second];
+        first["runs"] = first.value("runs", 0) + 1;
+      }
+    }
+    return all;
+  }
+
   /// The numbers that differ between seeds.
   std::string table() const {
     std::string rows;

@@ -11,11 +11,13 @@
 #include <vector>
 
 #include "cli/style.hpp"
-#include "report/wrapped_line.hpp"
 #include "core/join_text.hpp"
 #include "core/units.hpp"
+#include "core/utf8.hpp"
 #include "core/wording.hpp"
+#include "report/wrapped_line.hpp"
 #include "run/requirement.hpp"
+#include "run/shown_verdict.hpp"
 #include "run/tcp_summary.hpp"
 #include "run/work_summary.hpp"
 
@@ -147,6 +149,7 @@ std::string series_text(const nlohmann::ordered_json& series) {
 }
 
 /// Wraps the lines of a summary. Text in backticks and the scenario's path are never broken, because users copy them.
+/// A time stays with its unit.
 class SummaryLines {
  public:
   explicit SummaryLines(const Scenario& scenario) : paths_{scenario.file.string()} {
@@ -165,6 +168,11 @@ class SummaryLines {
       if (close == text.npos) break;
       bind(text, open, close);
       open = text.find('`', close + 1);
+    }
+    for (std::size_t space = text.find(' ', 1); space != text.npos; space = text.find(' ', space + 1)) {
+      const std::string word = text.substr(space + 1, text.find_first_of(" ,.:;)", space + 1) - space - 1);
+      const bool unit = word == "s" || word == "ms" || word == "us" || word == "ns";
+      if (unit && is_digit(text[space - 1])) text[space] = kBoundSpace;
     }
     std::string out;
     std::istringstream lines(text + '\n');
@@ -285,22 +293,40 @@ class RunSummary {
     return text;
   }
 
+  /// Untested checks come last, because they are usually the consequence of another failure.
   std::string own_checks() const {
-    std::string out = report_.checks.empty() ? "  no checks: the scenario lists none\n" : "";
+    std::string out = report_.checks.empty() ? "  no checks: the scenario lists none\n" : "", untested;
     for (std::size_t i = 0; i < report_.checks.size(); i++) {
       const CheckResult& check = report_.checks[i];
-      if (!has_own_line(check)) continue;
-      const Verdict& verdict = check.verdict;
-      out += lines_.wrapped(
-          fmt::format("  {} {:<{}}  ", verdict.holds ? style_.green("✔") : style_.red("✘"), check.name, width_),
-          width_ + 6, with_singulars(verdict.reworded.empty() ? verdict.detail : verdict.reworded),
-          verdict.holds ? LineBreaks::between_items : LineBreaks::between_words);
-      if (verdict.holds) continue;
-      if (const std::string required = requirement_text(scenario_.resolved, i); !required.empty())
-        out += lines_.prose(std::string(width_ + 6, ' ') + "required: ",
-                            check.violated() ? required : "at least one case to check for this: " + required);
+      if (has_own_line(check)) (check.vacuity == Vacuity::failed ? untested : out) += check_lines(check, i);
     }
-    return out;
+    return out + untested;
+  }
+
+  std::string check_lines(const CheckResult& check, std::size_t position) const {
+    const Verdict& verdict = check.verdict;
+    const bool untested = check.vacuity == Vacuity::failed;
+    const std::string mark = verdict.holds ? style_.green("✔") : style_.red(untested ? "?" : "✘");
+    std::string out = lines_.wrapped(fmt::format("  {} {:<{}}  ", mark, check.name, width_), width_ + 6,
+                                     (untested ? shown_untested : shown_verdict)(
+                                         check.name, verdict.reworded.empty() ? verdict.detail : verdict.reworded),
+                                     verdict.holds ? LineBreaks::between_items : LineBreaks::between_words);
+    const std::string required = verdict.holds ? "" : requirement_text(scenario_.resolved, position);
+    if (required.empty()) return out;
+    return out + lines_.prose(std::string(width_ + 6, ' ') + "required: ",
+                              check.violated() ? required : "at least one case to check for this: " + required);
+  }
+
+  /// The short summary names as many as fit one line. A failing run has the cause test instead.
+  std::string injected_faults() const {
+    const std::vector<std::string>& all = report_.injected_faults;
+    if (all.empty() || full_) return join_text(all, " · ");
+    const std::size_t end = width_ + std::string_view("       · and 99 more").size();
+    std::string text = all.front();
+    std::size_t named = 1;
+    for (; named < all.size() && text.size() + all[named].size() + 3 + end <= kConsoleColumns; named++)
+      text += " · " + all[named];
+    return named == all.size() ? text : fmt::format("{} · and {} more", text, all.size() - named);
   }
 
   /// Those without a line of their own. A checker that the scenario lists several times is named once.
@@ -348,6 +374,7 @@ class RunSummary {
       if (full_ && !series.contains("same_as"))
         series_lines += fmt::format("{}: {}\n", kind_in_words(work), series_text(series));
     out += row("over time", series_lines);
+    if (report_.passed()) out += row("faults", injected_faults());
     out += row("network", network_figures(report_));
     const Metrics& metrics = report_.result.metrics;
     if (metrics.tcp) out += row("tcp", tcp_text(metrics));

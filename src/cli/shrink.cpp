@@ -11,7 +11,6 @@
 #include "cli/run_sources.hpp"
 #include "cli/style.hpp"
 #include "core/json.hpp"
-#include "core/wording.hpp"
 #include "explorer/exact_counterexample.hpp"
 #include "explorer/failure_shrinker.hpp"
 #include "process/interrupt.hpp"
@@ -19,6 +18,7 @@
 #include "run/given_scenario.hpp"
 #include "run/output_guard.hpp"
 #include "run/report.hpp"
+#include "run/shown_verdict.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -47,7 +47,7 @@ void print(const ShrinkCommand& command, const ShrunkScenario& small) {
     return;
   }
   fmt::print("{} {}: {}\n", Style(colour_allowed(stdout)).red("✘"), small.check,
-             with_singulars(small.reworded.empty() ? small.detail : small.reworded));
+             shown_verdict(small.check, small.reworded.empty() ? small.detail : small.reworded));
   fmt::print("    faults: {} before, {} after {} runs\n", small.faults_before, small.faults, small.runs);
   for (std::size_t i = 0; i < small.faults; i++) {
     fmt::print("    {}\n", flow_text(small.document.find("faults")->items[i]));

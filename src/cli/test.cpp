@@ -52,13 +52,14 @@ void print_case(const TestCase& test, const std::optional<Expectation>& found, s
 void print_json(const std::vector<SuiteCase>& cases) {
   Json list = Json::array();
   std::size_t failed = 0;
-  for (const auto& [test, found] : cases) {
+  for (const auto& [test, found, change] : cases) {
     Json entry{{"file", (fs::path(test.folder) / test.name).string()}, {"passed", test.failure.empty()}};
     if (found) {
       entry["verdict"] = found->verdict;
       entry["fingerprint"] = found->fingerprint;
       entry["decisions_fingerprint"] = found->decisions;
     }
+    if (!change.empty()) entry["change"] = change;
     entry["wall_time_s"] = test.wall_time_s;
     if (!test.failure.empty()) entry["failure"] = test.failure, failed++;
     list.push_back(std::move(entry));
@@ -90,6 +91,11 @@ int run_tests(const TestCommand& command) {
     if (command.by_lines()) print_case(each.test, each.found, width, style);
   });
   if (!result) return kExitInterrupted;
+  // After all lines, so that no change is lost among many scenarios.
+  for (const auto& [test, found, change] : result->cases)
+    if (!change.empty())
+      fmt::print(command.by_lines() ? stdout : stderr, "! {}: {}\n", (fs::path(test.folder) / test.name).string(),
+                 indented(change, 2));
   for (const fs::path& file : result->updated) fmt::print(command.json ? stderr : stdout, "wrote {}\n", file.string());
   std::vector<TestCase> cases;
   for (const SuiteCase& each : result->cases) cases.push_back(each.test);
@@ -124,7 +130,8 @@ void add_test(const Command& app) {
   auto command = std::make_shared<TestCommand>();
   const Command test = app.add("test", "run scenarios as regression tests against their expected.txt");
   test.option("PATH", command->paths, "scenarios, or folders of scenarios (default: scenarios)").shipped();
-  test.flag("--update", command->update, "record the current results in expected.txt");
+  test.flag("--update", command->update,
+            "record the current results in expected.txt, except checks that begin to fail");
   test.flag("--decisions", command->decisions, "compare only verdicts and decisions, not their timing");
   test.flag("--strict", command->strict, "give a run with any warning the verdict `fail`");
   test.option("--against", command->against, "another build of conclave, run to find the first event that differs")

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <memory>
 #include <string_view>
+#include <vector>
 
 #include "core/ids.hpp"
 #include "core/value.hpp"
@@ -20,6 +21,8 @@ class LeaderOrder {
   virtual AgentId leader(std::uint64_t view, std::uint64_t slot) const = 0;
   /// Whether it takes the slot to tell.
   virtual bool by_slot() const { return false; }
+  /// All leaders of the view, for a protocol that has several. The first is leader().
+  virtual std::vector<AgentId> leaders(std::uint64_t view, std::uint64_t slot) const { return {leader(view, slot)}; }
 };
 
 /// Of a group that runs the protocol with these options, which are resolved.

@@ -49,6 +49,8 @@ class Outcome : public Observer {
   }
   /// Advice about the results. It does not fail `--strict`.
   virtual std::vector<Advisory> notes(const RunEnd&) const { return {}; }
+  /// Evidence that explains a delay and no other failure. It precedes causes() if work is overdue or liveness fails.
+  virtual std::vector<std::string> delay_causes(const RunEnd&) const { return {}; }
 
   /// Called by the run before the first event. Borrows the argument.
   void set_result_detail(const ResultDetail& wanted) { result_detail_ = &wanted; }

@@ -244,6 +244,7 @@ RunResult Run::start(const RunOptions& options) {
   result.metrics = simulation.metrics;
   for (const std::string& warning : parts_->warnings) result.warnings.emplace_back("platform_file", warning);
   result.links_struck = simulation.link_faults.struck();
+  for (const auto& choice : simulation.leader_choices) result.leaders_found.push_back(choice->has_leader());
   const TrunkLoads& trunks = simulation.tcp ? simulation.tcp->core().loads() : executor.trunk_loads();
   if (!simulation.tcp) trunks.report(result.warnings);
   if (auto note = simulation.slow_start.text()) result.notes.push_back(std::move(*note));

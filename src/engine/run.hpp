@@ -42,6 +42,7 @@ struct RunResult {
   SettledPoint settled{};            ///< by RunOptions::end_rule, whether or not it has ended the run
   Time settled_at = kNever;          ///< the same time, if it has
   bool trace_omitted = false;        ///< for its size; set by whoever records the run
+  std::vector<bool> leaders_found{};  ///< by behaviour with `leader_only`: its group had a leader at that time
 };
 
 /// A platform that is ready to run: what is known before the first event, for the head of the trace.

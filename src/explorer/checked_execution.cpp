@@ -9,6 +9,7 @@
 #include "observe/fault_recorder.hpp"
 #include "run/checker_set.hpp"
 #include "run/fault_coverage.hpp"
+#include "run/idle_declarations.hpp"
 #include "run/settled_end.hpp"
 #include "scenario/python_files.hpp"
 
@@ -80,7 +81,7 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
   CheckerSet checkers(timed_, facts);
   checkers.subscribe(options.observers);
   std::optional<SettledEnd> settled;
-  if (quiet_) {
+  if (quiet_ && IdleDeclarations(timed_).all_idle()) {
     settled.emplace(
         variant_, facts, checkers, [] { return true; }, SettlingTimes{*quiet_, quiet_, end_of_own_faults(timed_)});
     options.observers.push_back(&*settled);

@@ -45,7 +45,8 @@ class CheckedExecution {
   /// For observers. As in a timed run, a suspect is faulty from the moment that its fault triggers.
   const Roster& roster() const { return changing_ ? *changing_ : variant_.roster; }
   /// Ends the execution by the rule of run/settled_end.hpp, once `heal_at` and the faults of `timed` are this long
-  /// past, and so is the last emitted event. Work that is open then fails its check.
+  /// past, and so is the last emitted event. Work that is open then fails its check. Has no effect unless all
+  /// components are idle when silent.
   void end_when_quiet(Duration quiet) { quiet_ = quiet; }
   /// Ends the execution at this time. Only a failure that is final means anything then.
   void end_at(Duration end) { variant_.stop_at = end; }

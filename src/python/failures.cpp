@@ -50,7 +50,7 @@ int exception_checks = 0;
 /// The watchdog has raised KeyboardInterrupt in Python code that did not return after Ctrl-C.
 bool aborted = false;
 
-std::string record_failure(const Context& context, const Object& exception) {
+DescribedException record_failure(const Context& context, const Object& exception) {
   const Object described = runtime("describe")(exception);
   std::string place;
   if (context.roster && context.self != kNobody) place += context.roster->name(context.self);
@@ -68,7 +68,7 @@ std::string record_failure(const Context& context, const Object& exception) {
   failures.count++;
   if (!failures.first || std::tie(failure.time, failure.agent) < std::tie(failures.first->time, failures.first->agent))
     failures.first = failure;
-  return detail;
+  return {described["type"].as<std::string>(), detail};
 }
 
 class ExceptionCheck final : public Checker {
@@ -182,7 +182,8 @@ void declare_exception_check(Library& library) {
   const ComponentInfo info{.name = kExceptionCheck,
                            .family = "any",
                            .summary = "no Python code raises an exception that it does not handle",
-                           .about = "Every scenario with `python` has this check."};
+                           .about = "Every scenario with `python` has this check.",
+                           .traits = {.idle_when_silent = true}};
   CheckerCatalog::declare(info, NoOptions::params(), [&library](const Value& written, Diagnostics& diagnostics) {
     NoOptions::params().read(written, nullptr, diagnostics);
     return CheckerCatalog::Chosen{
@@ -194,7 +195,7 @@ void declare_exception_check(Library& library) {
   });
 }
 
-std::string record_current_failure(const Context& context) {
+DescribedException record_current_failure(const Context& context) {
   try {
     throw;
   } catch (const Raised&) {  // the indicator is set

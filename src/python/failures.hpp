@@ -25,8 +25,13 @@ class FinalCall {
 /// Declares the checker. Making it begins an execution of the library.
 void declare_exception_check(Library& library);
 
+struct DescribedException {
+  std::string type;
+  std::string detail;
+};
+
 /// Call it in a catch block. Records the exception of Python, or the WrongType, that is being handled, and returns its
 /// description. Rethrows any other exception, and throws UserError if Ctrl-C has ended the Python code.
-std::string record_current_failure(const Context& context);
+DescribedException record_current_failure(const Context& context);
 
 }  // namespace conclave::python

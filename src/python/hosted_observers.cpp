@@ -64,9 +64,10 @@ class HostedChecker final : public HostedObserver<Checker> {
     });
     return concluded ? verdict
                      : Verdict{.holds = false,
-                               .detail = *instance_.failure(),
+                               .detail = instance_.failure()->detail,
                                .judged = std::max<std::uint64_t>(handled_, 1),
-                               .kind = "exception"};
+                               .kind = "exception",
+                               .values = {{"exception", instance_.failure()->type}}};
   }
 
  private:

@@ -50,7 +50,7 @@ class Instance {
   const Configuration& configuration() const { return *configuration_; }
   const Entry& entry() const { return entry_ ? *entry_ : *configuration_->component.entry; }
   /// The description of the exception that has stopped this instance, or nullptr.
-  const std::string* failure() const { return failure_.get(); }
+  const DescribedException* failure() const { return failure_.get(); }
 
   /// Calls work(object) within the context. An exception of Python is recorded and stops the instance: this call and
   /// all later ones return false.
@@ -65,7 +65,7 @@ class Instance {
       work(object_);
       return true;
     } catch (...) {
-      failure_ = std::make_unique<std::string>(record_current_failure(context));
+      failure_ = std::make_unique<DescribedException>(record_current_failure(context));
       return false;
     }
   }
@@ -79,7 +79,7 @@ class Instance {
   std::shared_ptr<const Entry> entry_;
   ContextVariables variables_;
   Object object_;
-  std::unique_ptr<std::string> failure_;
+  std::unique_ptr<DescribedException> failure_;
 };
 
 /// Calls the class's `check_options`, if it has one, and reports its exception. `deployment` may be null.

@@ -102,10 +102,13 @@ Bytes read_source(const std::string& path, const std::string& name) {
   return {*imported_sources->emplace_back(read_input(path, InputKind::data, name)).text};
 }
 
-std::string load_files(const std::vector<fs::path>& files) {
-  if (!files.empty()) return Library::load(files).hash();
-  Library::deactivate();
-  return {};
+ImportedPython load_files(const std::vector<fs::path>& files) {
+  if (files.empty()) {
+    Library::deactivate();
+    return {};
+  }
+  const Library& library = Library::load(files);
+  return {library.hash(), [&library] { return library.inputs(); }};
 }
 
 const bool registered = set_python_loader(&load_files) && add_native<2>("read_source", [](Arguments given) {
@@ -187,6 +190,14 @@ Library& Library::load(const std::vector<fs::path>& files) {
   for (const InputFile& source : library.sources_) hashes += source.name + source.hash;
   library.hash_ = hash128(hashes).text();
   return library;
+}
+
+std::vector<fs::path> Library::inputs() const {
+  const auto paths = described_["inputs"]().as<std::vector<Bytes>>();
+  std::vector<fs::path> all;
+  all.reserve(paths.size());
+  for (const auto& [path] : paths) all.emplace_back(path);
+  return all;
 }
 
 bool Library::is_current() const {

@@ -86,6 +86,7 @@ void start_interpreter() {
   // LeakSanitizer does not scan Python's arenas, so it would report everything that only Python refers to.
   if (void* disable = ::dlsym(RTLD_DEFAULT, "__lsan_disable")) reinterpret_cast<void (*)()>(disable)();
   ::setenv("PYTHONHASHSEED", "0", 1);
+  ::unsetenv("PYTHONOPTIMIZE");  // it would remove the assertions of installed protocols
   ::setenv("PYTHONUTF8", "1", 1);
   // Threads of numerical libraries do not survive fork(), and their number changes the rounding of sums.
   for (const char* name : {"OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_THREADS"}) ::setenv(name, "1", 1);

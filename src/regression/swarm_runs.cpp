@@ -6,8 +6,10 @@
 
 #include "core/json.hpp"
 #include "core/units.hpp"
+#include "run/fault_coverage.hpp"
 #include "run/judged_run.hpp"
 #include "run/pooled_runs.hpp"
+#include "run/shown_verdict.hpp"
 
 namespace conclave {
 
@@ -24,12 +26,19 @@ std::string output_of_run(const std::string& file, const Overrides& overrides) {
   const Report report = judge_run(*loaded.scenario, run);
   std::string finding;
   for (const CheckResult& check : report.checks)
-    if (!check.verdict.holds) finding += fmt::format("{}: {}\n", check.name, check.verdict.detail);
+    if (check.violated())
+      finding += fmt::format("{}: {}\n", check.name, shown_verdict(check.name, check.verdict.detail));
+  for (const CheckResult& check : report.checks)
+    if (!check.verdict.holds && !check.violated())
+      finding += fmt::format("{}: {}\n", check.name, shown_untested(check.name, check.verdict.detail));
   if (!finding.empty())
     for (const std::string& fault : loaded.scenario->drawn) finding += fmt::format("drawn: {}\n", fault);
   std::ranges::replace(finding, kAdviceEnd, ' ');
-  Advisories all{loaded.scenario->warnings, loaded.scenario->notes};
-  all.warnings.insert(all.warnings.end(), run.option_warnings().begin(), run.option_warnings().end());
+  Advisories all{report.warnings, loaded.scenario->notes};
+  // Random faults often miss, and often cost some work.
+  std::erase_if(all.warnings, [](const Advisory& each) {
+    return each.kind == kIdleBehaviour || each.kind == kIdleLinkFault || each.kind == "incomplete_work";
+  });
   all.notes.insert(all.notes.end(), run.option_notes().begin(), run.option_notes().end());
   return json_line(advisories_json(all.warnings, all.notes)) + kAdviceEnd + finding;
 }
@@ -63,6 +72,8 @@ void run_swarm(const SwarmOptions& options, const std::function<void(const Swarm
       ended.finding = fmt::format("takes too long: killed after {}\n", text(options.time_limit));
     } else if (!run.crash.empty()) {
       ended.finding = fmt::format("crashed: {}\n", run.crash);
+    } else if (run.output.empty()) {
+      ended.finding = "crashed: it ended without a result\n";
     }
     report(ended);
   });

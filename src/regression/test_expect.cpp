@@ -2,11 +2,17 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
+#include <cmath>
 #include <nlohmann/json.hpp>
 
 #include "core/diagnostics.hpp"
 #include "core/json.hpp"
+#include "core/result_units.hpp"
+#include "core/units.hpp"
 #include "core/wording.hpp"
+#include "run/shown_verdict.hpp"
+#include "scenario/python_files.hpp"
 #include "trace/result_path.hpp"
 
 namespace conclave {
@@ -24,9 +30,13 @@ void judge_check(const ExpectedCheck& expected, const SortedJson& results, std::
     found = true;
     last = fmt::format("{}: {}", check.at("verdict").get<std::string>(), check.at("detail").get<std::string>());
     const bool met = check.at("verdict") == wanted;
+    if (expected.holds && !met) {  // each of them must pass
+      verdict_met = false;
+      break;
+    }
     verdict_met = verdict_met || met;
     for (const std::string& words : {last, fmt::format("{}: {}", wanted, check.value("reworded", ""))})
-      for (const std::string& form : {words, with_singulars(words)})
+      for (const std::string& form : {words, with_singulars(words), shown_verdict(expected.name, words)})
         words_met = words_met || (met && form.find(expected.says) != std::string::npos);
   }
   if (!found) {
@@ -47,12 +57,48 @@ void judge_value(const ExpectedValue& expected, const SortedJson& results, std::
     const std::string hint = suggestion(expected.path, number_paths(results));
     return problem(hint.empty() ? "nothing" : fmt::format("nothing; {}", hint));
   }
-  if (expected.text) {
-    const std::string text = found->is_string() ? found->get<std::string>() : json_line(*found);
-    return text == *expected.text ? void() : problem(text);
+  std::optional<double> number = find_number(results, expected.path);
+  std::string text = found->is_string() ? found->get<std::string>() : json_line(*found);
+  if (!expected.range || !number) return text == expected.written ? void() : problem(text);
+  const auto [low, high, kind] = *expected.range;
+  if (!expected.share_of.empty()) {
+    const double all = find_number(results, expected.share_of).value_or(0);
+    text = fmt::format("{} of {} offered", text, all);
+    if (all == 0) return problem(text);
+    *number /= all;
+  } else if (kind == Quantity::Kind::probability && *number > 1 && std::isinf(high)) {
+    return problem(text + ", which is no share between 0 and 1; write the bound without `%`");
+  } else if (kind == Quantity::Kind::duration && unit_of_path(expected.path) == "ns") {
+    text = fmt::format("{} ({} ns)", rounded(Duration(std::llround(*number))), text);
   }
-  const std::optional<double> number = find_number(results, expected.path);
-  if (!number || *number < expected.low || *number > expected.high) problem(json_line(*found));
+  if (*number < low || *number > high) problem(text);
+}
+
+void judge_warnings(const std::vector<std::string>& kinds, const SortedJson& results,
+                    std::vector<std::string>& problems) {
+  std::vector<std::string> found;
+  for (const SortedJson& advisory : results.at("advisories")) {
+    if (advisory.at("level") != "warning") continue;
+    found.push_back(advisory.at("kind"));
+    if (!contains(kinds, found.back()))
+      problems.push_back(
+          fmt::format("warning {}: not expected, found: {}", found.back(), advisory.at("text").get<std::string>()));
+  }
+  for (const std::string& kind : kinds)
+    if (!contains(found, kind)) problems.push_back(fmt::format("warning {}: expected, and it is not there", kind));
+}
+
+/// A checker that has raised an exception has not found the expected violation, unless `says` names the exception.
+void judge_exceptions(const Expect& expect, const SortedJson& results, std::vector<std::string>& problems) {
+  for (const SortedJson& check : results.at("checks")) {
+    const std::string name = check.at("name");
+    const auto named = [&](const ExpectedCheck& each) { return each.name == name && !each.says.empty(); };
+    if (name == kExceptionCheck || check.value("kind", "") != "exception" || std::ranges::any_of(expect.checks, named))
+      continue;
+    if (check.at("values").value("exception", "") != "AssertionError" &&
+        !expect.names_failure_of(std::string(kExceptionCheck)))
+      problems.push_back(fmt::format("check {}: it raised an exception instead of giving a verdict", name));
+  }
 }
 
 }  // namespace
@@ -64,8 +110,16 @@ std::vector<std::string> unmet(const Expect& expect, const SortedJson& results) 
                                    results.at("verdict").get<std::string>()));
   for (const ExpectedCheck& check : expect.checks) judge_check(check, results, problems);
   for (const ExpectedValue& value : expect.values) judge_value(value, results, problems);
+  if (expect.warnings) judge_warnings(*expect.warnings, results, problems);
+  judge_exceptions(expect, results, problems);
   if (!problems.empty() && !expect.because.empty())
     problems.push_back(fmt::format("what it should show: {}", expect.because));
+  return problems;
+}
+
+std::vector<std::string> unmet(const ExpectedValue& value, const SortedJson& results) {
+  std::vector<std::string> problems;
+  judge_value(value, results, problems);
   return problems;
 }
 

@@ -11,5 +11,6 @@ namespace conclave {
 
 /// What is not as expected, a line each; empty if all is. `results` is the object of `conclave run --json`.
 std::vector<std::string> unmet(const Expect& expect, const nlohmann::json& results);
+std::vector<std::string> unmet(const ExpectedValue& value, const nlohmann::json& results);
 
 }  // namespace conclave

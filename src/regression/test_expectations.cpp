@@ -2,10 +2,12 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <fstream>
 #include <iterator>
 #include <sstream>
 
+#include "core/join_text.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -17,9 +19,25 @@ constexpr std::string_view kHeader =
     "# compares with it, and `conclave test --update` rewrites it: know the reason of a difference before you commit "
     "it.\n";
 
+/// As in `# NAME.yaml fails: progress agreement?`, where `?` marks a vacuous check. These lines are comments, so that
+/// earlier releases read the file too.
+constexpr std::string_view kFailsMark = " fails: ";
+
+void read_failed_checks(const std::string& comment, Expectations& expectations) {
+  const std::size_t mark = comment.rfind(kFailsMark);
+  const auto entry = mark == std::string::npos ? expectations.end() : expectations.find(comment.substr(0, mark));
+  if (entry == expectations.end() || entry->second.verdict != "fail") return;
+  std::istringstream names(comment.substr(mark + kFailsMark.size()));
+  for (std::string name; names >> name;)
+    entry->second.failed[name.substr(0, name.find('?'))] =
+        name.ends_with('?') ? CheckState::vacuous : CheckState::violated;
+}
+
 std::string read_all(const std::filesystem::path& file) {
   std::ifstream stream(file, std::ios::binary);
-  return {std::istreambuf_iterator<char>(stream), {}};
+  std::string text{std::istreambuf_iterator<char>(stream), {}};
+  if (text.find('\n') == std::string::npos) std::ranges::replace(text, '\r', '\n');
+  return text;
 }
 
 bool is_digest(std::string_view text) {
@@ -59,10 +77,12 @@ Expectations read_expectations(const std::filesystem::path& folder, std::vector<
   std::istringstream lines(read_all(file));
   std::size_t number = 0;
   std::error_code ignored;
+  std::vector<std::string> comments;
   for (std::string line; std::getline(lines, line);) {
     number++;
-    if (line.ends_with('\r')) line.pop_back();  // Git and editors on Windows
+    line.erase(line.find_last_not_of(" \t\r") + 1);  // Git and editors on Windows
     if (number == 1 && line.starts_with("\xef\xbb\xbf")) line.erase(0, 3);
+    if (line.starts_with("# ")) comments.push_back(line.substr(2));
     const auto entry = parse_line(line);
     // A file name may begin with `#`; a commented-out entry names no existing file.
     if (line.empty() || (line.starts_with('#') && !(entry && std::filesystem::exists(folder / entry->first, ignored))))
@@ -74,12 +94,19 @@ Expectations read_expectations(const std::filesystem::path& folder, std::vector<
       problems.push_back(fmt::format("{}:{}: error: `{}` is here twice", file.string(), number, entry->first));
     }
   }
+  for (const std::string& comment : comments) read_failed_checks(comment, expectations);
   return expectations;
 }
 
 bool write_expectations(const std::filesystem::path& folder, const Expectations& expectations) {
   const std::filesystem::path file = folder / kExpectedFile;
   std::string text(kHeader);
+  for (const auto& [name, expectation] : expectations) {
+    std::vector<std::string> names;
+    for (const auto& [check, state] : expectation.failed)
+      names.push_back(check + (state == CheckState::vacuous ? "?" : ""));
+    if (!names.empty()) text += fmt::format("# {}{}{}\n", name, kFailsMark, join_text(names, " "));
+  }
   for (const auto& [name, expectation] : expectations) text += fmt::format("{} {}\n", name, expectation.text());
   std::string present = read_all(file);
   std::erase(present, '\r');

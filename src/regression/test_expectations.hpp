@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "run/cause_runs.hpp"
+
 namespace conclave {
 
 inline constexpr std::string_view kExpectedFile = "expected.txt";
@@ -17,6 +19,7 @@ struct Expectation {
   std::string verdict;
   std::string fingerprint;
   std::string decisions;  ///< their fingerprint; empty in files of old, which did not hold it
+  std::map<std::string, CheckState> failed{};  ///< by name; empty in files that did not hold them
   bool operator==(const Expectation&) const = default;
   std::string text() const { return verdict + " " + fingerprint + (decisions.empty() ? "" : " " + decisions); }
 

@@ -9,6 +9,7 @@
 #include "process/shell_word.hpp"
 #include "regression/test_difference.hpp"
 #include "regression/test_trials.hpp"
+#include "regression/verdict_change.hpp"
 #include "scenario/expect.hpp"
 
 namespace conclave {
@@ -22,27 +23,51 @@ struct Folder {
   Expectations found;
 };
 
-std::string judge(const fs::path& scenario, const Trial& trial, const Expectations& expectations,
-                  const SuiteOptions& options) {
-  const std::string repeat = fmt::format("\nreproduce: {} run {}", program_name(), shell_word(scenario.native()));
-  if (!trial.found) return trial.failure + repeat;
+struct TrialJudgement {
+  std::string failure{};
+  std::string change{};
+  bool recordable = false;
+};
+
+TrialJudgement judge(const fs::path& scenario, const Trial& trial, const Expectations& expectations,
+                     const SuiteOptions& options) {
+  const auto command = [&](std::string_view label, std::string_view name) {
+    return fmt::format("\n{}: {} {} {}{}", label, program_name(), name, shell_word(scenario.native()),
+                       options.strict ? " --strict" : "");
+  };
+  const std::string repeat = command("reproduce", "run");
+  if (!trial.found) return {trial.failure + repeat};
+  const auto entry = expectations.find(scenario.filename());
+  const Expectation* wanted = entry == expectations.end() ? nullptr : &entry->second;
+  const std::optional<Expect> expect = load_expect(scenario);
+  const VerdictChange change(wanted, *trial.found, expect);
   if (!trial.unmet.empty())
-    return fmt::format("the scenario expects something else{}{}{}", trial.unmet, trial.failed_checks, repeat);
-  if (options.update) return {};
-  const std::string hint =
-      fmt::format("\nif this is intended: {} test --update {}", program_name(), shell_word(scenario.native()));
-  const auto expected = expectations.find(scenario.filename());
+    return {.failure = "the scenario expects something else" + trial.unmet + trial.failed_checks +
+                       command("reproduce", "test"),
+            .recordable = !wanted || (change.text().empty() && !change.is_unknown())};
+  const std::string regression = trial.failed_checks + change.how_to_accept() + repeat;
+  if (options.update) {
+    if (wanted && change.is_regression()) return {"not recorded: " + change.text() + regression};
+    std::string what = change.text();
+    if (!trial.found->failed.empty() && (!wanted || change.is_unknown()))
+      what = wanted ? "its failed checks are recorded for the first time" : "new, and recorded as failing";
+    return {.change = what.empty() ? "" : what + trial.failed_checks, .recordable = true};
+  }
+  const std::string hint = command("if this is intended", "test --update");
   // A new folder: what its scenarios expect of themselves is all that there is to be met.
-  if (expectations.empty() && load_expect(scenario)) return {};
-  if (expected == expectations.end())
-    return fmt::format("{} does not mention it{}{}", (scenario.parent_path() / kExpectedFile).string(), hint, repeat);
-  const Expectation& wanted = expected->second;
-  if (wanted.is_met_by(*trial.found, options.decisions)) return {};
-  const std::string parting = first_difference(scenario, wanted.fingerprint, options.against, options.time_limit);
-  const bool same = !wanted.decisions.empty() && wanted.is_met_by(*trial.found, true);
-  return fmt::format("the result is not the expected one{}\n  expected  {}\n  found     {}{}{}{}{}",
-                     same ? ": the fingerprint changed, but the decisions did not" : "", wanted.text(),
-                     trial.found->text(), trial.failed_checks, parting, hint, repeat);
+  if (expectations.empty() && expect)
+    return {change.is_regression() ? "a check fails, and `expect` does not say so" + regression : ""};
+  if (!wanted)
+    return {fmt::format("{} does not mention it{}{}{}", (scenario.parent_path() / kExpectedFile).string(),
+                        trial.failed_checks, hint, repeat)};
+  if (change.text().empty() && wanted->is_met_by(*trial.found, options.decisions)) return {};
+  const std::string parting = first_difference(scenario, wanted->fingerprint, options.against, options.time_limit);
+  std::string what = change.text();
+  if (what.empty() && !wanted->decisions.empty() && wanted->is_met_by(*trial.found, true))
+    what = "the fingerprint changed, but the decisions did not";
+  return {fmt::format("the result is not the expected one{}\n  expected  {}\n  found     {}{}{}{}{}",
+                      what.empty() ? "" : ": " + what, wanted->text(), trial.found->text(), trial.failed_checks,
+                      parting, change.is_regression() ? change.how_to_accept() : hint, repeat)};
 }
 
 /// Expectations of scenarios that are not there, which --update forgets.
@@ -90,18 +115,19 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
                                      const std::function<void(const SuiteCase&)>& report) {
   std::map<fs::path, Folder> folders = read_folders(selection, options.update);
   SuiteResult result;
-  const auto add = [&](TestCase test, const std::optional<Expectation>& found) {
-    result.cases.push_back({std::move(test), found});
+  const auto add = [&](TestCase test, const std::optional<Expectation>& found, std::string change = {}) {
+    result.cases.push_back({std::move(test), found, std::move(change)});
     report(result.cases.back());
   };
   const auto compare = [&](const fs::path& scenario, const Trial& trial) {
     Folder& folder = folders.at(scenario.parent_path());
-    if (trial.found) folder.found[scenario.filename()] = *trial.found;
+    const TrialJudgement judged = judge(scenario, trial, folder.expected, options);
+    if (trial.found && judged.recordable) folder.found[scenario.filename()] = *trial.found;
     add({.folder = scenario.parent_path().string(),
          .name = scenario.filename().string(),
          .wall_time_s = trial.wall_time_s,
-         .failure = judge(scenario, trial, folder.expected, options)},
-        trial.found);
+         .failure = judged.failure},
+        trial.found, judged.change);
   };
   if (!run_trials(selection.scenarios, options.strict, options.jobs, options.time_limit, compare)) return std::nullopt;
   if (options.update) {

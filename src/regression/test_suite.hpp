@@ -27,6 +27,7 @@ struct SuiteOptions {
 struct SuiteCase {
   TestCase test;
   std::optional<Expectation> found;  ///< nothing if the scenario gave no result
+  std::string change{};              ///< a new failure or a changed verdict that `update` has recorded
 };
 
 struct SuiteResult {

@@ -11,6 +11,7 @@
 #include "process/scratch.hpp"
 #include "regression/test_expect.hpp"
 #include "run/judged_run.hpp"
+#include "run/shown_verdict.hpp"
 
 namespace conclave {
 
@@ -33,15 +34,17 @@ std::string run_once(const fs::path& scenario, bool strict, Recording recording)
   if (!any_size) recording.trace = Recording::Trace::small;
   const SortedJson result = run_scenario(*loaded.scenario, recording);
   std::string failed_checks, problems;
-  for (const SortedJson& check : result.at("checks"))
-    if (check.at("verdict") == "fail")
-      failed_checks +=
-          fmt::format("\n  {}: {}", check.at("name").get<std::string>(), check.at("detail").get<std::string>());
+  std::map<std::string, CheckState> failed;
+  for (const ShownFailure& check : shown_failures(result.at("checks"))) {
+    failed.try_emplace(check.name, check.untested ? CheckState::vacuous : CheckState::violated);
+    failed_checks += fmt::format("\n  {}: {}", check.name, check.text);
+  }
   if (expect)
     for (const std::string& problem : unmet(*expect, result)) problems += "\n  " + problem;
   return json_line(SortedJson{{"verdict", result.at("verdict")},
                               {"fingerprint", result.at("fingerprint")},
                               {"decisions", result.at("decisions_fingerprint")},
+                              {"failed", failed},
                               {"failed_checks", failed_checks},
                               {"unmet", problems}});
 }
@@ -55,7 +58,8 @@ Trial read_trial(const JobResult& run, std::string_view which, Duration limit) {
     trial.failure = fmt::format("the run {} failed: {}", which, indented(run.crash, 2));
   } else {
     const SortedJson result = parse_json<SortedJson>(run.output);
-    trial.found = {result.at("verdict"), result.at("fingerprint"), result.at("decisions")};
+    trial.found = {result.at("verdict"), result.at("fingerprint"), result.at("decisions"),
+                   result.at("failed").get<std::map<std::string, CheckState>>()};
     trial.failed_checks = result.at("failed_checks");
     trial.unmet = result.at("unmet");
   }

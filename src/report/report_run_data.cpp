@@ -27,6 +27,7 @@
 #include "report/space_time_svg.hpp"
 #include "report/work_plots.hpp"
 #include "run/requirement.hpp"
+#include "run/shown_verdict.hpp"
 #include "scenario/yaml.hpp"
 #include "trace/parting.hpp"
 #include "trace/run_folder.hpp"
@@ -175,7 +176,8 @@ std::string sentence_of_pass(const Json& checks) {
 
 /// A check's message as the console shows it.
 std::string shown_detail(const Json& check) {
-  return with_singulars(check.value("reworded", check.at("detail").get<std::string>()));
+  return shown_verdict(check.at("name").get<std::string>(),
+                       check.value("reworded", check.at("detail").get<std::string>()));
 }
 
 /// The check with its subject in terms of the trace.

@@ -13,6 +13,7 @@
 #include "core/json.hpp"
 #include "report/columns.hpp"
 #include "report/report_page.hpp"
+#include "run/shown_verdict.hpp"
 #include "sweep/axis.hpp"
 #include "sweep/equal_points.hpp"
 #include "sweep/precision_tally.hpp"
@@ -75,7 +76,10 @@ class SweepTable {
  private:
   static Json result_of(const RunRecord& run) {
     Json checks = Json::array();
-    for (const FailedCheck& check : run.failed_checks) checks.push_back(Json::array({check.name, check.message()}));
+    for (const bool untested : {false, true})
+      for (const FailedCheck& check : run.failed_checks)
+        if (const ShownFailure shown = shown_stored_failure(check.name, check.message()); shown.untested == untested)
+          checks.push_back(Json::array({check.name + (untested ? " was not tested" : ""), shown.text}));
     const RunTopics topics(run);
     const auto listed = [](const std::vector<AdvisoryTopic>& all) {
       Json list = Json::array();

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/join_text.hpp"
+#include "run/shown_verdict.hpp"
 
 namespace conclave {
 
@@ -40,7 +41,10 @@ std::vector<AlikeChecks> alike_checks(const SummaryJson& checks) {
     return check;
   };
   std::vector<AlikeChecks> groups;
+  const auto is_vacuous = [](const SummaryJson& check) { return check.contains("vacuous"); };
+  const bool any_violated = !std::all_of(checks.begin(), checks.end(), is_vacuous);
   for (const SummaryJson& check : checks) {
+    if (any_violated && is_vacuous(check)) continue;
     auto group = std::ranges::find(groups, conclusion(check), [&](const auto& one) { return conclusion(*one.first); });
     if (group == groups.end()) group = groups.insert(group, {&check, {}});
     group->names.push_back(fmt::format("`{}`", check.at("name").get<std::string>()));
@@ -51,17 +55,19 @@ std::vector<AlikeChecks> alike_checks(const SummaryJson& checks) {
 void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vector<std::string>& lines) {
   const SummaryJson &check = *group.first, &faults = test.at("faults");
   if (check.at("result") == "undecided") return;
-  const std::string fail =
-      fmt::format("{} {}", join_text(group.names, ", "), group.names.size() > 1 ? "fail" : "fails");
+  const bool several = group.names.size() > 1;
+  const std::string fail = join_text(group.names, ", ") + (!check.contains("vacuous") ? (several ? " fail" : " fails")
+                                                           : several                  ? " have nothing to check"
+                                                                                      : " has nothing to check");
   if (faults.empty()) return lines.push_back(fmt::format("tested: {} without any fault; the scenario has none", fail));
-  const std::string runs = fmt::format("{} of at most {} repeated runs", test.at("runs").get<std::uint64_t>(),
-                                       test.at("runs_most").get<std::uint64_t>());
   const SummaryJson& fault_free = check.at("without_faults");
   if (check.at("result") == "fails_without_faults")
-    return lines.push_back(fmt::format("tested: {} without any fault too ({}): {}", fail, runs,
-                                       fault_free.value("reworded", fault_free.at("detail").get<std::string>())));
-  lines.push_back(fmt::format("tested: {} only with faults{} ({})", fail,
-                              fault_free.at("verdict") == "pass" ? "" : "; without them nothing is checked", runs));
+    return lines.push_back(
+        fmt::format("tested: {} without any fault too: {}", fail,
+                    shown_verdict(check.at("name").get<std::string>(),
+                                  fault_free.value("reworded", fault_free.at("detail").get<std::string>()))));
+  lines.push_back(fmt::format("tested: {} only with faults{}", fail,
+                              fault_free.at("verdict") == "pass" ? "" : "; without them nothing is checked"));
   const auto add = [&](const char* role) {
     if (!check.at(role).empty()) lines.push_back(fmt::format("{}: {}", role, faults_in_words(check.at(role), faults)));
   };

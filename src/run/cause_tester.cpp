@@ -41,6 +41,7 @@ CauseJson test_failed_check(const CauseJson& failed, std::size_t faults, std::ui
     return run ? std::optional(run->checks.at(position) >= state) : std::nullopt;
   });
   CauseJson check{{"name", failed.at("name")}, {"result", "undecided"}};
+  if (state == CheckState::vacuous) check["vacuous"] = true;
   if (!roles.fails_without_faults) return check;
   const RepeatedRun& fault_free = *runs.with({});
   check["result"] = *roles.fails_without_faults ? "fails_without_faults" : "needs_faults";
@@ -91,8 +92,10 @@ CauseJson failed_checks_of(const Report& report) {
 
 CauseJson fault_free_result(const CauseJson& failed) {
   CauseJson result{{"status", "tested"}, {"runs", 0}};
-  for (const CauseJson& check : failed)
+  for (const CauseJson& check : failed) {
     result["checks"].push_back({{"name", check.at("name")}, {"result", "fails_without_faults"}});
+    if (check.at("state").get<CheckState>() == CheckState::vacuous) result["checks"].back()["vacuous"] = true;
+  }
   return result;
 }
 

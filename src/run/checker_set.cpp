@@ -57,7 +57,7 @@ std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end) {
     verdict.holds = result.vacuity != Vacuity::failed;
     if (!scenario_ || verdict.detail.starts_with("nothing")) continue;
     for (std::string* text : {&verdict.detail, &verdict.reworded})
-      if (!text->empty()) text->insert(0, "nothing was judged: ");
+      if (!text->empty()) text->insert(0, kVacuousPrefix);
   }
   return results;
 }

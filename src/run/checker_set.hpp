@@ -22,6 +22,8 @@ enum class Vacuity {
   family_absent,  ///< no agent runs a protocol of the checker's family; worth a warning
 };
 
+inline constexpr std::string_view kVacuousPrefix = "nothing was judged: ";
+
 struct CheckResult {
   std::string name;
   Verdict verdict;

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <span>
 #include <string_view>
 
 #include "core/diagnostics.hpp"
@@ -10,6 +12,7 @@
 #include "core/meaning.hpp"
 #include "core/moment.hpp"
 #include "core/record.hpp"
+#include "core/units.hpp"
 
 namespace conclave {
 
@@ -115,34 +118,74 @@ void FaultCoverage::observe(const Event& event) {
   }
 }
 
+std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResult& result) const {
+  const auto has_triggered = [&](const ListedFault& fault, std::size_t i) -> bool {
+    if (fault.type == ListedFault::Type::outage) return fault.window.from <= result.end.at;
+    if (fault.type == ListedFault::Type::link) return result.links_struck.at(i);
+    return struck_.at(i) == kTriggered ||
+           (struck_[i] == kArmed && result.last_event >= scenario_.faults[i].behaviour.window.from);
+  };
+  std::vector<WholeFault> wholes;
+  std::map<ListedFault::Type, std::size_t> counts;
+  auto next_name = scenario_.fault_wholes.begin();
+  for (ListedFault& fault : list_faults(scenario_.resolved)) {
+    const std::size_t position = counts[fault.type]++;
+    const bool triggered = has_triggered(fault, position);
+    const std::string name = next_name == scenario_.fault_wholes.end() ? "" : *next_name++;
+    const auto known = name.empty() ? wholes.end() : std::ranges::find(wholes, name, &WholeFault::name);
+    if (known == wholes.end())
+      wholes.push_back({std::move(fault), position, name, triggered});
+    else
+      known->triggered = known->triggered || triggered;
+  }
+  return wholes;
+}
+
+Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult& result) const {
+  const BehaviourFault& fault = scenario_.faults[whole.position];
+  std::vector<std::string> kinds;
+  if (const Value* named = fault.behaviour.options.find("kinds"))
+    for (const Value& kind : named->items) kinds.push_back(kind.text);
+  std::string why = reason(kinds, result.metrics.sent_by_kind.by_name(),
+                           kinds.empty() ? "nothing that it applies to happened while it was active"
+                                         : "no such message was sent by these agents while it was active");
+  const auto earlier = std::span(scenario_.faults).first(whole.position);
+  if (fault.leader_only && !result.leaders_found.at(std::ranges::count_if(earlier, &BehaviourFault::leader_only)))
+    why = "there was no leader at " + rounded(fault.behaviour.window.from - kStartOfRun);
+  const std::string& selection = whole.name.empty() ? fault.written : whole.name;
+  return {kIdleBehaviour,
+          fmt::format("`behaviour: {}` of {} never triggered: {}", fault.behaviour.name, selection, why),
+          {{"behaviour", fault.behaviour.name}, {"selection", selection}}};
+}
+
+Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult& result) const {
+  const LinkFault& fault = scenario_.link_faults[whole.position];
+  std::vector<std::string> kinds;
+  kinds.reserve(fault.kinds.size());
+  for (const RecordType* kind : fault.kinds) kinds.emplace_back(kind->name);
+  return {
+      kIdleLinkFault,
+      fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
+                  fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
+                  reason(kinds, result.metrics.sent_by_kind.by_name(), "it selected no message while it was active")),
+      {{"link", fault.rule.name}, {"line", fault.line}}};
+}
+
 std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {
-  const SentKinds sent = result.metrics.sent_by_kind.by_name();
-  std::vector<Advisory> all;
-  for (std::size_t i = 0; i < struck_.size(); i++) {
-    const BehaviourFault& fault = scenario_.faults[i];
-    if (struck_[i] == kTriggered || (struck_[i] == kArmed && result.last_event >= fault.behaviour.window.from))
-      continue;
-    std::vector<std::string> kinds;
-    if (const Value* named = fault.behaviour.options.find("kinds"))
-      for (const Value& kind : named->items) kinds.push_back(kind.text);
-    all.push_back({"idle_behaviour",
-                   fmt::format("`behaviour: {}` of {} never triggered: {}", fault.behaviour.name, fault.written,
-                               reason(kinds, sent,
-                                      kinds.empty() ? "nothing that it applies to happened while it was active"
-                                                    : "no such message was sent by these agents while it was active")),
-                   {{"behaviour", fault.behaviour.name}, {"selection", fault.written}}});
+  std::vector<Advisory> behaviours, links;
+  for (const WholeFault& whole : whole_faults(result)) {
+    if (whole.triggered) continue;
+    if (whole.first.type == ListedFault::Type::behaviour) behaviours.push_back(idle_behaviour(whole, result));
+    if (whole.first.type == ListedFault::Type::link) links.push_back(idle_link_fault(whole, result));
   }
-  for (std::size_t i = 0; i < scenario_.link_faults.size(); i++) {
-    if (result.links_struck[i]) continue;
-    const LinkFault& fault = scenario_.link_faults[i];
-    std::vector<std::string> kinds;
-    for (const RecordType* kind : fault.kinds) kinds.emplace_back(kind->name);
-    all.push_back({kIdleLinkFault,
-                   fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
-                               fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
-                               reason(kinds, sent, "it selected no message while it was active")),
-                   {{"link", fault.rule.name}, {"line", fault.line}}});
-  }
+  behaviours.insert(behaviours.end(), links.begin(), links.end());
+  return behaviours;
+}
+
+std::vector<std::string> FaultCoverage::injected(const RunResult& result) const {
+  std::vector<std::string> all;
+  for (const auto& [first, position, name, triggered] : whole_faults(result))
+    if (triggered) all.push_back((name.empty() ? first.what : fmt::format("{} of {}", first.name, name)) + first.when);
   return all;
 }
 

@@ -24,6 +24,7 @@
 #include "run/cost_notes.hpp"
 #include "run/fault_coverage.hpp"
 #include "run/fault_log.hpp"
+#include "run/idle_declarations.hpp"
 #include "run/long_timers.hpp"
 #include "run/settled_end.hpp"
 #include "run/streamed_run.hpp"
@@ -155,21 +156,6 @@ bool has_work_settled(const Scenario& scenario, const NamedOutcomes& outcomes, c
          std::ranges::none_of(counts, [](const WorkCount& count) { return count.open() > 0; });
 }
 
-/// A liveness check counts the time after an early end as silence, although a later event might have satisfied it.
-void add_early_end_note(Report& report) {
-  const auto missed = [](const CheckResult& check) {
-    const PropertyKind property = traits_of(CheckerKind::kName, check.name).checker.property;
-    return !check.verdict.holds && property == PropertyKind::liveness && check.verdict.kind != kLateWork &&
-           check.verdict.kind != kFailedWork;
-  };
-  if (report.result.settled_at == kNever || std::ranges::none_of(report.checks, missed)) return;
-  report.notes.push_back({"stopped_early",
-                          fmt::format("the run ended at {}, because all work had settled; `stop_early: false` shows "
-                                      "whether a later event satisfies the failed check",
-                                      rounded(report.result.settled_at - kStartOfRun)),
-                          {{"time_ns", report.result.settled_at}}});
-}
-
 /// Gives the sink the object of outcome.json.
 void write_outcomes(const NamedOutcomes& outcomes, const RunEnd& end, JsonSink& sink) {
   sink.begin_object();
@@ -235,11 +221,13 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
     options.observers.push_back(&disks.emplace());
 
   SettledEnd settled(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); });
-  if (scenario.stop_early || finds_settled_point) {
+  IdleDeclarations idle(scenario);
+  for (const auto& [name, outcome] : outcomes) idle.add(OutcomeKind::kName, name);
+  if (scenario.stop_early ? !idle.refused() : finds_settled_point && idle.all_idle()) {
     for (const auto& [name, outcome] : outcomes) settled.consult(*outcome);
     options.observers.push_back(&settled);
     options.end_rule = &settled;
-    options.end_rule_ends = scenario.stop_early;
+    options.end_rule_ends = scenario.stop_early && idle.all_idle();
   }
 
   const std::uint64_t signed_before = ed25519_signatures_made();
@@ -247,15 +235,16 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   const RunEnd& end = report.result.end;
   report.detail = detail;
   report.warnings = strikes.missed(report.result);
+  report.injected_faults = strikes.injected(report.result);
   report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
   report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
   for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
     report.notes.insert(report.notes.end(), notes->begin(), notes->end());
   add_advisories(strikes.unknown_phases(), report);
+  report.checks = checkers.conclude(end);  // first, because users' checkers can cause warnings
   for (const auto& source : sources)
     add_advisories(with_bare_texts(source->advisories(facts), source->warnings(facts), source->notes(facts)), report);
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
-  report.checks = checkers.conclude(end);
   add_absent_families(report);
   add_checker_warnings(checkers, report);
   add_outcomes(outcomes, files.outcome, report);
@@ -269,7 +258,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   if (files.work_table) write_work_table(ledger, roster, *files.work_table);
   summarise_work(ledger, observed, faults, report);
   add_long_timers(run, ledger, report);
-  add_early_end_note(report);
+  if (auto note = idle.note(report.result, settled.last_event())) report.notes.push_back(*note);
   if (scenario.strict) report.checks.push_back(strict_check(report));
   return report;
 }

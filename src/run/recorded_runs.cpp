@@ -12,6 +12,8 @@
 #include "process/jobs.hpp"
 #include "run/given_scenario.hpp"
 #include "run/judged_run.hpp"
+#include "run/stored_scenario.hpp"
+#include "scenario/input_files.hpp"
 #include "trace/trace_writer.hpp"
 
 namespace conclave {
@@ -34,15 +36,14 @@ bool lacks_trace(const fs::path& folder) {
 }
 
 /// Throws std::runtime_error with what `conclave run` would say. Reports plot the lists, so these are long.
-Scenario load_for_report(const fs::path& file, const Overrides& overrides) {
-  Loaded loaded = load_scenario(file, overrides);
+Scenario for_report(Loaded loaded) {
   if (!loaded.scenario) throw std::runtime_error(loaded.errors);
   loaded.scenario->results.lists = ListLength::extended;
   return std::move(*loaded.scenario);
 }
 
 void record_source(const RunSource& source, const fs::path& folder, const std::optional<CauseBudget>& causes) {
-  const Scenario scenario = load_for_report(source.path, source.overrides);
+  const Scenario scenario = for_report(load_scenario(source.path, source.overrides));
   Recording recording{folder, Recording::Trace::compressed};
   std::optional<CauseTester> tester;
   if (causes) {
@@ -52,12 +53,17 @@ void record_source(const RunSource& source, const fs::path& folder, const std::o
   run_scenario(scenario, recording);
 }
 
+enum class RepeatedWith : std::uint8_t { copies, originals };
+
 /// The new folder gets the verdict of the original, which has the tested causes. Throws std::runtime_error.
-void repeat_run(const fs::path& original, const fs::path& folder) {
+void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs) {
   const nlohmann::json stored = stored_verdict(original);
   if (stored.value("verdict", "") == "interrupted")
     throw std::runtime_error("it was interrupted\n      = run its scenario again with `--trace`");
-  Scenario scenario = load_for_report(original / "scenario.yaml", {});
+  const fs::path file = original / "scenario.yaml";
+  std::string text = *read_input(file, InputKind::yaml).text;
+  if (inputs == RepeatedWith::originals) text = with_original_inputs(text, input_copies_in(stored));
+  Scenario scenario = for_report(load_scenario_text(text, file, {}));
   if (has_external_programs(scenario))
     throw std::runtime_error("it has external programs\n      = run its scenario again with `--trace`");
   scenario.name = fs::path(stored.value("scenario", scenario.name)).stem().string();
@@ -70,6 +76,18 @@ void repeat_run(const fs::path& original, const fs::path& folder) {
                     "changed; run its scenario again with `--trace`",
                     fingerprint, expected, stored.value("version", "unknown")));
   fs::copy_file(original / kVerdictFile, folder / kVerdictFile, fs::copy_options::overwrite_existing);
+}
+
+/// Python code can read files that a run does not see, as a compiled library does. The copies then lack them.
+bool repeats_with_originals(const fs::path& original, const fs::path& folder, const JobOptions& options) {
+  if (input_copies_in(stored_verdict(original)).empty()) return false;
+  const auto job = [&](std::size_t) {
+    repeat_run(original, folder, RepeatedWith::originals);
+    return std::string();
+  };
+  bool repeated = false;
+  run_jobs(1, options, job, [&](JobResult&& run) { repeated = !run.timed_out && run.crash.empty(); });
+  return repeated;
 }
 
 }  // namespace
@@ -99,19 +117,26 @@ std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const
   const auto job = [&](std::size_t number) {
     const RunSource& source = sources[to_run[number]];
     const fs::path& folder = folders[to_run[number]];
-    source.is_folder() ? repeat_run(source.path, folder) : record_source(source, folder, causes);
+    source.is_folder() ? repeat_run(source.path, folder, RepeatedWith::copies) : record_source(source, folder, causes);
     return std::string();
   };
   const JobOptions options{static_cast<unsigned>(sources.size()), time_limit + (causes ? causes->time : Duration()),
                            OnInterrupt::ignore};
+  std::vector<JobResult> failed;
   run_jobs(to_run.size(), options, job, [&](JobResult&& run) {
-    const RunSource& source = sources[to_run[run.tag]];
-    const std::string file = source.path.string();
-    if (run.timed_out) throw UserError(fmt::format("the run of {} takes longer than {}", file, rounded(time_limit)));
-    if (run.crash.empty()) return;
-    throw UserError(
-        fmt::format("the run of {} {}: {}", file, source.is_folder() ? "cannot be repeated" : "failed", run.crash));
+    if (run.timed_out || !run.crash.empty()) failed.push_back(std::move(run));
   });
+  for (const JobResult& run : failed) {
+    const RunSource& source = sources[to_run[run.tag]];
+    const auto problem = [&](std::string_view what) {
+      return run.timed_out
+                 ? fmt::format("the run of {} takes longer than {}", source.path.string(), rounded(time_limit))
+                 : fmt::format("the run of {} {}: {}", source.path.string(), what, run.crash);
+    };
+    if (!source.is_folder()) throw UserError(problem("failed"));
+    if (run.timed_out || !repeats_with_originals(source.path, folders[to_run[run.tag]], options))
+      throw UnrepeatableRun(problem("cannot be repeated"));
+  }
   return folders;
 }
 

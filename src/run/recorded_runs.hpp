@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/time.hpp"
+#include "core/user_error.hpp"
 #include "run/cause_tester.hpp"
 #include "scenario/load.hpp"
 
@@ -18,12 +19,17 @@ struct RunSource {
   bool is_folder() const;
 };
 
+/// The run of a folder without a trace does not give the same events again.
+struct UnrepeatableRun : UserError {
+  using UserError::UserError;
+};
+
 /// True if the folder's run has ended, and its trace was not kept because it was large.
 bool has_omitted_trace(const std::filesystem::path& folder);
 
 /// A folder with a trace for each source. Scenarios run in parallel into subfolders of `scratch`, and with a budget the
 /// causes of their failures are tested. The run of a folder without a trace is repeated there too, and must have the
-/// same fingerprint. Throws UserError.
+/// same fingerprint. Throws UnrepeatableRun or another UserError.
 std::vector<std::filesystem::path> recorded_runs(const std::vector<RunSource>& sources,
                                                  const std::filesystem::path& scratch, Duration time_limit,
                                                  const std::optional<CauseBudget>& causes = std::nullopt);

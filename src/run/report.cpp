@@ -8,10 +8,10 @@
 #include "core/json.hpp"
 #include "core/units.hpp"
 #include "run/advisory_json.hpp"
+#include "run/stored_scenario.hpp"
 #include "run/streamed_run.hpp"
 #include "run/work_summary.hpp"
 #include "scenario/python_files.hpp"
-#include "scenario/yaml.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -97,6 +97,7 @@ Json verdict_value(const Report& report) {
   for (const ColumnReading& read : report.scenario.columns_read)
     out["columns_read"].push_back(
         {{"file", read.file}, {"column", read.column}, {"as", read.read_as}, {"unit", read.unit}});
+  if (!report.input_copies.empty()) out[kInputCopies] = input_copies_value(report.input_copies);
   if (report.result.settled_at != kNever) out["settled_at_ns"] = nanoseconds(report.result.settled_at);
   if (report.result.trace_omitted) out["trace_omitted"] = true;
   if (!report.cause_test.is_null()) out["cause_test"] = report.cause_test;
@@ -165,7 +166,11 @@ void write_results(Report& report, const Value& resolved, const RunFolder& folde
 }
 
 void write_results_but_outcome(Report& report, const Value& resolved, const RunFolder& folder) {
-  const std::string scenario = write_yaml(resolved);
+  const StoredScenario stored(report.scenario, resolved);
+  stored.write_copies(folder.path());
+  report.input_copies = stored.copies();
+  report.notes.insert(report.notes.end(), stored.notes().begin(), stored.notes().end());
+  const std::string& scenario = stored.text();
   write_file(folder.path() / "scenario.yaml", scenario);
   report.scenario_hash = scenario_hash(scenario + "\n");
   write_file(folder.path() / "metrics.json", json_line(metrics_value(report)));

@@ -13,6 +13,7 @@
 #include "run/checker_set.hpp"
 #include "run/disk_use.hpp"
 #include "scenario/scenario.hpp"
+#include "trace/input_copy.hpp"
 #include "trace/run_folder.hpp"
 
 namespace conclave {
@@ -43,6 +44,8 @@ struct Report {
   std::vector<Advisory> notes{};            ///< advice that does not make the result misleading
   std::vector<std::string> fault_causes{};  ///< those of `causes` that only say when agents were faulty
   nlohmann::ordered_json cause_test{};      ///< of a failed run, see run/cause_tester.hpp; else null
+  std::vector<std::string> injected_faults{};  ///< those that triggered, in words
+  std::vector<InputCopy> input_copies{};       ///< set by write_results()
 
   bool passed() const;
   /// "pass", "fail" or "interrupted".

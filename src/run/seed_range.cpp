@@ -5,6 +5,7 @@
 
 #include "core/json.hpp"
 #include "process/jobs.hpp"
+#include "run/advisory_json.hpp"
 #include "run/judged_run.hpp"
 #include "run/pooled_runs.hpp"
 #include "trace/result_path.hpp"
@@ -23,10 +24,13 @@ std::string numbers_of_run(const Scenario& scenario) {
   for (const std::string& path : number_paths(results)) numbers[path] = *find_number(results, path);
   for (const auto& check : results.at("checks")) {
     if (check.at("verdict") != "fail") continue;
-    failed.push_back({{"name", check.at("name")}, {"detail", check.at("detail")}});
+    failed.push_back({{"name", check.at("name")}, {"detail", check.at("detail")}, {"kind", check.at("kind")}});
     if (check.contains("reworded")) failed.back()["reworded"] = check.at("reworded").get<std::string>();
   }
-  return json_line({{"failed", failed}, {"numbers", numbers}});
+  Json warnings = Json::object();
+  for (const AdvisoryTopic& topic : advisory_topics(results.at("warnings"), results.at("advisories")))
+    warnings[topic.key] = {{"kind", topic.kind}, {"warning", topic.text}};
+  return json_line({{"failed", failed}, {"numbers", numbers}, {"warnings", warnings}});
 }
 
 }  // namespace
@@ -60,6 +64,7 @@ SeedResults run_seed_range(const GivenScenario& given, const Overrides& first, s
     return numbers_of_run(*loaded.scenario);
   };
   run_in_pool(count, jobs, pooled_runs(job, kNoTimeLimit), [&](JobResult&& run) {
+    if (run.crash.empty() && run.output.empty()) run.crash = "it ended without a result";
     Json result = run.crash.empty() ? parse_json<Json>(run.output)
                                     : Json{{"failed", {{{"name", "crash"}, {"detail", run.crash}}}}};
     if (!result["failed"].empty()) results.failed.insert(run.tag);

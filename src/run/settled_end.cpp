@@ -5,7 +5,6 @@
 
 #include "core/fault_traits.hpp"
 #include "core/offers.hpp"
-#include "scenario/python_files.hpp"
 
 namespace conclave {
 
@@ -60,15 +59,8 @@ SettledEnd::SettledEnd(const Scenario& scenario, const RunFacts& facts, const Ch
   for (const Group& group : facts.roster.groups())
     if (const OfferedLoad* load = offered_load(estimate_, group.agents))
       first_look_ = std::max(first_look_, load->last_offer());
-  if (has_external_programs(scenario)) first_look_ = kNever;
   if (!estimate_.perfect_clocks()) first_look_ = kNever;  // their errors can grow for ever
-  for (std::size_t i = 0; i < scenario.checks.size(); i++) {
-    consult(checkers[i]);
-    // A checker that declares no property may need any amount of time.
-    const std::string& name = scenario.checks[i].name;
-    if (name != kExceptionCheck && traits_of(CheckerKind::kName, name).checker.property == PropertyKind::undeclared)
-      first_look_ = kNever;
-  }
+  for (std::size_t i = 0; i < scenario.checks.size(); i++) consult(checkers[i]);
 }
 
 void SettledEnd::consult(const Observer& observer) {

@@ -1,4 +1,5 @@
-// The rule of `stop_early`. Some protocols send heartbeats for ever, and the run ends when they are all that is left:
+// The rule of `stop_early`, for runs whose components have all declared that they are idle when silent
+// (run/idle_declarations.hpp). It finds the time from which the run is silent:
 //
 //   - The workloads have offered everything, there was some work, and none of it is open.
 //   - Every fault is over. One without an end never is, except a crash or a host outage that has happened.
@@ -48,6 +49,8 @@ class SettledEnd final : public Observer, public EndRule {
   void observe(const Event& event) override;
   Time first_look() const override { return first_look_; }
   std::optional<Time> look(Time now, const PendingInputs& pending) override;
+  /// The time of the last emitted event or host outage so far.
+  Time last_event() const { return last_event_; }
 
  private:
   /// What the looks have seen since the last event.

@@ -206,6 +206,12 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
   const bool violation = std::any_of(report.checks.begin(), report.checks.end(), violated);
   if (!incomplete && !violation) return;
 
+  const auto late = [](const CheckResult& check) {
+    return !check.verdict.holds && traits_of(CheckerKind::kName, check.name).checker.property == PropertyKind::liveness;
+  };
+  if (open || std::ranges::any_of(report.checks, late))
+    for (const Outcome* outcome : outcomes)
+      for (std::string& cause : outcome->delay_causes(end)) report.causes.push_back(std::move(cause));
   for (const Outcome* outcome : outcomes)
     for (std::string& cause : outcome->causes(end)) report.causes.push_back(std::move(cause));
   report.fault_causes = faults.causes(end.at);

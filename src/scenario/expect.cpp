@@ -13,23 +13,6 @@ namespace conclave {
 
 namespace {
 
-constexpr std::string_view kValueForm =
-    "expected a value, a range such as `1ms..2ms`, or `{ value: 1450, tolerance: 2% }`";
-
-/// `{ value: 1450, tolerance: 2% }`
-struct Tolerant {
-  std::string value;
-  Probability tolerance;
-};
-
-const ParamTable& tolerant_params() {
-  static const auto table =
-      Params<Tolerant>()
-          .require("value", &Tolerant::value, "expected value")
-          .require("tolerance", &Tolerant::tolerance, "largest relative deviation from the value");
-  return table;
-}
-
 struct CheckTerms {
   ExpectedVerdict verdict = ExpectedVerdict::pass;
   std::string says;
@@ -52,36 +35,12 @@ void read_check(const Value::Entry& entry, Expect& expect, Diagnostics& diagnost
   expect.checks.push_back({entry.key, terms.verdict == ExpectedVerdict::pass, terms.says});
 }
 
-void read_value(const Value::Entry& entry, Expect& expect, Diagnostics& diagnostics) {
-  ExpectedValue value{.path = entry.key};
-  if (entry.value.is_map()) {
-    const std::size_t errors = diagnostics.count();
-    Tolerant terms;
-    tolerant_params().read(entry.value, &terms, diagnostics);
-    if (diagnostics.count() != errors) return;
-    const auto middle = parse_quantity(terms.value);
-    if (!middle) return diagnostics.error(entry.value.at, "a tolerance needs a numeric value", std::string(kValueForm));
-    const double width = middle->number() * terms.tolerance.value();
-    value.low = middle->number() - width, value.high = middle->number() + width;
-    value.written = fmt::format("{} within {}", terms.value, text(terms.tolerance));
-  } else if (entry.value.is_scalar()) {
-    value.written = entry.value.text;
-    const auto number = entry.value.quoted ? std::nullopt : parse_quantity(entry.value.text);
-    const auto range = entry.value.quoted ? std::nullopt : parse_range(entry.value.text);
-    if (number) value.low = value.high = number->number();
-    if (range) value.low = range->low.number(), value.high = range->high.number();
-    if (!number && !range) value.text = entry.value.text;
-  } else {
-    return diagnostics.error(entry.value.at, fmt::format("found {}", entry.value.describe()), std::string(kValueForm));
-  }
-  expect.values.push_back(std::move(value));
-}
-
 Expect read_expect(const ExpectSection& section, Diagnostics& diagnostics) {
-  Expect expect{.because = section.because};
+  Expect expect{.because = section.because, .warnings = section.warnings};
   if (section.verdict) expect.passes = *section.verdict == ExpectedVerdict::pass;
   for (const Value::Entry& entry : section.checks.written.entries) read_check(entry, expect, diagnostics);
-  for (const Value::Entry& entry : section.values.written.entries) read_value(entry, expect, diagnostics);
+  for (const Value::Entry& entry : section.values.written.entries)
+    expect.values.push_back(read_expected_value(entry, diagnostics));
   return expect;
 }
 
@@ -97,8 +56,9 @@ const ParamTable& ExpectSection::params() {
                "expected verdicts: `NAME: pass`, `NAME: fail`, or `NAME: { verdict: fail, says: TEXT }`, where the "
                "checker's message must contain TEXT")
           .add("values", &ExpectSection::values,
-               "expected results as `PATH: VALUE`, where VALUE is a number, a quantity, a text, a range such as "
-               "`1ms..2ms`, or `{ value: 1450, tolerance: 2% }`")
+               "expected results as `PATH: VALUE`, where VALUE is a number, a quantity, a text, a bound such as "
+               "`\"< 3s\"`, a range such as `1ms..2ms` or `10..`, or `{ value: 1450, tolerance: 2% }`")
+          .add("warnings", &ExpectSection::warnings, "the kinds of all warnings of the run; `[]` expects none")
           .add("lost_from", &ExpectSection::lost_from,
                "point of no return of a failing run; `conclave explore` writes it, and reports show the events at that "
                "time")
@@ -108,6 +68,10 @@ const ParamTable& ExpectSection::params() {
                "what each fault of a failing run does and causes; `conclave explore` and `conclave shrink` write it, "
                "and reports show it");
   return table;
+}
+
+bool Expect::names_failure_of(const std::string& check) const {
+  return std::ranges::any_of(checks, [&](const ExpectedCheck& each) { return each.name == check && !each.holds; });
 }
 
 void check_expect(Draft& draft) {
@@ -125,6 +89,9 @@ void check_expect(Draft& draft) {
                             fmt::format("`{}` is not among the checks of this scenario", check.name),
                             suggestion(check.name, names));
   }
+  if (fails && expect.passes == true)
+    draft.diagnostics.error(place_of(written, "verdict"), "`pass` can never match, because a check is expected to fail",
+                            "expected `fail`");
   if (fails && expect.because.empty())
     draft.diagnostics.error(written.at, "an expected failure needs a reason",
                             "add one, such as `because: no quorum is left`");
@@ -135,8 +102,13 @@ std::optional<Expect> load_expect(const std::filesystem::path& file) {
   const std::string text{std::istreambuf_iterator<char>(stream), {}};
   Diagnostics diagnostics;
   const std::optional<Value> document = read_document(text, file, diagnostics);
-  const Value* written = document && document->is_map() ? document->find("expect") : nullptr;
+  return document && document->is_map() ? expect_in(*document) : std::nullopt;
+}
+
+std::optional<Expect> expect_in(const Value& document) {
+  const Value* written = document.find("expect");
   if (!written) return std::nullopt;
+  Diagnostics diagnostics;
   ExpectSection section;
   ExpectSection::params().read(*written, &section, diagnostics);
   return read_expect(section, diagnostics);

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "core/quantity.hpp"
 #include "core/value.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/expected_value.hpp"
 
 namespace conclave {
 
@@ -20,20 +20,14 @@ struct ExpectedCheck {
   std::string says;  ///< a part of its words; empty for any
 };
 
-/// What a value of the results must be (trace/result_path.hpp): within the two ends, or this text.
-struct ExpectedValue {
-  std::string path;
-  double low = 0;
-  double high = 0;
-  std::optional<std::string> text;
-  std::string written;  ///< for people
-};
-
 struct Expect {
   std::optional<bool> passes;
   std::string because;  ///< why a check fails that must
   std::vector<ExpectedCheck> checks;
   std::vector<ExpectedValue> values;
+  std::optional<std::vector<std::string>> warnings;  ///< their kinds
+
+  bool names_failure_of(const std::string& check) const;
 };
 
 /// Judges the section as it is written. Requires the scenario's checks.
@@ -41,5 +35,7 @@ void check_expect(Draft& draft);
 
 /// The section of a valid scenario; nothing if it has none.
 std::optional<Expect> load_expect(const std::filesystem::path& file);
+/// The same from its document.
+std::optional<Expect> expect_in(const Value& document);
 
 }  // namespace conclave

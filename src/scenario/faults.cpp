@@ -220,7 +220,7 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
     return;
   }
   Value keys, options;
-  split(entry, {"behaviour", "agents"}, keys, options);
+  split(entry, FaultSection::params().names(), keys, options);
   const std::size_t errors_before = draft.diagnostics.count();
   FaultSection section;
   FaultSection::params().read(keys, &section, draft.diagnostics);
@@ -283,11 +283,19 @@ bool stays_honest(const BehaviourCatalog::Chosen& behaviour, const Group& group)
 void read_faults(Draft& draft) {
   Claims claims;
   Value all_resolved = Value::list();
-  for (const Value& written : draft.section.faults.written.items) {
+  for (std::size_t position = 0; position < draft.section.faults.written.items.size(); position++) {
+    const Value& written = draft.section.faults.written.items[position];
     std::optional<Value> fault = with_stake_selections(with_declared_period(written, draft.diagnostics), draft);
     if (fault) fault = with_isolated_leader(*fault, draft);
     if (!fault) continue;
-    for (const Value& entry : spread_over_leaders(*fault, draft)) read_fault(entry, claims, draft, all_resolved);
+    for (const Value& entry : spread_over_leaders(*fault, position, draft))
+      read_fault(entry, claims, draft, all_resolved);
+  }
+  draft.scenario.fault_wholes.clear();
+  for (Value& entry : all_resolved.items) {
+    const Value* whole = entry.find(kPartOfKey);
+    draft.scenario.fault_wholes.push_back(whole ? whole->text : "");
+    std::erase_if(entry.entries, [](const Value::Entry& key) { return key.key == kPartOfKey; });
   }
   draft.section.faults.written = std::move(all_resolved);
 }

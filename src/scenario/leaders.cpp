@@ -19,6 +19,7 @@ namespace {
 
 /// Views, times slots where leaders go by both, that one entry may name.
 constexpr std::uint64_t kMomentsMax = 10'000;
+constexpr std::uint64_t kViewsSampled = 16;
 
 /// `replica[leader]`: whoever leads the view that a message is of, or the one after it. Where leaders are elected, they
 /// are known by their proposals.
@@ -57,13 +58,13 @@ std::optional<Numbers> enumerated(const NumberRanges& numbers) {
 }
 
 /// Which agents play the parts, in the order in which the entry names them.
-using Cast = std::vector<std::string>;
+using Cast = std::vector<std::vector<AgentId>>;
 
 class Spreading {
  public:
   Spreading(const Value& entry, Draft& draft) : entry_(entry), draft_(draft) {}
 
-  std::vector<Value> entries() {
+  std::vector<Value> entries(std::size_t position) {
     bool any = false, known = true;
     each_scalar(entry_, [&](const Value& scalar) {
       const std::optional<Part> part = part_in(scalar.text);
@@ -82,20 +83,24 @@ class Spreading {
     std::vector<std::pair<Cast, std::uint64_t>> order;  // as they appear
     std::map<std::pair<Cast, std::uint64_t>, NumberRanges> led;
     for (const std::uint64_t slot : *slots)
-      for (const std::uint64_t view : *views) {
-        std::pair cast(cast_of(view, slot), slot);
-        NumberRanges& ranges = led[cast];
-        if (ranges.ranges.empty()) order.push_back(cast);
-        if (!ranges.ranges.empty() && ranges.ranges.back().last + 1 == view) {
-          ranges.ranges.back().last = view;
-        } else {
-          ranges.ranges.push_back({view, view});
+      for (const std::uint64_t view : *views)
+        for (Cast& agents : casts_of(view, slot)) {
+          std::pair cast(std::move(agents), slot);
+          NumberRanges& ranges = led[cast];
+          if (ranges.ranges.empty()) order.push_back(cast);
+          if (!ranges.ranges.empty() && ranges.ranges.back().last + 1 == view) {
+            ranges.ranges.back().last = view;
+          } else {
+            ranges.ranges.push_back({view, view});
+          }
         }
-      }
     std::vector<Value> all;
     all.reserve(order.size());
     for (const auto& cast : order)
       all.push_back(with(cast.first, led.at(cast), by_slot ? std::optional(cast.second) : std::nullopt));
+    if (all.size() > 1 && !entry_.find(kPartOfKey))
+      for (Value& each : all)
+        each.set(std::string(kPartOfKey), Value::scalar(name_of_whole(position), true, entry_.at));
     return all;
   }
 
@@ -174,21 +179,53 @@ class Spreading {
                     entry_.find("behaviour") ? "; or leave out `when` and give a time, such as `at: 2s`" : ""));
   }
 
-  Cast cast_of(std::uint64_t view, std::uint64_t slot) const {
+  /// `replica[leader] in faults[2]`
+  std::string name_of_whole(std::size_t position) const {
+    std::string selection;
+    each_scalar(entry_, [&](const Value& scalar) {
+      if (selection.empty() && part_in(scalar.text)) selection = scalar.text;
+    });
+    return fmt::format("{} in faults[{}]", selection, position);
+  }
+
+  /// A behaviour gets one entry for each leader of the view, so that an agent needs one layer for all its views.
+  std::vector<Cast> casts_of(std::uint64_t view, std::uint64_t slot) const {
     Cast cast;
     each_scalar(entry_, [&](const Value& scalar) {
       if (const std::optional<Part> part = part_in(scalar.text))
-        cast.push_back(draft_.scenario.roster.name(orders_.at(part->group)->leader(view + part->views_later, slot)));
+        cast.push_back(orders_.at(part->group)->leaders(view + part->views_later, slot));
     });
-    return cast;
+    const Value* agents = entry_.find("behaviour") ? entry_.find("agents") : nullptr;
+    if (cast.size() > 1 || !agents || !part_in(agents->text)) return {cast};
+    std::vector<Cast> single;
+    for (const AgentId id : cast.front()) single.emplace_back(1, std::vector{id});
+    return single;
+  }
+
+  /// Replaces the parts by their agents. Several agents join the enclosing list, unless that lists `sides`.
+  void name_agents(Value& value, bool sides, Cast::const_iterator& next) const {
+    if (value.is_scalar() && part_in(value.text)) {
+      std::vector<Value> names;
+      for (const AgentId id : *next++)
+        names.push_back(Value::scalar(draft_.scenario.roster.name(id), value.quoted, value.at));
+      value = names.size() == 1 ? names.front() : Value::list(names, value.at);
+      return;
+    }
+    for (Value& item : std::exchange(value.items, {})) {
+      const bool was_scalar = item.is_scalar();
+      name_agents(item, false, next);
+      if (was_scalar && item.is_list() && !sides)
+        value.items.insert(value.items.end(), item.items.begin(), item.items.end());
+      else
+        value.items.push_back(std::move(item));
+    }
+    for (Value::Entry& entry : value.entries) name_agents(entry.value, entry.key == "between", next);
   }
 
   Value with(const Cast& cast, const NumberRanges& views, std::optional<std::uint64_t> slot) const {
     Value plain = entry_;
-    std::size_t next = 0;
-    each_scalar(plain, [&](Value& scalar) {
-      if (part_in(scalar.text)) scalar.text = cast[next++];
-    });
+    auto next = cast.begin();
+    name_agents(plain, false, next);
     Value& when = *plain.find("when");
     const Location at = when.at;
     when.set("view", ParamType<NumberRanges>::write(views));
@@ -205,6 +242,25 @@ class Spreading {
   bool elected_ = false;                                                   ///< there is none
 };
 
+/// A fault at a given time applies to one agent, also where a round has several leaders.
+void note_further_leaders(const std::string& name, Draft& draft) {
+  const auto group = std::ranges::find(draft.scenario.groups, name, &GroupSection::name);
+  const Group* agents = draft.scenario.roster.find(name);
+  if (!draft.diagnostics.empty() || group == draft.scenario.groups.end() || !agents || agents->agents.count == 0)
+    return;
+  const auto order = leader_order(group->protocol.name, group->protocol.options, *agents);
+  std::size_t most = 0;  // with stake, one agent can lead a whole round
+  for (std::uint64_t view = 1; order && view <= kViewsSampled; view++)
+    most = std::max(most, order->leaders(view, 1).size());
+  if (most > 1)
+    draft.diagnostics.note(
+        "one_of_several_leaders",
+        fmt::format("`{}[leader]` at a given time is the first of the round's {} leaders; with `when: "
+                    "{{ view: … }}` it selects all of them",
+                    name, most),
+        {{"group", name}, {"leaders", most}});
+}
+
 }  // namespace
 
 std::optional<Value> group_of_timed_leader(const Value& entry) {
@@ -216,9 +272,11 @@ std::optional<Value> group_of_timed_leader(const Value& entry) {
   return Value::scalar(std::string(part->group), false, agents->at);
 }
 
-std::vector<Value> spread_over_leaders(const Value& entry, Draft& draft) {
-  if (group_of_timed_leader(entry)) return {entry};
-  return Spreading(entry, draft).entries();
+std::vector<Value> spread_over_leaders(const Value& entry, std::size_t position, Draft& draft) {
+  const std::optional<Value> timed = group_of_timed_leader(entry);
+  if (!timed) return Spreading(entry, draft).entries(position);
+  note_further_leaders(timed->text, draft);
+  return {entry};
 }
 
 }  // namespace conclave

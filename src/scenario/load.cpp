@@ -126,6 +126,7 @@ Loaded ScenarioText::load(const Overrides& overrides) const {
       if (diagnostics.empty()) {  // or else much would seem to be missing
         document = overridden(std::move(document), overrides, false, diagnostics);
         loaded.scenario = read_scenario(document, file_, overrides.swarm, files, diagnostics);
+        for (const InputFile& file : read_once.files()) loaded.scenario->files_read.insert(file.path);
       }
       diagnostics = files.told(diagnostics);
     } else {

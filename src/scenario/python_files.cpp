@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/checker.hpp"
+#include "core/join_text.hpp"
 #include "core/user_error.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/named_file.hpp"
@@ -15,9 +16,9 @@ namespace {
 
 PythonLoader python_loader = nullptr;
 
-std::string load_python(const std::vector<std::filesystem::path>& files) {
+ImportedPython load_python(const std::vector<std::filesystem::path>& files) {
   if (python_loader) return python_loader(files);
-  return files.empty() ? "" : throw UserError("this program was built without support for Python");
+  return files.empty() ? ImportedPython() : throw UserError("this program was built without support for Python");
 }
 
 /// Empty after an error.
@@ -26,6 +27,18 @@ std::filesystem::path find_python_file(const std::filesystem::path& folder, cons
   if (name.is_scalar() && name.text.ends_with(".py")) return find_named_file(folder, name.text, name.at, diagnostics);
   params_detail::wrong_type(name, "a file whose name ends in `.py`", diagnostics);
   return {};
+}
+
+/// A scenario that lists some of its files' checkers has made a choice.
+void note_unlisted_checkers(Draft& draft) {
+  std::vector<std::string> own = CheckerCatalog::names();
+  std::erase_if(own, [](const std::string& name) { return find_component(CheckerKind::kName, name)->source.empty(); });
+  const auto is_own = [&](const CheckerCatalog::Chosen& check) { return contains(own, check.name); };
+  if (own.empty() || std::ranges::any_of(draft.scenario.checks, is_own)) return;
+  draft.diagnostics.note(
+      "unlisted_checkers",
+      fmt::format("no checker of the Python files runs, because `checks` does not list `{}`", join_text(own, "` or `")),
+      {{"checks", own}});
 }
 
 }  // namespace
@@ -59,7 +72,9 @@ bool read_python(Draft& draft) {
     paths.push_back(find_python_file(draft.files.folder(name.at), name, draft.diagnostics));
   if (draft.diagnostics.count() > errors_before) return false;
   try {
-    draft.scenario.python_hash = load_python(paths);
+    ImportedPython imported = load_python(paths);
+    draft.scenario.python_hash = std::move(imported.hash);
+    draft.scenario.python_inputs = std::move(imported.inputs);
     return true;
   } catch (const UserError& error) {
     const std::string_view text = error.what();
@@ -73,6 +88,7 @@ bool read_python(Draft& draft) {
 void add_exception_check(Draft& draft) {
   std::vector<CheckerCatalog::Chosen>& checks = draft.scenario.checks;
   const auto listed = [](const CheckerCatalog::Chosen& check) { return check.name == kExceptionCheck; };
+  if (!draft.scenario.python.empty()) note_unlisted_checkers(draft);
   if (draft.scenario.python.empty() || std::any_of(checks.begin(), checks.end(), listed)) return;
   checks.push_back(CheckerCatalog::configure(kExceptionCheck, Value::map(), draft.diagnostics));
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -15,9 +16,14 @@ struct Draft;
 /// The check that fails if Python code raises an exception. Every scenario with `python` has it.
 inline constexpr std::string_view kExceptionCheck = "no_exceptions";
 
-/// Declares what the files define, in place of what other files have defined. Returns Scenario::python_hash. Without
-/// files it does not start Python. Throws UserError.
-using PythonLoader = std::string (*)(const std::vector<std::filesystem::path>& files);
+struct ImportedPython {
+  std::string hash;                                            ///< Scenario::python_hash
+  std::function<std::vector<std::filesystem::path>()> inputs;  ///< Scenario::python_inputs
+};
+
+/// Declares what the files define, in place of what other files have defined. Without files it does not start Python.
+/// Throws UserError.
+using PythonLoader = ImportedPython (*)(const std::vector<std::filesystem::path>& files);
 bool set_python_loader(PythonLoader loader);
 
 /// The phrases of the events that the current files declare, by kind. The module `python` keeps them up to date.

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -205,6 +206,9 @@ struct LinkFault {
   std::uint32_t line = 0;  ///< of the scenario's file; 0 if it came from an override
 };
 
+/// Entries of `faults` with the same text under this key are one fault, which has triggered if any of them has.
+inline constexpr std::string_view kPartOfKey = "part_of";
+
 /// One entry of `outages`: a host or a link is off from `at` until `until`.
 struct OutageSection {
   std::optional<std::string> host;
@@ -278,6 +282,12 @@ struct Scenario {
   std::set<AgentId> suspects;
   Value resolved;  ///< everything as one could have written it, defaults included
   std::vector<ColumnReading> columns_read;
+  /// kPartOfKey of each resolved entry of `faults`, or empty. `resolved` lacks it, because stored results have its
+  /// hash.
+  std::vector<std::string> fault_wholes;
+  std::set<std::filesystem::path> files_read;  ///< by the loader, as canonical paths
+  /// The user's modules, and the files that they have read and the folders that they have used. Null without `python`.
+  std::function<std::vector<std::filesystem::path>()> python_inputs;
 };
 
 /// True if a group runs a process for each agent.

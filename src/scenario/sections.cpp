@@ -211,6 +211,10 @@ const ParamTable& GroupSection::params() {
   return table;
 }
 
+constexpr std::string_view kPartOfMeaning =
+    "entries with the same text are one fault, which has triggered if any of them has; a run's `scenario.yaml` has it "
+    "for each agent of `[leader]`";
+
 const ParamTable& FaultSection::params() {
   static const auto table =
       Params<FaultSection>()
@@ -220,7 +224,8 @@ const ParamTable& FaultSection::params() {
               "agents", &FaultSection::agents,
               "affected agents: `replica`, `replica[3]`, `replica[0..2]`, or a list of these; `replica[leader]` is the "
               "leader at the time `at` or `from`, or of the views in `when`, which also allows `replica[next_leader]`; "
-              "`replica[stake < 1/3]` selects by stake");
+              "`replica[stake < 1/3]` selects by stake")
+          .add(kPartOfKey, &FaultSection::part_of, kPartOfMeaning);
   return table;
 }
 
@@ -249,7 +254,8 @@ const ParamTable& LinkFaultSection::params() {
                "messages, and otherwise the end of the "
                "run")
           .add("probability", &LinkFaultSection::probability,
-               "probability that a selected message is affected, sampled independently");
+               "probability that a selected message is affected, sampled independently")
+          .add(kPartOfKey, &LinkFaultSection::part_of, kPartOfMeaning);
   return table;
 }
 
@@ -335,8 +341,8 @@ const ParamTable& ScenarioSection::params() {
                "global stabilisation time (GST): message loss ends, and liveness bounds start to apply")
           .require("stop_at", &ScenarioSection::stop_at, "simulated time limit of the run", {.least = Duration{1}})
           .add("stop_early", &ScenarioSection::stop_early,
-               "end the run before `stop_at` once all work has ended, all faults are over, no check needs more time "
-               "and only periodic messages remain; by default true in edition 2, and false in edition 1")
+               "end the run before `stop_at` once all work and faults are over and only heartbeats remain, if all its "
+               "components have the trait `idle_when_silent`; by default true in edition 2, and false in edition 1")
           .add("results", &ScenarioSection::results, "how much of the trace and of the outcome's lists a run keeps")
           .add("strict", &ScenarioSection::strict, "fail the run if it has any warning, such as for unfinished work")
           .add("over_time", &ScenarioSection::over_time,

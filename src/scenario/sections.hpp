@@ -32,6 +32,7 @@ struct Selection {
 struct FaultSection {
   std::string behaviour;
   Selection agents;
+  std::optional<std::string> part_of;
   static const ParamTable& params();
 };
 
@@ -52,6 +53,7 @@ struct LinkFaultSection {
   Duration from{};
   std::optional<Duration> until;
   Probability probability = Probability::of(1);
+  std::optional<std::string> part_of;
   static const ParamTable& params();
 };
 
@@ -113,6 +115,7 @@ struct ExpectSection {
   std::string because;
   WrittenMap checks;
   WrittenMap values;
+  std::optional<std::vector<std::string>> warnings;
   std::optional<Duration> lost_from;
   std::string good;
   std::vector<std::string> causes;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/join_text.hpp"
+#include "core/result_units.hpp"
 #include "scenario/file_kind.hpp"
 #include "scenario/input_files.hpp"
 #include "scenario/shipped.hpp"
@@ -13,7 +14,6 @@
 #include "sweep/blocks.hpp"
 #include "sweep/derived.hpp"
 #include "sweep/equal_points.hpp"
-#include "sweep/units.hpp"
 
 namespace conclave {
 

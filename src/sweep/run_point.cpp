@@ -9,6 +9,7 @@
 #include "core/diagnostics.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
+#include "core/result_units.hpp"
 #include "engine/platform/platform.hpp"
 #include "run/advisory_json.hpp"
 #include "run/judged_run.hpp"
@@ -17,7 +18,6 @@
 #include "sweep/program_files.hpp"
 #include "sweep/run_inputs.hpp"
 #include "sweep/run_report.hpp"
-#include "sweep/units.hpp"
 #include "trace/result_path.hpp"
 #include "trace/stored_results.hpp"
 

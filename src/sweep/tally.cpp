@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/json.hpp"
-#include "core/wording.hpp"
+#include "run/shown_verdict.hpp"
 
 namespace conclave {
 
@@ -42,10 +42,11 @@ void RunTally::add(const RunRecord& run) {
   std::set<std::string> counted;  // a scenario can list a checker twice
   for (const FailedCheck& failed : run.failed_checks) {
     if (!counted.insert(failed.name).second) continue;
-    Check& check = by_check[failed.name];
+    const ShownFailure shown = shown_stored_failure(failed.name, failed.message());
+    Check& check = by_check[{shown.untested, failed.name}];
     if (check.runs++ > 0 && std::pair(check.first.point, check.first.seed) < std::pair(run.point, run.seed)) continue;
     check.first = {.point = run.point, .seed = run.seed};
-    check.detail = with_singulars(failed.message());
+    check.detail = shown.text;
   }
   for (const std::string& warning : std::set(run.warnings.begin(), run.warnings.end())) by_warning[warning]++;
   for (const std::string& note : std::set(run.notes.begin(), run.notes.end())) by_note[note]++;

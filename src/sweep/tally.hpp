@@ -39,7 +39,7 @@ struct RunTally {
   std::uint64_t with_warnings = 0;
   std::uint64_t with_notes = 0;
   std::map<std::string, std::uint64_t> by_status;
-  std::map<std::string, Check> by_check;
+  std::map<std::pair<bool, std::string>, Check> by_check;  ///< by whether it was untested, and its name
   std::map<std::string, std::uint64_t> by_warning;
   std::map<std::string, std::uint64_t> by_note;
   Topics warning_topics;

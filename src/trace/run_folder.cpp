@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <fstream>
@@ -16,6 +17,7 @@
 
 #include "core/hash.hpp"
 #include "core/json.hpp"
+#include "trace/input_copy.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -51,10 +53,10 @@ bool rename_path(const fs::path& from, const fs::path& to) {
 /// The former verdict while a run's files are replaced. If that is cut short, it shows whose folder this is.
 constexpr std::string_view kReplacedVerdict = ".verdict.json.replaced";
 
-nlohmann::json verdict_in(const fs::path& folder) {
+nlohmann::json verdict_in(const fs::path& folder, std::string_view name = kVerdictFile) {
   std::error_code error;
-  if (!fs::is_regular_file(folder / kVerdictFile, error)) return nullptr;
-  std::ifstream stream(folder / kVerdictFile);
+  if (!fs::is_regular_file(folder / name, error)) return nullptr;
+  std::ifstream stream(folder / name);
   return parse_json<nlohmann::json>(stream, BadJson::discarded);
 }
 
@@ -203,6 +205,7 @@ void RunFolder::check_target() const {
       throw OutputError(
           target_ / name,
           fmt::format("was edited or not written by a run, and would be replaced; move it, or {}", kElsewhere));
+  require_unedited(target_, input_copies_in(verdict_in(target_)));
 }
 
 /// The verdict goes first and comes last, so a folder that has one never mixes the files of two runs.
@@ -210,8 +213,19 @@ bool RunFolder::replace_run_files(RunEnding ending) {
   const FolderLock lock(target_);
   if (ending == RunEnding::interrupted && holds_finished_run(target_)) return false;
   check_target();  // again: the simulation may have taken hours
+  const auto former = input_copies_in(verdict_in(target_, is_run_folder(target_) ? kVerdictFile : kReplacedVerdict));
+  const auto copies = input_copies_in(verdict_in(partial_));
+  auto added = copies;
+  std::erase_if(added,
+                [&](const InputCopy& each) { return std::ranges::count(former, each.copy, &InputCopy::copy) > 0; });
+  require_unedited(target_, added);
   if (!rename_path(target_ / kVerdictFile, target_ / kReplacedVerdict) && errno != ENOENT)
     throw OutputError(target_ / kVerdictFile, "cannot replace the file", errno);
+  remove_input_copies(target_, former);
+  for (const InputCopy& each : copies)
+    if (!rename_path(partial_ / each.copy, prepare_input_copy(target_, each)))
+      throw OutputError(target_ / each.copy, "cannot replace the file", errno);
+  remove_input_copies(partial_, copies);
   for (const std::string_view name : kRunFiles) {
     if (rename_path(partial_ / name, target_ / name)) continue;
     const bool not_written = errno == ENOENT;

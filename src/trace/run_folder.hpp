@@ -17,7 +17,7 @@ inline constexpr std::string_view kWorkTableFile = "work_units.csv";
 inline constexpr std::string_view kWorkTableHeader =
     "kind,owner,number,part,peer,state,count,offered_ns,started_ns,ended_ns,latency_ns";
 
-/// The files that a run may write. Nothing else in a run folder is ever replaced or removed.
+/// The files that a run may write, beside the copies of its inputs. Nothing else is ever replaced or removed.
 inline constexpr std::array<std::string_view, 9> kRunFiles{"scenario.yaml",  "metrics.json", "outcome.json",
                                                            "over_time.json", "trace.jsonl",  "trace.jsonl.zst",
                                                            "ladder.json",    kWorkTableFile, kVerdictFile};

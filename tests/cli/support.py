@@ -82,7 +82,7 @@ class CliTest(unittest.TestCase):
 
 def unwrapped(console):
     """The summary of a run with each failure, warning, cause and note on one line, and the verdict with its command."""
-    wrapped = r"^ {2,4}(?:✘ |! warning: |[a-z]+(?: [a-z]+)?: ).*(?:\n {10,}\S.*)+"
+    wrapped = r"^ {2,4}(?:[✘?] |! warning: |[a-z]+(?: [a-z]+)?: ).*(?:\n {10,}\S.*)+"
     if "reproduce: " not in console:
         return console
     console = re.sub(wrapped, lambda lines: re.sub(r"\n +", " ", lines[0]), console, flags=re.MULTILINE)

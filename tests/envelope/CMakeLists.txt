@@ -14,5 +14,7 @@ add_test(NAME "envelope: sustained load"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/sustained.py $<TARGET_FILE:conclave> --count ${seeds} --jobs 1)
 add_test(NAME "envelope: lasting faults"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/degraded.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
+add_test(NAME "envelope: late protocols"
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 30)
 set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws" "envelope: sustained load"
                      "envelope: lasting faults" PROPERTIES ENVIRONMENT "${environment}")

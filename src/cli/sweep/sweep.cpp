@@ -140,9 +140,9 @@ void print_checks_and_warnings(const RunTally& tally, const SweepPlan& plan) {
   if (tally.with_failed_checks > 0)
     fmt::print("  {:>8}  with failed checks{}\n", tally.with_failed_checks,
                tally.by_check.empty() ? " (an earlier version did not store their names)" : "");
-  for (const auto& [name, check] : tally.by_check)
-    fmt::print("  {:>8}    {}, for example: {}\n  {:>8}    reproduce: {}\n", check.runs, name, check.detail, "",
-               reproduce_command(plan, check.first));
+  for (const auto& [key, check] : tally.by_check)
+    fmt::print("  {:>8}    {}{}, for example: {}\n  {:>8}    reproduce: {}\n", check.runs, key.second,
+               key.first ? " was not tested" : "", check.detail, "", reproduce_command(plan, check.first));
   print_frequent_topics("warnings", tally.with_warnings, tally.warning_topics);
   print_frequent_topics("notes", tally.with_notes, tally.note_topics);
 }

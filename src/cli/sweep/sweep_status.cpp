@@ -79,7 +79,7 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const SweepS
     return;
   }
   std::map<std::string, std::uint64_t> by_check;
-  for (const auto& [name, check] : tally.by_check) by_check[name] = check.runs;
+  for (const auto& [key, check] : tally.by_check) by_check[key.second] += check.runs;
   nlohmann::ordered_json json{{"sweep", plan.sweep},
                               {"points", plan.points.size()},
                               {"points_with_runs", touched},

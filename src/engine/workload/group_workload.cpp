@@ -95,8 +95,10 @@ GroupWorkload::GroupWorkload(const GroupSection& group, std::uint64_t seed, Time
   declared_end_ = periodic_.start + declared_length();
 }
 
-// Each request stands for one mean interval, so a steady workload reads as its own rate.
+// Each request stands for one mean interval, so a steady workload reads as its own rate. Requests that all come at the
+// start have no interval.
 Duration GroupWorkload::declared_length() const {
+  if (last_offer_ == periodic_.start && !section_.duration) return Duration::zero();
   if (!lists_times_) return repeated(section_.every, section_.requests);
   Duration length = section_.duration.value_or(kLongestDuration);
   if (section_.replay) {

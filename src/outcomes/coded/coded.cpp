@@ -199,7 +199,7 @@ class CodedOutcome final : public Outcome {
       if (!times.empty() && times.size() < reach_.broadcasts().size())
         parts.back() += fmt::format(" ({})", times.size());
     }
-    return fmt::format("median time to {} {}", measure.name, join_text(parts, ", "));
+    return fmt::format("median time to {} {} (faulty ones included)", measure.name, join_text(parts, ", "));
   }
 
   std::string limits_text() const {
@@ -251,7 +251,8 @@ class CodedOutcome final : public Outcome {
 const bool registered = OutcomeCatalog::add<CodedOutcome>(
     {.name = "coded",
      .family = "coded",
-     .summary = "coded broadcasts: time to reach members and stake, uploads, useless fragments and repairs"});
+     .summary = "coded broadcasts: time to reach members and stake, uploads, useless fragments and repairs",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

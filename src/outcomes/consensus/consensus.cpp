@@ -44,6 +44,7 @@
 #include "outcomes/consensus/stake_results.hpp"
 #include "outcomes/consensus/timer_costs.hpp"
 #include "outcomes/values.hpp"
+#include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -130,10 +131,16 @@ class ConsensusOutcome final : public StreamedOutcome {
   SummaryFigures summary_figures(const RunEnd& end) const override {
     if (empty()) return {};
     const WorkCount work = workload_.account().count(end.at);
-    const std::string decided = fmt::format("{} of {} decided", rounds_decided_, counted(rounds_total_, "slot"));
+    // Pipelined protocols always end with some slots begun. These matter only if a request or the group waits for them.
+    const bool stuck = work.completed < work.offered || rounds_decided_ == 0;
+    const bool spare = rounds_decided_ < rounds_total_ && !stuck;
+    const std::string decided = spare
+                                    ? counted(rounds_decided_, "slot") + " decided"
+                                    : fmt::format("{} of {} decided", rounds_decided_, counted(rounds_total_, "slot"));
     SummaryFigures figures;
     figures.add(fmt::format("{} of {} completed, {}", work.completed, counted(work.offered, "request"), decided),
                 decided);
+    if (spare) figures.add(fmt::format("{} more begun, for which no request waits", rounds_total_ - rounds_decided_));
     if (!refused_.empty()) figures.add_key("refused: " + refused_.begin()->second);
     if (work.completed > 0) {
       workload_.add_latencies(figures, end.at);
@@ -141,7 +148,11 @@ class ConsensusOutcome final : public StreamedOutcome {
       figures.add_key(fmt::format("slot latency {} median, {} worst", rounded(slots.p50), rounded(slots.max)));
     }
     if (rounds_split_ > 0) figures.add_key(counted(rounds_split_, "slot") + " with conflicting decisions");
-    if (views_ > 0) figures.add_key(fmt::format("reached view {}", views_));
+    const bool rotates = std::ranges::any_of(roster_.groups(), [](const Group& group) {
+      return replica_traits(group).rotates_leader && !replica_traits(group).rounds_per_slot;
+    });
+    if (views_ > 0)
+      figures.add_key(fmt::format("reached view {}{}", views_, rotates ? " (views advance without faults too)" : ""));
     add_excess_faults(figures, end.at);
     if (!caught_.empty())
       figures.add_key("detected as Byzantine: " + join_text(ranges({caught_.begin(), caught_.end()}), ", "));
@@ -153,6 +164,10 @@ class ConsensusOutcome final : public StreamedOutcome {
   std::vector<Advisory> notes(const RunEnd& end) const override {
     if (std::optional<Advisory> note = timers_.note(end.at)) return {std::move(*note)};
     return {};
+  }
+
+  std::vector<std::string> delay_causes(const RunEnd& end) const override {
+    return diagnosis_.late_first_leaders(workload_.account(), end.at);
   }
 
   std::vector<std::string> causes(const RunEnd& end) const override {
@@ -524,7 +539,8 @@ class ConsensusOutcome final : public StreamedOutcome {
 const bool registered =
     OutcomeCatalog::add<ConsensusOutcome>({.name = "consensus",
                                            .family = "consensus",
-                                           .summary = "rounds: proposal, participants, decision, latency, confidence"});
+                                           .summary = "rounds: proposal, participants, decision, latency, confidence",
+                                           .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -25,7 +25,8 @@ ConsensusDiagnosis::ConsensusDiagnosis(const RunFacts& facts, const FaultTimelin
 void ConsensusDiagnosis::observe(const Event& event) {
   std::uint64_t& reached = reached_[index(event.agent)];
   if (event.record->as<DiskRecovered>()) disk_recoveries_.emplace(event.agent, event.time);
-  dispatch<Voted, Certified, Executed, Checkpointed, PhaseTimedOut>(
+  const auto note_leader = [&](Replicas& replicas) { replicas.led_from = std::min(replicas.led_from, event.time); };
+  dispatch<Voted, Certified, Executed, Checkpointed, PhaseTimedOut, ViewEntered>(
       *event.record,
       Overload{
           [&](const Voted& voted) {
@@ -33,8 +34,12 @@ void ConsensusDiagnosis::observe(const Event& event) {
               replicas_of(event.agent).elections[voted.view].candidates.insert(voted.digest);
           },
           [&](const Certified& certified) {
-            if (certified.sequence == 0 && certified.phase == "election")
-              replicas_of(event.agent).elections[certified.view].won = true;
+            if (certified.sequence != 0 || certified.phase != "election") return;
+            replicas_of(event.agent).elections[certified.view].won = true;
+            note_leader(replicas_of(event.agent));
+          },
+          [&](const ViewEntered& entered) {
+            if (reached == 0 && entered.leader != kNobody) note_leader(replicas_of(event.agent));
           },
           [&](const Executed& executed) {
             if (std::exchange(reached, executed.sequence) == executed.sequence) return;
@@ -42,6 +47,7 @@ void ConsensusDiagnosis::observe(const Event& event) {
             if (!replicas.first_executed.empty() && replicas.highest_executed >= reached) return;
             replicas.first_executed.push_back({reached, event.time});
             replicas.highest_executed = reached;
+            note_leader(replicas);
           },
           [&](const Checkpointed& checkpointed) { reached = std::max(reached, checkpointed.sequence); },
           [&](const PhaseTimedOut& timeout) {
@@ -67,6 +73,28 @@ std::vector<std::string> ConsensusDiagnosis::causes(Time end) const {
     add_excess_faults(group, causes);
     add_leader_changes(group, replicas, causes);
     add_laggards(group, replicas, end, causes);
+  }
+  return causes;
+}
+
+std::vector<std::string> ConsensusDiagnosis::late_first_leaders(const WorkAccount& requests, Time end) const {
+  Time first_offer = end;
+  Duration longest_wait{};
+  requests.each(end, [&](const WorkUnit& request) {
+    first_offer = std::min(first_offer, request.offered);
+    longest_wait = std::max(longest_wait, std::min(request.ended, end) - request.offered);
+  });
+  std::vector<std::string> causes;
+  for (const auto& [first, replicas] : groups_) {
+    const Group& group = roster_.group_of(first);
+    // Elections that all failed have causes of their own.
+    const bool waited = replicas.led_from == kNever
+                            ? replicas.elections.empty() && !replica_traits(group).leader_timeout_spread.empty()
+                            : !replicas.elections.empty();
+    if (!waited || 2 * (std::min(replicas.led_from, end) - first_offer) <= longest_wait) continue;
+    causes.push_back(fmt::format("no leader of `{}` was elected until {} (`{}`)", group.name,
+                                 replicas.led_from == kNever ? "the end" : rounded(replicas.led_from - kStartOfRun),
+                                 leader_timeout_option(estimate_, group)));
   }
   return causes;
 }

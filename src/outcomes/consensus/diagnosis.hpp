@@ -12,6 +12,7 @@
 #include "core/digest.hpp"
 #include "core/packed_table.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/work_account.hpp"
 
 namespace conclave {
 
@@ -24,6 +25,8 @@ class ConsensusDiagnosis {
   void observe(const Event& event);
   /// The causes that lie with the replicas.
   std::vector<std::string> causes(Time end) const;
+  /// Names each group whose first election took at least half as long as the longest wait of a request.
+  std::vector<std::string> late_first_leaders(const WorkAccount& requests, Time end) const;
   /// The weight of faulty replicas that the group is configured to tolerate. Without stake that is their number.
   std::uint64_t tolerated(const Group& group) const;
 
@@ -41,6 +44,7 @@ class ConsensusDiagnosis {
     std::set<std::pair<std::uint64_t, std::uint64_t>> timed_out;  ///< views, with the slot if views count per slot
     PackedTable<Execution> first_executed;                        ///< slots in ascending order
     std::uint64_t highest_executed = 0;
+    Time led_from = kNever;  ///< the first sign of a leader
   };
 
   void add_excess_faults(const Group& group, std::vector<std::string>& causes) const;

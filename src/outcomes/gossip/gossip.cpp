@@ -195,7 +195,7 @@ class GossipOutcome final : public Outcome, public TimeDemand {
       if (!times.empty() && times.size() < all.messages.size())
         parts.back() += fmt::format(" ({} of {})", times.size(), all.messages.size());
     }
-    return "median time to " + join_text(parts, ", ");
+    return fmt::format("median time to {} (live honest peers)", join_text(parts, ", "));
   }
 
   std::string limits_text() const {
@@ -262,7 +262,8 @@ class GossipOutcome final : public Outcome, public TimeDemand {
 const bool registered = OutcomeCatalog::add<GossipOutcome>(
     {.name = "gossip",
      .family = "gossip",
-     .summary = "gossip: coverage over time, hops, duplicates, and payload and control bytes"});
+     .summary = "gossip: coverage over time, hops, duplicates, and payload and control bytes",
+     .traits = {.idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

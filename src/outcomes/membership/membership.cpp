@@ -16,7 +16,6 @@
 #include "core/outcome.hpp"
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
-#include "core/run_end.hpp"
 #include "core/wording.hpp"
 #include "observe/keyed_units.hpp"
 #include "observe/membership/model.hpp"
@@ -58,7 +57,7 @@ OrderedJson duration_statistics(const DurationSummary& summary) {
   return {{"count", all["count"]}, {"mean", all["mean"]}, {"median", all["p50"]}, {"max", all["max"]}};
 }
 
-class MembershipOutcome final : public Outcome, public TimeDemand, private MembershipModel {
+class MembershipOutcome final : public Outcome, private MembershipModel {
  public:
   MembershipOutcome(const NoOptions&, const RunFacts& facts)
       : MembershipModel(facts),
@@ -80,9 +79,6 @@ class MembershipOutcome final : public Outcome, public TimeDemand, private Membe
   }
 
   EventKinds interests() const override { return kInterests | EventKinds{EventKind::sent}; }
-
-  /// Its rates are those of the periodic probes.
-  bool needs_time(Time) const override { return true; }
 
   void observe(const Event& event) override {
     while (event.time > step_start(steps_.size() + 1)) {
@@ -438,10 +434,12 @@ class MembershipOutcome final : public Outcome, public TimeDemand, private Membe
   WorkAccount detection_account_, rejoin_account_, suspicion_account_;
 };
 
+// Its rates are those of the periodic probes, so it needs the whole run.
 const bool registered = OutcomeCatalog::add<MembershipOutcome>(
     {.name = "membership",
      .family = "membership",
-     .summary = "failure detection: detection and rejoin times, false suspicions and deaths, traffic per member"});
+     .summary = "failure detection: detection and rejoin times, false suspicions and deaths, traffic per member",
+     .traits = {.idle_when_silent = false}});
 
 }  // namespace
 }  // namespace conclave

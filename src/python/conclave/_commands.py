@@ -58,9 +58,10 @@ def sweep(design: Path | Settings, *, db: Path | None = None, jobs: int | None =
     with tempfile.TemporaryDirectory(prefix="conclave-") as folder:
         file = _write_design(design, pathlib.Path(folder)) if isinstance(design, Mapping) else pathlib.Path(design)
         database = pathlib.Path(db or f"results/{file.stem}.sqlite").absolute()
-        call(["sweep", "run", *_options(db=database, jobs=jobs, where=where, confirm=confirm), "--", str(file)])
+        done = call(["sweep", "run", *_options(db=database, jobs=jobs, where=where, confirm=confirm), "--", str(file)])
     rows = call(["sweep", "export", *_options(format="jsonl", where=where), "--", str(database)]).stdout
-    return Sweep(database, [json.loads(line) for line in rows.split("\n") if line])
+    error = (done.stderr or done.stdout).strip() if done.returncode else ""
+    return Sweep(database, [json.loads(line) for line in rows.split("\n") if line], error)
 
 
 def explore(scenario: Path | Settings, *, schedules: int | None = None, seconds: int | None = None, set: Settings | None = None,

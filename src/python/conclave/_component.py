@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any, Callable, Hashable, Iterable, Mapping, Ty
 
 from ._addresses import address_of, agent_at
 from ._native import native
+from ._warnings import remark
 
 if TYPE_CHECKING:
     import random
@@ -82,6 +83,16 @@ def is_async(function: object) -> bool:
     is_coroutine = 0x80  # inspect.CO_COROUTINE; that module is slow to import
     return any(getattr(getattr(each, "__code__", None), "co_flags", 0) & is_coroutine
                for each in (function, getattr(function, "__wrapped__", None)))
+
+
+def reject_generators(cls: type, handlers: Iterable[Hook]) -> None:
+    """Calling a function with `yield` executes none of its code."""
+    is_generator = 0x20 | 0x200  # inspect.CO_GENERATOR and CO_ASYNC_GENERATOR
+    hooks = [getattr(cls, name) for base in cls.__mro__ if base.__module__.startswith(f"{__package__}.")
+             for name in vars(base) if name.startswith("on_") or name in ("main", "conclude")]
+    for function in (*hooks, *handlers):
+        if getattr(getattr(function, "__code__", None), "co_flags", 0) & is_generator:
+            raise TypeError(f"{function.__name__}() has a `yield`, so its code would never run: a protocol waits with `await`")
 
 
 def place_of(function: Hook) -> str:
@@ -194,6 +205,8 @@ class Participant(Component):
 
     def on_timer(self, key: Any) -> Any:
         """Called when a timer of set_timer() expires."""
+        if not overrides(type(self), "on_timer"):
+            remark("unhandled_timer", f"a timer of {type(self).__name__} expired, but the class has no on_timer()")
 
     def set_timer(self, key: Hashable, seconds: float) -> None:
         """Starts a timer, which replaces a pending one with the same key."""

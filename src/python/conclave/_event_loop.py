@@ -10,13 +10,13 @@ import heapq
 import sys
 import types
 import weakref
-from typing import TYPE_CHECKING, Any, AsyncGenerator, Callable, Coroutine, Iterable, NamedTuple, NoReturn, TypeVar
+from typing import TYPE_CHECKING, Any, AsyncGenerator, Callable, Coroutine, Iterable, NoReturn, TypeVar
 
 from ._component import AWAITED, next_number
 from ._http_clients import Destination
 from ._inbox import Inbox
 from ._native import native
-from ._warnings import is_collecting, unanswered_asks, waiting_asks
+from ._warnings import Unobserved, is_collecting, lost_exceptions, remark, unanswered_asks, waiting_asks
 
 T = TypeVar("T")
 CALLBACKS_PER_STEP_MAX = 1 << 22
@@ -33,15 +33,8 @@ else:
     _BaseLoop = asyncio.AbstractEventLoop
 
 
-class Unobserved(NamedTuple):
-    agent: int
-    time_ns: int
-    exception: BaseException
-
-
-# Of the current execution: tasks that have failed and that nobody has awaited yet, and exceptions that are lost for good.
+# Of the current execution: failed tasks and futures that nobody has awaited yet.
 _failed_tasks: dict[Any, Unobserved] = {}
-_lost: list[Unobserved] = []
 _any_task_failed = False
 # Until the end of their agents.
 open_loops: dict["AgentLoop", None] = {}
@@ -49,21 +42,40 @@ open_loops: dict["AgentLoop", None] = {}
 
 def take_unobserved() -> list[Unobserved]:
     global _any_task_failed
-    found = [failure for task, failure in _failed_tasks.items() if task._log_traceback]
-    for task in _failed_tasks:
+    found = []
+    for task, failure in _failed_tasks.items():
+        # Libraries cancel tasks to discard their errors.
+        harmless = getattr(task, "discarded", False) and not isinstance(failure.exception, AssertionError)
+        if task._log_traceback and harmless:
+            remark("discarded_exception", f"cancel() has discarded the {type(failure.exception).__name__} of a failed task")
+        elif task._log_traceback:
+            found.append(failure)
         task.exception()
     _failed_tasks.clear()
     if _any_task_failed:
-        gc.collect()  # a future, such as that of gather(), reports its unobserved exception when it is destroyed
-    found += _lost
-    _lost.clear()
+        gc.collect()  # any other future reports its unobserved exception when it is destroyed
     _any_task_failed = False
     return found
+
+
+def _watch_failure(future: Any) -> None:
+    """Its exception counts even if the future is never destroyed."""
+    loop = future.get_loop()
+    if isinstance(loop, AgentLoop) and not loop.is_closed() and isinstance(future._exception, Exception):
+        if _failed_tasks:
+            _forget_if_observed(next(reversed(_failed_tasks)))
+        _failed_tasks[future] = Unobserved(loop.agent, native.true_ns(), future._exception)
+
+
+def _fail_watched(future: Any, error: Any) -> None:
+    asyncio.Future.set_exception(future, error)
+    _watch_failure(future)
 
 
 class _Task(asyncio.Task[Any]):
     """asyncio keeps tasks and futures in sets, whose order must not depend on addresses."""
     cancel_requested = False  # Task.cancelling() needs Python 3.11
+    discarded = False
 
     def __init__(self, coroutine: Any, *, loop: Any, name: str | None = None, **options: Any) -> None:
         self.number: int = loop.new_hash()
@@ -74,6 +86,9 @@ class _Task(asyncio.Task[Any]):
 
     def cancel(self, *arguments: Any, **options: Any) -> bool:
         self.cancel_requested = True
+        if self.done():  # asyncio would also discard its exception
+            self.discarded = True
+            return False
         return super().cancel(*arguments, **options)
 
 
@@ -82,6 +97,12 @@ class _Future(asyncio.Future[Any]):
 
     def __hash__(self) -> int:
         return self.number
+
+    def set_exception(self, error: Any, /) -> None:
+        """Libraries keep futures with errors that nobody needs, such as that of a closed connection."""
+        super().set_exception(error)
+        if isinstance(error, AssertionError):
+            _watch_failure(self)
 
 
 class _Bare:
@@ -443,7 +464,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         if error is None or self._closed:
             return
         if "future" in context:
-            _lost.append(Unobserved(self.agent, native.true_ns(), error))
+            lost_exceptions.append(Unobserved(self.agent, native.true_ns(), error))
         else:
             self._error = self._error or error
 
@@ -529,9 +550,9 @@ def _call_inline(future: _Future, function: Callable[..., Any], arguments: tuple
     try:
         _resolve(future, function(*arguments))
     except StopIteration as error:  # a future cannot hold it
-        future.set_exception(RuntimeError(f"the function of an executor raised {error!r}"))
+        _fail_watched(future, RuntimeError(f"the function of an executor raised {error!r}"))
     except Exception as error:
-        future.set_exception(error)
+        _fail_watched(future, error)
 
 
 def _generator_began(generator: AsyncGenerator[Any, Any]) -> None:
@@ -600,6 +621,7 @@ def _forget_if_observed(task: Any) -> None:
         _failed_tasks.pop(task, None)
 
 
+setattr(getattr(asyncio.tasks, "_GatheringFuture"), "set_exception", _fail_watched)
 sys.set_asyncgen_hooks(_generator_began, _generator_abandoned)
 if asyncio.sleep is asyncio.tasks.sleep:
     setattr(asyncio, "sleep", sleep)

@@ -26,11 +26,13 @@ _REFUSED_EVENTS = {
     "builtins.input": f"input() {_BLOCKING}: use an option",
 }
 _DEBUGGER_MODULES = ("bdb", "pdb")
+_exit_process = os._exit
 
 
 def install() -> None:
     sys.addaudithook(_audit)
     _refuse(time, "sleep", f"time.sleep() {_BLOCKING}: use `await asyncio.sleep()`, self.set_timer() or self.spend()")
+    _refuse(os, "_exit", "os._exit() would end the simulator without a verdict: use self.end_run()")
     after_import("select", lambda module: _refuse(module, "select", f"select() {_BLOCKING}"))
     after_import("threading", _guard_threading)
     after_import("concurrent.futures.thread", _patch_thread_pool)
@@ -53,6 +55,8 @@ def _in_simulation() -> bool:
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:
     if event == "open":
         _open_files.note_open(*arguments)
+    elif event in ("sqlite3.connect", "os.scandir"):
+        _open_files.note_use(arguments[0])
     elif event in _REFUSED_EVENTS and _in_simulation() and not (event == "builtins.input" and _in_debugger()):
         raise RuntimeError(_REFUSED_EVENTS[event])
 
@@ -105,7 +109,7 @@ class _Watchdog:
             print(f"conclave: warning: one call of Python code has run for {self.ticks * TICK_SECONDS:g} s, and is now at "
                   f"{frame.f_code.co_filename}:{frame.f_lineno}; Ctrl-C ends it", file=sys.stderr)
         if self.ticks_since_interrupt >= TICKS_UNTIL_EXIT:  # the code catches KeyboardInterrupt
-            os._exit(128 + signal.SIGINT)
+            _exit_process(128 + signal.SIGINT)
         if self.ticks_since_interrupt >= TICKS_UNTIL_INTERRUPT:
             native.abort()
             raise KeyboardInterrupt

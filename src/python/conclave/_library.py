@@ -8,8 +8,8 @@ import types
 from importlib.machinery import ModuleSpec
 from typing import Any
 
-from . import _registry, _seeding, _versions
-from ._component import Entry, coroutine_methods, entry_of
+from . import _open_files, _registry, _seeding, _versions
+from ._component import Entry, coroutine_methods, entry_of, reject_generators
 from ._imports import finder
 from ._native import native
 from ._registry import Component, Kind
@@ -93,6 +93,11 @@ class Library:
         loaders: list[Any] = [spec.loader for spec in self._specs.values()]
         return _versions.versions({name: loader.code for name, loader in zip(self._specs, loaders)})
 
+    def inputs(self) -> list[bytes]:
+        """The user's modules, and the other files that were read and are not installed."""
+        modules = [os.path.abspath(spec.origin or "") for spec in self._specs.values()]
+        return [os.fsencode(path) for path in modules + [path for path in _open_files.inputs() if not _is_installed(path)]]
+
     def _unload(self) -> dict[str, types.ModuleType]:
         return {name: sys.modules.pop(name) for name in self._specs if name in sys.modules}
 
@@ -108,8 +113,7 @@ class Library:
 
     def _spec_of(self, found: ModuleSpec) -> ModuleSpec | None:
         file = found.origin or ""
-        installed = file.startswith(_INSTALLED) or "/site-packages/" in file or "/dist-packages/" in file
-        if installed or not file.endswith(".py") or not os.path.isfile(file):
+        if _is_installed(file) or not file.endswith(".py") or not os.path.isfile(file):
             return None
         return self._add_spec(found.name, file, found.submodule_search_locations)
 
@@ -121,6 +125,10 @@ class Library:
 
 
 _all_shared: dict[int, Kind | Component] = {id(each): each for each in _registry.declared}
+
+
+def _is_installed(file: str) -> bool:
+    return file.startswith(_INSTALLED) or "/site-packages/" in file or "/dist-packages/" in file
 
 
 def _shared_declarations() -> list[Kind | Component]:
@@ -136,6 +144,7 @@ def _entry_of(component: Component) -> Entry:
     try:
         if component.kind != "protocol" and (methods := coroutine_methods(cls)):
             raise TypeError(f"{methods[0]}() is `async`, but only a protocol has an event loop")
+        reject_generators(cls, _registry.handlers_of(cls).values())
         entry: Entry = entry_of(cls)
     except TypeError as error:
         raise TypeError(f"{component.place}: {error}") from None

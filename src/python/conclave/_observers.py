@@ -1,15 +1,19 @@
 """Checkers and outcomes: components that see the events of a run, and never the state of an agent."""
 
+import types
 from typing import Any, Callable, Mapping, NamedTuple
 
 from . import _registry
-from ._component import Component, Entry, require_method
+from ._component import Component, Entry, Hook, place_of, require_method
 from ._native import native
 from ._registry import ClassT
 from ._traits import Traits
+from ._warnings import remark
 
 EventPlace = tuple[int, int, int]
 SUMMARY_VALUES_MAX = 8
+_LAZY = (types.GeneratorType, types.CoroutineType, map, filter)
+_FUNCTIONS = (types.FunctionType, types.MethodType, types.BuiltinMethodType)
 
 
 def checker(name: str, *, family: str = "any", byzantine: bool = False,
@@ -18,9 +22,10 @@ def checker(name: str, *, family: str = "any", byzantine: bool = False,
     return _registry.component("checker", Checker, name, family, traits, byzantine=byzantine)
 
 
-def outcome(name: str, *, family: str = "any", byzantine: bool = False) -> Callable[[ClassT], ClassT]:
+def outcome(name: str, *, family: str = "any", byzantine: bool = False,
+            traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
     """Registers a subclass of Outcome. Its results appear under `outcome.NAME` in every run that has the family."""
-    return _registry.component("outcome", Outcome, name, family, byzantine=byzantine)
+    return _registry.component("outcome", Outcome, name, family, traits, byzantine=byzantine)
 
 
 class Observer(Component):
@@ -47,6 +52,7 @@ class _Verdict(NamedTuple):
 class Checker(Observer):
     """A check that handles no event and requires nothing is vacuous, and fails."""
     _conclave_required = 0
+    _conclave_returned_false: Hook | None = None
     _conclave_violation: _Verdict | None = None
 
     def conclude(self) -> None:
@@ -59,6 +65,8 @@ class Checker(Observer):
         `kind` and `values` describe the failure for programs, and appear in the results.
         """
         self._conclave_required += 1
+        if condition is not True:
+            _check_condition(condition, problem)
         if not condition and self._conclave_violation is None:
             current = native.event()
             prefix = f"{self.name_of(current[1])} at {self.now:g} s: " if current else ""
@@ -73,7 +81,8 @@ class Checker(Observer):
 
     def _conclave_verdict(self, handled: int, interrupted: bool) -> _Verdict:
         if not interrupted:
-            self.conclude()
+            _noting_false(type(self).conclude)(self)
+        _report_ignored_code(self, handled)
         judged = max(handled, self._conclave_required)
         if self._conclave_violation:
             return self._conclave_violation._replace(judged=judged)
@@ -81,7 +90,51 @@ class Checker(Observer):
 
     @classmethod
     def _entry(cls) -> Entry:
-        return _ObserverEntry(cls, cls._conclave_verdict)
+        _registry.reject_lost_handlers(cls)
+        entry = _ObserverEntry(cls, cls._conclave_verdict)
+        entry.handlers = {kind: _noting_false(handler) for kind, handler in entry.handlers.items()}
+        return entry
+
+
+def _check_condition(condition: object, problem: object) -> None:
+    if isinstance(condition, _LAZY):
+        raise TypeError(f"the condition of require() is a {type(condition).__name__}, which is always true: use all() or any()")
+    if isinstance(condition, _FUNCTIONS):
+        remark("ignored_check", f"a condition of require() is the function {condition.__name__}, which is true without a call")
+    if isinstance(condition, str) and not isinstance(problem, str):
+        raise TypeError("require() takes the condition first, and then the text")
+
+
+def _noting_false(method: Hook) -> Hook:
+    def call(instance: Checker, *arguments: object) -> None:
+        result = method(instance, *arguments)
+        if result is not None and type(result).__name__ in ("bool", "bool_") and not result:  # NumPy has its own
+            instance._conclave_returned_false = method
+    return call
+
+
+def _report_ignored_code(instance: Checker, handled: int) -> None:
+    """Reports the parts of a checker that cannot have affected its verdict."""
+    cls = type(instance)
+    if (method := instance._conclave_returned_false) and not instance._conclave_violation:
+        text = f"{place_of(method)} returned False, which fails no check: call self.require(condition, text)"
+        requires = "require" in getattr(getattr(method, "__code__", None), "co_names", ())
+        if not requires and (method is cls.conclude or not instance._conclave_required):
+            raise TypeError(text)
+        remark("ignored_check", text)
+    if not handled and instance._conclave_required:
+        remark("ignored_check", f"the checker {cls.__name__} handled no event: @on needs a kind that an agent passes to emit()")
+    methods = [member for base in cls.__mro__ for member in vars(base).values() if isinstance(member, types.FunctionType)]
+    used = {name for each in methods for name in _names_in(each.__code__)} | {"__init__"}
+    used |= {each.__name__ for each in methods if hasattr(each, "_handles")}
+    for each in methods:
+        if each.__name__ not in used and "require" in each.__code__.co_names:
+            remark("ignored_check", f"{place_of(each)} calls require(), but it has no @on, is not named conclude(), and no "
+                                    "other method calls it")
+
+
+def _names_in(code: types.CodeType) -> set[str]:
+    return set(code.co_names).union(*(_names_in(each) for each in code.co_consts if isinstance(each, types.CodeType)))
 
 
 class Outcome(Observer):

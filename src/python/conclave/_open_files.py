@@ -1,4 +1,4 @@
-"""Saves the files that the user's code has left open. The interpreter is never finalised, so nothing else does."""
+"""The files that Python code opens. The interpreter is never finalised, so nothing else saves those that are left open."""
 
 import gc
 import importlib
@@ -8,13 +8,30 @@ from typing import Any
 
 _COMPRESSING_MODULES = ("gzip", "bz2", "lzma", "compression.zstd")
 _any_opened = False
+_is_input: dict[str, bool] = {}  # by absolute path: the file was read and never written, or the folder must exist
 
 
 def note_open(path: object, mode: object, flags: int) -> None:
-    """Takes the arguments of the audit event `open`. Writing a cache of bytecode does not count."""
+    """Takes the arguments of the audit event `open`. An import counts as a read of its source, not of its cache."""
     global _any_opened
-    if flags & (os.O_WRONLY | os.O_RDWR) and not sys._getframe(2).f_code.co_filename.startswith("<frozen importlib"):
-        _any_opened = True
+    caller = sys._getframe(1).f_back
+    writes = bool(flags & (os.O_WRONLY | os.O_RDWR))
+    if caller and caller.f_code.co_filename.startswith("<frozen importlib"):
+        return note_use(None if writes else getattr(caller.f_locals.get("self"), "path", None))
+    _any_opened = _any_opened or writes
+    note_use(path, writes)
+
+
+def note_use(path: object, writes: bool = False) -> None:
+    if isinstance(path, (str, bytes, os.PathLike)):
+        name = os.path.abspath(os.fsdecode(path))
+        _is_input[name] = not writes and _is_input.get(name, True)
+        if writes and os.path.isabs(path):
+            _is_input.setdefault(os.path.dirname(name), True)
+
+
+def inputs() -> list[str]:
+    return [path for path, is_input in _is_input.items() if is_input and (os.path.isfile(path) or os.path.isdir(path))]
 
 
 def save() -> None:

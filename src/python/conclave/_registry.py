@@ -140,8 +140,21 @@ def on(*kinds: type) -> Callable[[FunctionT], FunctionT]:
     def mark(method: FunctionT) -> FunctionT:
         names = tuple(getattr(kind, "_kind") for kind in kinds)
         setattr(method, "_handles", getattr(method, "_handles", ()) + names)
+        if "__qualname__" in (body := sys._getframe(1).f_locals):  # of a class
+            body.setdefault("_conclave_handlers", []).append(method)
         return method
     return mark
+
+
+def reject_lost_handlers(cls: type) -> None:
+    for base in cls.__mro__:
+        marked = vars(base).get("_conclave_handlers", ())
+        for method in marked:
+            name = getattr(method, "__name__", "")
+            member = vars(base).get(name)
+            replaced = member in marked and not any(each is method for each in vars(base).values())
+            if replaced or (member is not None and not hasattr(member, "_handles")):
+                raise TypeError(f"the handler {name}() would never run: a later method has its name, or a decorator hides its @on")
 
 
 def handlers_of(cls: type) -> dict[str, Callable[..., Any]]:

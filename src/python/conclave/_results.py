@@ -35,8 +35,15 @@ def analysis_module() -> Any:
     return importlib.import_module(name)
 
 
+class _TrueIfPassed:
+    """So that `assert conclave.run(...)` can fail."""
+
+    def __bool__(self) -> bool:
+        return bool(getattr(self, "passed"))
+
+
 @dataclasses.dataclass(frozen=True)
-class Check:
+class Check(_TrueIfPassed):
     name: str
     passed: bool
     detail: str
@@ -44,7 +51,7 @@ class Check:
     values: dict[str, Any] = dataclasses.field(default_factory=dict, compare=False)
 
 
-class Run:
+class Run(_TrueIfPassed):
     """One finished run. `json` is all that `conclave run --json` prints."""
 
     def __init__(self, printed: dict[str, Any], folder: pathlib.Path, command: str, passed: bool, messages: str) -> None:
@@ -71,7 +78,8 @@ class Run:
         """Raises AssertionError with the failed checks and the command that reproduces the run."""
         __tracebackhide__ = True  # for pytest
         if not self.passed:
-            failures = [f"{check.name}: {check.detail}" for check in self.checks if not check.passed] or [self._messages.strip()]
+            failed = sorted((check for check in self.checks if not check.passed), key=lambda check: check.kind == "vacuous")
+            failures = [f"{check.name}: {check.detail}" for check in failed] or [self._messages.strip()]
             raise AssertionError("\n".join([*failures, f"reproduce: {self.command}"]))
 
     def trace(self) -> Iterator[dict[str, Any]]:
@@ -83,8 +91,10 @@ class Run:
             next(lines)
             yield from map(json.loads, lines)
 
-    def events(self, kind: str | None = None) -> list[dict[str, Any]]:
+    def events(self, kind: str | type | None = None) -> list[dict[str, Any]]:
         """The emitted events of one kind, or of all. Each has its fields, `name`, `time_s` and `emitter`."""
+        if isinstance(kind, type):
+            kind = getattr(kind, "_kind")
         return [{"time_s": line["t"] / 1e9, "emitter": line["agent"], **line["record"]} for line in self.trace()
                 if line.get("event") == "emitted" and kind in (None, line["record"]["name"])]
 
@@ -113,14 +123,15 @@ class Run:
 
 
 @dataclasses.dataclass(frozen=True)
-class Sweep:
+class Sweep(_TrueIfPassed):
     """A finished sweep. `runs` has a dict per run, as `conclave sweep export --format jsonl` prints it."""
     database: pathlib.Path
     runs: list[dict[str, Any]] = dataclasses.field(repr=False)
+    error: str = dataclasses.field(default="", repr=False)  # the messages of a command that failed
 
     @property
     def passed(self) -> bool:
-        return not self._failed()
+        return not self._failed() and not self.error
 
     def assert_passed(self) -> None:
         __tracebackhide__ = True
@@ -129,6 +140,8 @@ class Sweep:
             problems = [f"{check['name']}: {check['detail']}" for check in first["failed_checks"]] or [first.get("reason", "")]
             raise AssertionError(f"{len(failed)} of {len(self.runs)} runs have failed; the first has seed {first['seed']} and "
                                  + "\n".join([str(first["parameters"]), *problems]))
+        if self.error:
+            raise AssertionError(self.error)
 
     def frame(self) -> "pandas.DataFrame":
         """A row per run, with its parameters, verdict and metrics. conclave.mean_ci() aggregates it."""
@@ -146,7 +159,7 @@ class Counterexample:
     scenario: pathlib.Path  # run() reproduces the failure with it
 
 
-class Exploration:
+class Exploration(_TrueIfPassed):
     """A finished search. `json` is all that `conclave explore --json` prints."""
 
     def __init__(self, printed: dict[str, Any]) -> None:

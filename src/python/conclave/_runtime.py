@@ -45,7 +45,9 @@ def begin_execution() -> None:
 
 def unobserved_exceptions() -> list[Any]:
     event_loop = sys.modules.get(f"{__package__}._event_loop")
-    return list(event_loop.take_unobserved()) if event_loop else []
+    found = [*(event_loop.take_unobserved() if event_loop else []), *_warnings.lost_exceptions]
+    _warnings.lost_exceptions.clear()
+    return found
 
 
 def waiting_tasks(names: tuple[str | None, ...]) -> tuple[list[str], list[str]]:

@@ -13,7 +13,7 @@ _CHOICES: dict[str, tuple[str | None, ...]] = {
 
 
 class Traits(NamedTuple):
-    """The argument `traits` of @protocol, @layer, @behaviour and @checker. docs/reference/traits.md defines each trait."""
+    """The argument `traits` of the decorators of components. docs/reference/traits.md defines each trait."""
     reads: Sequence[str] | None = None  # None: it may read every shared setting
     applies_if: str = ""
     links: Literal["lossy", "reliable", "timely"] = "lossy"
@@ -46,6 +46,7 @@ class Traits(NamedTuple):
     why_no_stake: str = ""
     every_replica_proposes: bool = False
     serves: str = ""
+    idle_when_silent: bool | None = None
 
     def _check(self) -> None:
         for name, value in self._asdict().items():
@@ -57,6 +58,9 @@ class Traits(NamedTuple):
             elif name == "reads":
                 if value is not None and not (isinstance(value, (list, tuple)) and all(isinstance(each, str) for each in value)):
                     raise TypeError(f'reads={value!r}: expected a list such as ["workload", "overlay"]')
+            elif name == "idle_when_silent":
+                if not isinstance(value, bool | None):
+                    raise TypeError(f"{name}={value!r}: expected True or False")
             elif type(value) is not type(default):
                 raise TypeError(f"{name}={value!r}: expected {type(default).__name__}")
             elif type(value) is int and not 0 <= value <= 255:

@@ -1,11 +1,20 @@
 """Probable mistakes that raise no exception. They become warnings of the run."""
 
 import gc
+import sys
 import warnings
-from typing import Any
+from typing import Any, NamedTuple
 
 from ._native import native
 
+
+class Unobserved(NamedTuple):
+    agent: int | None
+    time_ns: int
+    exception: BaseException
+
+
+lost_exceptions: list[Unobserved] = []  # nobody can handle them any more, so they fail the run
 _noted: dict[str, str] = {}  # the kind of each text
 _remarks: dict[str, str] = {}
 # Installed modules that have drawn random numbers during their import. They are imported only once in a process.
@@ -30,6 +39,15 @@ def install() -> None:
     setattr(warnings, "showwarning", note_or_show)
     warnings.filterwarnings("always", "coroutine .* was never awaited", RuntimeWarning)
     gc.callbacks.append(_collection_changed)
+    sys.unraisablehook = _keep_failed_assertion
+
+
+def _keep_failed_assertion(unraisable: Any) -> None:
+    """Python only prints the exceptions of finalisers."""
+    if isinstance(unraisable.exc_value, AssertionError) and native.in_run() and not _collecting:
+        lost_exceptions.append(Unobserved(None, native.true_ns(), unraisable.exc_value))
+    else:
+        sys.__unraisablehook__(unraisable)
 
 
 def _collection_changed(phase: str, statistics: object) -> None:

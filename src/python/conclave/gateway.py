@@ -67,7 +67,7 @@ class _Setup(NamedTuple):
     has_replies: bool
 
 
-@protocol("chat_gateway", family="models", traits=Traits(reads=["wall_clock"]))
+@protocol("chat_gateway", family="models", traits=Traits(reads=["wall_clock"], idle_when_silent=True))
 class ChatGateway(ModelAgent):
     """Answers OpenAI's chat-completions API over HTTP, with calls to a simulated provider.
 

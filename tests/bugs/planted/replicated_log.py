@@ -44,7 +44,8 @@ class Durable:
     log: list[int]
 
 
-@conclave.protocol("replicated_log", family="consensus", persists=True, traits=conclave.Traits(quorum="majority"))
+@conclave.protocol("replicated_log", family="consensus", persists=True,
+                   traits=conclave.Traits(quorum="majority", idle_when_silent=True))
 class ReplicatedLog(conclave.Agent):
     """Raft with a planted bug"""
     bug: Literal["none", "figure_8", "vote_not_stored", "stale_grant", "always_truncates",

@@ -115,9 +115,10 @@ class Repetition(Edition):
         fingerprint = self.run_text(LONG)["fingerprint"]
         resolved = self.folder / "out/scenario.yaml"
         resolved.write_text(resolved.read_text().replace("500us", "501us"))
-        for command in (("report", "out"), ("diff", "out", "s.yaml"), ("trace", "export", "out", "--format", "shiviz")):
+        for command in (("report", "out", "s.yaml"), ("diff", "out", "s.yaml"), ("trace", "export", "out", "--format", "shiviz")):
             self.assertIn(f"and the run had {fingerprint}", self.expect(USAGE, self.conclave(*command)).stderr)
         self.assertFalse((self.folder / "report.html").exists())
+        self.assertIn(f"and the run had {fingerprint}", self.expect(OK, self.conclave("report", "out")).stderr)
 
 
 if __name__ == "__main__":

@@ -118,7 +118,7 @@ class Expectation(Regression):
         self.write("scenarios/a.yaml", FAILING)
         result = self.expect(CHECK_FAILED, self.run_tests("scenarios/a.yaml"))
         fingerprints = re.search("expected  pass ([0-9a-f ]{65})", result.stdout)[1]
-        self.assertIn(f"found     fail {fingerprints}\n      progress: 1 of 1 requests", result.stdout)
+        self.assertIn(f"found     fail {fingerprints}\n      progress: 1 of 1 request", result.stdout)
 
     def test_of_old_without_decisions_is_met(self):
         self.update()
@@ -228,7 +228,7 @@ expect:
                 output = self.judge(f"expect: {{ {expect} }}\n", CHECK_FAILED)
                 self.assertIn("the scenario expects something else", output)
                 self.assertIn(problem, output)
-                self.assertIn("reproduce: conclave run scenarios/a.yaml", output)
+                self.assertIn("reproduce: conclave test scenarios/a.yaml", output)
 
     def test_of_a_scenario_that_must_fail(self):
         expect = 'expect: { verdict: fail, because: a microsecond is short, checks: { progress: { verdict: fail, says: "%s" } } }\n'

@@ -116,7 +116,8 @@ class EarlyEnd(CliTest):
 
 
 TICKING = """
-    class Mine(Base):
+    @conclave.protocol("mine"{traits})
+    class Ticking(Base):
         def on_start(self):
             self.set_timer("tick", 0.1)
             self.begin()
@@ -145,21 +146,59 @@ platform: { star: { hosts: 1 } }
 agents: [{ group: peer, count: 1, stack: [mine], workload: { requests: 1 } }]
 stop_at: 2min
 """
-LAST_NOTE = """
-    @conclave.checker("late_note"{traits})
-    class LateNote(conclave.Checker):
-        def conclude(self):
-            self.require(False, "no note came")
+IDLE = ", traits=conclave.Traits(idle_when_silent=True)"
+OTHERS = """
+    @conclave.layer("my_layer"{layer})
+    class MyLayer(conclave.Layer):
+        pass
+
+    @conclave.behaviour("my_behaviour"{behaviour})
+    class MyBehaviour(conclave.Behaviour):
+        pass
+
+    @conclave.checker("my_checker"{checker})
+    class MyChecker(conclave.Checker):
+        @conclave.on(conclave.WorkUnitEnded)
+        def ended(self, agent, event):
+            pass
+
+    @conclave.outcome("my_outcome"{outcome})
+    class MyOutcome(conclave.Outcome):
+        def results(self):
+            return dict()
 """
+COUNTS_TICKS = {"begin": "self.expired()", "expired": 'self.set_timer("poll", 0.1); assert self.now < 100'}
 
 
 class UsersComponents(PythonTest):
-    def define_timers(self, begin="pass", expired="pass", more=""):
-        self.define(TICKING.format(begin=begin, expired=expired) + more, scenario=WITH_WORK)
+    def define_timers(self, begin="pass", expired="pass", more="", traits=IDLE):
+        self.define(TICKING.format(begin=begin, expired=expired, traits=traits) + more, scenario=WITH_WORK)
 
-    def test_ticks_alone_end(self):
+    def undeclared(self, report):
+        return [each["values"]["components"] for each in report["advisories"] if each["kind"] == "idle_run"]
+
+    def test_ticks_end_only_on_a_declaration(self):
         self.define_timers()
         self.assertLess(self.simulate()["settled_at_ns"], 2e9)
+        for traits, noted in (("", [["mine"]]), (IDLE.replace("True", "False"), [])):
+            self.define_timers(traits=traits)
+            report = self.simulate("--strict")
+            self.assertEqual((noted, 120), (self.undeclared(report), round(report["sim_time_s"])))
+
+    def test_every_kind_of_component_must_declare(self):
+        kinds = ("layer", "behaviour", "checker", "outcome")
+        for missing in (*kinds, None):
+            with self.subTest(missing):
+                self.define_timers(more=OTHERS.format(**{kind: "" if kind == missing else IDLE for kind in kinds}))
+                report = self.simulate("--set=agents.peer.stack=[my_layer, mine]", "--set=agents.peer.count=2",
+                                       "--set=checks=[my_checker]",
+                                       '--set=faults=[{ behaviour: my_behaviour, agents: "peer[1]", until: 1s }]')
+                self.assertEqual(not missing, "settled_at_ns" in report)
+                self.assertEqual([[f"my_{missing}"]] if missing else [], self.undeclared(report))
+
+    def test_the_trait_is_not_suggested_for_a_protocol_that_acts_late(self):
+        self.define_timers(**COUNTS_TICKS, traits="")
+        self.assertEqual([], self.undeclared(self.simulate(code=CHECK_FAILED)))
 
     def test_a_long_timer_expires(self):
         self.define_timers('self.set_timer("late", 100)', "1 / 0")
@@ -169,16 +208,6 @@ class UsersComponents(PythonTest):
         self.define_timers('self.wait = 0.5; self.set_timer("retry", self.wait)',
                            'self.wait *= 2; self.set_timer("retry", self.wait); assert self.wait < 40')
         self.simulate(code=CHECK_FAILED)
-
-    def test_a_checker_without_a_property_gets_the_whole_run(self):
-        self.define_timers(more=LAST_NOTE.format(traits=""))
-        self.assertNotIn("settled_at_ns", self.simulate("--set", "checks=[late_note]", code=CHECK_FAILED))
-
-    def test_a_failed_liveness_check_mentions_the_early_end(self):
-        self.define_timers(more=LAST_NOTE.format(traits=', traits=conclave.Traits(checks="liveness")'))
-        report = self.simulate("--set", "checks=[late_note]", code=CHECK_FAILED)
-        self.assertEqual([("stopped_early", {"time_ns": report["settled_at_ns"]})],
-                         [(each["kind"], each["values"]) for each in report["advisories"]])
 
 
 if __name__ == "__main__":

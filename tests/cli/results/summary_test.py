@@ -34,8 +34,8 @@ class Summary(CliTest):
         for edition in ("", "edition: 2\n"):
             with self.subTest(edition):
                 self.assertRegex(" ".join(self.printed(JOB + edition, code=CHECK_FAILED).split()),
-                                 r"✘ completion job 1 of owner\[0\], offered at 0.000000 s, took [\d.]+ s and ended [\d.]+ m?s "
-                                 r"after its deadline of 0.500000 s required: every task .* \(`within: 500ms`\)")
+                                 r"✘ completion job 1 of owner\[0\], offered at 0 s, took [\d.]+ s and ended [\d.]+ m?s "
+                                 r"after its deadline of 500 ms required: every task .* \(`within: 500ms`\)")
 
     def test_other_commands_show_the_reworded_failure(self):
         self.write("a.yaml", JOB + "edition: 2\n")

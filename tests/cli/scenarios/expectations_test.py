@@ -4,6 +4,7 @@ import re
 import unittest
 
 import shipped
+import yaml
 from support import OK, CliTest
 
 
@@ -13,6 +14,17 @@ class Expectations(CliTest):
                  if file.parent.name != "published" and re.search("^expect:", file.read_text(), re.MULTILINE)]
         self.assertGreater(len(files), 20)
         self.assertIn(f"{len(files)} passed, 0 failed", self.expect(OK, self.conclave("test", *files, "--jobs", 1)).stdout)
+
+    def test_each_fault_triggers_and_each_warning_is_expected(self):
+        for file in shipped.EXPECTED:
+            with self.subTest(f"{file.parent.name}/{file.name}"):
+                expected = yaml.safe_load(file.read_text()).get("expect", {}).get("warnings")
+                self.assertEqual([], [kind for kind in expected or [] if kind.startswith("idle_")])
+                if file in shipped.SCENARIOS:
+                    found = {each["kind"] for each in shipped.report(file)["advisories"] if each["level"] == "warning"}
+                    self.assertEqual(set(expected or []), found)
+                else:
+                    self.assertIsNotNone(expected, "`conclave test` compares the warnings only if `expect` has the key")
 
 
 if __name__ == "__main__":

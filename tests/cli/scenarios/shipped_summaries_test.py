@@ -29,8 +29,9 @@ class ShippedSummaries(unittest.TestCase):
 
     def test_nothing_that_needs_attention_is_left_out(self):
         def check(summary, report):
-            failed = [each["name"] for each in report["checks"] if each["verdict"] == "fail"]
-            self.assertEqual(failed, re.findall(r"^  ✘ (\w+)", summary, re.MULTILINE))
+            failed = [("?" if each["kind"] == "vacuous" else "✘", each["name"])
+                      for each in report["checks"] if each["verdict"] == "fail"]
+            self.assertEqual(sorted(failed, key=lambda each: each[0] == "?"), re.findall(r"^  ([✘?]) (\w+)", summary, re.MULTILINE))
             self.assertEqual(len(failed), len(re.findall(r"^ +required: ", summary, re.MULTILINE)))
             for label, key in (("warning", "warnings"), ("note", "notes"), ("cause", "causes")):
                 self.assertEqual(len(report[key]), len(re.findall(rf"^[ !]+{label}: ", summary, re.MULTILINE)), key)
@@ -46,6 +47,9 @@ class ShippedSummaries(unittest.TestCase):
             sides = re.search(r"^    network  +([^:]*):([^·\n]*)", summary, re.MULTILINE).groups()
             self.assertEqual(*(sum(map(int, re.findall(r"\d+", side))) for side in sides))
         self.check_each(check)
+
+    def test_times_are_short_and_stay_with_their_units(self):
+        self.check_each(lambda summary, _: self.assertNotRegex(summary, r"\.\d{6} s\b|\d\n +m?s\b"))
 
     def test_plurals_are_correct(self):
         self.check_each(lambda summary, _: self.assertNotRegex(unwrapped(summary), ONE_AND_PLURAL))

@@ -280,7 +280,7 @@ checks: [no_exceptions]
 """
 
     def test_an_exit_is_a_crash_too(self):
-        self.write("fragile.py", self.PROTOCOL.replace("os.abort()", "os._exit(0)"))
+        self.write("fragile.py", self.PROTOCOL.replace("os.abort()", "__import__('posix')._exit(0)"))
         result = self.expect(INTERNAL, self.conclave("explore", self.write("s.yaml", self.SCENARIO), "--schedules", 300))
         self.assertRegex(result.stderr, r"(?s)crashed after \d+ schedules: exit code 0.*run found\.yaml")
 

@@ -293,9 +293,15 @@ class MysticetiLeaders final : public LeaderOrder {
  public:
   MysticetiLeaders(const MysticetiOptions& options, const Group& group)
       : schedule_(options, Stake(group)), validators_(group.agents) {}
-  /// The first leader of a round. Views count from 0 elsewhere, so view 0 stands for round 1.
-  AgentId leader(std::uint64_t round, std::uint64_t) const override {
-    return validators_[schedule_.leader(schedule_.first_slot(std::max<std::uint64_t>(round, 1)))];
+  AgentId leader(std::uint64_t view, std::uint64_t slot) const override { return leaders(view, slot).front(); }
+  /// Views count from 0 elsewhere, so view 0 stands for round 1.
+  std::vector<AgentId> leaders(std::uint64_t view, std::uint64_t) const override {
+    const std::uint64_t round = std::max<std::uint64_t>(view, 1);
+    std::vector<AgentId> all;
+    for (std::uint64_t slot = schedule_.first_slot(round); slot <= schedule_.last_slot(round); slot++)
+      if (const AgentId id = validators_[schedule_.leader(slot)]; std::ranges::find(all, id) == all.end())
+        all.push_back(id);
+    return all;
   }
 
  private:
@@ -317,7 +323,8 @@ const bool registered =
                                                             .phases = 5,
                                                             .syncs = 6,
                                                             .counts_stake = true,
-                                                            .every_replica_proposes = true}}}) &&
+                                                            .every_replica_proposes = true},
+                                                .idle_when_silent = true}}) &&
     declare_weighted_leader_order("mysticeti",
                                   [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {
                                     return std::make_unique<MysticetiLeaders>(

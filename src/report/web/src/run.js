@@ -28,7 +28,8 @@ function causes(story, passed, pick) {
 
 function checksOf(checks) {
   if (!checks.length) return null;
-  const mark = (check) => h("span", { class: check.verdict === "pass" ? "good" : "bad" }, check.verdict === "pass" ? "✔ pass" : "✘ fail");
+  const failure = (check) => check.kind === "vacuous" ? "? not tested" : "✘ fail";
+  const mark = (check) => h("span", { class: check.verdict === "pass" ? "good" : "bad" }, check.verdict === "pass" ? "✔ pass" : failure(check));
   return section("Checks", table([
     { name: "check", value: (check) => check.name },
     { name: "verdict", value: (check) => check.verdict, show: mark },
@@ -148,7 +149,7 @@ export function runReport(about) {
       failed && [h("p", {}, "Shrink the failure to a minimal scenario:"), commandLine(about.smaller)]),
     checksOf(verdict.checks),
     trace ? h("div", {}, view.view(about.rows.share), details.element)
-      : h("p", { class: "note" }, "This run was recorded without a trace, so the report has no space-time diagram. To get one, run the command above without --no-trace."),
+      : h("p", { class: "note" }, "This run was recorded without a trace, so the report has no space-time diagram. To get one, run the command above with --trace."),
     families(about.outcome, trace, faults, about.work_plots),
     trace && (about.rows.share > 1
       ? h("p", { class: "note" }, "There is no latency breakdown, because it needs every message of the trace.")

@@ -1,0 +1,37 @@
+// How the verdicts of a scenario's checks differ from the recorded ones, and whether its `expect` allows that.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "regression/test_expectations.hpp"
+#include "scenario/expect.hpp"
+
+namespace conclave {
+
+class VerdictChange {
+ public:
+  /// Without a record, all checks count as having passed.
+  VerdictChange(const Expectation* recorded, const Expectation& found, const std::optional<Expect>& expect);
+
+  /// A check has become worse, and `expect` does not say so.
+  bool is_regression() const { return regression_; }
+  /// The record is a failure without the names of its checks.
+  bool is_unknown() const { return unknown_; }
+  /// Empty if nothing is known to have changed.
+  std::string text() const;
+  /// A line of advice, after a line end.
+  std::string how_to_accept() const;
+
+ private:
+  std::map<std::pair<CheckState, CheckState>, std::vector<std::string>, std::greater<>>
+      changed_;  ///< by new and old state
+  std::vector<std::string> unexpected_violations_;
+  bool regression_ = false;
+  bool unknown_ = false;
+};
+
+}  // namespace conclave

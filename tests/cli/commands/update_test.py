@@ -1,0 +1,137 @@
+"""`conclave test` is green only if the checks held, or if the scenario says that they fail."""
+
+import json
+import shlex
+import unittest
+
+from support import CHECK_FAILED, OK, SMALL, USAGE, CliTest
+
+SOUND = SMALL.replace("client, count: 1", "client, count: 2").split("checks:")[0] + "checks: [agreement, progress]\n"
+FORK = 'faults: [{ behaviour: two_faced, agents: "replica[0..1]" }]\n'
+LATE = SOUND.replace("progress", "{ progress: { within: 1ms } }")
+
+
+class Updating(CliTest):
+    def update(self, text, *more, code=OK):
+        self.write("s.yaml", text)
+        return self.expect(code, self.conclave("test", "--update", ".", *more)).stdout
+
+    def recorded(self):
+        return (self.folder / "expected.txt").read_text()
+
+    def test_a_new_violation_is_not_recorded_until_the_scenario_expects_it(self):
+        self.update(SOUND)
+        before = self.recorded()
+        self.write("t.yaml", SOUND)
+        refusal = self.update(SOUND + FORK, code=CHECK_FAILED)
+        self.assertRegex(refusal, "not recorded: agreement.* changed from pass to fail")
+        self.assertTrue(self.recorded().startswith(before + "t.yaml pass"))
+        self.assertNotIn("--update", self.expect(CHECK_FAILED, self.conclave("test", ".")).stdout)
+        advice = refusal.split("add to the scenario: ")[1].splitlines()[0]
+        self.assertRegex(self.update(SOUND + FORK + advice), "s.yaml: agreement.* changed from pass to fail")
+        self.expect(OK, self.conclave("test", "."))
+        self.assertRegex(self.update(SOUND), "agreement.* changed from fail to pass")
+
+    def test_an_unmet_expectation_records_no_failure(self):
+        self.update(SOUND)
+        self.update(SOUND + FORK + "expect: { verdict: pass }", code=CHECK_FAILED)
+        self.assertIn("s.yaml pass", self.recorded())
+
+    def test_a_new_failing_scenario_is_recorded_and_named(self):
+        change = json.loads(self.update(LATE, "--json"))["scenarios"][0]["change"]
+        self.assertRegex(change, r"new, and recorded as failing\s+progress: ")
+        self.assertIn("s.yaml fail", self.recorded())
+
+    def test_an_expected_failure_hides_no_other_one(self):
+        expected = LATE + "expect: { verdict: fail, because: the bound is short }\n"
+        self.update(expected)
+        recorded = self.recorded()
+        for line_end in ("\n", "\r\n", "\r", "  \n"):
+            self.write("expected.txt", recorded.replace("\n", line_end))
+            self.assertIn("not recorded: agreement changed", self.update(expected + FORK, code=CHECK_FAILED))
+
+    def test_an_accepted_stall_hides_no_fork(self):
+        self.update(SOUND)
+        stall = SOUND + FORK.replace("two_faced", "silent")
+        refusal = self.update(stall, code=CHECK_FAILED)
+        self.assertIn("progress changed from pass to fail; agreement changed from pass to not tested", refusal)
+        self.update(stall + refusal.split("add to the scenario: ")[1].splitlines()[0])
+        refusal = self.update(SOUND + FORK + "expect: { verdict: fail, because: a stall }", code=CHECK_FAILED)
+        self.assertIn("agreement changed from not tested to fail", refusal)
+
+    def test_a_record_without_its_failed_checks_still_holds(self):
+        self.update(LATE)
+        self.write("expected.txt", self.recorded().replace("# s.yaml fails: progress\n", ""))
+        self.expect(OK, self.conclave("test", "."))
+        self.assertRegex(self.update(LATE), r"for the first time\s+progress: ")
+        self.assertIn("# s.yaml fails: progress\n", self.recorded())
+
+
+class Expectations(CliTest):
+    """SMALL completes 3 requests in a little over 5 ms each."""
+    P99 = "work_timing.requests.latency_ns.p99"
+
+    def outcome(self, code, expect, command="test", base=SMALL):
+        self.write("s.yaml", f"{base}expect: {json.dumps(expect)}")
+        result = self.expect(code, self.conclave(command, "s.yaml"))
+        return result.stdout + result.stderr
+
+    def test_bounds_and_open_ranges(self):
+        cases = {self.P99: (["< 3s", "<=6 ms", "..3s", "5ms..", "0..6ms", "1ms..1s", "> 5e6"], ["< 5ms", "..5ms", "6ms..", "> 1s"]),
+                 "work.requests.completed": ([">= 3", "<= 3", "> -1", "3..", ">= 95%", "100%"], ["> 3", "< 3", "< 100%"]),
+                 "sim_time_s": (["< 11s"], ["< 1ms", "0s..1ms"]),
+                 "outcome.consensus.rounds_decided": (["3"], [">= 95%"])}
+        for path, lists in cases.items():
+            for code, values in zip((OK, CHECK_FAILED), lists):
+                for value in values:
+                    with self.subTest(path=path, value=value):
+                        self.outcome(code, {"values": {path: value}})
+
+    def test_a_percentage_of_work_is_a_share_of_the_offered(self):
+        stopped = SMALL + "faults: [{ behaviour: crash, agents: replica, at: 150ms }]\n"
+        said = self.outcome(CHECK_FAILED, {"values": {"work.requests.completed": ">= 95%"}}, base=stopped)
+        self.assertIn("expected >= 95%, found 2 of 3 offered", said)
+
+    def test_what_can_never_match_is_rejected(self):
+        for path, value in ((self.P99, "about 3s"), (self.P99, "3s..1s"), (self.P99, "1..3s"), (self.P99, "< 3MB"),
+                            (self.P99, "=< 3s"), ("work.requests.failed", "< 0"), ("work.requests.completed", "> 100%"),
+                            ("metrics.messages_sent", "< 3s"), ("outcome.consensus.recall", "> half"),
+                            ("work.requests.open", 0.5), ("verdict", "passed"),
+                            ("work.requests.done", 3), ("metric.messages_sent", 3), ("average(checks[].judged)", 3)):
+            with self.subTest(path=path, value=value):
+                self.assertRegex(self.outcome(USAGE, {"values": {path: value}}, "validate"), r"s.yaml:9:\d+: error")
+        self.outcome(USAGE, {"verdict": "pass", "because": "x", "checks": {"progress": "fail"}}, "validate")
+
+    def test_every_result_and_every_text_can_be_expected(self):
+        def leaves(path, value):
+            if isinstance(value, dict):
+                return [leaf for key, each in value.items() for leaf in leaves(f"{path}.{key}" if path else key, each)]
+            if isinstance(value, list):
+                return leaves(f"{path}[0]", value[0]) if value else [(f"count({path}[])", 0)]
+            return [(path, value if isinstance(value, str) else json.dumps(value))]
+        base = SMALL.replace("[pbft]", "[pbft], disk: { sync: 1ms }") + "over_time: { every: 1s }\nnetwork: { transport: tcp }\n"
+        self.outcome(OK, {"values": dict(leaves("", self.run_json(self.write("s.yaml", base))))}, "validate", base)
+
+    def test_the_command_that_reproduces_shows_the_failure(self):
+        failure = r"expected < 1ms, found 5\.\d+ ms"
+        said = self.outcome(CHECK_FAILED, {"values": {self.P99: "< 1ms"}})
+        command = shlex.split(said.split("reproduce: ")[1].splitlines()[0])
+        self.assertRegex(self.expect(CHECK_FAILED, self.conclave(*command[1:])).stdout, failure)
+        self.assertRegex(self.run_json("s.yaml")["notes"][0], failure)
+
+    def test_other_expectations_excuse_no_failed_check(self):
+        self.assertIn("`expect` does not say so", self.outcome(CHECK_FAILED, {"checks": {"agreement": "pass"}}, base=LATE))
+
+    def test_a_checker_that_is_listed_twice_must_pass_twice(self):
+        expect = {"verdict": "fail", "because": "x", "checks": {"progress": "pass"}}
+        self.assertIn("expected pass, found fail", self.outcome(CHECK_FAILED, expect, base=LATE.replace("agreement", "progress")))
+
+    def test_warnings(self):
+        idle = SMALL + "faults: [{ link: loss, kinds: [new_view] }]\n"
+        self.outcome(OK, {"warnings": ["idle_link_fault"]}, base=idle)
+        self.assertIn("idle_link_fault: not expected", self.outcome(CHECK_FAILED, {"warnings": []}, base=idle))
+        self.assertIn("it is not there", self.outcome(CHECK_FAILED, {"warnings": ["idle_link_fault"]}))
+
+
+if __name__ == "__main__":
+    unittest.main()
