@@ -85,6 +85,7 @@ target_precompile_headers(conclave_plain_components PRIVATE <algorithm> <map> <s
                                                      [["core/checker.hpp"]] [["core/component.hpp"]])
 target_precompile_headers(conclave_components PRIVATE <algorithm> <map> <set> <fmt/core.h> [["core/behaviour.hpp"]])
 foreach(target conclave_plain_components conclave_components)
+  target_compile_definitions(${target} PRIVATE CONCLAVE_BUILT_IN)
   target_link_libraries(${target} PUBLIC conclave_options Eigen3::Eigen PkgConfig::LEMON nlohmann_json::nlohmann_json)
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     target_compile_options(${target} PRIVATE -Wno-array-bounds -Wno-stringop-overflow)  # GCC 12 forgets in a

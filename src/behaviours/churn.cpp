@@ -19,6 +19,7 @@ class Churn final : public Restarting {
     RandomDuration up;
     RandomDuration down;
     RestartState state = RestartState::kept;
+    std::optional<QueuedMessages> queued;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
@@ -27,13 +28,14 @@ class Churn final : public Restarting {
               .add("state", &Options::state,
                    "whether the agent returns with all of its state, with none, or from its disk")
               .add("from", &Options::from, "when the first session begins; the agent is up before")
-              .add("until", &Options::until, "when churn ends and all agents return; never if not given");
+              .add("until", &Options::until, "when churn ends and all agents return; never if not given")
+              .add("queued", &Options::queued, kQueuedMeaning);
       return table;
     }
   };
 
   Churn(const Options& options, const Deployment& deployment)
-      : Restarting("churn", deployment, {options, {}}, options.state),
+      : Restarting("churn", deployment, {options, {}}, options.state, options.queued),
         up_(options.up),
         down_(options.down),
         periods_(Stream(deployment.seed, "churn periods")
@@ -98,8 +100,9 @@ const bool registered = BehaviourCatalog::add<Churn>(
               "With `state: lost` a new instance gets Start. With `state: disk` it recovers from its `disk`, as after "
               "`power_failure`. The agent keeps its name and its overlay neighbours.",
      .example = "- { behaviour: churn, agents: \"replica[3]\", up: 2s, down: 500ms, until: 8s }",
-     .traits = {.fault = {.kind = BenignFault::restart, .state_option = "state", .factors = "shape"},
-                .idle_when_silent = true}});
+     .traits = {
+         .fault = {.kind = BenignFault::restart, .state_option = "state", .factors = "shape", .queue_option = "queued"},
+         .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -4,6 +4,7 @@
 // With `when` it crashes as it is about to say something of that moment of the protocol, which is not said any more.
 // With `after` it finishes that step first.
 
+#include "behaviours/queued_messages.hpp"
 #include "core/behaviour.hpp"
 
 namespace conclave {
@@ -15,6 +16,7 @@ class Crash final : public Behaviour {
     std::optional<Duration> at;
     std::optional<Moment> when;
     std::optional<AfterStep> after;
+    std::optional<QueuedMessages> queued;
     /// Where it hangs on the protocol, it can be at any time.
     TimeWindow window() const { return {at ? Time(*at) : when || after ? kStartOfRun : kNever, kNever}; }
     static const ParamTable& params() {
@@ -23,13 +25,15 @@ class Crash final : public Behaviour {
               .add("at", &Options::at, "when the agent crashes")
               .add("when", &Options::when, "instead of `at`: crash before sending a message of this protocol step")
               .add("after", &Options::after,
-                   "instead of `at`: crash after the step that sends this message or emits this event");
+                   "instead of `at`: crash after the step that sends this message or emits this event")
+              .add("queued", &Options::queued, kQueuedMeaning);
       return table;
     }
   };
   Crash(const Options& options, const Deployment& deployment)
       : Behaviour("crash", deployment, {{}, {}, Probability::of(1), options.when}),
         tied_(options.when),
+        queued_(options.queued),
         trigger_(options.after),
         at_(options.at) {}
 
@@ -61,10 +65,12 @@ class Crash final : public Behaviour {
  private:
   void crash(Outbox& out) {
     if (std::exchange(crashed_, true)) return;
+    apply_to_queue(queued_, out);
     inject(out, "crashed");
   }
 
   const bool tied_;  ///< by `when`
+  const std::optional<QueuedMessages> queued_;
   StepTrigger trigger_;
   std::optional<Duration> at_;
   bool crashed_ = false;
@@ -82,7 +88,7 @@ const bool registered = BehaviourCatalog::add<Crash>(
               "time crashes. With `until` or `lasts` it is a `crash_recover`. To stop a whole host and lose the "
               "messages in flight to it, use `outages`.",
      .example = "- { behaviour: crash, agents: \"replica[3]\", at: 2s }",
-     .traits = {.fault = {.kind = BenignFault::stop}, .idle_when_silent = true}});
+     .traits = {.fault = {.kind = BenignFault::stop, .queue_option = "queued"}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -22,6 +22,7 @@ class CrashRecover final : public Restarting {
     std::optional<AfterStep> after;
     std::optional<Duration> lasts;
     RestartState state = RestartState::kept;
+    std::optional<QueuedMessages> queued;
     /// Where it hangs on the protocol, it can be at any time.
     TimeWindow window() const {
       if (!at) return {when || after ? kStartOfRun : kNever, kNever};
@@ -37,12 +38,14 @@ class CrashRecover final : public Restarting {
                    "instead of `at`: crash after the step that sends this message or emits this event")
               .add("lasts", &Options::lasts, "instead of `until`: how long the agent is down")
               .add("state", &Options::state,
-                   "whether the agent restarts with all of its state, with none, or from its disk");
+                   "whether the agent restarts with all of its state, with none, or from its disk")
+              .add("queued", &Options::queued, kQueuedMeaning);
       return table;
     }
   };
   CrashRecover(const Options& options, const Deployment& deployment)
-      : Restarting("crash_recover", deployment, {{}, {}, Probability::of(1), options.when}, options.state),
+      : Restarting("crash_recover", deployment, {{}, {}, Probability::of(1), options.when}, options.state,
+                   options.queued),
         tied_(options.when),
         trigger_(options.after),
         lasts_(options.lasts.value_or(Duration::zero())),
@@ -122,7 +125,8 @@ const bool registered = BehaviourCatalog::add<CrashRecover>(
               "recovers from its `disk`, as after `power_failure`. This tests recovery, state"
               " transfer, and which state a protocol must persist before it sends.",
      .example = "- { behaviour: crash_recover, agents: \"replica[3]\", at: 1s, until: 3s, state: lost }",
-     .traits = {.fault = {.kind = BenignFault::restart, .state_option = "state"}, .idle_when_silent = true}});
+     .traits = {.fault = {.kind = BenignFault::restart, .state_option = "state", .queue_option = "queued"},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -2,6 +2,7 @@
 // instead, and its signature claims to be the victim's. It has no key but its own, so that is what the signature was
 // made with: whoever verifies must find out. A proposal that travels in another message is forged there.
 
+#include "core/behaviour.hpp"
 #include "core/own_statement.hpp"
 
 namespace conclave {

@@ -7,8 +7,8 @@
 namespace conclave {
 
 Restarting::Restarting(std::string_view name, const Deployment& deployment, const MessageOptions& options,
-                       RestartState state)
-    : Behaviour(name, deployment, options), state_(state), is_replacement_(deployment.instance != 0) {}
+                       RestartState state, std::optional<QueuedMessages> queued)
+    : Behaviour(name, deployment, options), state_(state), queued_(queued), is_replacement_(deployment.instance != 0) {}
 
 void Restarting::on_input(const View& view, const Input& input, Outbox& out) {
   const bool starts = std::holds_alternative<Start>(input);
@@ -59,6 +59,7 @@ void Restarting::stop_process(const View& view, Outbox& out) {
 
 void Restarting::stop_within_step(Outbox& out) {
   down_ = true;
+  apply_to_queue(queued_, out);
   inject(out, effect_text(FaultEffect::crashed));
   process_.end(out);
 }

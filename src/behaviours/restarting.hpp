@@ -7,6 +7,7 @@
 
 #include <string_view>
 
+#include "behaviours/queued_messages.hpp"
 #include "core/behaviour.hpp"
 #include "core/fault_traits.hpp"
 #include "host/disk_layer.hpp"
@@ -16,7 +17,8 @@ namespace conclave {
 
 class Restarting : public Behaviour {
  protected:
-  Restarting(std::string_view name, const Deployment& deployment, const MessageOptions& options, RestartState state);
+  Restarting(std::string_view name, const Deployment& deployment, const MessageOptions& options, RestartState state,
+             std::optional<QueuedMessages> queued);
 
   /// Calls stop_process() and start_process() for the changes that are due, and sets the timers for the next ones.
   /// With `boots`, no timer is pending.
@@ -40,6 +42,7 @@ class Restarting : public Behaviour {
   void cut_power(const View& view, Outbox& out);
 
   const RestartState state_;
+  const std::optional<QueuedMessages> queued_;
   const bool is_replacement_;
   ProcessState process_;  ///< unused with a disk, whose layer has its own
   bool down_ = false;

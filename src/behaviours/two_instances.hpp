@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/behaviour.hpp"
+#include "core/work_control.hpp"
 
 namespace conclave {
 
@@ -45,6 +46,11 @@ class TwoInstances : public Behaviour {
   }
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
+    if (const auto* control = emitted_as<WorkControl>(wanted)) {
+      WorkControl own = *control;
+      own.twins = stepping_ == Instance::first ? WorkControl::kFirst : WorkControl::kSecond;
+      return out.emit(std::move(own));
+    }
     std::visit(Overload{[&](const Send& send) { speak(view, wanted, send, out); },
                         [&](const Transfer& transfer) {
                           if (transfer.to == view.self || speaks(view, stepping_, transfer.to, *transfer.body))

@@ -9,6 +9,7 @@
 #include <exception>
 
 #include "cli/commands.hpp"
+#include "core/assert.hpp"
 #include "core/diagnostics.hpp"
 #include "process/shell_word.hpp"
 
@@ -120,6 +121,9 @@ int main(int argc, char** argv) {
   // A file that reaches the size limit then fails at write(), which is reported, instead of killing the process.
   std::signal(SIGXFSZ, SIG_IGN);
   try {
+    std::string command;
+    for (int i = 0; i < argc; i++) command += (i > 0 ? " " : "") + conclave::shell_word(argv[i]);
+    conclave::set_reproducing_command(std::move(command));
     const int exit_code = conclave::run_command_line(argc, argv);
     if (std::fflush(stdout) == 0) conclave::leave(exit_code);
     fmt::print(stderr, "conclave: error: cannot write to the standard output\n");

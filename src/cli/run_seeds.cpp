@@ -87,7 +87,7 @@ class SeedsPrinter {
     for (const Json& each : warnings())
       out +=
           fmt::format("  {} warning in {}, first with seed {}: {}\n", style.red("!"), counted(each.at("runs"), "run"),
-                      each.at("seed").get<std::uint64_t>(), with_singulars(each.at("warning").get<std::string>()));
+                      each.at("seed").get<std::uint64_t>(), shown_finding(each.at("warning").get<std::string>()));
     if (results_.all_equal())
       out +=
           fmt::format("\n  {} every seed gave the same numbers: nothing in this scenario is random\n", style.red("!"));

@@ -203,7 +203,7 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
   std::string out;
   const std::size_t indent = std::string_view("  ! warning: ").size();
   for (const Advisory& warning : report.warnings)
-    out += lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, with_singulars(warning.text),
+    out += lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, shown_finding(warning.text),
                          LineBreaks::between_words);
   const auto of_test = [&](const char* key) {
     return report.cause_test.contains(key) ? report.cause_test.at(key).get<std::vector<std::string>>()
@@ -211,13 +211,13 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
   };
   for (const std::string& line : of_test("summary")) {
     const std::size_t clause = line.find(": ") + 2;
-    out += lines.prose("    " + line.substr(0, clause), with_singulars(line.substr(clause)));
+    out += lines.prose("    " + line.substr(0, clause), shown_finding(line.substr(clause)));
   }
   const std::vector<std::string> superseded = of_test("superseded_causes");
   for (const std::string& cause : report.causes)
     if (std::ranges::find(superseded, cause) == superseded.end())
-      out += lines.prose("    cause: ", with_singulars(cause));
-  for (const Advisory& note : report.notes) out += lines.prose("    note: ", with_singulars(note.text));
+      out += lines.prose("    cause: ", shown_finding(cause));
+  for (const Advisory& note : report.notes) out += lines.prose("    note: ", shown_finding(note.text));
   return out;
 }
 
@@ -271,7 +271,7 @@ class RunSummary {
     title.pop_back();
     std::string out = fmt::format("{}\n{}", style_.bold(title), style_.dim(setting() + gap));
     for (const Advisory& warning : report_.result.warnings)
-      out += lines_.prose("  warning: ", with_singulars(warning.text));
+      out += lines_.prose("  warning: ", shown_finding(warning.text));
     if (!report_.result.warnings.empty()) out += gap;
     for (const std::string& fault : scenario_.drawn) out += lines_.prose("  generated fault: ", fault);
     return scenario_.drawn.empty() ? out : out + gap;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/fault_events.hpp"
+#include "core/work_control.hpp"
 
 namespace conclave {
 
@@ -48,7 +49,7 @@ std::optional<Duration> StepTrigger::fires(const Effect& effect) {
   if (const auto* send = std::get_if<Send>(&effect)) record = send->body.get();
   if (const auto* transfer = std::get_if<Transfer>(&effect)) record = transfer->body.get();
   if (const auto* emit = std::get_if<Emit>(&effect)) record = emit->event.get();
-  if (!record || !step_->selects(*record)) return std::nullopt;
+  if (!record || record->as<WorkControl>() || !step_->selects(*record)) return std::nullopt;
   met_++;
   if (step_->when && step_->when->nth && !step_->when->nth->contains(met_)) return std::nullopt;
   const Duration wait = step_->wait;
@@ -106,6 +107,13 @@ void Behaviour::inject(Outbox& out, std::string_view what, std::string_view mess
   event.peer = peer;
   event.count = count;
   out.emit(std::move(event));
+  using Action = WorkControl::Action;
+  const FaultEffect effect = effect_of(what);
+  if (effect == FaultEffect::crashed) out.emit(WorkControl{.action = Action::end_process, .key = work(0)});
+  if (is_process_restart(effect))
+    out.emit(WorkControl{
+        .action = effect == FaultEffect::restarted_without_state ? Action::replace_process : Action::restart_process,
+        .key = work(0)});
 }
 
 std::optional<Outgoing> Behaviour::outgoing(const View& view, const Effect& effect) {

@@ -116,7 +116,7 @@ class Behaviour : public Layer {
   /// Itself when it is alone in the run.
   AgentId draw_other(const View& view, bool of_whole_run = false);
 
-  /// Says in the trace what was done.
+  /// Says in the trace what was done. A crash (core/fault_events.hpp) also ends the work of everything inside.
   void inject(Outbox& out, std::string_view what, std::string_view message = {}, AgentId peer = kNobody,
               std::uint64_t count = 1) const;
   void inject(Outbox& out, std::string_view what, const Outgoing& message) const {

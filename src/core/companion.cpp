@@ -2,6 +2,8 @@
 
 #include <vector>
 
+#include "core/work_control.hpp"
+
 namespace conclave {
 
 void Companion::ask(const View& view, const Input& input, Outbox& out) {
@@ -17,6 +19,12 @@ void Companion::ask(const View& view, const Input& input, Outbox& out) {
           if constexpr (requires { each.key.layer; }) each.key.layer = depth();
         },
         effect);
+    if (const auto* control = emitted_as<WorkControl>(effect)) {
+      WorkControl own = *control;
+      own.key.layer = depth();
+      out.emit(std::move(own));
+      continue;
+    }
     if (const auto* emit = std::get_if<Emit>(&effect)) said.push_back(emit->event);
     out.put(std::move(effect));
   }

@@ -61,6 +61,7 @@ struct ComponentInfo {
   TableOnDemand params{};
   std::string_view source{};  ///< the file that declared it at run time; empty if it is compiled in
   Traits traits{};
+  bool built_in = false;  ///< filled in by the catalog
 };
 
 /// Every component of every catalog, by kind and name.
@@ -110,7 +111,10 @@ class Catalog {
   using Chosen = Configured<Product, Context>;
 
   template <class T>
-  static bool add(const ComponentInfo& info) {
+  static bool add(ComponentInfo info) {
+#ifdef CONCLAVE_BUILT_IN
+    info.built_in = true;
+#endif
     using Options = typename OptionsOf<T>::type;
     static constexpr Maker kMaker{
         &Options::params,

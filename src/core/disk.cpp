@@ -1,7 +1,6 @@
 #include "core/disk.hpp"
 
-#include <cassert>
-
+#include "core/assert.hpp"
 #include "core/disk_request.hpp"
 
 namespace conclave {
@@ -18,7 +17,7 @@ DiskRequest disk_request(DiskRequest::Operation operation, RecordPtr record = nu
 }  // namespace
 
 void Disk::write(RecordPtr record) {
-  assert(record);
+  CONCLAVE_ASSERT(record);
   if (state_) out_.emit(disk_request(DiskRequest::Operation::write, std::move(record)));
 }
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "core/fault_sources.hpp"
 #include "core/ids.hpp"
 #include "core/record.hpp"
 #include "core/time.hpp"
@@ -68,6 +69,7 @@ struct Event {
   std::uint32_t copy = 0;
   const RecordType* type = nullptr;  ///< kind of the message or of the emitted record
   RecordPtr record;
+  FaultSources faults{};  ///< that dropped the message, delayed or duplicated it, or emitted a FaultInjected
 };
 
 /// Receives events in canonical order.

@@ -3,9 +3,11 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
+#include "core/fault_sources.hpp"
 #include "core/ids.hpp"
 #include "core/record.hpp"
 
@@ -19,6 +21,7 @@ struct FaultInjected : RecordOf<FaultInjected> {
   std::string message;      ///< kind of the message concerned; empty when it is not about one
   AgentId peer = kNobody;   ///< who should have it, or who sent it; kNobody when several
   std::uint64_t count = 0;  ///< how many: receivers, flipped bits
+  mutable std::optional<FaultSources> source{};  ///< not encoded; the layer of the fault sets it
   static void fields(auto& self, auto& field) {
     field("behaviour", self.behaviour);
     field("what", self.what);

@@ -23,6 +23,8 @@ struct Choices<RestartState> {
 BenignFault benign_fault(std::string_view behaviour);
 /// Nothing unless the behaviour restarts its agent.
 std::optional<RestartState> restart_state(const BehaviourCatalog::Chosen& behaviour);
+/// True if its crashes lose the messages that have not left.
+bool loses_unsent(const BehaviourCatalog::Chosen& behaviour);
 /// True if the behaviour sends commands to a disk layer, and so needs one.
 bool controls_disk(const BehaviourCatalog::Chosen& behaviour);
 

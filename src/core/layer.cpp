@@ -2,6 +2,9 @@
 
 #include <vector>
 
+#include "core/fault_events.hpp"
+#include "core/work_control.hpp"
+
 namespace conclave {
 
 namespace {
@@ -43,6 +46,20 @@ void Layer::wrap(MakeInner make, std::uint32_t depth) {
 }
 
 void Layer::step(const View& view, const Input& input, Outbox& out) {
+  const std::optional<std::uint32_t> fault = fault_;
+  if (!fault) return dispatch_input(view, input, out);
+  const std::size_t first = out.effects().size();
+  dispatch_input(view, input, out);
+  const auto name_source = [entry = *fault](const auto* record) {
+    if (record && !record->source) record->source.emplace().add(entry);
+  };
+  for (const Effect& effect : std::span(out.effects()).subspan(first)) {
+    name_source(emitted_as<FaultInjected>(effect));
+    name_source(emitted_as<WorkControl>(effect));
+  }
+}
+
+void Layer::dispatch_input(const View& view, const Input& input, Outbox& out) {
   const bool bypassed = gate_ && gate_->bypasses(view);
   if (const auto* fired = std::get_if<TimerFired>(&input); fired && fired->key.layer == depth_)
     return bypassed ? void() : on_timer(view, fired->key, out);

@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 
 #include "core/protocol.hpp"
 
@@ -29,6 +30,8 @@ class Layer : public Protocol {
 
   /// While the gate bypasses this layer, inputs go straight to the inner protocol. The gate must outlive the layer.
   void set_gate(const LayerGate& gate) { gate_ = &gate; }
+  /// Names the source of the FaultInjected events of this behaviour.
+  void set_fault(std::uint32_t entry) { fault_ = entry; }
 
   void step(const View& view, const Input& input, Outbox& out) final;
 
@@ -59,10 +62,13 @@ class Layer : public Protocol {
   WorkKey work(std::uint32_t name, std::uint64_t id = 0) const { return {.name = name, .layer = depth_, .id = id}; }
 
  private:
+  void dispatch_input(const View& view, const Input& input, Outbox& out);
+
   MakeInner make_;
   std::unique_ptr<Protocol> inner_;
   const LayerGate* gate_ = nullptr;
   std::uint32_t depth_ = 0;
+  std::optional<std::uint32_t> fault_;
   std::uint64_t instances_ = 0;  ///< made besides the first
 };
 

@@ -40,6 +40,7 @@ struct Fate {
   Duration gap{};                    ///< each further copy comes so long after the one before
   std::uint32_t copies = 0;          ///< further ones; a lost message has none
   std::optional<DropReason> lost{};  ///< it never arrives; what delays it says when it would have
+  FaultSources sources{};            ///< set by the engine
 };
 
 /// Further copies of one message at most, however many rules double it.
@@ -81,6 +82,17 @@ class EachCopy : public LinkRule {
     for (const Befallen& each : befallen)
       static_cast<const Self&>(*this).befall(envelopes[each.position], each.draws, fates[each.position]);
   }
+};
+
+/// Learns what the link faults do to each copy as it leaves. Requires the exact executor.
+class LinkWatcher {
+ public:
+  virtual void carried(const Envelope& envelope) = 0;
+  /// `fate` is by the fault of this line alone. It is `random` if another seed would give another one.
+  virtual void affected(std::uint32_t line, const Envelope& envelope, const Fate& fate, bool random) = 0;
+
+ protected:
+  ~LinkWatcher() = default;
 };
 
 /// What a rule may know when it is made.

@@ -2,6 +2,8 @@
 
 #include <stdexcept>
 
+#include "core/work_control.hpp"
+
 namespace conclave {
 
 template <class Make>
@@ -37,6 +39,9 @@ void Outbox::cancel_timer(TimerKey key) {
 }
 void Outbox::compute(WorkKey key, std::uint64_t flops) {
   add([&] { return Compute{key, flops}; });
+}
+void Outbox::cancel_work(WorkKey key) {
+  emit(WorkControl{.key = key});
 }
 void Outbox::transfer(WorkKey key, AgentId to, std::uint64_t bytes, RecordPtr body) {
   add([&] { return Transfer{key, to, bytes, std::move(body)}; });

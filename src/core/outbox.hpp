@@ -105,6 +105,13 @@ struct Emit {
 
 using Effect = std::variant<Send, SetTimer, CancelTimer, Compute, Transfer, Emit>;
 
+/// The record of an Emit, if it is of this kind.
+template <class Kind>
+const Kind* emitted_as(const Effect& effect) {
+  const auto* emit = std::get_if<Emit>(&effect);
+  return emit ? emit->event->as<Kind>() : nullptr;
+}
+
 /// Effects that one step may have: far above any honest protocol, so that a runaway one is stopped with a message.
 inline constexpr std::size_t kEffectsPerStepMax = 1u << 22;
 
@@ -124,6 +131,9 @@ class Outbox {
   void cancel_timer(TimerKey key);
   void compute(WorkKey key, std::uint64_t flops);
   void transfer(WorkKey key, AgentId to, std::uint64_t bytes, RecordPtr body);
+  /// Stops the computations and transfers with this key. Each still ends in one WorkFinished, which is not `completed`
+  /// unless the work had already ended.
+  void cancel_work(WorkKey key);
   template <class Kind>
   void emit(Kind event) {
     emit_record(share(std::move(event)));

@@ -117,6 +117,17 @@ struct FaultTraits {
   std::string_view state_option{};  ///< the option of a restart that says `kept`, `lost` or `disk`
   std::string_view factors{};       ///< an option whose value is a factor that a swarm may draw from a range
   bool alters_fields = false;       ///< it changes what messages say, so it is placed inside an opaque layer
+  bool sets_clock_error = false;    ///< its `speed` and `offset` replace the sampled errors of a clock
+  std::string_view
+      kept_writes{};  ///< the option that says how many unsynced writes survive: a number, `all` or `random`
+  std::string_view queue_option{};  ///< the option of a crash that says whether queued messages are `sent` or `lost`
+};
+
+/// The timer that drives the retransmissions of a consensus protocol or client. Results say what it has cost.
+struct RetryTimerTraits {
+  std::string_view option{};  ///< that gives its duration
+  std::uint32_t name = 0;     ///< of its TimerKey
+  bool periodic = false;      ///< progress does not restart it, so only an expiry without progress counts
 };
 
 struct Traits {
@@ -146,6 +157,7 @@ struct Traits {
   /// and raises nothing more once the work has ended and the run is silent. A checker or outcome promises that it does
   /// not need the remaining heartbeats. Without a value the run continues, and a long idle one suggests the trait.
   std::optional<bool> idle_when_silent{};
+  RetryTimerTraits retry_timer{};
 };
 
 }  // namespace conclave

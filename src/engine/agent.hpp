@@ -181,6 +181,7 @@ struct Agent {
   Use receiving;               ///< and inwards
   Use stepping;                ///< of itself
   std::uint64_t computed = 0;  ///< operations that SimGrid has done for it
+  Duration queued_at_crash{};  ///< the longest that its link still had to send
   /// Null until it first asks.
   std::unique_ptr<PeerQueues> queued;
   TimerTable timers;

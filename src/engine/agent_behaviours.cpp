@@ -1,9 +1,9 @@
 #include "engine/agent_behaviours.hpp"
 
 #include <algorithm>
-#include <cassert>
 #include <string>
 
+#include "core/assert.hpp"
 #include "engine/derived_options.hpp"
 #include "engine/platform/platform.hpp"
 #include "engine/windowed/windowed.hpp"
@@ -13,8 +13,15 @@ namespace conclave {
 AgentBehaviours::AgentBehaviours(Simulation& simulation)
     : by_agent_(simulation.scenario.roster.size()), choices_(simulation.scenario.groups.size()) {
   for (const BehaviourFault& fault : simulation.scenario.faults) {
-    const BehaviourCatalog::Chosen* behaviour = fault.leader_only ? &gated(fault, simulation) : &fault.behaviour;
-    for (const AgentId id : fault.agents) by_agent_[index(id)].push_back(behaviour);
+    BehaviourCatalog::Chosen& behaviour = behaviours_.emplace_back(fault.behaviour);
+    const LayerGate* gate = fault.leader_only ? &choose_leader(fault, simulation) : nullptr;
+    behaviour.make = [make = fault.behaviour.make, entry = fault.entry, gate](const Deployment& deployment) {
+      std::unique_ptr<Layer> layer = make(deployment);
+      layer->set_fault(entry);
+      if (gate) layer->set_gate(*gate);
+      return layer;
+    };
+    for (const AgentId id : fault.agents) by_agent_[index(id)].push_back(&behaviour);
   }
   const HostRebooted rebooted = [&simulation](AgentId id, Time since, Time now) {
     return ends_during(simulation.outages.of_host(simulation.agents[index(id)].host), since, now);
@@ -44,8 +51,8 @@ std::shared_ptr<const StackPlan> AgentBehaviours::plan(AgentId id, std::size_t p
   return std::make_shared<const StackPlan>(with_behaviours(observed, names, own, disk));
 }
 
-const BehaviourCatalog::Chosen& AgentBehaviours::gated(const BehaviourFault& fault, Simulation& simulation) {
-  assert(!fault.agents.empty());
+const LeaderChoice& AgentBehaviours::choose_leader(const BehaviourFault& fault, Simulation& simulation) {
+  CONCLAVE_ASSERT(!fault.agents.empty());
   const Roster& roster = simulation.scenario.roster;
   const Group& group = roster.group_of(fault.agents.front());
   const auto position = static_cast<std::size_t>(&group - roster.groups().data());
@@ -54,13 +61,7 @@ const BehaviourCatalog::Chosen& AgentBehaviours::gated(const BehaviourFault& fau
       group.agents, leader_order(protocol.name, protocol.options, group), fault.behaviour.window.from,
       std::min(simulation.routes.smallest_latency, kLookaheadMax)));
   choices_[position].push_back(&choice);
-  BehaviourCatalog::Chosen& behaviour = gated_.emplace_back(fault.behaviour);
-  behaviour.make = [make = fault.behaviour.make, &choice](const Deployment& deployment) {
-    std::unique_ptr<Layer> layer = make(deployment);
-    layer->set_gate(choice);
-    return layer;
-  };
-  return behaviour;
+  return choice;
 }
 
 }  // namespace conclave

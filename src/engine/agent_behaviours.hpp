@@ -22,12 +22,12 @@ class AgentBehaviours {
                                         const std::shared_ptr<const StackPlan>& honest) const;
 
  private:
-  const BehaviourCatalog::Chosen& gated(const BehaviourFault& fault, Simulation& simulation);
+  const LeaderChoice& choose_leader(const BehaviourFault& fault, Simulation& simulation);
 
   std::vector<std::vector<const BehaviourCatalog::Chosen*>> by_agent_;
   std::vector<std::vector<LeaderChoice*>> choices_;  ///< by position of the group
   std::vector<MakeLayer> disks_;                     ///< likewise; empty without a disk
-  std::deque<BehaviourCatalog::Chosen> gated_;
+  std::deque<BehaviourCatalog::Chosen> behaviours_;
 };
 
 }  // namespace conclave

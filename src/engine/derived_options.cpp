@@ -1,8 +1,8 @@
 #include "engine/derived_options.hpp"
 
-#include <cassert>
 #include <utility>
 
+#include "core/assert.hpp"
 #include "core/derivation.hpp"
 #include "engine/derived_timers.hpp"
 #include "engine/platform/platform.hpp"
@@ -59,7 +59,7 @@ void note_long_timers(const Chosen& loaded, const Chosen& derived, const Deploym
 }  // namespace
 
 void DerivedOptions::derive(const NetworkEstimate& estimate) {
-  assert(stacks_.empty());
+  CONCLAVE_ASSERT(stacks_.empty());
   std::vector<Stack> stacks;
   for (const GroupSection& section : scenario_.groups) {
     const Group& group = scenario_.roster.groups()[stacks.size()];
@@ -81,7 +81,7 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
 }
 
 const DerivedOptions::Stack& DerivedOptions::stack(std::size_t group) const {
-  assert(group < stacks_.size());
+  CONCLAVE_ASSERT(group < stacks_.size());
   return stacks_[group];
 }
 
@@ -95,10 +95,10 @@ const Value* DerivedOptions::find(std::string_view group, std::string_view compo
 }
 
 Value DerivedOptions::resolved() const {
-  assert(stacks_.size() == scenario_.groups.size());
+  CONCLAVE_ASSERT(stacks_.size() == scenario_.groups.size());
   Value document = scenario_.resolved;
   std::vector<Value>& groups = document.find("agents")->items;
-  assert(groups.size() == stacks_.size());
+  CONCLAVE_ASSERT(groups.size() == stacks_.size());
   for (std::size_t i = 0; i < stacks_.size(); i++) {
     const GroupSection& loaded = scenario_.groups[i];
     for (std::size_t layer = 0; layer < loaded.layers.size(); layer++)

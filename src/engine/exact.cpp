@@ -1,8 +1,10 @@
 #include "engine/exact.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <tuple>
 
+#include "core/assert.hpp"
 #include "engine/network/wire.hpp"
 
 namespace conclave {
@@ -23,6 +25,7 @@ void ExactExecutor::run_until(Time horizon) {
   while (requests_.empty() && !interrupted_ && !queue_.empty() &&
          queue_.top().time <= std::min(horizon, simulation_.last_instant())) {
     const QueueEntry entry = queue_.top();
+    CONCLAVE_ASSERT(entry.time >= now_);
     now_ = entry.time;
     if (stream_.crowded()) stream_.settle(now_);
     if (entry.what == Occurrence::arrival && !entry.is_of_tcp()) {
@@ -75,6 +78,7 @@ void ExactExecutor::switch_at(Time at, WorldRequest&& request) {
 
 void ExactExecutor::on_arrival(const QueueEntry& entry) {
   Flight& flight = flights_[entry.slot];
+  CONCLAVE_ASSERT(flight.next < flight.arrivals.size());
   const Flight::Arrival arrival = flight.arrivals[flight.next++];
   const bool last = flight.next == flight.arrivals.size();
   last ? queue_.pop() : queue_.replace_top(flight.entry(entry.slot));
@@ -111,10 +115,10 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
   departure.to.each(from.id, [&](AgentId id, std::uint32_t) {
     const Wire::Copy first = wire.next(id);
     if (traffic && !first.lost) note_coming(departure.bytes, first.tail, from, agent(id));
-    flight.arrivals.push_back({first.tail, id, 0, first.lost});
+    flight.arrivals.push_back({first.tail, id, 0, first.lost, wire.left_at()});
     each_further_copy(first, [&](std::uint32_t copy, Time tail) {
       metrics_.messages_duplicated++;
-      flight.arrivals.push_back({tail, id, copy, std::nullopt});
+      flight.arrivals.push_back({tail, id, copy, std::nullopt, wire.left_at()});
     });
   });
   const Time begins = std::max(departure.id.departed, from.uplink_free);
@@ -183,6 +187,7 @@ void ExactExecutor::launch_flows(Agent& from, const Departure& departure) {
 
 void ExactExecutor::begin_errand(Time at, Errand&& errand) {
   activities_++;
+  errand.serial = ++serials_;
   const AgentId asked = errand.agent;
   const std::uint64_t number = errand.id.number;
   const std::uint32_t slot = errands_.take();
@@ -192,17 +197,33 @@ void ExactExecutor::begin_errand(Time at, Errand&& errand) {
   const auto* flow = std::get_if<StartFlow>(&errand.request);
   const bool local = flow && flow->from == flow->to;
   errands_[slot] = std::move(errand);
-  if (local) return finished(slot, at + simulation_.routes.loopback, true);  // never leaves the host
+  if (local) return finished(slot, at + simulation_.routes.loopback, true, 0);  // never leaves the host
   queue_.push({.time = at, .agent = asked, .what = Occurrence::activity, .slot = slot, .number = number});
 }
 
 void ExactExecutor::on_activity(const QueueEntry& entry) {
-  requests_.push_back(errands_[entry.slot].request);
-  if (errands_[entry.slot].kind == Errand::Kind::switch_on_off) errands_.give_back(entry.slot);
+  Errand& errand = errands_[entry.slot];
+  if (errand.kind == Errand::Kind::control) {
+    apply_control(errand);
+    return errands_.give_back(entry.slot);
+  }
+  if (errand.kind == Errand::Kind::transfer && ended_.is_down(errand.to)) return refuse_transfer(entry.slot);
+  if (const auto* power = std::get_if<SwitchHost>(&errand.request); power && !power->on)
+    stop_activities_of(power->host);
+  requests_.push_back(errand.request);
+  if (errand.kind == Errand::Kind::switch_on_off) return errands_.give_back(entry.slot);
+  errand.state = Errand::State::running;
+  begun_by_.emplace(errand.agent, entry.slot);
+  if (errand.kind == Errand::Kind::transfer) sent_to_.emplace(errand.to, entry.slot);
 }
 
-void ExactExecutor::finished(Ticket ticket, Time at, bool completed) {
+void ExactExecutor::finished(Ticket ticket, Time at, bool completed, std::uint64_t flops_left) {
+  CONCLAVE_ASSERT(activities_ > 0);
+  note_progress(errands_[ticket], at, flops_left);
+  if (!completed && errands_[ticket].state == Errand::State::suspended) return;
   Errand errand = std::move(errands_[ticket]);
+  begun_by_.erase({errand.agent, ticket});
+  sent_to_.erase({errand.to, ticket});
   errands_.give_back(ticket);
   if (at <= simulation_.last_instant()) activities_--;
   const Time when = std::max(at, now_);
@@ -229,12 +250,27 @@ std::optional<DropReason> ExactExecutor::interruption(const Errand& errand, Time
   if (!flow || flow->from == flow->to || !simulation_.link_faults.any()) return std::nullopt;
   const RouteTable& routes = simulation_.routes;
   const Time left = routes.on_demand() ? ended : ended - routes.latency(flow->from, flow->to);
-  return simulation_.link_faults.interruption(*errand.body, errand.id.envelope(errand.to, errand.id.departed, left));
+  const Envelope envelope = errand.id.envelope(errand.to, errand.id.departed, left);
+  const std::optional<DropReason> lost = simulation_.link_faults.interruption(*errand.body, envelope);
+  if (lost) simulation_.departures.add(envelope);
+  return lost;
+}
+
+/// Leaves the rest of a computation in its request.
+void ExactExecutor::note_progress(Errand& errand, Time at, std::uint64_t flops_left) {
+  auto* compute = std::get_if<StartCompute>(&errand.request);
+  if (!compute) return;
+  const std::uint64_t done = compute->flops - std::min(compute->flops, flops_left);
+  compute->flops -= done;
+  agent(errand.agent).computed += done;
+  if (!errand.body) return;
+  for (ComputationReader* reader : simulation_.computation_readers)
+    reader->computed(at, *errand.body,
+                     Duration(std::llround(static_cast<double>(done) / simulation_.core_speeds[compute->host] * 1e9)));
 }
 
 /// What SimGrid has done counts as use of the hosts that took part.
 void ExactExecutor::note_use(const Errand& errand) {
-  if (const auto* compute = std::get_if<StartCompute>(&errand.request)) agent(errand.agent).computed += compute->flops;
   const auto* flow = std::get_if<StartFlow>(&errand.request);
   if (!flow || flow->from == flow->to) return;
   const std::vector<Access>& access = simulation_.routes.access;
@@ -246,7 +282,8 @@ void ExactExecutor::note_use(const Errand& errand) {
 void ExactExecutor::land_flow(const Errand& errand, Time when, bool completed) {
   const bool hosts_on = agent(errand.agent).running && agent(errand.to).running;
   std::optional<DropReason> lost = errand.fate.lost;
-  if (!completed) lost = hosts_on ? DropReason::link_off : DropReason::host_off;
+  if (!completed)
+    lost = hosts_on && errand.state != Errand::State::stopped ? DropReason::link_off : DropReason::host_off;
   const std::uint32_t copies = lost ? 0 : errand.fate.copies;
   metrics_.messages_duplicated += copies;
   for (std::uint32_t copy = 0; copy <= copies; copy++) {

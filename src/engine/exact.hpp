@@ -12,9 +12,11 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <utility>
 #include <vector>
 
+#include "engine/ended_processes.hpp"
 #include "engine/event_queue.hpp"
 #include "engine/executor.hpp"
 #include "engine/mechanics.hpp"
@@ -26,7 +28,7 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   ExactExecutor(Simulation& simulation, Poll poll);
 
   void run_until(Time horizon) override;
-  void finished(Ticket ticket, Time at, bool completed) override;
+  void finished(Ticket ticket, Time at, bool completed, std::uint64_t flops_left) override;
   Time now() const override { return Mechanics::now(); }
   bool interrupted() const override { return interrupted_; }
   bool has_activities() const override { return activities_ > 0; }
@@ -46,6 +48,7 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
       AgentId to;
       std::uint32_t copy;
       std::optional<DropReason> lost;
+      Time left;  ///< its last bit, from the sender
     };
     CopyId id;  ///< of the message itself
     std::uint64_t bytes = 0;
@@ -76,7 +79,18 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   void begin_errand(Time at, Errand&& errand);
   std::optional<DropReason> interruption(const Errand& errand, Time ended) const;
   void note_use(const Errand& errand);
+  void note_progress(Errand& errand, Time at, std::uint64_t flops_left);
   void land_flow(const Errand& errand, Time when, bool completed);
+
+  // In exact_stops.cpp.
+  void control_work(Agent& owner, Time at, const RecordPtr& record);
+  void apply_control(const Errand& request);
+  void apply_to_own(const WorkControl& control, Ticket ticket);
+  void stop_activity(Ticket ticket, AgentId crashed = kNobody);
+  void note_lost_to_crash(const CopyId& id, AgentId to, AgentId crashed);
+  void stop_activities_of(std::uint32_t host);
+  void refuse_transfer(Ticket ticket);
+  void lose_unsent(Agent& from, Time at);
 
   const Poll poll_;
   TrunkLoads loads_{simulation_};
@@ -87,6 +101,10 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   std::uint64_t activities_ = 0;
   Pool<Flight> flights_;
   Pool<Errand> errands_;
+  std::uint64_t serials_ = 0;
+  std::set<std::pair<AgentId, Ticket>> begun_by_, sent_to_;  ///< the running and suspended activities
+  EndedProcesses ended_;
+  std::map<AgentId, FaultSources> last_crashes_;
 };
 
 }  // namespace conclave

@@ -20,8 +20,8 @@ class Executor {
   /// Handles everything up to and including `horizon`, or until SimGrid is wanted: then requests() is not empty and
   /// now() is the instant.
   virtual void run_until(Time horizon) = 0;
-  /// What was asked for under this ticket has ended.
-  virtual void finished(Ticket ticket, Time at, bool completed) = 0;
+  /// What was asked for under this ticket has ended. A computation has not done `flops_left`.
+  virtual void finished(Ticket ticket, Time at, bool completed, std::uint64_t flops_left) = 0;
   /// Called once when the run is over, before the agents' statistics are read.
   virtual void conclude() {}
   virtual Time now() const = 0;

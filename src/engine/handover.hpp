@@ -10,15 +10,19 @@ namespace conclave {
 
 /// Something that SimGrid does, and for whom.
 struct Errand {
-  enum class Kind : std::uint8_t { compute, transfer, message, switch_on_off };
+  enum class Kind : std::uint8_t { compute, transfer, message, switch_on_off, control };
+  enum class State : std::uint8_t { scheduled, running, suspended, stopped };
   Kind kind{};
   AgentId agent{};  ///< who asked
   AgentId to{};     ///< who receives
   WorkKey work;
   CopyId id;  ///< of a message or transfer
-  RecordPtr body;
+  RecordPtr body;  ///< the message, the note of a computation, or the WorkControl
   WorldRequest request;
   Fate fate{};  ///< of a message or transfer
+  std::uint64_t serial = 0;  ///< ascends in the order of effects
+  State state = State::scheduled;
+  std::vector<std::uint32_t> paused_by{};  ///< layers
 };
 
 /// What comes from SimGrid: a message that it has carried, or the end of work.

@@ -1,7 +1,8 @@
 #include "engine/leader_choice.hpp"
 
 #include <algorithm>
-#include <cassert>
+
+#include "core/assert.hpp"
 
 namespace conclave {
 
@@ -30,11 +31,11 @@ LeaderChoice::LeaderChoice(AgentRange group, std::unique_ptr<const LeaderOrder> 
       at_(at),
       observed_until_(at - lookahead),
       latest_(group.count) {
-  assert(group.count > 0 && lookahead >= Duration::zero());
+  CONCLAVE_ASSERT(group.count > 0 && lookahead >= Duration::zero());
 }
 
 void LeaderChoice::note_sent(const View& sender, const Meaning& meaning) {
-  assert(group_.contains(sender.self));
+  CONCLAVE_ASSERT(group_.contains(sender.self));
   const bool leads =
       meaning.role == MessageRole::proposal || meaning.role == MessageRole::new_view || meaning.phase == "heartbeat";
   if (sender.now >= observed_until_ || !leads || !meaning.view) return;

@@ -6,17 +6,22 @@
 //   launch(agent, departure)         a message is to leave
 //   post(entry, burst)               an event of TCP, at any agent or at a core link
 //   begin_errand(at, errand)         SimGrid is wanted
+//   control_work(agent, at, record)  a WorkControl takes effect
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
 #include <stdexcept>
+#include <tuple>
 #include <utility>
 
+#include "core/assert.hpp"
 #include "core/raw_bytes.hpp"
 #include "core/run_end.hpp"
+#include "core/work_control.hpp"
 #include "engine/departure.hpp"
 #include "engine/event_queue.hpp"
 #include "engine/handover.hpp"
@@ -77,7 +82,7 @@ class Mechanics {
   void hand_over(Agent& agent, const Carried& message, const RecordPtr& body);
   void note_delivered(Agent& agent, const Carried& message, const RecordPtr& body);
   void drop(Agent& at, const Carried& message, DropReason reason);
-  Injected injected(const Agent& to, const Carried& message) const;
+  Injected injected(const Agent& to, const Carried& message, std::optional<DropReason> lost = {}) const;
   static WaitingInput waiting(const Carried& message) {
     return {.kind = WaitingInput::Kind::message, .of = message.id, .body = message.body};
   }
@@ -89,6 +94,7 @@ class Mechanics {
   void execute(Agent& agent, Time done);
   void execute_timers(Agent& agent, Time done, std::span<const Effect> effects);
   static Duration bounded(Duration wait) { return std::clamp(wait, Duration::zero(), kLongestDuration); }
+  void control(Agent& agent, Time at, const RecordPtr& record);
   void leave_behind(Agent& agent, Time died);
   void fetch_destinations(const Agent& agent) const;
   void send(Agent& from, Time done, const Send& send);
@@ -182,6 +188,8 @@ class Mechanics {
   std::uint64_t encoded_bytes_ = 0;    ///< on the wire, with the network's header
   std::uint64_t encoded_content_ = 0;  ///< a hash of it
   Pool<Incoming> incoming_;
+  /// By sender, number and receiver.
+  std::map<std::tuple<AgentId, std::uint64_t, AgentId>, FaultSources> lost_to_crashes_;
   TrunkCrossings crossings_;
   std::unique_ptr<TcpTransport> tcp_;  ///< null without TCP
   ExecutorForTcp tcp_driver_{*this};
@@ -375,6 +383,7 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
 
 template <class Derived>
 void Mechanics<Derived>::on_outage_ends(Agent& agent) {
+  CONCLAVE_ASSERT(!agent.running && agent.inbox.empty());
   agent.busy_until = agent.uplink_free = agent.uplink_noted = agent.held_until = now_;
   agent.downlink.restart(now_);
   simulation_.processors.restart(agent.host, now_);
@@ -472,21 +481,30 @@ void Mechanics<Derived>::drop(Agent& at, const Carried& message, DropReason reas
   // The body can be far away in memory, and mostly nobody looks at it any more.
   const RecordType* type = stream_.wants(EventKind::dropped) ? message.body->type : nullptr;
   stream_.dropped(at.log, at.id, now_, message.id.from, message.id.number, reason, type,
-                  [&] { return injected(at, message); });
+                  [&] { return injected(at, message, reason); });
 }
 
 /// What link rules did to a message, for the trace. Had again from the rules: nothing remembers it.
 template <class Derived>
-Injected Mechanics<Derived>::injected(const Agent& to, const Carried& message) const {
+Injected Mechanics<Derived>::injected(const Agent& to, const Carried& message, std::optional<DropReason> lost) const {
+  if (lost == DropReason::host_off)
+    if (const auto crash = lost_to_crashes_.find({message.id.from, message.id.number, to.id});
+        crash != lost_to_crashes_.end())
+      return {{}, message.id.copy, crash->second};
   if (!simulation_.link_faults.any()) return {};
-  if (tcp_) return {simulation_.tcp->take_held_back(message.id, to.id), message.id.copy};
-  const Envelope envelope = simulation_.departures.completed(message.id.envelope(to.id));
-  const Fate fate = simulation_.link_faults.judge(*message.body, envelope);
-  return {fate.delay + fate.gap * message.id.copy, message.id.copy};
+  const LinkFaults& faults = simulation_.link_faults;
+  Fate fate = tcp_ ? simulation_.tcp->take_fate(message.id, to.id)
+                   : faults.judge(*message.body, simulation_.departures.completed(message.id.envelope(to.id)));
+  if (lost == DropReason::loss || lost == DropReason::partition)
+    fate.sources = faults.loss_sources(fate);
+  else if (lost || fate.lost)
+    fate.sources = {};
+  return {fate.delay + fate.gap * message.id.copy, message.id.copy, fate.sources};
 }
 
 template <class Derived>
 void Mechanics<Derived>::start(Agent& agent) {
+  CONCLAVE_ASSERT(!agent.started);
   agent.started = agent.running = true;
   stream_.started(agent.log, agent.id, now_);
   step(agent, Start{});
@@ -529,6 +547,7 @@ void Mechanics<Derived>::execute(Agent& agent, Time done) {
   fetch_destinations(agent);
   // A timer that waits for the link is set after all sends of the step. Later timer effects keep their order with it.
   const Effect* postponed = nullptr;
+  const RecordPtr* note = nullptr;
   for (const Effect& effect : out_.effects()) {
     std::visit(Overload{
                    [&](const Send& wanted) { send(agent, done, wanted); },
@@ -544,10 +563,15 @@ void Mechanics<Derived>::execute(Agent& agent, Time done) {
                      derived().begin_errand(done, {.kind = Errand::Kind::compute,
                                                    .agent = agent.id,
                                                    .work = wanted.key,
+                                                   .body = note ? *note : nullptr,
                                                    .request = StartCompute{0, agent.host, wanted.flops}});
                    },
                    [&](const Transfer& wanted) { transfer(agent, done, wanted); },
                    [&](const Emit& wanted) {
+                     if (const auto* request = wanted.event->as<WorkControl>()) [[unlikely]] {
+                       note = &request->note;
+                       return control(agent, done, wanted.event);
+                     }
                      stream_.emitted(agent.log, agent.id, done, wanted.event);
                      if (tcp_) [[unlikely]]
                        tcp_->observe(now_, agent, done, *wanted.event);
@@ -580,7 +604,18 @@ template <class Derived>
 void Mechanics<Derived>::leave_behind(Agent& agent, Time died) {
   const Time last = std::max(now_, died - std::chrono::nanoseconds(1));
   for (const Effect& effect : out_.effects())
-    if (const auto* said = std::get_if<Emit>(&effect)) stream_.emitted(agent.log, agent.id, last, said->event);
+    if (const auto* said = std::get_if<Emit>(&effect))
+      said->event->as<WorkControl>() ? control(agent, last, said->event)
+                                     : stream_.emitted(agent.log, agent.id, last, said->event);
+}
+
+template <class Derived>
+[[gnu::noinline]] void Mechanics<Derived>::control(Agent& agent, Time at, const RecordPtr& record) {
+  if (record->as<WorkControl>()->action == WorkControl::Action::end_process) {
+    const Duration queued = std::max(agent.sent_until() - at, tcp_ ? tcp_->send_backlog(agent) : Duration());
+    agent.queued_at_crash = std::max(agent.queued_at_crash, queued);
+  }
+  derived().control_work(agent, at, record);
 }
 
 /// Who sends to many, each for itself, looks all over the table of destinations. Timers are as scattered.

@@ -16,7 +16,9 @@ class PausingExecutor final : public Executor {
                   bool ends);
 
   void run_until(Time horizon) override;
-  void finished(Ticket ticket, Time at, bool completed) override { inner_->finished(ticket, at, completed); }
+  void finished(Ticket ticket, Time at, bool completed, std::uint64_t flops_left) override {
+    inner_->finished(ticket, at, completed, flops_left);
+  }
   void conclude() override { inner_->conclude(); }
   Time now() const override { return inner_->now(); }
   bool interrupted() const override { return inner_->interrupted(); }

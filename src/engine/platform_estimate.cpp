@@ -1,9 +1,9 @@
 #include "engine/platform_estimate.hpp"
 
 #include <algorithm>
-#include <cassert>
 #include <cmath>
 
+#include "core/assert.hpp"
 #include "engine/agent_clocks.hpp"
 #include "engine/processors.hpp"
 #include "host/clock_options.hpp"
@@ -51,8 +51,8 @@ PlatformEstimate::PlatformEstimate(const Scenario& scenario, std::shared_ptr<con
       sample_(std::move(sample)),
       find_options_(std::move(find_options)),
       agents_on_(hosts_.size()) {
-  assert(placed_.size() == scenario.roster.size());
-  assert(scenario.groups.size() == scenario.roster.groups().size());
+  CONCLAVE_ASSERT(placed_.size() == scenario.roster.size());
+  CONCLAVE_ASSERT(scenario.groups.size() == scenario.roster.groups().size());
   for (const std::uint32_t host : placed_) agents_on_[host]++;
 }
 

@@ -23,6 +23,7 @@
 #include "engine/platform/placement.hpp"
 #include "engine/platform/probe.hpp"
 #include "engine/platform/simgrid_engine.hpp"
+#include "engine/platform/unshared_world.hpp"
 #include "engine/platform/world.hpp"
 #include "engine/tcp/tcp_network.hpp"
 #include "engine/windowed/windowed.hpp"
@@ -42,26 +43,6 @@ std::vector<std::string> settings_of(const NetworkSection& network) {
 
 /// With fewer agents one global queue is as fast as windows.
 constexpr std::size_t kWindowedAgentsMin = 64;
-
-/// What SimGrid would do, if each activity were alone.
-void imagine(const WorldRequest& request, const std::vector<sg::Host*>& hosts, const RouteTable& routes,
-             Executor& executor) {
-  const auto finish = [&](Ticket ticket, Duration after) { executor.finished(ticket, executor.now() + after, true); };
-  std::visit(Overload{[&](const StartCompute& wanted) {
-                        const double ns = static_cast<double>(wanted.flops) / hosts[wanted.host]->get_speed() * 1e9;
-                        finish(wanted.ticket, ns < static_cast<double>(kLongestDuration.count())
-                                                  ? Duration(std::llround(ns))
-                                                  : kLongestDuration);
-                      },
-                      [&](const StartFlow& wanted) {
-                        const SerialisationRate rate =
-                            slower(slower(routes.access[wanted.from].up, routes.access[wanted.to].down),
-                                   routes.between(wanted.from, wanted.to).rate);
-                        finish(wanted.ticket, routes.latency(wanted.from, wanted.to) + rate.of(wanted.bytes));
-                      },
-                      [](const auto&) {}},  // the executor itself knows when hosts and links are off
-             request);
-}
 
 std::string describe(const NetworkSection& network) {
   const std::string_view fluid =
@@ -126,6 +107,7 @@ struct Run::Parts {
                               shared ? RegionLinks::shared : RegionLinks::own);
     hosts = sorted_hosts(*engine);
     simulation = build_simulation(scenario, profiles, hosts);
+    for (const sg::Host* host : hosts) simulation->core_speeds.push_back(host->get_speed());
     int major = 0, minor = 0, patch = 0;
     sg_version_get(&major, &minor, &patch);
     choose_executor(scenario.executor);
@@ -160,6 +142,18 @@ std::optional<Advisory> transfers_note(const Simulation& simulation) {
                               "bulk transfer{} of task data",
                               transfers, transfers == 1 ? "" : "s"),
                   {{"transfers", transfers}});
+}
+
+std::optional<Advisory> crashed_sender_note(const Simulation& simulation) {
+  constexpr Duration kLongQueue = std::chrono::seconds(1);
+  const auto worst = std::ranges::max_element(simulation.agents, {}, &Agent::queued_at_crash);
+  if (worst == simulation.agents.end() || worst->queued_at_crash < kLongQueue) return std::nullopt;
+  const std::string name = simulation.scenario.roster.name(worst->id);
+  return Advisory("sent_after_crash",
+                  fmt::format("{} crashed with {} of queued messages, and its link continued to send them; "
+                              "the crash's option `queued: lost` drops them",
+                              name, rounded(worst->queued_at_crash)),
+                  {{"agents", std::vector{name}}, {"queued_ns", worst->queued_at_crash}});
 }
 
 }  // namespace
@@ -198,6 +192,8 @@ const std::vector<Advisory>& Run::option_notes() const {
 RunResult Run::start(const RunOptions& options) {
   Simulation& simulation = *parts_->simulation;
   share_link_cuts(simulation, options.observers);
+  for (Observer* observer : options.observers)
+    if (auto* reader = dynamic_cast<ComputationReader*>(observer)) simulation.computation_readers.push_back(reader);
   LateStarts subscribed(simulation, options.observers);
   std::optional<TellerThread> aside;  // ends here at the latest, before the observers do
   if (options.aside && !parts_->one_thread) simulation.stream.tell_on(aside.emplace(simulation.stream.teller()));
@@ -249,6 +245,7 @@ RunResult Run::start(const RunOptions& options) {
   if (!simulation.tcp) trunks.report(result.warnings);
   if (auto note = simulation.slow_start.text()) result.notes.push_back(std::move(*note));
   if (auto note = transfers_note(simulation)) result.notes.push_back(std::move(*note));
+  if (auto note = crashed_sender_note(simulation)) result.notes.push_back(std::move(*note));
   if (simulation.tcp) simulation.tcp->conclude(result.metrics.tcp ? *result.metrics.tcp : result.metrics.tcp.emplace());
   note_usage(simulation, parts_->hosts, trunks, result.last_event, result.metrics, result.warnings);
   return result;
@@ -262,11 +259,8 @@ RunEnd Run::rehearse(const Scenario& variant, const RunOptions& options) const {
   const std::unique_ptr<Executor> made =
       with_pauses(std::make_unique<ExactExecutor>(*simulation, options.poll), *simulation, options, nullptr);
   Executor& executor = *made;
-  do {
-    for (const WorldRequest& request : std::exchange(executor.requests(), {}))
-      imagine(request, parts_->hosts, simulation->routes, executor);
-    executor.run_until(kNever);
-  } while (!executor.requests().empty());
+  simulation->core_speeds = parts_->simulation->core_speeds;
+  run_without_sharing(*simulation, executor);
   simulation->stream.settle(kNever);
   return end_of_run(*simulation, executor);
 }

@@ -30,6 +30,7 @@
 
 namespace conclave {
 
+class ComputationReader;
 class DerivedOptions;
 class TcpNetwork;
 
@@ -48,6 +49,9 @@ struct StartFlow {
   std::uint32_t to;    ///< host, another one
   std::uint64_t bytes;
 };
+struct StopActivity {
+  Ticket ticket;
+};
 struct SwitchHost {
   std::uint32_t host;
   bool on;
@@ -58,7 +62,7 @@ struct SwitchLink {
 };
 /// Agents' links have other limits from now on.
 struct LimitLinks {};
-using WorldRequest = std::variant<StartCompute, StartFlow, SwitchHost, SwitchLink, LimitLinks>;
+using WorldRequest = std::variant<StartCompute, StartFlow, StopActivity, SwitchHost, SwitchLink, LimitLinks>;
 
 /// All that a sender needs to know of an agent, in one place: senders of single messages look all over their receivers.
 struct alignas(32) Destination {
@@ -102,6 +106,8 @@ struct Simulation {
   /// Bytes of the largest message sent so far. Windows add theirs when they end: what they send arrives later.
   std::uint64_t largest_message = 0;
   SlowStartNote slow_start;
+  std::vector<ComputationReader*> computation_readers;
+  std::vector<double> core_speeds;  ///< by host, in operations per second
   EventStream stream;
   Metrics metrics;
   Time stop_at;
@@ -119,9 +125,9 @@ struct Simulation {
   }
 
   /// True if the events of a copy that waits and leaves between these times need an entry in `departures`.
-  bool logs_departure(Time departs, Time left) const {
+  bool logs_departure(Time departs, Time left, bool lost = true) const {
     return (stream.wants(EventKind::delivered) || stream.wants(EventKind::dropped)) &&
-           link_faults.waiting_changes_delay(departs, left);
+           (link_faults.waiting_changes_delay(departs, left) || (lost && link_faults.waiting_changes_source()));
   }
 
   explicit Simulation(const Scenario& chosen) : scenario(chosen), stop_at(Time(chosen.stop_at)) {}

@@ -286,11 +286,13 @@ class ExactShrinker {
   /// Replaces the random number of unsynced writes that survive a power failure.
   void pin_kept_writes() {
     for (std::size_t i = 0; i < best_.faults.size(); i++) {
-      const Value* keeps = best_.faults[i].find("keeps");
-      if (!has_option(best_.faults[i], "keeps") || (keeps && keeps->text != "random")) continue;
+      const Value* behaviour = best_.faults[i].find("behaviour");
+      const std::string option(behaviour ? traits_of(BehaviourKind::kName, behaviour->text).fault.kept_writes : "");
+      const Value* keeps = best_.faults[i].find(option);
+      if (option.empty() || (keeps && keeps->text != "random")) continue;
       for (const char* count : {"0", "all", "1", "2", "3", "4", "5", "6", "7", "8"}) {
         FaultList pinned = best_.faults;
-        pinned[i].set("keeps", Value::scalar(count));
+        pinned[i].set(option, Value::scalar(count));
         if (adopt(std::move(pinned), best_)) break;
       }
     }

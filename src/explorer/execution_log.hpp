@@ -22,10 +22,10 @@ struct LinkEffects {
   std::map<CopyKey, Fate> fates;  ///< by this fault alone
 };
 
-class ExecutionLog final : public Observer {
+class ExecutionLog final : public Observer, private LinkWatcher {
  public:
   /// Makes the link faults of a scenario from with_other_faults() report here. The log must outlive its executions.
-  void attach(Scenario& variant);
+  void attach(Scenario& variant) { variant.link_watcher = this; }
 
   EventKinds interests() const override { return EventKinds::all(); }
   void observe(const Event& event) override;
@@ -41,7 +41,8 @@ class ExecutionLog final : public Observer {
   const LinkEffects* effects_of(std::size_t entry) const;
 
  private:
-  class RecordingRule;
+  void carried(const Envelope& envelope) override { links_[{envelope.from, envelope.to}].push_back(envelope.identity); }
+  void affected(std::uint32_t line, const Envelope& envelope, const Fate& fate, bool random) override;
 
   std::vector<Event> events_;
   std::vector<std::size_t> steps_;

@@ -25,7 +25,6 @@ constexpr std::size_t kEventFieldsMax = 2;
 /// A fault of more agents keeps its time.
 constexpr std::size_t kTiedAgentsMax = 16;
 
-constexpr std::string_view kClockPin = "clock_error";
 constexpr auto kTrueSpeed = static_cast<std::int64_t>(Factor::kOne);
 
 bool suits_a_name(const std::string& value) {
@@ -292,7 +291,10 @@ FaultList pin_clocks(const std::vector<SampledClock>& clocks, const Roster& rost
       continue;
     }
     Value& entry = pins.emplace_back(Value::map());
-    entry.set("behaviour", Value::scalar(std::string(kClockPin)));
+    const auto sets_error = [](const ComponentInfo& info) {
+      return info.built_in && info.traits.fault.sets_clock_error;
+    };
+    entry.set("behaviour", Value::scalar(std::string(std::ranges::find_if(all_components(), sets_error)->name)));
     entry.set("agents", name);
     entry.set("speed", Value::scalar(text(Factor{static_cast<std::uint64_t>(kTrueSpeed + error.drift_ppm)})));
     if (error.offset != Duration::zero())
@@ -304,7 +306,7 @@ FaultList pin_clocks(const std::vector<SampledClock>& clocks, const Roster& rost
 
 std::optional<ClockSetting> pinned_error(const Value& fault) {
   const Value* behaviour = fault.find("behaviour");
-  if (!behaviour || behaviour->text != kClockPin) return std::nullopt;
+  if (!behaviour || !traits_of(BehaviourKind::kName, behaviour->text).fault.sets_clock_error) return std::nullopt;
   ClockSetting error;
   Diagnostics none;
   if (const Value* speed = fault.find("speed"))

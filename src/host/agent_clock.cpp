@@ -1,8 +1,8 @@
 #include "host/agent_clock.hpp"
 
 #include <algorithm>
-#include <cassert>
 
+#include "core/assert.hpp"
 #include "core/clock.hpp"
 
 namespace conclave {
@@ -20,7 +20,7 @@ Time saturated_time(ClockProduct time_ns) {
 }  // namespace
 
 AgentClock::AgentClock(ClockError error, std::span<const ClockChange> changes) {
-  assert(error.drift_ppb > -kTrueRatePpb);
+  CONCLAVE_ASSERT(error.drift_ppb > -kTrueRatePpb);
   std::vector<Time> starts{kStartOfRun};
   for (const ClockChange& change : changes) {
     starts.push_back(change.window.from);

@@ -1,15 +1,16 @@
 #include "host/disk_layer.hpp"
 
 #include <algorithm>
-#include <cassert>
 #include <deque>
 #include <utility>
 #include <vector>
 
+#include "core/assert.hpp"
 #include "core/disk.hpp"
 #include "core/disk_events.hpp"
 #include "core/disk_request.hpp"
 #include "core/fault_events.hpp"
+#include "core/work_control.hpp"
 #include "host/disk_log.hpp"
 #include "host/disk_section.hpp"
 #include "host/process_state.hpp"
@@ -55,6 +56,8 @@ class DiskLayer final : public Layer, private DiskView {
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
     const auto* emit = std::get_if<Emit>(&wanted);
     if (const auto* request = emit ? emit->event->as<DiskRequest>() : nullptr) return execute(view, *request, out);
+    if (const auto* control = emitted_as<WorkControl>(wanted); control && holds_transfer(*control))
+      return hold(wanted, out);
     const auto* send = std::get_if<Send>(&wanted);
     if (send && send->body == process_.unheld) {
       process_.unheld = nullptr;
@@ -133,6 +136,15 @@ class DiskLayer final : public Layer, private DiskView {
     process_.held.push_back({process_.barrier, effect});
   }
 
+  /// A cancellation must not overtake its transfer.
+  bool holds_transfer(const WorkControl& control) const {
+    return control.action == WorkControl::Action::cancel &&
+           std::ranges::any_of(process_.held, [&](const Waiting<Effect>& held) {
+             const auto* transfer = std::get_if<Transfer>(&held.what);
+             return transfer && control.covers(transfer->key);
+           });
+  }
+
   void let_out(const Effect& effect, Outbox& out) {
     pending_.track(effect);
     out.put(effect);
@@ -208,17 +220,17 @@ class DiskLayer final : public Layer, private DiskView {
       case Action::kill: down_++; return stop(std::nullopt, out);
       case Action::power_off: down_++; return stop(command.keeps ? *command.keeps : random_prefix(), out);
       case Action::restart:
-        assert(down_ > 0);
+        CONCLAVE_ASSERT(down_ > 0);
         if (--down_ == 0) recover(view, out);
         return;
       case Action::slow_down: slowdowns_.push_back(command.slowdown); return;
       case Action::speed_up:
-        assert(std::ranges::count(slowdowns_, command.slowdown) > 0);
+        CONCLAVE_ASSERT(std::ranges::count(slowdowns_, command.slowdown) > 0);
         slowdowns_.erase(std::ranges::find(slowdowns_, command.slowdown));
         return;
       case Action::stall: stalls_++; return;
       case Action::resume:
-        assert(stalls_ > 0);
+        CONCLAVE_ASSERT(stalls_ > 0);
         if (--stalls_ == 0 && process_.flush && process_.flush->blocked_since) finish_flush(view, out);
         return;
     }
@@ -232,8 +244,10 @@ class DiskLayer final : public Layer, private DiskView {
     if (rebooted_(view.self, std::exchange(last_boot_, view.now), view.now)) {
       stop(random_prefix(), out);
       if (down_ > 0) return;
-      out.emit(FaultInjected{
-          .behaviour = std::string(kPowerFailure), .what = std::string(kRecoveredFromDisk), .message = {}});
+      out.emit(FaultInjected{.behaviour = std::string(kPowerFailure),
+                             .what = std::string(kRecoveredFromDisk),
+                             .message = {},
+                             .source = FaultSources()});
       return recover(view, out);
     }
     if (process_.flush) start_flush(*process_.flush, out);

@@ -1,8 +1,9 @@
 #include "host/disk_log.hpp"
 
 #include <algorithm>
-#include <cassert>
 #include <utility>
+
+#include "core/assert.hpp"
 
 namespace conclave {
 
@@ -33,7 +34,7 @@ std::uint64_t DiskLog::add(Write write) {
 }
 
 void DiskLog::sync(std::uint64_t through) {
-  assert(synced_ <= through && through <= written());
+  CONCLAVE_ASSERT(synced_ <= through && through <= written());
   for (; synced_ < through; synced_++) {
     unsynced_.front().apply_to(durable_);
     unsynced_bytes_ -= unsynced_.front().bytes;

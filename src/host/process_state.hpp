@@ -17,14 +17,14 @@ class ProcessState {
   /// Returns false if an earlier process began the work.
   bool work_finished(WorkKey key);
 
-  /// Ends the process: cancels its timers, and leaves its work without an owner.
+  /// Ends the process: cancels its timers. The engine stops its work, and no later process gets that input.
   void end(Outbox& out);
   /// Forgets all timers and work, because something outside the layer has discarded them.
   void forget() { *this = {}; }
 
  private:
   std::set<TimerKey> timers_;
-  // A later process may use the key of work that is still running, so keys are counted.
+  // A later process may use the key of work whose end is still to be reported, so keys are counted.
   std::multiset<WorkKey> work_;
   std::multiset<WorkKey> orphaned_work_;
 };

@@ -173,6 +173,7 @@ void Workers::finish(Child& child, bool timed_out, std::vector<Ended>& ended) {
   end.wall_time_s = std::chrono::duration<double>(Clock::now() - child.started).count();
   auto& [returned, said] = child.channels;
   if (WIFSIGNALED(status)) {
+    end.signalled = true;
     end.crash = fmt::format("signal {} ({}){}", WTERMSIG(status), ::strsignal(WTERMSIG(status)),
                             WTERMSIG(status) == SIGKILL ? ", as the system does when memory runs out" : "");
   } else if (returned.text.size() == kOutputMax) {

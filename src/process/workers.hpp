@@ -20,6 +20,7 @@ class Workers {
     std::size_t tag = 0;  ///< as given to start()
     std::string output;   ///< what the job returned
     std::string crash;    ///< how it ended if it did not return: `signal 11 (Segmentation fault)`
+    bool signalled = false;
     bool timed_out = false;
     bool out_of_memory = false;  ///< beyond the limit
     double wall_time_s = 0;

@@ -108,7 +108,10 @@ ImportedPython load_files(const std::vector<fs::path>& files) {
     return {};
   }
   const Library& library = Library::load(files);
-  return {library.hash(), [&library] { return library.inputs(); }};
+  ImportedPython imported{library.hash(), [&library] { return library.inputs(); }, {}};
+  for (const DeclaredKind& kind : library.kinds())
+    if (!kind.phrase.empty()) imported.phrases[std::string(kind.name)] = kind.phrase;
+  return imported;
 }
 
 const bool registered = set_python_loader(&load_files) && add_native<2>("read_source", [](Arguments given) {
@@ -234,8 +237,6 @@ void Library::bind() {
 void Library::declare() {
   const std::vector<Object> kinds = elements_of(described_["kinds"].get());
   for (std::size_t i = 0; i < kinds_.size(); i++) at_declaration(kinds[i], [&] { declare_record_type(kinds_[i]); });
-  for (const DeclaredKind& kind : kinds_)
-    if (!kind.phrase.empty()) python_phrases()[std::string(kind.name)] = kind.phrase;
   declare_exception_check(*this);
   for (Component& component : components_)
     at_declaration(component.declaration, [&] { binding_of(component).declare(component); });
@@ -261,7 +262,6 @@ void Library::deactivate() {
   const Library* library = std::exchange(active_library, nullptr);
   if (!library) return;
   for (const DeclaredKind& kind : library->kinds_) withdraw_record_type(kind);
-  python_phrases().clear();
   for (const Component& component : library->components_) binding_of(component).withdraw(component.name);
   CheckerCatalog::withdraw(kExceptionCheck);
 }

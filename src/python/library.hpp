@@ -75,6 +75,7 @@ class Library {
   const Object& described() const { return described_; }
   /// Of the user's modules, the package `conclave`, and the versions of Python and of imported packages.
   const std::string& hash() const { return hash_; }
+  const std::deque<DeclaredKind>& kinds() const { return kinds_; }
   /// See Scenario::python_inputs.
   std::vector<std::filesystem::path> inputs() const;
 

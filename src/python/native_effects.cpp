@@ -145,6 +145,7 @@ const bool registered =
                     outbox_for_work().transfer(key_of<WorkKey>(given), receiver_of(given[2]),
                                                as<std::uint64_t>(given[3]), outgoing_record(given[4]));
                   }) &&
+    add_native<2>("cancel_work", [](Arguments given) { current_step().out->cancel_work(key_of<WorkKey>(given)); }) &&
     add_native<0>("has_disk", [](Arguments) { return static_cast<bool>(current_disk()); }) &&
     add_native<0>("disk_records", [](Arguments) { return std::uint64_t{current_disk().records()}; }) &&
     add_native<0>("disk_restarts", [](Arguments) { return current_disk().restarts(); }) &&

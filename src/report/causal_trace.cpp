@@ -142,6 +142,9 @@ class CausalTrace::Filling {
       row.amount = field.value() == "true" ? 1 : 0;
     else if (key == "copy")
       row.copy = static_cast<std::uint8_t>(std::min<std::uint64_t>(number, 255));
+    else if (key == "faults")
+      for (const nlohmann::json& entry : nlohmann::json::parse(field.value(), nullptr, false))
+        row.faults.add(entry.is_number_unsigned() ? entry.get<std::size_t>() : kNone);
   }
 
   std::uint32_t number_of(std::string_view name) {
@@ -172,13 +175,16 @@ class CausalTrace::Filling {
   void note_downtime() {
     CausalTraceRow& row = causal_trace_.rows_.back();
     const FaultEffect effect = causal_trace_.effect(row);
-    if (effect == FaultEffect::crashed || is_process_restart(effect))
-      crashed_[row.agent] = effect == FaultEffect::crashed;
-    if (row.kind == EventKind::delivered && crashed_[row.agent]) {
+    std::optional<FaultSources>& crash = crashed_[row.agent];
+    if (effect == FaultEffect::crashed) crash = row.faults;
+    if (is_process_restart(effect)) crash.reset();
+    if (row.kind == EventKind::delivered && crash) {
+      row.faults = *crash;
       row.kind = EventKind::dropped;
       row.reason = kDropReasons;
     } else if (CausalTraceRow& input = causal_trace_.rows_[row.cause]; !row.arrival() && input.ignored()) {
       input.kind = EventKind::delivered;
+      input.faults = {};
     }
   }
 
@@ -200,7 +206,7 @@ class CausalTrace::Filling {
   std::set<std::uint32_t> listed_;  ///< agents whose fault class the header states
   std::vector<std::uint32_t> last_input_;
   std::vector<std::vector<std::pair<std::uint64_t, std::uint32_t>>> sent_;  ///< by agent: number and row
-  std::vector<bool> crashed_;
+  std::vector<std::optional<FaultSources>> crashed_;
   std::vector<std::uint32_t> early_;
   std::map<std::string, std::size_t, std::less<>> names_;
   // Of the line that is being read.
@@ -212,6 +218,7 @@ CausalTrace::CausalTrace(const std::filesystem::path& trace) {
   const TraceReader header(trace);
   roster_ = header.roster();
   has_fault_classes_ = header.has_fault_classes();
+  names_sources_ = header.header().contains("fault_sources");
   const nlohmann::json phrases = header.header().value("phrases", nlohmann::json::object());
   for (const auto& [kind, words] : phrases.items())
     if (words.is_string()) phrases_[kind] = words.get<std::string>();

@@ -31,6 +31,7 @@ struct CausalTraceRow {
   EventKind kind{};
   std::uint8_t reason = 0;  ///< of `dropped`: a DropReason, or kDropReasons if ignored()
   std::uint8_t copy = 0;    ///< of an arrival: 0 the message itself
+  FaultSources faults{};    ///< if ignored(), those of the crash
 
   bool arrival() const { return kind == EventKind::delivered || kind == EventKind::dropped; }
   /// The trace has it as delivered, but its receiver had crashed.
@@ -47,6 +48,8 @@ class CausalTrace {
   const Roster& roster() const { return roster_; }
   /// See TraceReader::has_fault_classes().
   bool has_fault_classes() const { return has_fault_classes_; }
+  /// False for a trace of a release whose events did not name their faults.
+  bool names_sources() const { return names_sources_; }
   const std::vector<CausalTraceRow>& rows() const { return rows_; }
   /// Kinds of messages and names of records; the first is empty. An envelope goes by the message inside it.
   const std::vector<std::string>& names() const { return names_; }
@@ -68,7 +71,7 @@ class CausalTrace {
   class Filling;
 
   Roster roster_;
-  bool has_fault_classes_ = false;
+  bool has_fault_classes_ = false, names_sources_ = false;
   std::vector<CausalTraceRow> rows_;
   std::vector<std::string> names_;
   std::string texts_;

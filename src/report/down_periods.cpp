@@ -25,7 +25,7 @@ std::vector<DownPeriod> down_periods(const CausalTrace& trace, const KnownFaults
     if (effect != FaultEffect::host_off && effect != FaultEffect::crashed && effect != FaultEffect::paused) continue;
     if (!open.try_emplace({row.agent, effect}, periods.size()).second) continue;
     periods.push_back({row.agent, i, row.time_ns});
-    if (effect == FaultEffect::paused) periods.back().until_ns = nanoseconds(faults.latest_end(trace, row));
+    if (effect == FaultEffect::paused) periods.back().until_ns = nanoseconds(faults.planned_end(row));
   }
   return periods;
 }

@@ -85,10 +85,10 @@ class Telling {
       rate_causes(check.agents);
       // A message can matter without a chain of messages to the evidence, for example through a timer that it sets.
       for (std::size_t i = 0; i < evidence_.back(); i++)
-        if (check.faults.is_needed_message(trace, rows_[i])) raise(i, Relevance::direct);
+        if (check.faults.is_needed_message(rows_[i])) raise(i, Relevance::direct);
     }
     for (std::size_t i = 0; i < rows_.size(); i++)
-      if (relevance_[i] != Relevance::none && check.faults.need_of(trace, rows_[i]) == KnownFaults::Need::ruled_out)
+      if (relevance_[i] != Relevance::none && check.faults.need_of(rows_[i]) == KnownFaults::Need::ruled_out)
         relevance_[i] = Relevance::none;
     add_faults();
     for (const std::size_t arrival : way_) add(rows_[arrival].cause);
@@ -243,7 +243,7 @@ Explanation tell(const CausalTrace& trace, const TracedFailure& check) {
 
 std::optional<ExplanationStep> onset_of(const CausalTrace& trace, const KnownFaults& faults,
                                         const ExplanationStep& step) {
-  const ListedFault* fault = faults.dropped_by(trace, trace.rows()[step.row]);
+  const ListedFault* fault = faults.dropped_by(trace.rows()[step.row]);
   if (!fault || fault->window.from == kStartOfRun) return std::nullopt;
   return ExplanationStep{step.row, fault->what + " begins", fault->name, nanoseconds(fault->window.from)};
 }

@@ -137,9 +137,9 @@ std::string meaning_of(const CausalTrace& trace, std::string_view digest) {
   for (const CausalTraceRow& row : trace.rows()) {
     if (row.kind != EventKind::emitted || trace.subject(row) != "executed") continue;
     if (LineFields::find_text(trace.text(row), "digest") != digest) continue;
-    requests = in_words(trace, row);
-    requests = requests.substr(requests.find("request"));
-    requests = requests.substr(0, requests.find(" at slot"));
+    const nlohmann::json executed = nlohmann::json::parse(trace.text(row));
+    requests = fmt::format("request {} of {}", executed.at("request").dump(),
+                           trace.roster().name(agent(executed.at("client"))));
     break;
   }
   return requests.empty() ? std::string(digest) : fmt::format("{}, {}", requests, digest);

@@ -10,6 +10,7 @@
 #include "core/utf8.hpp"
 #include "core/wording.hpp"
 #include "report/job_result.hpp"
+#include "run/shown_verdict.hpp"
 #include "trace/line_fields.hpp"
 
 namespace conclave {
@@ -112,8 +113,8 @@ std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const 
     case EventKind::emitted:
       if (trace.subject(row) == "job_accepted") return who + " " + job_result_words(trace, row);
       if (const std::string_view phrase = trace.phrase(row); !phrase.empty())
-        return who + " " + with_singulars(fill_phrase(phrase, trace.text(row), trace.roster(), short_names));
-      return who + " " + with_singulars(event_words(trace.subject(row), trace.text(row), trace.roster(), short_names));
+        return who + " " + fill_phrase(phrase, trace.text(row), trace.roster(), short_names);
+      return who + " " + shown_finding(event_words(trace.subject(row), trace.text(row), trace.roster(), short_names));
   }
   return who;
 }

@@ -231,7 +231,7 @@ ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const
   ExplainedRun run;
   if (trace) {
     Diagnostics none;  // it has been read before
-    const KnownFaults faults(parse_yaml(scenario, none).value_or(Value()), *trace, verdict.value("cause_test", Json()),
+    const KnownFaults faults(parse_yaml(scenario, none).value_or(Value()), verdict.value("cause_test", Json()),
                              check ? check->value("name", "") : "");
     run = {check ? tell(*trace, traced_check(*check, *trace, faults)) : tell_of_first(*trace),
            down_periods(*trace, faults)};
@@ -306,8 +306,8 @@ void add_console_texts(Json& verdict, const Value& resolved) {
     if (checks[i].at("verdict") != "pass") checks[i]["required"] = requirement_text(resolved, i);
   }
   for (const char* key : {"warnings", "notes", "causes"})
-    if (verdict.contains(key))
-      for (Json& text : verdict[key]) text = with_singulars(text.get<std::string>());
+    if (verdict.contains(key) && resolved.is_map() && !resolved.find("python"))
+      for (Json& text : verdict[key]) text = shown_finding(text.get<std::string>());
 }
 
 /// The agents that proposed a value, were elected or were a hierarchy's root, in that order. The page may have only a

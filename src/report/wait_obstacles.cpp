@@ -24,7 +24,7 @@ std::vector<ExplanationStep> WaitObstacles::faults() const {
   for (std::size_t i = 0; i < wait_.until; i++) {
     const CausalTraceRow& row = rows_[i];
     const bool at_waiting = row.agent == waiting || (!unit.receiver && row.arrival() && row.peer == waiting);
-    const KnownFaults::Need need = check_.faults.need_of(trace_, row);
+    const KnownFaults::Need need = check_.faults.need_of(row);
     const bool own = i >= first && progress_.led_to(i) && (at_waiting || !unit.receiver);
     // The loss of the unit's own message is told even if the check also fails without it.
     if (need == KnownFaults::Need::ruled_out && !(own && row.kind == EventKind::dropped && !row.ignored())) continue;
@@ -39,7 +39,7 @@ std::vector<ExplanationStep> WaitObstacles::faults() const {
       relevance[i] = need == KnownFaults::Need::needed || !row.arrival() ? Relevance::indirect : Relevance::possible;
   }
   for (const DownPeriod& down : down_periods(trace_, check_.faults)) {
-    const bool ruled_out = check_.faults.need_of(trace_, rows_[down.row]) == KnownFaults::Need::ruled_out;
+    const bool ruled_out = check_.faults.need_of(rows_[down.row]) == KnownFaults::Need::ruled_out;
     const bool is_subject = about_failure && down.agent == unit.owner;
     if (down.row < wait_.until && down.until_ns > rows_[wait_.from].time_ns)
       relevance[down.row] = ruled_out || is_subject ? Relevance::none : Relevance::same_step;

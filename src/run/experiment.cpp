@@ -119,8 +119,7 @@ ExperimentResult Experiment::run() const {
   const JobResult ended = *run_job(job, {1, time_limit_.value_or(kNoTimeLimit), OnInterrupt::ignore});
   if (ended.timed_out)
     throw ExperimentError(fmt::format("the run exceeded its time limit of {}", rounded(*time_limit_)));
-  if (!ended.crash.empty())
-    throw ExperimentError((ended.crash.starts_with("signal ") ? "the run crashed: " : "") + ended.crash);
+  if (!ended.crash.empty()) throw ExperimentError((ended.signalled ? "the run crashed: " : "") + ended.crash);
   auto all = parse_json<nlohmann::json>(ended.output, BadJson::discarded);
   if (!all.is_object()) throw ExperimentError(fmt::format("the run of {} exited without a result", file_.string()));
   all["wall_time_s"] = ended.wall_time_s;

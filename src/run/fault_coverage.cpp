@@ -20,11 +20,6 @@ namespace {
 
 using SentKinds = std::map<std::string_view, std::uint64_t>;
 
-/// The values of `struck_`. A behaviour that runs a second instance says so only once, when the agent starts. It is
-/// then armed, and triggers as soon as the run reaches its window.
-enum FaultState : char { kIdle, kArmed, kTriggered };
-constexpr std::string_view kSecondInstanceStarted = "doubled";
-
 MessageRole role_of(std::string_view kind) {
   const RecordType* type = find_record_type(kind);
   return type ? type->make(nullptr)->meaning().role : MessageRole::none;
@@ -47,14 +42,16 @@ std::string reason(const std::vector<std::string>& kinds, const SentKinds& sent,
   if (std::any_of(sent.begin(), sent.end(), [](const auto& kind) { return find_record_type(kind.first)->enclosed; }))
     return std::string(no_such_message);
   std::string why;
+  bool suggested = false;
   for (const std::string& kind : kinds) {
     if (sent.contains(kind)) return std::string(no_such_message);
     const std::string other = counterpart(kind, sent);
+    suggested = suggested || !other.empty();
     why += fmt::format("{}no agent sent `{}`{}", why.empty() ? "" : ", ", kind,
                        other.empty() ? "" : fmt::format(" (here that is `{}`)", other));
   }
   if (why.empty()) return std::string(no_such_message);
-  if (why.find("(here") != std::string::npos) return why;
+  if (suggested) return why;
   std::string spoken;
   for (const auto& [name, count] : sent) spoken += fmt::format("{}`{}`", spoken.empty() ? "" : ", ", name);
   return why + "; kinds sent: " + spoken;
@@ -72,7 +69,7 @@ void collect_phases(const Value& value, std::set<std::string>& phases) {
 }  // namespace
 
 FaultCoverage::FaultCoverage(const Scenario& scenario, Roster& roster)
-    : scenario_(scenario), roster_(roster), struck_(scenario.faults.size()) {
+    : scenario_(scenario), roster_(roster), has_acted_(scenario.fault_wholes.size()) {
   if (const Value* faults = scenario.resolved.find("faults")) collect_phases(*faults, named_phases_);
 }
 
@@ -109,21 +106,15 @@ void FaultCoverage::observe(const Event& event) {
   const auto* injected = event.record->as<FaultInjected>();
   if (!injected) return;
   if (scenario_.suspects.contains(event.agent)) roster_.mark(event.agent, fault_class_of(injected->behaviour));
-  for (std::size_t i = 0; i < struck_.size(); i++) {
-    const BehaviourFault& fault = scenario_.faults[i];
-    if (struck_[i] == kTriggered || fault.behaviour.name != injected->behaviour) continue;
-    const bool early = event.time < fault.behaviour.window.from;
-    if (early && injected->what != kSecondInstanceStarted) continue;
-    if (std::ranges::find(fault.agents, event.agent) != fault.agents.end()) struck_[i] = early ? kArmed : kTriggered;
-  }
+  for (const std::size_t entry : event.faults) has_acted_.at(entry) = true;
 }
 
 std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResult& result) const {
   const auto has_triggered = [&](const ListedFault& fault, std::size_t i) -> bool {
     if (fault.type == ListedFault::Type::outage) return fault.window.from <= result.end.at;
     if (fault.type == ListedFault::Type::link) return result.links_struck.at(i);
-    return struck_.at(i) == kTriggered ||
-           (struck_[i] == kArmed && result.last_event >= scenario_.faults[i].behaviour.window.from);
+    // A behaviour that runs a second instance reports that only once, when the agent starts.
+    return has_acted_.at(scenario_.faults[i].entry) && result.last_event >= scenario_.faults[i].behaviour.window.from;
   };
   std::vector<WholeFault> wholes;
   std::map<ListedFault::Type, std::size_t> counts;

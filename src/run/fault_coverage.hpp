@@ -46,7 +46,7 @@ class FaultCoverage final : public Observer {
 
   const Scenario& scenario_;
   Roster& roster_;
-  std::vector<char> struck_;  ///< by entry of the agents' faults
+  std::vector<bool> has_acted_;  ///< by entry of `faults`
   std::set<std::string> named_phases_;
   std::set<std::string, std::less<>> sent_phases_;
 };

@@ -68,6 +68,9 @@ ListedFault listed_fault(const Value& entry, bool outage) {
   if (fault.window.from > kStartOfRun)
     fault.when = fmt::format(" {} {}", at && !until ? "at" : "from", rounded(fault.window.from - kStartOfRun));
   if (until) fault.when += " until " + rounded(*until - kStartOfRun);
+  if (const std::optional<Time> lasts = entry_time(entry, "lasts"); at && lasts)
+    fault.window.until = *at + (*lasts - kStartOfRun);
+  fault.selective = !entry_text(entry, "when").empty();
   return fault;
 }
 

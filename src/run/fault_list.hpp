@@ -18,6 +18,7 @@ struct ListedFault {
   std::string what;   ///< `partition between seller and bidder`
   std::string when;   ///< ` from 800ms`; empty for the whole run
   TimeWindow window;
+  bool selective = false;  ///< it selects messages or steps by `when`, so its window says little
 };
 
 /// Sets all but `entry`.

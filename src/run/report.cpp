@@ -11,7 +11,6 @@
 #include "run/stored_scenario.hpp"
 #include "run/streamed_run.hpp"
 #include "run/work_summary.hpp"
-#include "scenario/python_files.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -132,7 +131,8 @@ std::string trace_header(const Scenario& scenario, const RunPlan& plan) {
               {"hosts", plan.hosts}};
   for (const AgentId id : scenario.suspects) header["suspects"].push_back(index(id));
   // A report of the run's folder does not import the Python files.
-  if (!scenario.python.empty() && !python_phrases().empty()) header["phrases"] = python_phrases();
+  if (!scenario.phrases.empty()) header["phrases"] = scenario.phrases;
+  if (!scenario.fault_wholes.empty()) header["fault_sources"] = true;
   return json_line(header);
 }
 

@@ -60,8 +60,11 @@ std::string with_short_times(std::string text) {
 
 std::string shown_verdict(std::string_view check, std::string_view text) {
   const ComponentInfo* checker = find_component(CheckerKind::kName, check);
-  const bool compiled = checker && checker->params.make;
-  return compiled ? with_short_times(with_singulars(text)) : with_singulars(text);
+  return checker && checker->built_in ? with_short_times(with_singulars(text)) : std::string(text);
+}
+
+std::string shown_finding(std::string_view text) {
+  return std::ranges::all_of(all_components(), &ComponentInfo::built_in) ? with_singulars(text) : std::string(text);
 }
 
 std::string shown_untested(std::string_view check, std::string_view text) {

@@ -8,10 +8,12 @@
 
 namespace conclave {
 
-/// The text of a check's verdict. A compiled checker's times lose the decimals that do not distinguish them.
+/// The text of a check's verdict. Only a built-in checker's is corrected: its plurals, and needless decimals.
 std::string shown_verdict(std::string_view check, std::string_view text);
 /// The same for a check that fails only because it had no case to examine.
 std::string shown_untested(std::string_view check, std::string_view text);
+/// A warning, note, cause or phrase. Its plurals are corrected only if no component of a user can have written it.
+std::string shown_finding(std::string_view text);
 
 struct ShownFailure {
   std::string name;

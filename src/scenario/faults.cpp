@@ -292,7 +292,11 @@ void read_faults(Draft& draft) {
       read_fault(entry, claims, draft, all_resolved);
   }
   draft.scenario.fault_wholes.clear();
+  std::size_t behaviours = 0, links = 0;
   for (Value& entry : all_resolved.items) {
+    const auto position = static_cast<std::uint32_t>(draft.scenario.fault_wholes.size());
+    (entry.find("behaviour") ? draft.scenario.faults.at(behaviours++).entry
+                             : draft.scenario.link_faults.at(links++).entry) = position;
     const Value* whole = entry.find(kPartOfKey);
     draft.scenario.fault_wholes.push_back(whole ? whole->text : "");
     std::erase_if(entry.entries, [](const Value::Entry& key) { return key.key == kPartOfKey; });

@@ -48,11 +48,6 @@ bool set_python_loader(PythonLoader loader) {
   return true;
 }
 
-std::map<std::string, std::string>& python_phrases() {
-  static std::map<std::string, std::string> phrases;
-  return phrases;
-}
-
 void import_python_files(const std::vector<std::string>& files) {
   Diagnostics diagnostics;
   std::vector<std::filesystem::path> paths;
@@ -75,6 +70,7 @@ bool read_python(Draft& draft) {
     ImportedPython imported = load_python(paths);
     draft.scenario.python_hash = std::move(imported.hash);
     draft.scenario.python_inputs = std::move(imported.inputs);
+    draft.scenario.phrases = std::move(imported.phrases);
     return true;
   } catch (const UserError& error) {
     const std::string_view text = error.what();

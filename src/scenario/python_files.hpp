@@ -19,15 +19,13 @@ inline constexpr std::string_view kExceptionCheck = "no_exceptions";
 struct ImportedPython {
   std::string hash;                                            ///< Scenario::python_hash
   std::function<std::vector<std::filesystem::path>()> inputs;  ///< Scenario::python_inputs
+  std::map<std::string, std::string> phrases;                  ///< Scenario::phrases
 };
 
 /// Declares what the files define, in place of what other files have defined. Without files it does not start Python.
 /// Throws UserError.
 using PythonLoader = ImportedPython (*)(const std::vector<std::filesystem::path>& files);
 bool set_python_loader(PythonLoader loader);
-
-/// The phrases of the events that the current files declare, by kind. The module `python` keeps them up to date.
-std::map<std::string, std::string>& python_phrases();
 
 /// For commands that describe components without a scenario. Throws UserError.
 void import_python_files(const std::vector<std::string>& files);

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -23,6 +24,11 @@
 #include "core/units.hpp"
 
 namespace conclave {
+
+class LinkWatcher;
+
+/// The entry of a fault that a search adds.
+inline constexpr std::uint32_t kUnlistedFault = UINT32_MAX;
 
 /// Agents of one run at most. Their numbers must fit 32 bits with room, and the fixed tables of a run some gigabytes.
 inline constexpr std::uint32_t kAgentsMax = 4'000'000;
@@ -179,6 +185,7 @@ struct BehaviourFault {
   std::string written;  ///< the selection as the scenario has it
   /// If true, `agents` is a whole group, and only the agent that leads when the behaviour begins is affected.
   bool leader_only = false;
+  std::uint32_t entry = kUnlistedFault;  ///< its position in the resolved `faults`
 };
 
 /// The agents at one end of links: those of the ranges and those that live on hosts of these names (`*` for any text).
@@ -204,6 +211,7 @@ struct LinkFault {
   Time until;  ///< exclusive
   Probability probability;
   std::uint32_t line = 0;  ///< of the scenario's file; 0 if it came from an override
+  std::uint32_t entry = kUnlistedFault;  ///< its position in the resolved `faults`
 };
 
 /// Entries of `faults` with the same text under this key are one fault, which has triggered if any of them has.
@@ -285,6 +293,8 @@ struct Scenario {
   /// kPartOfKey of each resolved entry of `faults`, or empty. `resolved` lacks it, because stored results have its
   /// hash.
   std::vector<std::string> fault_wholes;
+  std::map<std::string, std::string> phrases;  ///< of the events that Python files declare, by kind
+  LinkWatcher* link_watcher = nullptr;         ///< borrowed
   std::set<std::filesystem::path> files_read;  ///< by the loader, as canonical paths
   /// The user's modules, and the files that they have read and the folders that they have used. Null without `python`.
   std::function<std::vector<std::filesystem::path>()> python_inputs;

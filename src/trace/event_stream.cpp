@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/fault_events.hpp"
+
 namespace conclave {
 
 void EventStream::subscribe(Observer& observer) {
@@ -45,7 +47,9 @@ void EventStream::emitted(EventLog& log, AgentId self, Time time, const RecordPt
   extend(log, EventKind::emitted, time, kNobody, 0, content.content);
   log.decisions += content.decision;
   if (wanted_.contains(EventKind::emitted)) {
-    keep(log, {.time = time, .agent = self, .kind = EventKind::emitted, .type = record->type, .record = record});
+    Event event{.time = time, .agent = self, .kind = EventKind::emitted, .type = record->type, .record = record};
+    if (const auto* fault = record->as<FaultInjected>()) event.faults = fault->source.value_or(FaultSources());
+    keep(log, std::move(event));
   }
   log.events++;
 }

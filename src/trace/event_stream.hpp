@@ -29,6 +29,7 @@ struct EventLog {
 struct Injected {
   Duration held_back{};
   std::uint32_t copy = 0;
+  FaultSources faults{};
 };
 
 class EventStream {
@@ -107,7 +108,8 @@ class EventStream {
                .amount = static_cast<std::uint64_t>(reason),
                .held_back = by_rules.held_back,
                .copy = by_rules.copy,
-               .type = type});
+               .type = type,
+               .faults = by_rules.faults});
   }
   void timer(EventLog& log, AgentId self, Time time, TimerKey key) {
     note(log, {.time = time,
@@ -174,7 +176,8 @@ class EventStream {
                .amount = static_cast<std::uint64_t>(latency.count()),
                .held_back = by_rules.held_back,
                .copy = by_rules.copy,
-               .type = body.type});
+               .type = body.type,
+               .faults = by_rules.faults});
   }
   /// The event's `copy` is the number of receivers beyond the first.
   void keep_sent(const EventLog& log, AgentId self, Time time, std::uint64_t message, const Recipients& to,

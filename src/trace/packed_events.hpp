@@ -53,7 +53,8 @@ class PackedEvents {
   [[gnu::always_inline]] void add(Event&& event) {
     times_.push_back(event.time);
     const bool fits = (event.number | event.message | event.amount) <= kShortMax &&
-                      event.held_back == Duration::zero() && event.copy == 0 && (!event.record || event.message == 0);
+                      event.held_back == Duration::zero() && event.copy == 0 && event.faults.empty() &&
+                      (!event.record || event.message == 0);
     if (!fits) return shorts_.push_back(put_apart(std::move(event)));
     Short& packed = shorts_.emplace_back();
     packed = {event.type,

@@ -305,7 +305,9 @@ void TraceWriter::observe(const Event& event) {
     RecordWriter(out_, scratch_).write(*event.record);
     at = out_.reserve(kLineBytes);
   }
-  out_.commit(put(at, "}\n"));
+  for (const std::uint16_t& entry : event.faults)
+    at = put(&entry == event.faults.begin() ? put(at, ",\"faults\":[") : put(at, ","), std::uint64_t{entry});
+  out_.commit(event.faults.empty() ? put(at, "}\n") : put(at, "]}\n"));
 }
 
 }  // namespace conclave

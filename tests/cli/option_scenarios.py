@@ -269,6 +269,7 @@ VOTES = {"agents": ["replica[1]"], "kinds": ["prepare"]}
 TWICE = auction(auctioneer={"mechanism": "second_price"})
 PLAIN = consensus(every="50ms")
 STORED = consensus(replica={"disk": {"sync": "15ms"}}, every="5ms")
+BACKLOGGED = {**STORED, "platform": {"star": {**STORED["platform"]["star"], "bandwidth": "400kbps"}}}
 
 # By family. The first group whose name is in VICTIMS gets a behaviour.
 OF_FAMILY = {
@@ -383,9 +384,14 @@ OF_COMPONENT = {
     "transactions": [programs("txn-list-append")],
     "leave_out": [with_fault(programs("echo"), "leave_out", "n", fields=["echo"])],
     "churn": [with_fault(PLAIN, "churn", "replica[3]", up={"mean": "50ms", **shape}, down={"mean": "50ms", **shape}, until="1s")
-              for shape in ({}, {"distribution": "pareto"}, {"distribution": "normal"})],
-    **{name: [STORED] for name in ("power_failure", "process_kill", "disk_stall", "disk_slow")},
-    "crash_recover": [PLAIN, with_fault(PLAIN, "crash_recover", "replica[0]", at="20ms", lasts="1s")],
+              for shape in ({}, {"distribution": "pareto"}, {"distribution": "normal"})]
+    + [with_fault(BACKLOGGED, "churn", "replica[0]", up="50ms", down="50ms", until="1s")],
+    **{name: [STORED] for name in ("disk_stall", "disk_slow")},
+    **{name: [STORED, with_fault(BACKLOGGED, name, "replica[0]", at="20ms", lasts="1s")]
+       for name in ("power_failure", "process_kill")},
+    "crash": [PLAIN, with_fault(BACKLOGGED, "crash", "replica[0]", at="20ms")],
+    "crash_recover": [PLAIN, with_fault(PLAIN, "crash_recover", "replica[0]", at="20ms", lasts="1s"),
+                      with_fault(BACKLOGGED, "crash_recover", "replica[0]", at="20ms", lasts="1s")],
     "clock_step": [auction()],
     "clock_error": [auction()],
     "duplicate": [consensus(faults=[{"link": "duplicate"}])],

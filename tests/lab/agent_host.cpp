@@ -1,6 +1,7 @@
 #include "lab/agent_host.hpp"
 
 #include "core/stack.hpp"
+#include "core/work_control.hpp"
 #include "host/disk_layer.hpp"
 #include "host/disk_section.hpp"
 
@@ -81,6 +82,7 @@ void AgentHost::step(Instance instance, Time now, const Input& input, Driver& dr
                      if (timers_.erase({instance, cancel.key})) driver.timer_cancelled(id_, cancel.key);
                    },
                    [&](const Emit& emit) {
+                     if (emit.event->as<WorkControl>()) return;  // a script ends work itself
                      driver.record({.time = now,
                                     .agent = id_,
                                     .number = events_++,

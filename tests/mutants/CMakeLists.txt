@@ -77,6 +77,7 @@ file(GLOB_RECURSE ADVERSARIES CONFIGURE_DEPENDS *.cpp)
 add_library(conclave_mutated_units OBJECT ${RECOMPILED} ${ADVERSARIES})
 target_include_directories(conclave_mutated_units PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(conclave_mutated_units PRIVATE ${LIBRARIES})
+target_compile_definitions(conclave_mutated_units PRIVATE CONCLAVE_BUILT_IN)
 target_compile_options(conclave_mutated_units PRIVATE -O0 -w)  # each mutant runs for a moment
 target_precompile_headers(conclave_mutated_units PRIVATE <algorithm> <deque> <map> <set> <fmt/format.h> [["core/behaviour.hpp"]])
 conclave_unity_build(conclave_mutated_units)

@@ -114,7 +114,7 @@ const bool registered =
                   "These replace the errors that it would sample from its group's `clock`, so they hold for every "
                   "seed. `conclave explore` uses this to put clocks at their declared bounds.",
          .example = "- { behaviour: clock_error, agents: \"replica[0]\", speed: 0.9995, offset: -200ms }",
-         .traits = {.fault = {.kind = BenignFault::clock}, .idle_when_silent = true}}) &&
+         .traits = {.fault = {.kind = BenignFault::clock, .sets_clock_error = true}, .idle_when_silent = true}}) &&
     BehaviourCatalog::add<ClockDrift>(
         {.name = "clock_drift",
          .family = "any",

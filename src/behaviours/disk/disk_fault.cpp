@@ -100,6 +100,7 @@ void DiskFault::set_alarms(const View& view, Outbox& out) const {
 void DiskFault::begin_if_due(const View& view, Outbox& out) {
   if (phase_ >= Phase::active || view.now < period_.from) return;
   phase_ = Phase::active;
+  apply_to_queue(options_.queued, out);
   const bool stalls = begin_.action == DiskCommand::Action::stall;
   inject(out, stops_process() ? effect_text(FaultEffect::crashed) : stalls ? "stalled" : "disk slowed");
   command(view, begin_, out);

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string_view>
 
+#include "behaviours/queued_messages.hpp"
 #include "core/behaviour.hpp"
 #include "host/disk_layer.hpp"
 
@@ -17,6 +18,7 @@ struct DiskFaultOptions {
   std::optional<std::uint64_t> after_write;
   std::optional<Duration> lasts;
   std::optional<AfterStep> after{};
+  std::optional<QueuedMessages> queued{};  ///< of the faults that end the process
 
   TimeWindow window() const;
   /// With `must_end`, it is an error to give neither `until` nor `lasts`.

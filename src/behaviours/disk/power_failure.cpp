@@ -41,8 +41,9 @@ class PowerFailure final : public DiskFault {
   struct Options : DiskFaultOptions {
     KeptWrites keeps;
     static const ParamTable& params() {
-      static const auto table =
-          disk_fault_params<Options>().add("keeps", &Options::keeps, "how many of the unsynced writes survive");
+      static const auto table = disk_fault_params<Options>()
+                                    .add("keeps", &Options::keeps, "how many of the unsynced writes survive")
+                                    .add("queued", &Options::queued, kQueuedMeaning);
       return table;
     }
   };
@@ -65,7 +66,11 @@ const bool registered = BehaviourCatalog::add<PowerFailure>(
               "records alone. A protocol that syncs before it answers stays safe even if all replicas fail at once. "
               "The group needs a `disk`.",
      .example = "- { behaviour: power_failure, agents: \"replica[0]\", at: 1s, lasts: 500ms, keeps: 0 }",
-     .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true}, .idle_when_silent = true}});
+     .traits = {.fault = {.kind = BenignFault::restart,
+                          .controls_disk = true,
+                          .kept_writes = "keeps",
+                          .queue_option = "queued"},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -9,7 +9,7 @@ class ProcessKill final : public DiskFault {
  public:
   struct Options : DiskFaultOptions {
     static const ParamTable& params() {
-      static const auto table = disk_fault_params<Options>();
+      static const auto table = disk_fault_params<Options>().add("queued", &Options::queued, kQueuedMeaning);
       return table;
     }
   };
@@ -30,7 +30,8 @@ const bool registered = BehaviourCatalog::add<ProcessKill>(
               "new instance recovers from all written records. Those that were not synced are still not durable, so a "
               "later power failure can lose them. The group needs a `disk`.",
      .example = "- { behaviour: process_kill, agents: \"replica[0]\", at: 1s, lasts: 500ms }",
-     .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true}, .idle_when_silent = true}});
+     .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true, .queue_option = "queued"},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

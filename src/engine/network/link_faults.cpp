@@ -90,7 +90,9 @@ std::uint64_t LinkScope::ordinal(const Envelope& envelope, AgentId receiver) con
 
 LinkFaults::LinkFaults(const Scenario& scenario, const std::vector<std::string>& hosts,
                        const std::vector<std::uint32_t>& placed)
-    : entries_(scenario.link_faults.size()), struck_(std::make_unique<std::atomic<bool>[]>(entries_)) {
+    : watcher_(scenario.link_watcher),
+      entries_(scenario.link_faults.size()),
+      struck_(std::make_unique<std::atomic<bool>[]>(entries_)) {
   const Stream draws(scenario.seed, "link");
   const auto shared = std::make_shared<const std::vector<std::uint32_t>>(placed);
   std::vector<std::pair<LinkScope, BandwidthCut>> cuts;
@@ -105,13 +107,14 @@ LinkFaults::LinkFaults(const Scenario& scenario, const std::vector<std::string>&
       struck_[i] = true;  // it is about links, whatever they carry
       continue;
     }
+    if (rule->loses()) losing_.add(fault.entry), losing_count_++;
     doubles_ = doubles_ || rule->doubles();
     reads_time_ = reads_time_ || rule->reads_time();
     delays_by_time_ = delays_by_time_ || (rule->reads_time() && !rule->loses());
     rule_changes_.insert(rule_changes_.end(), {fault.from, fault.until});
     const auto* plain = dynamic_cast<const PlainRule*>(rule.get());
     const std::optional<PlainFate> fate = plain ? plain->plainly() : std::nullopt;
-    rules_.push_back({std::move(scope), std::move(rule), draws.child(i), i, fate});
+    rules_.push_back({std::move(scope), std::move(rule), draws.child(i), i, fate, &fault});
   }
   std::sort(rule_changes_.begin(), rule_changes_.end());
   if (!cuts.empty()) cut_links(cuts, scenario.roster.size());
@@ -180,6 +183,7 @@ void LinkFaults::judge(const Record& sample, CopyBatch& copies) const {
 }
 
 Fate LinkFaults::judge(const Record& message, const Envelope& envelope) const {
+  if (watcher_ && envelope.from != envelope.to) watcher_->carried(envelope);
   Fate fate;
   for (const Rule& rule : rules_)
     if (rule.scope.covers(message, envelope)) befall(rule, envelope, fate);
@@ -255,7 +259,23 @@ void LinkFaults::befall(const Rule& rule, const Envelope& envelope, Fate& fate) 
   const Befallen befallen{0, rule.draws.child(index(envelope.to)).child(envelope.identity)};
   if (!rule.scope.share().hits(befallen.draws.at(0))) return;
   note_struck(rule);
+  if (watcher_) watch(rule, envelope, befallen.draws);
+  const std::optional<DropReason> lost_before = std::exchange(fate.lost, std::nullopt);
+  const std::pair before(fate.delay, fate.copies);
   rule.rule->judge({&befallen, 1}, {&envelope, 1}, {&fate, 1});
+  if (fate.lost && !lost_before) fate.sources = {};  // delays do not matter to a lost copy
+  if (fate.lost || (!lost_before && before != std::pair(fate.delay, fate.copies))) fate.sources.add(rule.fault->entry);
+  if (!fate.lost) fate.lost = lost_before;
+}
+
+void LinkFaults::watch(const Rule& rule, const Envelope& envelope, const Stream& draws) const {
+  std::array<Fate, 2> fates;
+  rule.rule->judge(std::array{Befallen{0, draws}, Befallen{1, draws.child(0)}}, std::array{envelope, envelope}, fates);
+  const auto& [fate, other] = fates;
+  if (!fate.lost && fate.copies == 0 && fate.delay == Duration::zero()) return;
+  watcher_->affected(rule.fault->line, envelope, fate,
+                     rule.scope.share() != Probability::of(1) || rule.rule->reads_time() ||
+                         std::tie(fate.delay, fate.gap, fate.lost) != std::tie(other.delay, other.gap, other.lost));
 }
 
 void LinkFaults::befall(const Rule& rule, CopyBatch& copies) const {

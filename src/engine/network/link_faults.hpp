@@ -149,6 +149,12 @@ class LinkFaults {
   bool waiting_changes_delay(Time departs, Time left) const {
     return delays_by_time_ || changes_between(departs, left);
   }
+  /// The same for the rule that has lost a copy.
+  bool waiting_changes_source() const { return reads_time_ && losing_count_ > 1; }
+  /// The faults that have lost a copy. `again` is its fate when it is judged at its receiver.
+  FaultSources loss_sources(const Fate& again) const {
+    return losing_count_ == 1 ? losing_ : again.lost ? again.sources : FaultSources();
+  }
   /// By entry of the scenario's link faults: whether any message so far was one that it is about.
   std::vector<bool> struck() const;
   /// The partitions that block every message on their links.
@@ -178,6 +184,7 @@ class LinkFaults {
     Stream draws;
     std::size_t entry;               ///< in the scenario's link faults
     std::optional<PlainFate> plain;  ///< what it does, if it can say so
+    const LinkFault* fault;
   };
 
   using Cuts = std::vector<BandwidthCut>;                        ///< one after the other
@@ -203,6 +210,7 @@ class LinkFaults {
   void cut_links(const std::vector<std::pair<LinkScope, BandwidthCut>>& cuts, std::uint32_t agents);
   void befall(const Rule& rule, std::span<const Envelope> envelopes, std::span<Fate> fates) const;
   void befall(const Rule& rule, const Envelope& envelope, Fate& fate) const;
+  void watch(const Rule& rule, const Envelope& envelope, const Stream& draws) const;
   void befall(const Rule& rule, CopyBatch& copies) const;
   void befall_plainly(const Rule& rule, CopyBatch& copies) const;
   void note_struck(const Rule& rule) const {
@@ -211,6 +219,9 @@ class LinkFaults {
   }
 
   std::vector<Rule> rules_;
+  LinkWatcher* watcher_ = nullptr;
+  FaultSources losing_;
+  std::size_t losing_count_ = 0;
   CutsByAgent cuts_;  ///< agents whose links are cut alike share them
   CutsByAgent limits_;
   std::set<Time> limit_changes_;

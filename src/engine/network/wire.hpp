@@ -114,14 +114,17 @@ class WireOf {
 
   /// When the sender's access link has sent all copies so far.
   Time free_at() const { return leaves_; }
+  /// When the last bit of the latest copy leaves the sender.
+  Time left_at() const { return passing_.left; }
   /// How many of them have taken it.
   std::int64_t copies() const { return copies_; }
 
  private:
   [[gnu::noinline]] void befall(Copy& copy, AgentId to) const {
     const Envelope envelope = departure_.id.envelope(to, passing_.leaves, passing_.left);
-    if (simulation_.logs_departure(envelope.departs, envelope.left)) simulation_.departures.add(envelope);
     copy.fate = simulation_.link_faults.judge(*departure_.body, envelope);
+    if (simulation_.logs_departure(envelope.departs, envelope.left, copy.fate.lost.has_value()))
+      simulation_.departures.add(envelope);
     copy.tail = std::min(copy.tail + copy.fate.delay, kFarFuture);
     if (!copy.lost) copy.lost = copy.fate.lost;
   }

@@ -37,11 +37,17 @@ class World {
 
   /// What is still going on when the run is over is called off. True if there was anything.
   bool call_off() {
-    for (const auto& [key, live] : std::exchange(live_, {})) {
+    tickets_.clear();
+    for (const auto& [ticket, live] : std::exchange(live_, {})) {
+      if (live.computes) executor_.finished(ticket, kNever, false, flops_left(live));
       live.activity->cancel();
       ended_.push_back(live.activity);
     }
     return !ended_.empty();
+  }
+
+  bool computes() const {
+    return std::ranges::any_of(live_, [](const auto& entry) { return entry.second.computes; });
   }
 
   void carry_out_requests() {
@@ -52,6 +58,7 @@ class World {
     std::visit(Overload{
                    [&](const StartCompute& wanted) { start(wanted); },
                    [&](const StartFlow& wanted) { start(wanted); },
+                   [&](const StopActivity& wanted) { stop(wanted.ticket); },
                    [&](const SwitchHost& wanted) { flip(wanted); },
                    [&](const SwitchLink& wanted) { flip(wanted); },
                    [&](const LimitLinks&) { links_.hold_to_limits(executor_.now()); },
@@ -60,13 +67,12 @@ class World {
   }
 
   void on_completion(const sg::Activity& activity) {
-    const auto live = live_.find(&activity);
-    if (live == live_.end()) return;
-    const Ticket ticket = live->second.ticket;
-    links_.give_back(live->second.links);
-    ended_.push_back(std::move(live->second.activity));
-    live_.erase(live);
-    executor_.finished(ticket, to_time(sg::Engine::get_clock()), activity.get_state() == sg::Activity::State::FINISHED);
+    const auto known = tickets_.find(&activity);
+    if (known == tickets_.end()) return;
+    const Ticket ticket = known->second;
+    const bool completed = activity.get_state() == sg::Activity::State::FINISHED;
+    forget(ticket);
+    executor_.finished(ticket, to_time(sg::Engine::get_clock()), completed, completed ? 0 : UINT64_MAX);
   }
 
   /// SimGrid still uses an activity while it reports its completion: it is let go afterwards.
@@ -74,19 +80,42 @@ class World {
 
  private:
   struct Live {
-    Ticket ticket;
     sg::ActivityPtr activity;
-    const sg::Host* from;
-    const sg::Host* to;
+    bool computes;
     FlowLinks::Places links{};
   };
 
+  static std::uint64_t flops_left(const Live& live) {
+    return live.computes ? static_cast<std::uint64_t>(std::min(live.activity->get_remaining() + 0.5, 1.8e19)) : 0;
+  }
+
+  void remember(Ticket ticket, Live&& live) {
+    tickets_.emplace(live.activity.get(), ticket);
+    live_.emplace(ticket, std::move(live));
+  }
+
+  /// Its completion is not reported any more.
+  sg::Activity& forget(Ticket ticket) {
+    Live live = std::move(live_.extract(ticket).mapped());
+    tickets_.erase(live.activity.get());
+    links_.give_back(live.links);
+    return *ended_.emplace_back(std::move(live.activity));
+  }
+
+  /// A computation that ends at this very instant is complete.
+  void stop(Ticket ticket) {
+    const std::uint64_t left = flops_left(live_.at(ticket));
+    const bool completed = live_.at(ticket).computes && left == 0;
+    forget(ticket).cancel();
+    executor_.finished(ticket, executor_.now(), completed, left);
+  }
+
   void start(const StartCompute& wanted) {
     sg::Host* host = hosts_[wanted.host];
-    if (!host->is_on()) return executor_.finished(wanted.ticket, executor_.now(), false);
+    if (!host->is_on()) return executor_.finished(wanted.ticket, executor_.now(), false, wanted.flops);
     const sg::ExecPtr exec = sg::Exec::init();
     exec->set_flops_amount(static_cast<double>(wanted.flops))->set_host(host);
-    live_.emplace(exec.get(), Live{wanted.ticket, exec, host, host});
+    remember(wanted.ticket, {exec, true});
     exec->start();
   }
 
@@ -97,11 +126,11 @@ class World {
     // SimGrid would let a flow over a link that is off wait for ever, even when the link comes back.
     if (!from->is_on() || !to->is_on() ||
         !std::all_of(links.begin(), links.end(), [](const sg::Link* link) { return link->is_on(); })) {
-      return executor_.finished(wanted.ticket, executor_.now(), false);
+      return executor_.finished(wanted.ticket, executor_.now(), false, 0);
     }
     const sg::CommPtr comm = sg::Comm::sendto_init(from, to);
     comm->set_payload_size(wanted.bytes);
-    live_.emplace(comm.get(), Live{wanted.ticket, comm, from, to, links_.take(links, wanted, executor_.now())});
+    remember(wanted.ticket, {comm, false, links_.take(links, wanted, executor_.now())});
     comm->start();
   }
 
@@ -119,27 +148,7 @@ class World {
 
   void flip(const SwitchHost& wanted) {
     sg::Host* host = hosts_[wanted.host];
-    if (wanted.on) {
-      host->turn_on();
-    } else {
-      fail_activities_of(host);
-      host->turn_off();
-    }
-  }
-
-  /// What runs on a host that dies has failed, whether or not SimGrid gets round to saying so.
-  void fail_activities_of(const sg::Host* host) {
-    std::vector<std::pair<Ticket, sg::ActivityPtr>> failed;
-    for (const auto& [key, live] : live_)
-      if (live.from == host || live.to == host) failed.emplace_back(live.ticket, live.activity);
-    std::sort(failed.begin(), failed.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
-    for (const auto& [ticket, activity] : failed) {
-      const auto live = live_.find(activity.get());
-      links_.give_back(live->second.links);
-      live_.erase(live);
-      ended_.push_back(activity);
-      executor_.finished(ticket, executor_.now(), false);
-    }
+    wanted.on ? host->turn_on() : host->turn_off();
   }
 
   void flip(const SwitchLink& wanted) {
@@ -152,7 +161,8 @@ class World {
   const std::vector<sg::Host*>& hosts_;
   Executor& executor_;
   FlowLinks links_;
-  std::map<const sg::Activity*, Live> live_;  // looked up by key; where it is walked, the result is sorted by ticket
+  std::map<Ticket, Live> live_;
+  std::map<const sg::Activity*, Ticket> tickets_;  // only looked up
   std::vector<sg::ActivityPtr> ended_;
 };
 
@@ -234,6 +244,9 @@ void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Sim
     // SimGrid lets go of what was called off in its next round. Without one that happens when the process ends, after
     // the solver is gone: a crash behind a run that has passed.
     model->retire();
+    // Unfinished computations count up to the last event, as the rest of the hosts' use does.
+    const double end = seconds(std::min(executor.last_event(), simulation.last_instant()));
+    if (!executor.interrupted() && world.computes() && end > sg::Engine::get_clock()) engine.run_until(end);
     if (world.call_off()) engine.run_until(sg::Engine::get_clock());
   } catch (...) {
     current = nullptr;

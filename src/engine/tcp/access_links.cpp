@@ -34,6 +34,9 @@ void TcpTransport::enter_downlink(Agent& to, Burst&& burst) {
     burst.receiver_outages = to.outage;
     if (!to.running) burst.lost = DropReason::host_off;
   }
+  const auto& emptied = network_.endpoint(burst.from).emptied;
+  if (const auto crash = emptied.lower_bound(burst.number); crash != emptied.end() && burst.left > crash->second)
+    burst.lost = DropReason::host_off;
   if (burst.lost || !to.running || is_local(to, burst.from)) {
     const Reception reception{burst.head};
     return receive(to, std::move(burst), reception);

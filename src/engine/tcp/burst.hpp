@@ -87,6 +87,7 @@ struct Burst {
   std::uint64_t bytes = 0;  ///< on the wire
 
   Time sent{};       ///< when the window let it go
+  Time left{};       ///< its last bit, from the sender's link
   Time head{};       ///< when its first segment is at the next link
   Time tail{};       ///< and its last
   Duration ahead{};  ///< latency from the next link to the receiver's

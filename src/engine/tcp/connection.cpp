@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <bit>
-#include <cassert>
 #include <utility>
 
+#include "core/assert.hpp"
 #include "core/estimate.hpp"
 
 namespace conclave {
@@ -60,7 +60,7 @@ Duration TcpConnection::window_wait(Time now) const {
 }
 
 void TcpConnection::write(Time now, TcpMessage message, std::uint64_t bytes) {
-  assert(bytes > 0);
+  CONCLAVE_ASSERT(bytes > 0);
   if (idle()) resume(now);
   message.awaited = message.awaited || !sends_thin(0, bytes);
   message.end = written_ += bytes;
@@ -85,7 +85,7 @@ void TcpConnection::bypass(Time now, std::uint64_t bypassed) {
 }
 
 void TcpConnection::adopt(std::uint64_t bytes, Burst& burst) {
-  assert(sends_thin(0, bytes));
+  CONCLAVE_ASSERT(sends_thin(0, bytes));
   burst.range = {written_, written_ + bytes};
   burst.segments = burst.arrived = static_cast<std::uint16_t>(segments_for(bytes));
   burst.thin = burst.advances = true;

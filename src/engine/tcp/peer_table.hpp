@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/assert.hpp"
 #include "core/ids.hpp"
 
 namespace conclave {
@@ -26,12 +27,14 @@ class PeerTable {
   }
   /// Requires that the peer has no item.
   Item& add(AgentId peer, Item item) {
+    CONCLAVE_ASSERT(!find(peer));
     const std::ptrdiff_t at = position(peer);
     peers_.insert(peers_.begin() + at, peer);
     return **items_.insert(items_.begin() + at, std::make_unique<Item>(std::move(item)));
   }
   /// Requires that the peer has an item.
   void erase(AgentId peer) {
+    CONCLAVE_ASSERT(find(peer));
     const std::ptrdiff_t at = position(peer);
     peers_.erase(peers_.begin() + at);
     items_.erase(items_.begin() + at);

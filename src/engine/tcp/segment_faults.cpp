@@ -31,6 +31,7 @@ Fate judge_segment(const Simulation& simulation, const TcpConnection& connection
   Fate worst;
   connection.each_message_in({first, std::min(first + kSegmentBytes, burst.range.end)}, [&](const TcpMessage& message) {
     const Fate fate = faults.judge(message.body.get(), message.id.envelope(burst.to, leaves, left), packet);
+    if (fate.lost || (!worst.lost && fate.delay > worst.delay)) worst.sources = fate.sources;
     worst.delay = std::max(worst.delay, fate.delay);
     if (fate.lost) worst.lost = fate.lost;
   });
@@ -52,7 +53,9 @@ BurstFate judge_burst(const Simulation& simulation, const TcpConnection& connect
   for (std::uint32_t i = 0; i < burst.segments; i++) {
     const Fate own = judge_segment(simulation, connection, burst, i, start + each * i, start + each * (i + 1));
     if (i == 0) fate.delay = own.delay;
+    if (i == 0 && !own.lost) fate.delayed_by = own.sources;
     if (!own.lost) continue;
+    fate.lost_to = own.sources;
     fate.losses.mask |= std::uint64_t{1} << i;
     fate.losses.reason = *own.lost;
   }

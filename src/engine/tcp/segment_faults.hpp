@@ -9,6 +9,7 @@ namespace conclave {
 struct BurstFate {
   SegmentLosses losses;
   Duration delay{};  ///< that of its first segment: segments of one burst do not overtake each other
+  FaultSources delayed_by{}, lost_to{};
 };
 
 /// For a burst that leaves its sender from `start` until its `tail`, and then needs `latency`.

@@ -69,7 +69,11 @@ void TcpTransport::close(Agent& from, AgentId to, DropReason reason, std::uint64
   PeerTable<TcpSocket>& sockets = network_.endpoint(from.id).sockets;
   TcpConnection& connection = sockets.find(to)->connection;
   if (!connection.idle()) counter++;
-  deliver_later(from, to, connection.abandon(), reason);
+  std::vector<TcpMessage> lost = connection.abandon();
+  if (traces_delays(simulation_))
+    for (const TcpMessage& message : lost)
+      network_.note_fate(message.id, to, {.lost = reason, .sources = sockets.find(to)->lost_to});
+  deliver_later(from, to, std::move(lost), reason);
   sockets.erase(to);
 }
 
@@ -150,18 +154,21 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   const AgentId to = burst.to;
   const TcpPath path = network_.path(from, to);
   burst.departed = true;
+  burst.left = burst.tail;
   if (burst.connection == Burst::kDatagram) return depart_datagram(from, std::move(burst), start, path);
   TcpSocket* found = network_.endpoint(from.id).sockets.find(to);
   if (!found || found->id != burst.connection) return;  // closed while the burst waited
   TcpSocket& socket = *found;
   const BurstFate fate = judge_burst(simulation_, socket.connection, burst, start, path.latency);
   socket.connection.depart(burst, fate.losses, counters());
-  if (fate.losses.mask != 0) arm(from, to, socket);
+  if (fate.losses.mask != 0) socket.lost_to = fate.lost_to, arm(from, to, socket);
   socket.clear_at = burst.tail + simulation_.destinations[index(to)].down.of(burst.first_segment_bytes());
   for (const TcpMessage& message : burst.messages) {
     from.sending.waited += (start - burst.sent) / message.copies;
     const Duration held_back = fate.delay + (burst.sent - message.released);
-    if (held_back > Duration::zero() && traces_delays(simulation_)) network_.note_held_back(message.id, to, held_back);
+    if (held_back > Duration::zero() && traces_delays(simulation_))
+      network_.note_fate(message.id, to,
+                         {.delay = held_back, .sources = held_back > fate.delay ? socket.lost_to : fate.delayed_by});
   }
   if (burst.arrived > 0) set_out(from, std::move(burst), path, fate.delay, socket.held_until);
 }
@@ -176,8 +183,9 @@ void TcpTransport::depart_datagram(Agent& from, Burst&& burst, Time start, const
     each.messages.front().id.copy = copy;
     if (copy > 0) each.number = ++network_.endpoint(from.id).bursts;
     const Duration delay = fate.delay + fate.gap * copy;
-    if (delay > Duration::zero() && !fate.lost && traces_delays(simulation_))
-      network_.note_held_back(each.messages.front().id, each.to, delay);
+    if ((delay > Duration::zero() || !fate.sources.empty()) && traces_delays(simulation_))
+      network_.note_fate(each.messages.front().id, each.to,
+                         {.delay = fate.lost ? Duration() : delay, .lost = fate.lost, .sources = fate.sources});
     Time unordered{};
     set_out(from, std::move(each), path, delay, unordered);
   }

@@ -1,7 +1,8 @@
 #include "engine/tcp/stream_ranges.hpp"
 
-#include <cassert>
 #include <iterator>
+
+#include "core/assert.hpp"
 
 namespace conclave {
 
@@ -23,7 +24,7 @@ void StreamRanges::add(StreamRange range) {
 void StreamRanges::remove(StreamRange range) {
   if (range.size() == 0) return;
   const auto next = ends_.upper_bound(range.first);
-  assert(next != ends_.begin() && std::prev(next)->second >= range.end);
+  CONCLAVE_ASSERT(next != ends_.begin() && std::prev(next)->second >= range.end);
   const auto holder = std::prev(next);
   bytes_ -= range.size();
   if (holder->second > range.end) ends_.emplace_hint(next, range.end, holder->second);

@@ -14,7 +14,7 @@ std::vector<AgentId> agents_that_may_restart(const Scenario& scenario) {
   for (const BehaviourFault& fault : scenario.faults) {
     const BenignFault kind = benign_fault(fault.behaviour.name);
     const bool unknown = kind == BenignFault::undeclared && !scenario.python.empty();
-    if (kind == BenignFault::restart || unknown || controls_disk(fault.behaviour))
+    if (kind == BenignFault::restart || unknown || loses_unsent(fault.behaviour) || controls_disk(fault.behaviour))
       agents.insert(agents.end(), fault.agents.begin(), fault.agents.end());
   }
   std::ranges::sort(agents);
@@ -83,15 +83,15 @@ void TcpNetwork::conclude(TcpMetrics& metrics) const {
   }
 }
 
-void TcpNetwork::note_held_back(const CopyId& id, AgentId to, Duration delay) {
+void TcpNetwork::note_fate(const CopyId& id, AgentId to, const Fate& fate) {
   const std::scoped_lock lock(mutex_);
-  held_back_[{id.from, id.number, id.copy, to}] = delay;
+  fates_[{id.from, id.number, id.copy, to}] = fate;
 }
 
-Duration TcpNetwork::take_held_back(const CopyId& id, AgentId to) {
+Fate TcpNetwork::take_fate(const CopyId& id, AgentId to) {
   const std::scoped_lock lock(mutex_);
-  const auto noted = held_back_.extract({id.from, id.number, id.copy, to});
-  return noted ? noted.mapped() : Duration::zero();
+  const auto noted = fates_.extract({id.from, id.number, id.copy, to});
+  return noted ? noted.mapped() : Fate();
 }
 
 }  // namespace conclave

@@ -9,6 +9,7 @@
 #include <tuple>
 #include <vector>
 
+#include "core/link_rule.hpp"
 #include "engine/simulation.hpp"
 #include "engine/tcp/burst_queue.hpp"
 #include "engine/tcp/connection.hpp"
@@ -40,6 +41,7 @@ struct TcpSocket {
   Time clear_at{};             ///< a message that is sent from then on cannot overtake a burst at the receiver
   Time timer_queued = kNever;  ///< the earliest event of its timer
   std::uint64_t adopted = 0;   ///< it has taken over the direct messages with lower numbers
+  FaultSources lost_to{};      ///< of its latest lost segment
 };
 
 /// What a receiver keeps of a peer whose bursts have reached it.
@@ -59,9 +61,10 @@ struct TcpEndpoint {
   /// earlier.
   Time written_at{};
   BurstQueue uplink;
-  BurstQueue downlink;             ///< unused if one link carries both directions
-  std::vector<TcpSender> senders;  ///< sorted by id
-  Time restarted{};                ///< when the present process began
+  BurstQueue downlink;                      ///< unused if one link carries both directions
+  std::vector<TcpSender> senders;           ///< sorted by id
+  Time restarted{};                         ///< when the present process began
+  std::map<std::uint64_t, Time> emptied{};  ///< by the last burst before it: when a crash has lost its queue
 };
 
 class TcpNetwork {
@@ -85,8 +88,8 @@ class TcpNetwork {
   void conclude(TcpMetrics& metrics) const;
 
   // How long link rules and retransmissions have delayed a message, for the trace. Thread-safe.
-  void note_held_back(const CopyId& id, AgentId to, Duration delay);
-  Duration take_held_back(const CopyId& id, AgentId to);
+  void note_fate(const CopyId& id, AgentId to, const Fate& fate);
+  Fate take_fate(const CopyId& id, AgentId to);
 
  private:
   Simulation& simulation_;
@@ -98,7 +101,7 @@ class TcpNetwork {
   bool equal_downlinks_ = true;
   Duration longest_round_trip_{};
   std::mutex mutex_;
-  std::map<std::tuple<AgentId, std::uint64_t, std::uint32_t, AgentId>, Duration> held_back_;
+  std::map<std::tuple<AgentId, std::uint64_t, std::uint32_t, AgentId>, Fate> fates_;
 };
 
 }  // namespace conclave

@@ -76,17 +76,39 @@ void TcpTransport::report_read(Time now, const Agent& agent, const CopyId& messa
 void TcpTransport::stop(Time now, Agent& agent) {
   now_ = now;
   TcpEndpoint& endpoint = network_.endpoint(agent.id);
-  for (BurstQueue* queue : {&endpoint.uplink, &endpoint.downlink}) {
-    for (Burst& burst : queue->clear(now)) {
-      if (burst.departed) {
-        burst.head = burst.tail = now;
-        receive(agent, std::move(burst), {now});
-      } else {
-        deliver_later(agent, burst.to, std::move(burst.messages), DropReason::host_off);
-      }
+  for (BurstQueue* queue : {&endpoint.uplink, &endpoint.downlink}) empty_queue(agent, *queue);
+  close_all(agent);
+}
+
+void TcpTransport::lose_unsent(Time now, Agent& agent, Time at) {
+  now_ = now;
+  TcpEndpoint& endpoint = network_.endpoint(agent.id);
+  endpoint.emptied.emplace(endpoint.bursts, at);
+  empty_queue(agent, endpoint.uplink);
+  close_all(agent);
+}
+
+void TcpTransport::empty_queue(Agent& agent, BurstQueue& queue) {
+  for (Burst& burst : queue.clear(now_)) {
+    if (burst.departed) {
+      burst.head = burst.tail = now_;
+      receive(agent, std::move(burst), {now_});
+    } else {
+      deliver_later(agent, burst.to, std::move(burst.messages), DropReason::host_off);
     }
   }
-  while (!endpoint.sockets.empty()) close(agent, endpoint.sockets.first(), DropReason::host_off, counters().reset);
+}
+
+void TcpTransport::close_all(Agent& agent) {
+  const PeerTable<TcpSocket>& sockets = network_.endpoint(agent.id).sockets;
+  while (!sockets.empty()) close(agent, sockets.first(), DropReason::host_off, counters().reset);
+}
+
+Duration TcpTransport::send_backlog(const Agent& agent) const {
+  std::uint64_t bytes = 0;
+  network_.endpoint(agent.id).sockets.each(
+      [&](AgentId, const TcpSocket& socket) { bytes += socket.connection.unsent_bytes(); });
+  return simulation_.routes.access[agent.host].up.of(bytes);
 }
 
 void TcpTransport::observe(Time now, Agent& agent, Time done, const Record& emitted) {
@@ -96,7 +118,7 @@ void TcpTransport::observe(Time now, Agent& agent, Time done, const Record& emit
   TcpEndpoint& endpoint = network_.endpoint(agent.id);
   endpoint.restarted = done;
   endpoint.written_at = std::max(endpoint.written_at, done);
-  while (!endpoint.sockets.empty()) close(agent, endpoint.sockets.first(), DropReason::host_off, counters().reset);
+  close_all(agent);
   for (TcpSender& peer : endpoint.senders) {
     if (!std::exchange(peer.connected, false)) continue;
     const AgentId sender = peer.id;

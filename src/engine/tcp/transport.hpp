@@ -50,6 +50,10 @@ class TcpTransport final : private ConnectionsView {
   void report_read(Time now, const Agent& agent, const CopyId& message);
   /// The agent's host goes down now.
   void stop(Time now, Agent& agent);
+  /// Its process crashes, and loses what has not left by `at`. Requires the exact executor.
+  void lose_unsent(Time now, Agent& agent, Time at);
+  /// The time that its link needs for the bytes in its socket buffers.
+  Duration send_backlog(const Agent& agent) const;
   /// A step that ends at `done` has emitted this. If it reports a restart, the agent's connections are reset.
   void observe(Time now, Agent& agent, Time done, const Record& emitted);
   /// Valid until the next call.
@@ -104,6 +108,8 @@ class TcpTransport final : private ConnectionsView {
   TcpSocket* open(Agent& from, AgentId to, const TcpPath& path, Time now);
   TcpSocket* find_live(Agent& from, AgentId to, Time now);
   void close(Agent& from, AgentId to, DropReason reason, std::uint64_t& counter);
+  void empty_queue(Agent& agent, BurstQueue& queue);
+  void close_all(Agent& agent);
   void deliver_later(Agent& from, AgentId to, std::vector<TcpMessage> messages, std::optional<DropReason> lost);
   void pump(Agent& from, AgentId to, TcpSocket& socket, bool local);
   void arm(const Agent& from, AgentId to, TcpSocket& socket);

@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <bit>
-#include <cassert>
 #include <numeric>
 #include <span>
+
+#include "core/assert.hpp"
 
 namespace conclave {
 
@@ -59,7 +60,7 @@ Time SparseBroadcasts::soonest(const SparseBroadcast& sparse, const LatencyClass
 }
 
 SparseBroadcasts::Pages::pointer& SparseBroadcasts::recent(Place place) {
-  assert(std::has_single_bit(recent_.size()));
+  CONCLAVE_ASSERT(std::has_single_bit(recent_.size()));
   // The golden section of the table's size, so that the near windows of different parts seldom collide.
   const std::size_t apart = recent_.size() / kRecent * 1265;
   return recent_[(static_cast<std::size_t>(place.first) + place.second * apart) & (recent_.size() - 1)];

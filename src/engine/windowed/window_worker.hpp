@@ -754,6 +754,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
     handed_out_++;
   }
 
+  void control_work(Agent&, Time, const RecordPtr&) {}  // there is none
   [[noreturn]] void begin_errand(Time, Errand&&) {
     throw std::logic_error(
         "a protocol that is not declared to use its host wants SimGrid: run it with `executor: exact`");

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "core/fault_traits.hpp"
 #include "engine/memory.hpp"
 #include "engine/windowed/window_crew.hpp"
 
@@ -28,6 +29,8 @@ std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulatio
     return "messages travel as SimGrid flows";
   for (const LinkFault& fault : scenario.link_faults)
     if (fault.when) return "a link fault asks each message what it is for";
+  for (const BehaviourFault& fault : scenario.faults)
+    if (loses_unsent(fault.behaviour)) return "a crash loses queued messages";
   for (const GroupSection& group : scenario.groups) {
     if (find_component(ProtocolKind::kName, group.protocol.name)->uses_host)
       return "`" + group.protocol.name + "` computes or transfers with SimGrid";
@@ -59,7 +62,7 @@ WindowedExecutor::WindowedExecutor(Simulation& simulation, Poll poll, unsigned t
 WindowedExecutor::~WindowedExecutor() = default;
 
 /// It never asks anything of SimGrid: see why_not().
-void WindowedExecutor::finished(Ticket, Time, bool) {}
+void WindowedExecutor::finished(Ticket, Time, bool, std::uint64_t) {}
 
 void WindowedExecutor::conclude() {
   const Time until = last_event();

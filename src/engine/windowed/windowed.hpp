@@ -46,7 +46,7 @@ class WindowedExecutor final : public Executor {
   static std::optional<std::string> why_not(const Simulation& simulation);
 
   void run_until(Time horizon) override;
-  void finished(Ticket ticket, Time at, bool completed) override;
+  void finished(Ticket ticket, Time at, bool completed, std::uint64_t flops_left) override;
   void conclude() override;
   Time now() const override { return now_; }
   bool interrupted() const override { return interrupted_; }

@@ -7,11 +7,11 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/component.hpp"
 #include "core/fault_events.hpp"
 #include "core/units.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
-#include "words/consensus/timer_names.hpp"
 
 namespace conclave {
 
@@ -37,11 +37,12 @@ TimerCosts::TimerCosts(const RunFacts& facts)
     : roster_(facts.roster), estimate_(facts.estimate), executed_at_(facts.roster.size()) {
   for (const Group& group : roster_.groups())
     if (group.agents.count > 0)
-      groups_[group.agents.first] = {.group = &group, .retry = retry_timer_of(group.protocol)};
+      groups_[group.agents.first] = {.group = &group,
+                                     .retry = traits_of(ProtocolKind::kName, group.protocol).retry_timer};
 }
 
 bool TimerCosts::needs_timer_events() const {
-  return std::ranges::any_of(groups_, [](const auto& entry) { return entry.second.retry != nullptr; });
+  return std::ranges::any_of(groups_, [](const auto& entry) { return !entry.second.retry.option.empty(); });
 }
 
 void TimerCosts::observe(const Event& event) {
@@ -55,10 +56,12 @@ void TimerCosts::observe(const Event& event) {
   if (!roster_.truthful(event.agent)) return;
   GroupCosts& costs = std::prev(groups_.upper_bound(event.agent))->second;
   if (event.kind == EventKind::emitted) return on_emitted(event, costs);
-  if (event.kind != EventKind::timer || !costs.retry || event.copy != 0 || event.amount != costs.retry->name) return;
-  Cost& cost = cost_of(costs, costs.retry->option);
+  if (event.kind != EventKind::timer || costs.retry.option.empty() || event.copy != 0 ||
+      event.amount != costs.retry.name)
+    return;
+  Cost& cost = cost_of(costs, costs.retry.option);
   const bool progressed = event.time - executed_at_[index(event.agent)] < cost.length;
-  if (costs.retry->runs == RetransmissionTimer::Runs::until_progress || !progressed) charge(cost, costs, event.time);
+  if (!costs.retry.periodic || !progressed) charge(cost, costs, event.time);
 }
 
 void TimerCosts::set_open(bool open, Time now) {
@@ -97,7 +100,7 @@ void TimerCosts::charge(Cost& cost, const GroupCosts& costs, Time now) const {
 }
 
 bool TimerCosts::GroupCosts::is_retry(std::string_view option) const {
-  return retry != nullptr && option == retry->option;
+  return option == retry.option;
 }
 
 bool TimerCosts::overlaps_leader_timeout(TimeWindow window) const {

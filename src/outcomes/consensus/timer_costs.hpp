@@ -18,10 +18,9 @@
 #include "core/checker.hpp"
 #include "core/event.hpp"
 #include "core/time_window.hpp"
+#include "core/traits.hpp"
 
 namespace conclave {
-
-struct RetransmissionTimer;
 
 class TimerCosts {
  public:
@@ -51,7 +50,7 @@ class TimerCosts {
   };
   struct GroupCosts {
     const Group* group = nullptr;
-    const RetransmissionTimer* retry = nullptr;
+    RetryTimerTraits retry{};
     std::uint64_t executed = 0;  ///< the highest slot
     Time progressed_at{};
     std::map<std::string, Cost, std::less<>> by_option{};

@@ -17,10 +17,10 @@
 #include "core/result_detail.hpp"
 #include "core/units.hpp"
 #include "core/wording.hpp"
+#include "core/work_control.hpp"
 #include "outcomes/hierarchy/hierarchy_waste.hpp"
 #include "outcomes/hierarchy/job_changes.hpp"
 #include "outcomes/hierarchy/job_progress.hpp"
-#include "outcomes/hierarchy/occupation.hpp"
 #include "outcomes/hierarchy/task_executions.hpp"
 #include "outcomes/values.hpp"
 #include "words/hierarchy/events.hpp"
@@ -112,7 +112,7 @@ bool is_at_work(const RoleAssigned& role) {
   return role.role != "root" && !role.role.starts_with("manager");
 }
 
-class HierarchyOutcome final : public Outcome {
+class HierarchyOutcome final : public Outcome, public ComputationReader {
  public:
   HierarchyOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster), progress_(facts), executions_(facts.roster, progress_.timeline()), waste_(facts) {}
@@ -131,12 +131,11 @@ class HierarchyOutcome final : public Outcome {
       return count_hand_over(event);
     }
     progress_.observe(event);
-    if (result_detail().auxiliary_work) executions_.observe(event);
+    executions_.observe(event);
     if (event.kind == EventKind::requested) return;
     if (event.kind == EventKind::stopped) return on_stopped(event);
     if (event.kind == EventKind::restarted) return on_restarted(event);
     if (note_care(event)) return;
-    occupation_.observe(event);
     if (roster_.truthful(event.agent)) job_changes_.observe(*event.record);
     dispatch<ProfileDeclared, TaskAnalysed, StructureDesigned, RoleAssigned, RoleUnassigned, AssignmentCertified,
              PerformancePredicted, JobStarted, JobFinished, JobAccepted, TaskStarted, TaskFinished, TaskSettled,
@@ -163,13 +162,17 @@ class HierarchyOutcome final : public Outcome {
                        });
   }
 
+  void annotated(Time at, const Record& note) override { executions_.annotated(at, note); }
+  void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
+
   OrderedJson value(const RunEnd& end) const override {
     if (jobs_.empty() && !designed_) return {};
     OrderedJson out;
+    TaskExecutions::Totals totals = executions_.totals(end.at);
     OrderedJson jobs = OrderedJson::array();
     const std::size_t listed = result_detail().entries_most("jobs", jobs_.size());
     for (const auto& [id, job] : jobs_)
-      if (jobs.size() < listed) jobs.push_back(value_of_job(id, job));
+      if (jobs.size() < listed) jobs.push_back(value_of_job(id, job, totals.busy_by_job[id]));
     put_list(out, "jobs", std::move(jobs), jobs_.size());
     if (designed_) out["structure"] = value_of(designed_);
     add_assignments(out);
@@ -178,7 +181,10 @@ class HierarchyOutcome final : public Outcome {
     add_efficiency(out);
     OrderedJson& idle = out["unassigned_agents"] = OrderedJson::array();
     for (const AgentId agent : unplaced()) idle.push_back(roster_.name(agent));
-    out["profiles"] = profiles(end.at);
+    out["profiles"] = profiles(end.at, totals);
+    put_list(out, "executions",
+             executions_.records(result_detail().entries_most("executions", kShortListEntries), end.at),
+             executions_.size());
     out["fallbacks_executed"] = fallbacks_;
     out["results_lost"] = progress_.results_lost();
     out["designs"] = designs_;
@@ -187,8 +193,8 @@ class HierarchyOutcome final : public Outcome {
     out["places_shared_ns"] = places_.shared(end.at).count();
     out["stale_refused"] = stale_;
     add_care(out);
-    out["waste"] = waste_.value(designed_ ? unplaced().size() : 0);
-    out["load_distribution"] = load(end.at);
+    out["waste"] = waste_.value(designed_ ? unplaced().size() : 0, totals);
+    out["load_distribution"] = load(end.at, totals);
     out["definitions"] = {
         {"latency_ns", "from the offer of a job to its report, also for a job that has failed"},
         {"turnaround_ns", "from the submission of a job to its report"},
@@ -225,7 +231,7 @@ class HierarchyOutcome final : public Outcome {
     if (design && !design->quicker.empty()) figures.add("a faster structure is " + design->quicker);
     if (const std::string changes = counted(changes_, "reorganisation"); changes_ > 0)
       figures.add(fmt::format("{} took {}", changes, rounded(down_)), changes);
-    waste_.add_figures(figures, designed_ ? unplaced().size() : 0);
+    waste_.add_figures(figures, designed_ ? unplaced().size() : 0, executions_.totals(end.at).wasted);
     return figures;
   }
 
@@ -256,7 +262,6 @@ class HierarchyOutcome final : public Outcome {
     std::uint64_t completed = 0;
     std::uint64_t failed = 0;
     std::uint64_t messages = 0;
-    std::map<AgentId, Duration> busy;                           ///< those who have worked for it
     std::map<std::pair<std::uint32_t, AgentId>, TaskRun> runs;  ///< of tasks that have names, by who has tried them
     std::map<std::uint32_t, AgentId> workers;                   ///< whose result has counted, of such tasks
     bool open = false;
@@ -488,11 +493,9 @@ class HierarchyOutcome final : public Outcome {
 
   void on_task(const Event& event, const TaskFinished& task) {
     if (!task.task_name.empty()) jobs_[task.job].runs[{task.task, event.agent}].finished = event.time;
-    busy_[event.agent] += task.elapsed;
-    jobs_[task.job].busy[event.agent] += task.elapsed;
   }
 
-  OrderedJson value_of_job(std::uint64_t id, const Job& job) const {
+  OrderedJson value_of_job(std::uint64_t id, const Job& job, const std::map<AgentId, Duration>& busy) const {
     OrderedJson out{{"job", id},
                     {"complexity", value_of(job.analysed)},
                     {"completed", job.completed},
@@ -505,7 +508,7 @@ class HierarchyOutcome final : public Outcome {
     }
     if (job.turnaround) out["turnaround_ns"] = job.turnaround->count();
     if (const auto latency = progress_.latency(id)) out["latency_ns"] = latency->count();
-    if (job.makespan) out["measured"] = measured(job);
+    if (job.makespan) out["measured"] = measured(job, busy);
     if (const auto lower = waste_.lower_bound(id); lower && job.makespan)
       out["measured"]["lower_bound_ns"] = lower->count();
     if (!job.workers.empty()) out["tasks"] = schedule(job);
@@ -527,9 +530,9 @@ class HierarchyOutcome final : public Outcome {
   }
 
   /// In the terms of PerformancePredicted, to be compared with it.
-  OrderedJson measured(const Job& job) const {
+  OrderedJson measured(const Job& job, const std::map<AgentId, Duration>& busy) const {
     Duration total{}, most{};
-    for (const auto& [agent, time] : job.busy) total += time, most = std::max(most, time);
+    for (const auto& [agent, time] : busy) total += time, most = std::max(most, time);
     const std::int64_t whole = std::max<std::int64_t>(1, job.makespan->count() / 1000);
     OrderedJson out{{"makespan_ns", job.makespan->count()},
                     {"load_mean", total.count() / std::max<std::int64_t>(1, job.attendance.count() / 1000)},
@@ -539,7 +542,7 @@ class HierarchyOutcome final : public Outcome {
   }
 
   /// What everybody can do, and what is left of it: of each resource, of the roles that it may hold, and of its time.
-  OrderedJson profiles(Time end) const {
+  OrderedJson profiles(Time end, TaskExecutions::Totals& totals) const {
     OrderedJson all = OrderedJson::array();
     for (const auto& [agent, record] : members_) {
       const auto& profile = *record->as<ProfileDeclared>();
@@ -552,16 +555,14 @@ class HierarchyOutcome final : public Outcome {
             left[k] -= std::min(left[k], demand[k]);
           held++;
         }
-      const auto busy = busy_.find(agent);
-      const Duration worked = busy == busy_.end() ? Duration() : busy->second;
       all.push_back({{"agent", roster_.name(agent)},
                      {"abilities", profile.abilities},
                      {"capacity", profile.capacity},
                      {"remaining", left},
                      {"roles_max", profile.roles_max},
                      {"roles_left", profile.roles_max - std::min(profile.roles_max, held)},
-                     {"busy_ns", worked.count()},
-                     {"idle_ns", std::max(Duration(), attendance_.of(agent, end) - occupation_.of(agent)).count()}});
+                     {"busy_ns", totals.busy[agent].count()},
+                     {"idle_ns", std::max(Duration(), attendance_.of(agent, end) - totals.occupied[agent]).count()}});
     }
     return all;
   }
@@ -595,11 +596,12 @@ class HierarchyOutcome final : public Outcome {
   }
 
   /// Of all who were there to work, also of those who never had anything to do.
-  OrderedJson load(Time end) const {
+  OrderedJson load(Time end, TaskExecutions::Totals& totals) const {
     std::vector<std::int64_t> busy;
+    Duration occupied{};
     for (const auto& [agent, total] : attendance_.everybody()) {
-      const auto worked = busy_.find(agent);
-      busy.push_back(worked == busy_.end() ? 0 : worked->second.count());
+      busy.push_back(totals.busy[agent].count());
+      occupied += totals.occupied[agent];
     }
     std::sort(busy.begin(), busy.end());
     if (busy.empty()) return {};
@@ -609,7 +611,7 @@ class HierarchyOutcome final : public Outcome {
     std::vector<std::int64_t> reordered = busy;
     return {{"workers", busy.size()},
             {"idle", std::count(busy.begin(), busy.end(), 0)},
-            {"busy_share", static_cast<double>(total / there) / 1000},
+            {"busy_share", static_cast<double>(occupied.count() / there) / 1000},
             {"busy_mean_ns", total / static_cast<std::int64_t>(busy.size())},
             {"busy_median_ns", percentile(reordered, 50)},
             {"busy_least_ns", busy.front()},
@@ -623,7 +625,6 @@ class HierarchyOutcome final : public Outcome {
   std::map<AgentId, RecordPtr> members_;  ///< with their profiles
   std::set<AgentId> off_;
   Attendance attendance_;
-  Occupation occupation_;
   JobChanges job_changes_;
   std::map<std::uint64_t, Job> jobs_;
   Places places_;
@@ -632,7 +633,6 @@ class HierarchyOutcome final : public Outcome {
   std::map<AgentId, std::pair<Epoch, std::vector<RecordPtr>>> removed_;  ///< when, and from which roles
   std::uint64_t term_ = 0;                                               ///< the highest in which a place was taken
   std::vector<RecordPtr> unassigned_;
-  std::map<AgentId, Duration> busy_;
   std::set<AgentId> placeless_;  ///< members that have left a place and taken no other
   bool certifying_ = false;      ///< the certificates of the last design are still to come
   Epoch last_change_;

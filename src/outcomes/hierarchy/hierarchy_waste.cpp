@@ -31,15 +31,7 @@ bool shows_fault(const Event& event) {
 void HierarchyWaste::observe(const Event& event) {
   if (!faults_ && shows_fault(event)) faults_ = true, void_bounds(kAfterFault);
   if (event.kind != EventKind::emitted) return;
-  const auto on_started = [&](const TaskStarted& task) {
-    Progress& progress = tasks_[{task.job, task.task}];
-    repeated_ += progress != Progress::none;
-    progress = std::max(progress, Progress::started);
-  };
-  const auto on_finished = [&](const TaskFinished& task) {
-    if (std::exchange(tasks_[{task.job, task.task}], Progress::finished) == Progress::finished)
-      repeated_time_ += task.elapsed;
-  };
+  const auto on_started = [&](const TaskStarted& task) { repeated_ += !started_.emplace(task.job, task.task).second; };
   const auto on_job_finished = [&](const JobFinished& finished) {
     if (open_.erase(finished.job) == 0) return;
     bounded_.erase(finished.job);
@@ -51,12 +43,11 @@ void HierarchyWaste::observe(const Event& event) {
     if (job != jobs_.end() && !job->second.lower && !has_layer(event.agent, kAuctionedWork))
       job->second.lower = bound.lower;
   };
-  dispatch<TaskStarted, TaskFinished, PerformancePredicted, JobFinished, MakespanBounded, MemberAccused,
-           FallbackExecuted, Reorganised>(
+  dispatch<TaskStarted, PerformancePredicted, JobFinished, MakespanBounded, MemberAccused, FallbackExecuted,
+           Reorganised>(
       *event.record,
       Overload{
           on_started,
-          on_finished,
           on_job_finished,
           on_bounded,
           [&](const PerformancePredicted& said) { on_predicted(event, said.job, said.upper > Duration()); },
@@ -107,10 +98,16 @@ std::optional<HierarchyWaste::Comparison> HierarchyWaste::least_efficient() cons
   return worst;
 }
 
-OrderedJson HierarchyWaste::value(std::uint64_t unplaced) const {
-  OrderedJson out{{"accusations", accusations_},      {"false_accusations", false_accusations_},
-                  {"repeated_executions", repeated_}, {"repeated_ns", repeated_time_.count()},
-                  {"unplaced_members", unplaced},     {"fallbacks", fallbacks_}};
+OrderedJson HierarchyWaste::value(std::uint64_t unplaced, const TaskExecutions::Totals& times) const {
+  OrderedJson out{{"accusations", accusations_},
+                  {"false_accusations", false_accusations_},
+                  {"repeated_executions", repeated_},
+                  {"repeated_ns", times.wasted.count()},
+                  {"dropped_ns", times.dropped.count()},
+                  {"recalled_ns", times.recalled.count()},
+                  {"crashed_ns", times.crashed.count()},
+                  {"unplaced_members", unplaced},
+                  {"fallbacks", fallbacks_}};
   if (const std::optional<Comparison> worst = least_efficient()) {
     out["job"] = worst->job;
     out["makespan_ns"] = worst->makespan.count();
@@ -119,7 +116,7 @@ OrderedJson HierarchyWaste::value(std::uint64_t unplaced) const {
   return out;
 }
 
-void HierarchyWaste::add_figures(SummaryFigures& figures, std::uint64_t unplaced) const {
+void HierarchyWaste::add_figures(SummaryFigures& figures, std::uint64_t unplaced, Duration wasted) const {
   if (const std::optional<Comparison> worst = least_efficient())
     figures.add_key(fmt::format("{}makespan {:.2f} times its lower bound of {}", jobs_.size() > 1 ? "worst " : "",
                                 worst->ratio(), rounded(worst->lower)));
@@ -128,7 +125,7 @@ void HierarchyWaste::add_figures(SummaryFigures& figures, std::uint64_t unplaced
     if (count > 0) losses.push_back(counted(count, noun).append(more));
   };
   add(accusations_, "accusation", false_accusations_ > 0 ? fmt::format(" ({} false)", false_accusations_) : "");
-  add(repeated_, "repeated execution");
+  add(repeated_, "repeated execution", wasted > Duration() ? fmt::format(" ({})", rounded(wasted)) : "");
   add(unplaced, "member", " without a place");
   add(fallbacks_, "fallback execution");
   if (!losses.empty()) figures.add_key("waste: " + join_text(losses, ", "));

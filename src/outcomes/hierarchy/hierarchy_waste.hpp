@@ -12,6 +12,7 @@
 #include "core/estimate.hpp"
 #include "core/outcome.hpp"
 #include "core/summary_figures.hpp"
+#include "outcomes/hierarchy/task_executions.hpp"
 #include "outcomes/values.hpp"
 
 namespace conclave {
@@ -29,8 +30,8 @@ class HierarchyWaste {
   std::optional<Duration> lower_bound(std::uint64_t job) const;
 
   /// `unplaced` counts the live members without a role at the end.
-  OrderedJson value(std::uint64_t unplaced) const;
-  void add_figures(SummaryFigures& figures, std::uint64_t unplaced) const;
+  OrderedJson value(std::uint64_t unplaced, const TaskExecutions::Totals& times) const;
+  void add_figures(SummaryFigures& figures, std::uint64_t unplaced, Duration wasted) const;
 
  private:
   struct Job {
@@ -45,7 +46,6 @@ class HierarchyWaste {
     Duration lower{};
     double ratio() const { return seconds(makespan) / seconds(lower); }
   };
-  enum class Progress : std::uint8_t { none, started, finished };
 
   void on_predicted(const Event& event, std::uint64_t id, bool bounded);
   /// The bound holds for no job that is open now.
@@ -60,11 +60,10 @@ class HierarchyWaste {
   std::set<std::uint64_t> open_;
   std::set<std::uint64_t> bounded_;  ///< open, and no reason against the upper bound has come up
   bool faults_ = false;
-  std::map<std::pair<std::uint64_t, std::uint32_t>, Progress> tasks_;  ///< by job and task
+  std::set<std::pair<std::uint64_t, std::uint32_t>> started_;  ///< jobs and tasks
   std::uint64_t accusations_ = 0;
   std::uint64_t false_accusations_ = 0;
   std::uint64_t repeated_ = 0;
-  Duration repeated_time_{};
   std::uint64_t fallbacks_ = 0;
 };
 

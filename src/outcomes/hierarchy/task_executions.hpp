@@ -1,84 +1,88 @@
-// The executions of tasks, as an auxiliary kind of work. A task is executed again after a failure or a timeout.
+// The executions of tasks: one record each, from which busy time, idle time, load and waste derive. The events say when
+// an execution began and ended. The engine says for how long it has computed.
 #pragma once
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
 #include <map>
-#include <set>
+#include <optional>
 #include <utility>
+#include <vector>
 
+#include "core/time_window.hpp"
 #include "observe/work_account.hpp"
-#include "words/hierarchy/events.hpp"
+#include "outcomes/values.hpp"
 
 namespace conclave {
 
 class TaskExecutions {
  public:
   /// Borrows both.
-  TaskExecutions(const Roster& roster, const FaultTimeline& faults)
-      : roster_(roster),
-        account_(
-            {.name = "tasks",
-             .definition = "an execution of a task by an honest member, completed if it is the first to finish the "
-                           "task; it fails if it finishes later, is started again, or loses its member or its job",
-             .role = WorkRole::auxiliary},
-            faults, [this](Time, const WorkAccount::Visit& visit) { list_units(visit); }) {}
+  TaskExecutions(const Roster& roster, const FaultTimeline& faults);
 
-  void observe(const Event& event) {
-    const FaultEffect effect = fault_effect(event);
-    if (effect == FaultEffect::crashed || effect == FaultEffect::host_off) return interrupt(event);
-    if (event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
-    if (const auto* started = event.record->as<TaskStarted>()) {
-      on_started(event, {started->job, started->task});
-    } else if (const auto* finished = event.record->as<TaskFinished>()) {
-      const Task task{finished->job, finished->task};
-      if (const auto running = running_[event.agent].extract(task))
-        units_[running.mapped()].end(event.time, finished_.insert(task).second);
-    } else if (const auto* accepted = event.record->as<JobAccepted>()) {
-      jobs_ended_.try_emplace(accepted->job, event.time);
-    }
-  }
+  void observe(const Event& event);
+  /// As in ComputationReader.
+  void annotated(Time at, const Record& note);
+  void computed(Time at, const Record& note, Duration core_time);
 
+  /// The executions by honest members, as an auxiliary kind of work.
   const WorkAccount& account() const { return account_; }
+
+  /// Busy times are summed over cores.
+  struct Totals {
+    std::map<AgentId, Duration> busy;
+    std::map<AgentId, Duration> occupied;                              ///< with at least one task
+    std::map<std::uint64_t, std::map<AgentId, Duration>> busy_by_job;  ///< until the job has ended
+    Duration wasted{};                          ///< in ended executions other than the first to finish each task
+    Duration dropped{}, recalled{}, crashed{};  ///< parts of `wasted`
+  };
+  Totals totals(Time end) const;
+
+  std::size_t size() const { return executions_.size(); }
+  /// The records of the first `count` executions.
+  OrderedJson records(std::size_t count, Time end) const;
 
  private:
   using Task = std::pair<std::uint64_t, std::uint32_t>;  ///< the job, and the task in it
+  /// A manager has withdrawn a `dropped` execution after another one finished, and a `recalled` one before.
+  enum class End : std::uint8_t { running, finished, dropped, recalled, crashed };
 
-  void on_started(const Event& event, const Task& task) {
-    const auto [running, first] = running_[event.agent].try_emplace(task);
-    if (!first) fail(running->second, event.time);
-    running->second = units_.size();
-    units_.push_back({.owner = event.agent,
-                      .number = task.first,
-                      .part = task.second,
-                      .offered = event.time,
-                      .started = event.time});
-  }
+  struct Execution {
+    RecordPtr started;
+    AgentId member;
+    Task task;
+    std::vector<TimeWindow> periods;  ///< a preemption ends one
+    Time ended = kNever;
+    End end = End::running;
+    bool first_result = false;
+  };
+  struct Usage {
+    RecordPtr started;  ///< keeps the key in use
+    std::uint32_t cores = 1;
+    std::optional<Duration> core_time{};  ///< nothing if it does not compute on its host
+    Time computed_until{};
+    Time withdrawn = kNever;
+  };
+  /// An execution with its usage.
+  struct Measured {
+    Execution execution;
+    std::uint32_t cores;
+    Duration busy;
+  };
 
-  /// An execution that outlasts the crash can still finish.
-  void interrupt(const Event& event) {
-    for (const auto& [task, position] : running_[event.agent]) fail(position, event.time);
-  }
-
-  void fail(std::size_t position, Time at) {
-    if (units_[position].state == WorkState::open) units_[position].end(at, false);
-  }
-
-  void list_units(const WorkAccount::Visit& visit) const {
-    for (WorkUnit unit : units_) {
-      if (const auto job = jobs_ended_.find(unit.number); unit.state == WorkState::open && job != jobs_ended_.end())
-        unit.end(std::max(unit.started, job->second), false);
-      visit(unit);
-    }
-  }
+  void on_task_event(const Event& event);
+  Execution* running(AgentId member, const Task& task);
+  static void stop(Execution& execution, Time at, End end);
+  Measured measure(Execution execution, Time end) const;
+  void list_units(const WorkAccount::Visit& visit) const;
 
   const Roster& roster_;
-  std::deque<WorkUnit> units_;
-  std::map<AgentId, std::map<Task, std::size_t>> running_;  ///< positions in units_
-  std::set<Task> finished_;
+  std::deque<Execution> executions_;
+  std::map<AgentId, std::map<Task, std::size_t>> running_;  ///< positions in executions_
+  std::map<Task, Time> finished_;
   std::map<std::uint64_t, Time> jobs_ended_;
+  std::map<const Record*, Usage> usage_;  ///< by TaskStarted; only looked up
   WorkAccount account_;
 };
 

@@ -660,7 +660,7 @@ class Bidder final : public Protocol {
     std::erase(waiting_, number);
     constrained_.erase(number);
     if (model_ && model_->caller().is_open(number)) left_.push_back(number);
-    if (!running_.contains(number)) commitments_.end(number);  // a computation cannot be stopped
+    if (!running_.contains(number)) commitments_.end(number);  // its computation runs to the end
     jobs_.erase(number);
   }
   /// It holds the task no longer, if it did, but keeps its room.

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "core/assert.hpp"
+
 namespace conclave {
 
 Assembly::Assembly(CodedRootPtr root)
@@ -21,6 +23,7 @@ bool Assembly::add(const FragmentData& fragment) {
 }
 
 std::optional<DecodedPayload> Assembly::decode() {
+  CONCLAVE_ASSERT(open_ && short_slices_ == 0);
   DecodedPayload payload = root_->codeword->decode(fragments_);
   close();
   // The proofs show only that the origin committed to each fragment. Encoding again shows that any other k fragments
@@ -38,6 +41,7 @@ void Assembly::close() {
 }
 
 CodedRequest Assembly::request() const {
+  CONCLAVE_ASSERT(open_);
   CodedRequest request;
   request.id = root_->id;
   request.root = root_->root;

@@ -38,7 +38,6 @@
 #include "protocols/consensus/resilience.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
-#include "words/consensus/timer_names.hpp"
 
 namespace conclave {
 
@@ -494,8 +493,8 @@ const bool registered =
                                            .traits = {.reads = "workload, workload.payload, crypto",
                                                       .client = true,
                                                       .serves = "requests",
-                                                      .idle_when_silent = true}});
-const bool client_retries = declare_retry_timer("consensus_client", {"retry", 0});
+                                                      .idle_when_silent = true,
+                                                      .retry_timer = {"retry", 0}}});
 
 }  // namespace
 }  // namespace conclave

@@ -26,6 +26,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/assert.hpp"
 #include "core/reporting.hpp"
 #include "protocols/gossipsub/mesh.hpp"
 #include "protocols/gossipsub/message_cache.hpp"
@@ -277,6 +278,7 @@ class GossipSub final : public Dissemination {
 
   /// A uniform sample in ascending order: Knuth's selection sampling. Requires count <= outside_mesh().
   std::vector<AgentId> sample_outside_mesh(std::uint32_t count) {
+    CONCLAVE_ASSERT(count <= outside_mesh());
     std::vector<AgentId> chosen;
     chosen.reserve(count);
     const std::span<const GossipSubMesh::Link> links = mesh_.links();

@@ -6,7 +6,7 @@ import types
 from typing import TYPE_CHECKING, Any, Callable, Coroutine, Hashable, Mapping, TypeVar
 
 from . import _registry, _warnings
-from ._component import (AWAITED, NUMBERED, SYNCED, Component, Entry, Hook, Participant, coroutine_methods, hook, is_async,
+from ._component import (AWAITED, NAMED, NUMBERED, SYNCED, Component, Entry, Hook, Participant, coroutine_methods, hook, is_async,
                          overrides, place_of)
 from ._disk import Disk
 from ._native import native
@@ -102,8 +102,15 @@ class Agent(Participant):
         """Sends bulk data as a flow. The receiver gets the message with the last byte."""
         native.transfer(*self._conclave_number_of(key, "work"), receiver, size_bytes, message)
 
+    def cancel_work(self, key: Hashable) -> None:
+        """Stops a computation or transfer. on_work() reports it as not completed, unless it had already ended."""
+        if type(key) is int and 0 <= key < 2**64:
+            native.cancel_work(NUMBERED, key)
+        elif self._conclave_keys and (number := self._conclave_keys.numbers.pop(("work", key), None)):
+            native.cancel_work(NAMED, number)
+
     async def work(self, flops: float) -> bool:
-        """Computes on the agent's host. Returns False if the host has failed meanwhile."""
+        """Computes on the agent's host. Returns False after a crash or an outage. Cancelling it stops the computation."""
         return await self._conclave_own_loop().compute(round(flops))
 
     async def ask(self, receiver: int, message: object, timeout: float | None = None) -> Any:

@@ -258,7 +258,8 @@ class _Keys:
 
     def take(self, number: int) -> tuple[Hashable, ...]:
         key = self.keys.pop(number, ())
-        self.numbers.pop(key, None)
+        if self.numbers.get(key) == number:  # the key of cancelled work may be in use again
+            del self.numbers[key]
         return key
 
 

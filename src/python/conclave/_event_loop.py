@@ -336,7 +336,12 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         number = self.new_number()
         native.compute(AWAITED, number, flops)
         future = self._computations[number] = self.create_future()
-        return bool(await future)
+        try:
+            return bool(await future)
+        except asyncio.CancelledError:
+            if self._computations.pop(number, None) and not self._closed:
+                native.cancel_work(AWAITED, number)
+            raise
 
     def create_critical_task(self, coroutine: Coroutine[Any, Any, T]) -> "asyncio.Task[T]":
         return self._start_task(_Task(coroutine, loop=self), self._critical_task_done)

@@ -1,7 +1,8 @@
 #include "words/models/vote_rule.hpp"
 
 #include <algorithm>
-#include <cassert>
+
+#include "core/assert.hpp"
 
 namespace conclave {
 
@@ -34,7 +35,7 @@ VoteRule::VoteRule(const VoteOptions& options, const Roster& roster, AgentId req
 }
 
 AgentId VoteRule::voter(std::uint64_t poll, std::uint32_t sample) const {
-  assert(sample < samples_);
+  CONCLAVE_ASSERT(sample < samples_);
   if (!has_voters()) return requester_;
   auto position = static_cast<std::uint32_t>((first_voter(poll) + sample) % voters_);
   auto group = groups_.begin();

@@ -61,6 +61,18 @@ OTHER_MEANINGS = {
     "sweep/cluster/sbatch_options.cpp partition": "an option of Slurm",
 }
 
+# Files that recognise a sentence, and the reason why no value is available. The importers read users' files, and are exempt.
+SENTENCE_READERS = {
+    "programs/program.cpp": "a mark in an executable",
+    "regression/test_expectations.cpp": "the heading of a stored file",
+    "scenario/file_kind.cpp": "the signature of a file format",
+    "sweep/cluster/submit.cpp": "an error of Slurm",
+    "sweep/where.cpp": "the grammar of an option",
+    "words/maelstrom/events.hpp": "the error code of an external program",
+}
+SENTENCE_TEST = re.compile(r'(?:\b(?:r?find|starts_with|ends_with|contains)\(|[!=]= )"[^"\n]*(?:[a-z]{2} | [a-z]{2})[^"\n]*"'
+                           r'|\b(?:reason|detail|cause|why|problem)(?:\.|->)r?find\([^\']')
+
 
 def generic_files():
     for folder in GENERIC:
@@ -98,6 +110,13 @@ class GenericCodeTest(CliTest):
         found = [f"{file.name}: {match}" for folder in OBSERVERS
                  for file in (PROJECT / "src" / folder).rglob("*.[ch]pp") for match in re.findall(comparison, code_of(file))]
         self.assertEqual([], found)
+
+    def test_no_code_branches_on_a_sentence(self):
+        for line in ('if (reason == "no bids")', 'text.find(" busy")', "closed->reason.find(word)"):
+            self.assertRegex(line, SENTENCE_TEST)
+        paths = {file.relative_to(PROJECT / "src").as_posix() for file in (PROJECT / "src").rglob("*.[ch]pp")
+                 if SENTENCE_TEST.search(code_of(file))}
+        self.assertEqual(sorted(SENTENCE_READERS), sorted(path for path in paths if not path.startswith("scenario/import/")))
 
     def test_built_in_components_declare_their_traits(self):
         required = {"protocol": "reads", "layer": "reads", "checker": "property"}

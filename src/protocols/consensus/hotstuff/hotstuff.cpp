@@ -50,7 +50,6 @@
 #include "protocols/consensus/hotstuff/replica.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/resilience.hpp"
-#include "words/consensus/timer_names.hpp"
 
 namespace conclave {
 
@@ -391,8 +390,8 @@ const bool registered = ProtocolCatalog::add<HotStuff>({.name = "hotstuff",
                                                                                .phases = 3,
                                                                                .syncs = 8,
                                                                                .counts_stake = true},
-                                                                   .idle_when_silent = true}});
-const bool hotstuff_retries = declare_retry_timer("hotstuff", {"resend", HotStuff::kResendTimer});
+                                                                   .idle_when_silent = true,
+                                                                   .retry_timer = {"resend", HotStuff::kResendTimer}}});
 const bool leads = declare_weighted_leader_order(
     "hotstuff", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {
       const auto options = resolved_options<HotStuffOptions>(written);

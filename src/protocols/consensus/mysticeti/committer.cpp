@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/assert.hpp"
+
 namespace conclave {
 
 namespace {
@@ -59,6 +61,7 @@ std::uint64_t MysticetiCommitter::most_votes(std::uint64_t slot) const {
 
 void MysticetiCommitter::count(const MysticetiDag& dag, const MysticetiBlock& block) {
   const std::size_t position = dag.position(dag.round(block.round), block.ref());
+  CONCLAVE_ASSERT(position < dag.round(block.round).size());
   bool decided = false;
   for (std::uint64_t back = 1; back < kWaveLength && back + dag.collected() < block.round; back++) {
     const std::uint64_t round = block.round - back;
@@ -117,6 +120,7 @@ const MysticetiRef* MysticetiCommitter::anchor_of(std::uint64_t number) const {
 void MysticetiCommitter::decide_indirectly(const MysticetiDag& dag, std::uint64_t number, Slot& slot) {
   const MysticetiRef* anchor = anchor_of(number);
   if (!anchor) return;
+  CONCLAVE_ASSERT(!slot.decision && dag.find(*anchor));
   slot.decision = {number, std::nullopt, false};
   const std::uint64_t certifying_round = schedule_.round_of(number) + kWaveLength - 1;
   for (const std::size_t position : dag.ancestors_in(certifying_round, *dag.find(*anchor)->block))

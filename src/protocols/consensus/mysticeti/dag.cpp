@@ -5,6 +5,8 @@
 #include <tuple>
 #include <utility>
 
+#include "core/assert.hpp"
+
 namespace conclave {
 
 bool MysticetiDag::has_quorum(std::uint64_t number) const {
@@ -47,6 +49,7 @@ std::size_t MysticetiDag::first_missing(const MysticetiBlock& block, std::size_t
 }
 
 std::vector<std::size_t> MysticetiDag::ancestors_in(std::uint64_t number, const MysticetiBlock& from) const {
+  CONCLAVE_ASSERT(number > collected_);
   std::vector<std::size_t> positions;
   std::set<std::pair<std::uint64_t, std::size_t>> seen;
   for (std::vector<const MysticetiBlock*> open{&from}; !open.empty();) {
@@ -56,6 +59,7 @@ std::vector<std::size_t> MysticetiDag::ancestors_in(std::uint64_t number, const 
       if (parent.round < number) continue;
       const std::span<const Vertex> vertices = round(parent.round);
       const std::size_t at = position(vertices, parent);
+      CONCLAVE_ASSERT(at < vertices.size());
       if (!seen.emplace(parent.round, at).second) continue;
       parent.round == number ? positions.push_back(at) : open.push_back(vertices[at].block.get());
     }
@@ -64,6 +68,7 @@ std::vector<std::size_t> MysticetiDag::ancestors_in(std::uint64_t number, const 
 }
 
 std::vector<MysticetiRef> MysticetiDag::take_parents(std::uint64_t number, std::uint64_t floor) {
+  CONCLAVE_ASSERT(number > 0);
   std::vector<MysticetiRef> parents;
   for (std::uint64_t earlier = std::max({floor, collected_, covered_}) + 1; earlier < number; earlier++)
     for (const Vertex& vertex : round(earlier))
@@ -88,6 +93,7 @@ std::vector<MysticetiBlockPtr> MysticetiDag::uncollected_blocks() const {
 
 void MysticetiDag::add(const MysticetiBlockPtr& block) {
   const std::uint64_t number = block->round;
+  CONCLAVE_ASSERT(number > collected_ && block->author < stake_.members());
   for (const MysticetiRef& parent : block->parents) {
     if (parent.round <= collected_) continue;
     std::uint64_t& first_child_round = stored(parent).first_child_round;
@@ -108,6 +114,7 @@ void MysticetiDag::add(const MysticetiBlockPtr& block) {
 const MysticetiDag::Vertex* MysticetiDag::mark_ordered(const MysticetiRef& ref) {
   Vertex& vertex = stored(ref);
   if (vertex.ordered) return nullptr;
+  CONCLAVE_ASSERT(unordered_with_requests_ > 0 || vertex.block->requests.empty());
   vertex.ordered = true;
   unordered_with_requests_ -= !vertex.block->requests.empty();
   return &vertex;
@@ -118,6 +125,7 @@ std::vector<MysticetiBlockPtr> MysticetiDag::collect(std::uint64_t through) {
   for (std::uint64_t number = collected_ + 1; number <= std::min(through, highest()); number++)
     for (const Vertex& vertex : round(number))
       if (vertex.block && !vertex.ordered && !vertex.block->requests.empty()) unordered.push_back(vertex.block);
+  CONCLAVE_ASSERT(unordered_with_requests_ >= unordered.size());
   unordered_with_requests_ -= unordered.size();
   collected_ = std::max(collected_, through);
   if (collected_ > highest()) discard(collected_);
@@ -125,6 +133,7 @@ std::vector<MysticetiBlockPtr> MysticetiDag::collect(std::uint64_t through) {
 }
 
 void MysticetiDag::discard(std::uint64_t through) {
+  CONCLAVE_ASSERT(through <= collected_);
   if (through <= discarded_) return;
   const std::uint64_t count = std::min<std::uint64_t>(through - discarded_, rounds_.size());
   rounds_.erase(rounds_.begin(), rounds_.begin() + static_cast<std::ptrdiff_t>(count));

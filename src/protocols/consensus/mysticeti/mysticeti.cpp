@@ -43,7 +43,6 @@
 #include "protocols/consensus/mysticeti/validator.hpp"
 #include "protocols/consensus/persistence.hpp"
 #include "words/consensus/dag_events.hpp"
-#include "words/consensus/timer_names.hpp"
 
 namespace conclave {
 
@@ -324,13 +323,13 @@ const bool registered =
                                                             .syncs = 6,
                                                             .counts_stake = true,
                                                             .every_replica_proposes = true},
-                                                .idle_when_silent = true}}) &&
+                                                .idle_when_silent = true,
+                                                .retry_timer = {"resend", Mysticeti::kRetry}}}) &&
     declare_weighted_leader_order("mysticeti",
                                   [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {
                                     return std::make_unique<MysticetiLeaders>(
                                         resolved_options<MysticetiOptions>(written), group);
                                   }) &&
-    declare_retry_timer("mysticeti", {"resend", Mysticeti::kRetry}) &&
     add_phrases({{"leader_skipped", "does not wait for {@leader}, the absent leader of view {view}"},
                  {"dag_block_made", "makes block {digest} of round {round} with {requests} requests"},
                  {"dag_equivocation_seen", "has two blocks of {@author} for round {round}"},

@@ -43,7 +43,6 @@
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/pbft/replica.hpp"
 #include "protocols/consensus/resilience.hpp"
-#include "words/consensus/timer_names.hpp"
 
 namespace conclave {
 
@@ -191,9 +190,8 @@ const bool registered = ProtocolCatalog::add<Pbft>(
                 .replica = {.quorum = QuorumRule::byzantine,
                             .leader_timeout = "view_timeout",
                             .why_no_stake = "its certificates and its view change count replicas, as in the paper"},
-                .idle_when_silent = true}});
-const bool pbft_retries =
-    declare_retry_timer("pbft", {"resend", kPbftResendTimer, RetransmissionTimer::Runs::periodically});
+                .idle_when_silent = true,
+                .retry_timer = {"resend", kPbftResendTimer, true}}});
 const bool leads =
     declare_leader_order("pbft", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       const std::uint32_t first = resolved_options<Pbft::Options>(written).first_leader.value_or(0);

@@ -4,6 +4,8 @@
 #include <iterator>
 #include <utility>
 
+#include "core/assert.hpp"
+
 namespace conclave {
 
 SimplexBlockPtr SimplexChain::find(const SimplexBlockName& name) const {
@@ -39,12 +41,14 @@ std::vector<SimplexBlockPtr> SimplexChain::advance(const SimplexBlockName& final
   std::vector<SimplexBlockPtr> blocks = std::exchange(path_, {});
   if (next != root_ || blocks.empty()) return {};  // another branch is finalized only beyond the fault bound
   std::ranges::reverse(blocks);
+  CONCLAVE_ASSERT(blocks.front()->parent() == root_ && blocks.back()->height == root_.height + blocks.size());
   history_.insert(history_.end(), blocks.begin(), blocks.end());
   move_root(blocks.back()->name());
   return blocks;
 }
 
 std::uint64_t SimplexChain::height_below_missing() const {
+  CONCLAVE_ASSERT(missing_.has_value());
   const SimplexBlockName missing = missing_.value_or(root_);
   const auto above = open_.lower_bound({.view = missing.view});
   const std::uint64_t height = above == open_.begin() ? 0 : std::prev(above)->first.height;

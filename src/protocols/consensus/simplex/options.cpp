@@ -12,7 +12,6 @@
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/simplex/replica.hpp"
-#include "words/consensus/timer_names.hpp"
 
 namespace conclave {
 
@@ -122,8 +121,8 @@ const bool registered = ProtocolCatalog::add<Simplex>({.name = "simplex",
                                                                               .rotates_leader = true,
                                                                               .orders_reads = true,
                                                                               .counts_stake = true},
-                                                                  .idle_when_silent = true}});
-const bool simplex_retries = declare_retry_timer("simplex", {"resend", Simplex::kResendTimer});
+                                                                  .idle_when_silent = true,
+                                                                  .retry_timer = {"resend", Simplex::kResendTimer}}});
 const bool simplex_leader_order = declare_weighted_leader_order(
     "simplex", [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<SimplexOrder>(resolved_options<SimplexOptions>(written), group);

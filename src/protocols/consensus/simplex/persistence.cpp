@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/assert.hpp"
 #include "protocols/consensus/simplex/replica.hpp"
 #include "words/consensus/recovery.hpp"
 
@@ -22,6 +23,7 @@ namespace conclave {
 
 /// Requires a disk and a snapshot.
 void Simplex::compact_log(const View& view, bool transferred, Outbox& out) const {
+  CONCLAVE_ASSERT(view.disk && finalization_);
   std::vector<RecordPtr> records{transfer_.stored_snapshot(transferred)};
   for (const SimplexBlockPtr& block : chain_.history())
     if (block->height > transfer_.snapshot_height()) records.push_back(block);

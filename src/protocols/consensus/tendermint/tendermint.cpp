@@ -45,7 +45,6 @@
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "protocols/consensus/tendermint/replica.hpp"
-#include "words/consensus/timer_names.hpp"
 
 namespace conclave {
 
@@ -277,8 +276,8 @@ const bool registered = ProtocolCatalog::add<Tendermint>({.name = "tendermint",
                                                                                  .rounds_per_slot = true,
                                                                                  .orders_reads = true,
                                                                                  .counts_stake = true},
-                                                                     .idle_when_silent = true}});
-const bool tendermint_retries = declare_retry_timer("tendermint", {"gossip", Tendermint::kAsk});
+                                                                     .idle_when_silent = true,
+                                                                     .retry_timer = {"gossip", Tendermint::kAsk}}});
 const bool leads = declare_weighted_leader_order(
     "tendermint", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<Order>(resolved_options<TendermintOptions>(written), replicas);

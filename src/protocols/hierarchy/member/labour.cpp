@@ -4,9 +4,11 @@
 #include <utility>
 
 #include "core/clock.hpp"
+#include "core/work_control.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "words/auction/messages.hpp"
+#include "words/hierarchy/execution_note.hpp"
 #include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
@@ -70,6 +72,14 @@ void Labour::fill_cores(const View& view, Outbox& out) {
   }
 }
 
+void Labour::annotate(const Item& item, bool withdrawn, Outbox& out) const {
+  out.emit(WorkControl{.action = WorkControl::Action::annotate,
+                       .note = share(ExecutionNote{.started = item.started,
+                                                   .cores = item.details().cores,
+                                                   .computes = !sells_ && !item.details().calls,
+                                                   .withdrawn = withdrawn})});
+}
+
 void Labour::begin(const View& view, Item& item, Outbox& out) {
   const HierarchyDelegate& order = *item.order;
   item.began = view.now;
@@ -79,11 +89,13 @@ void Labour::begin(const View& view, Item& item, Outbox& out) {
     out.emit(TaskResumed{.job = order.name.job, .task = order.name.task});
     return compute(item, out);
   }
-  out.emit(TaskStarted{.epoch = order.epoch,
-                       .job = order.name.job,
-                       .task = order.name.task,
-                       .manager = item.manager,
-                       .task_name = order.task.name});
+  item.started = share(TaskStarted{.epoch = order.epoch,
+                                   .job = order.name.job,
+                                   .task = order.name.task,
+                                   .manager = item.manager,
+                                   .task_name = order.task.name});
+  out.put(Emit{item.started});
+  if (item.details().calls) annotate(item, false, out);
   if (order.kind != OrderKind::by_role)
     out.emit(FallbackExecuted{.job = order.name.job,
                               .task = order.name.task,
@@ -108,6 +120,7 @@ void Labour::compute(Item& item, Outbox& out) {
   item.computation = computations_ + 1;
   item.parts = item.parts_left =
       second == 0 ? 1 : static_cast<std::uint32_t>(std::clamp<std::uint64_t>(piece, 1, details.cores));
+  annotate(item, false, out);
   if (sells_)
     out.emit(WorkWanted{.input_bytes = bytes_taken(item.order->task),
                         .result_bytes = item.order->task.bytes,
@@ -211,6 +224,7 @@ ResultPtr Labour::drop(const View& view, TaskName name, Outbox& out) {
   const bool under_way = item->computation != 0;
   const OrderPtr order = item->order;
   if (under_way && item->details().calls) caller_->cancel(view, item->computation, out);
+  if (item->started) annotate(*item, true, out);
   queue_.erase(item);
   if (!under_way) return fill_cores(view, out), nullptr;  // it may have held others up
   computations_++;  // so that its end is not heard

@@ -1,6 +1,6 @@
 // The work of one agent: tasks one after the other, in the order of arrival, computed on its host. Who has less of a
-// skill than its role needs takes longer in that proportion. A long task is computed in pieces: nobody can stop a
-// computation, and a task that is called off must not keep the machine busy for long.
+// skill than its role needs takes longer in that proportion. A long task is computed in pieces, and a task that is
+// called off ends with its current piece.
 //
 // With several cores as many tasks run at once. With direct data a task waits for its inputs, and later ones overtake
 // it, unless a static schedule has them follow it.
@@ -88,9 +88,11 @@ class Labour {
     std::uint32_t parts = 0;       ///< computations of its current piece
     std::uint32_t parts_left = 0;  ///< of those, the ones that have not ended
     bool failed = false;           ///< one of them has
+    RecordPtr started{};           ///< the TaskStarted of its execution
 
     const TaskDetails& details() const { return details_of(order->task); }
   };
+  void annotate(const Item& item, bool withdrawn, Outbox& out) const;
   bool ready(const Item& item) const;
   bool has_room(const TaskDetails& details) const;
   void vacate(const TaskDetails& details);

@@ -1,0 +1,16 @@
+// Assertions that run in every build. They state what no input and no peer's message can violate, and must be cheap.
+#pragma once
+
+#include <string>
+
+namespace conclave {
+
+/// Throws std::logic_error with a report of a bug in Conclave.
+[[noreturn, gnu::cold]] void fail_assertion(const char* condition, const char* file, int line);
+
+/// Sets the command that such a report gives to reproduce the failure.
+void set_reproducing_command(std::string command);
+
+}  // namespace conclave
+
+#define CONCLAVE_ASSERT(condition) ((condition) ? void() : ::conclave::fail_assertion(#condition, __FILE__, __LINE__))

@@ -1,0 +1,180 @@
+#include "outcomes/hierarchy/task_executions.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <string_view>
+
+#include "core/fault_events.hpp"
+#include "words/hierarchy/events.hpp"
+#include "words/hierarchy/execution_note.hpp"
+#include "words/hierarchy/task_events.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// The length of the union of the periods, up to `end`.
+Duration covered_time(std::vector<TimeWindow> periods, Time end) {
+  std::ranges::sort(periods, {}, &TimeWindow::from);
+  Duration total{};
+  Time reached = kStartOfRun;
+  for (const TimeWindow& period : periods) {
+    total += std::max(Duration(), std::min(period.until, end) - std::max(period.from, reached));
+    reached = std::max(reached, period.until);
+  }
+  return total;
+}
+
+}  // namespace
+
+TaskExecutions::TaskExecutions(const Roster& roster, const FaultTimeline& faults)
+    : roster_(roster),
+      account_({.name = "tasks",
+                .definition = "an execution of a task by an honest member, completed if it is the first to finish the "
+                              "task; it fails if it finishes later, is started again, or loses its member or its job",
+                .role = WorkRole::auxiliary},
+               faults, [this](Time, const WorkAccount::Visit& visit) { list_units(visit); }) {}
+
+void TaskExecutions::observe(const Event& event) {
+  const FaultEffect effect = fault_effect(event);
+  if (effect == FaultEffect::crashed || effect == FaultEffect::host_off) {
+    for (const auto& [task, position] : running_[event.agent]) stop(executions_[position], event.time, End::crashed);
+  } else if (event.kind == EventKind::emitted) {
+    on_task_event(event);
+  }
+}
+
+void TaskExecutions::on_task_event(const Event& event) {
+  const auto on_started = [&](const TaskStarted& started) {
+    const Task task{started.job, started.task};
+    if (Execution* earlier = running(event.agent, task)) stop(*earlier, event.time, End::recalled);
+    running_[event.agent][task] = executions_.size();
+    executions_.push_back({event.record, event.agent, task, {{event.time, kNever}}});
+  };
+  const auto on_finished = [&](const TaskFinished& finished) {
+    const auto position = running_[event.agent].extract({finished.job, finished.task});
+    if (!position) return;
+    Execution& execution = executions_[position.mapped()];
+    execution.periods.back().until = execution.ended = event.time;  // a conversation can outlast a crash
+    execution.end = End::finished;
+    execution.first_result = finished_.emplace(execution.task, event.time).second;
+  };
+  const auto on_preempted = [&](const TaskPreempted& task) {
+    if (Execution* own = running(event.agent, {task.job, task.task})) own->periods.back().until = event.time;
+  };
+  const auto on_resumed = [&](const TaskResumed& task) {
+    if (Execution* own = running(event.agent, {task.job, task.task})) own->periods.push_back({event.time, kNever});
+  };
+  dispatch<TaskStarted, TaskFinished, TaskPreempted, TaskResumed, JobAccepted>(
+      *event.record, Overload{on_started, on_finished, on_preempted, on_resumed,
+                              [&](const JobAccepted& accepted) { jobs_ended_.try_emplace(accepted.job, event.time); }});
+}
+
+TaskExecutions::Execution* TaskExecutions::running(AgentId member, const Task& task) {
+  const auto known = running_[member].find(task);
+  return known == running_[member].end() ? nullptr : &executions_[known->second];
+}
+
+void TaskExecutions::stop(Execution& execution, Time at, End end) {
+  if (at >= execution.ended) return;
+  execution.periods.back().until = std::min(execution.periods.back().until, at);
+  execution.ended = at;
+  execution.end = end;
+}
+
+void TaskExecutions::annotated(Time at, const Record& note) {
+  const auto* own = note.as<ExecutionNote>();
+  if (!own) return;
+  Usage& usage = usage_.try_emplace(own->started.get(), Usage{own->started, own->cores}).first->second;
+  if (own->computes && !usage.core_time) usage.core_time.emplace();
+  if (own->withdrawn) usage.withdrawn = at;
+}
+
+void TaskExecutions::computed(Time at, const Record& note, Duration core_time) {
+  const auto* own = note.as<ExecutionNote>();
+  if (!own) return;
+  Usage& usage = usage_.at(own->started.get());
+  usage.core_time = usage.core_time.value_or(Duration()) + core_time;
+  usage.computed_until = std::max(usage.computed_until, at);
+}
+
+TaskExecutions::Measured TaskExecutions::measure(Execution execution, Time end) const {
+  const auto known = usage_.find(execution.started.get());
+  const Usage usage = known == usage_.end() ? Usage() : known->second;
+  const auto result = finished_.find(execution.task);
+  stop(execution, usage.withdrawn,
+       result != finished_.end() && result->second <= usage.withdrawn ? End::dropped : End::recalled);
+  // A withdrawn task completes its current piece.
+  for (Time* until : {&execution.periods.back().until, &execution.ended})
+    *until = std::min(std::max(*until, usage.computed_until), end);
+  const Duration busy = usage.core_time.value_or(covered_time(execution.periods, end) * usage.cores);
+  return {std::move(execution), usage.cores, busy};
+}
+
+TaskExecutions::Totals TaskExecutions::totals(Time end) const {
+  Totals totals;
+  std::map<AgentId, std::vector<TimeWindow>> periods;
+  for (const Execution& observed : executions_) {
+    const auto [execution, cores, busy] = measure(observed, end);
+    totals.busy[execution.member] += busy;
+    for (const TimeWindow& period : execution.periods) periods[execution.member].push_back(period);
+    Duration within_job = busy;
+    if (const auto job = jobs_ended_.find(execution.task.first);
+        job != jobs_ended_.end() && job->second < execution.ended) {
+      const double share = seconds(covered_time(execution.periods, job->second)) /
+                           seconds(std::max(covered_time(execution.periods, end), Duration(1)));
+      within_job = Duration(std::llround(static_cast<double>(busy.count()) * share));
+    }
+    totals.busy_by_job[execution.task.first][execution.member] += within_job;
+    if (execution.end != End::running && !execution.first_result) totals.wasted += busy;
+    if (execution.end == End::dropped) totals.dropped += busy;
+    if (execution.end == End::recalled) totals.recalled += busy;
+    if (execution.end == End::crashed) totals.crashed += busy;
+  }
+  for (auto& [member, own] : periods) totals.occupied[member] = covered_time(std::move(own), end);
+  return totals;
+}
+
+OrderedJson TaskExecutions::records(std::size_t count, Time end) const {
+  constexpr std::array<std::string_view, 5> kEnds{"running", "finished", "dropped", "recalled", "crashed"};
+  OrderedJson all = OrderedJson::array();
+  for (std::size_t i = 0; i < std::min(count, size()); i++) {
+    const auto [execution, cores, busy] = measure(executions_[i], end);
+    all.push_back({{"job", execution.task.first},
+                   {"task", execution.task.second},
+                   {"member", roster_.name(execution.member)},
+                   {"started_ns", nanoseconds(execution.periods.front().from)},
+                   {"ended_ns", nanoseconds(execution.ended)},
+                   {"end", kEnds[static_cast<std::size_t>(execution.end)]},
+                   {"cores", cores},
+                   {"busy_ns", busy.count()}});
+  }
+  return all;
+}
+
+/// Uses only the events, so that the units can be recounted from a trace.
+void TaskExecutions::list_units(const WorkAccount::Visit& visit) const {
+  std::map<Task, const Execution*> first;
+  for (const Execution& execution : executions_) {
+    if (execution.end != End::finished || !roster_.truthful(execution.member)) continue;
+    const Execution*& best = first[execution.task];
+    if (!best || std::pair(execution.ended, execution.member) < std::pair(best->ended, best->member)) best = &execution;
+  }
+  for (const Execution& execution : executions_) {
+    if (!roster_.truthful(execution.member)) continue;
+    const Time began = execution.periods.front().from;
+    WorkUnit unit{.owner = execution.member,
+                  .number = execution.task.first,
+                  .part = execution.task.second,
+                  .offered = began,
+                  .started = began};
+    if (execution.end != End::running)
+      unit.end(execution.ended, first[execution.task] == &execution);
+    else if (const auto job = jobs_ended_.find(unit.number); job != jobs_ended_.end())
+      unit.end(std::max(began, job->second), false);
+    visit(unit);
+  }
+}
+
+}  // namespace conclave
