@@ -33,7 +33,7 @@ class AuctionBids final : public Checker {
                            [&](const AuctionOpened& opened) { on_opened(event, opened); },
                            [&](const BidTaken& taken) { on_taken(event, taken); },
                            [&](const BidRefused& refused) {
-                             if (refused.reason == "withdrawn")
+                             if (refused.reason == BidRefused::kWithdrawn)
                                taken_.erase({event.agent, refused.auction, refused.bidder});
                            },
                            [&](const BidScored& scored) { on_scored(event, scored); },

@@ -306,9 +306,7 @@ class AuctionOutcome final : public StreamedOutcome {
     auction->scores++;
     if (auction->listed) auction->scored.push_back(std::static_pointer_cast<const BidScored>(event.record));
     // The price is the bidder's choice, and its reliability the auctioneer's estimate.
-    const auto says = [&](std::string_view reason) { return bid.infeasible.starts_with(reason); };
-    if (roster_.truthful(bid.bidder) && (says("takes ") || says("has a quality ") || says("has a performance ")))
-      auction->excluded.emplace(bid.task, bid.bidder);
+    if (roster_.truthful(bid.bidder) && bid.unqualified) auction->excluded.emplace(bid.task, bid.bidder);
   }
 
   void on_left(const Event& event, const TaskLeft& left) {
@@ -632,21 +630,20 @@ class AuctionOutcome final : public StreamedOutcome {
     }
     out["work"] = value_of_work({name.first, task.number}, auction, end);
     out["status"] = end.put_off ? "put off" : !end.closed ? "open" : end.closed->done ? "done" : "failed";
-    if (end.put_off) out["why"] = why(name, end.put_off->reason);
+    if (end.put_off) out["why"] = why(name, *end.put_off);
     if (!end.closed) return out;
     out["paid"] = units(end.paid);
     out["closed_at_ns"] = nanoseconds(end.closed_at);
-    if (!end.closed->reason.empty()) out["why"] = why(name, end.closed->reason);
+    if (!end.closed->reason.empty()) out["why"] = why(name, *end.closed);
     return out;
   }
 
   /// At its deadline an auctioneer cannot tell a late bid from a missing one.
-  std::string why(const Name& auction, std::string reason) const {
-    constexpr std::string_view kSilent = "did not answer";
+  std::string why(const Name& auction, const auto& said) const {
     const std::uint64_t late = ledger_.late_bids(auction.first, auction.second);
-    if (const std::size_t at = reason.find(kSilent); late > 0 && at != std::string::npos)
-      reason.insert(at + kSilent.size(), fmt::format(" in time ({} bids arrived after `bid_window`)", late));
-    return reason;
+    if (late == 0 || said.setback.silent == 0) return said.reason;
+    return fmt::format("{}{} ({} bids arrived after `bid_window`)", said.reason,
+                       said.setback.too_expensive == 0 ? " in time" : "", late);
   }
 
   /// What speaks against the winner, by experience: its chance of failing, and how far it stays behind its promises.

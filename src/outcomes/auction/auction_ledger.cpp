@@ -5,15 +5,12 @@
 #include <algorithm>
 #include <string_view>
 
+#include "core/wording.hpp"
 #include "words/auction/missed.hpp"
 
 namespace conclave {
 
 namespace {
-
-std::string tasks_text(std::uint64_t count) {
-  return fmt::format("{} {}", count, count == 1 ? "task" : "tasks");
-}
 
 /// Completes "3 of 10 contracts ". Empty for the ends that need no explanation.
 std::string_view contract_cause(ContractEnd end) {
@@ -34,7 +31,10 @@ std::string_view contract_cause(ContractEnd end) {
 void AuctionLedger::observe(const Event& event) {
   work_.observe(event);
   if (event.kind != EventKind::emitted) return;
-  const auto not_done = [&](const auto& said) { setbacks_[{event.agent, said.task}] = {said.auction, said.reason}; };
+  const auto not_done = [&](const auto& said) {
+    setbacks_[{event.agent, said.task}] = {said.setback, said.auction};
+    if (said.setback.cause == TaskSetback::unknown && first_reason_.empty()) first_reason_ = said.reason;
+  };
   dispatch<AuctionOpened, BidTaken, BidRefused, TaskPutOff, TaskClosed, ContractEnded, PricesCutOff>(
       *event.record, Overload{
                          [&](const AuctionOpened& opened) {
@@ -42,7 +42,7 @@ void AuctionLedger::observe(const Event& event) {
                          },
                          [&](const BidTaken& taken) { on_bid(event, taken.auction, taken.bidder, false); },
                          [&](const BidRefused& refused) {
-                           if (refused.reason == "after the deadline" || refused.reason == "the auction is over")
+                           if (refused.reason == BidRefused::kLate || refused.reason == BidRefused::kOver)
                              on_bid(event, refused.auction, refused.bidder, true);
                          },
                          [&](const TaskPutOff& later) { not_done(later); },
@@ -71,28 +71,29 @@ std::uint64_t AuctionLedger::late_bids(AgentId auctioneer, std::uint64_t auction
 }
 
 std::string AuctionLedger::cause_of_failure(const WorkUnit& task, const Setback& setback) const {
-  const auto says = [&](std::string_view part) { return setback.reason.find(part) != std::string::npos; };
-  const bool failed = task.state == WorkState::failed;
-  const std::string_view retries = !failed        ? ""
-                                   : says(" due") ? " before `due`"
-                                                  : " and ran out of retries (`reawards`, `recalls`)";
-  if (says("no bid can be considered"))
-    return fmt::format("had no acceptable bid (`reserve`, `within`, `quality_least`, `criteria`){}",
-                       says(" due") ? retries : "");
-  if (says("no bids of")) {
-    if (late_bids(task.owner, setback.auction) > 0) return fmt::format("got bids only after `bid_window`{}", retries);
-    if (says(" busy"))
-      return fmt::format("found no bidder with free `capacity`{}", !failed || !says("called for") ? ""
-                                                                   : says(" due")
-                                                                       ? retries
-                                                                       : " and ran out of retries (`busy_retries`)");
-    if (says("did not answer")) return fmt::format("got no answer within `bid_window`{}", retries);
-    return says("reserve") ? "cost every bidder more than the `reserve`" : "had no bidder that is able to do the work";
+  const auto limit = [&](std::string_view options) -> std::string {
+    if (task.state != WorkState::failed) return {};
+    return setback.due ? " before `due`" : fmt::format(" and ran out of retries ({})", options);
+  };
+  const std::string retries = limit("`reawards`, `recalls`");
+  switch (setback.cause) {
+    case TaskSetback::unknown: return first_reason_.empty() ? "" : "had no result, first because: " + first_reason_;
+    case TaskSetback::infeasible:
+      return "had no acceptable bid (`reserve`, `within`, `quality_least`, `criteria`)" + (setback.due ? retries : "");
+    case TaskSetback::not_worth: return "had no bid that is worth its price (`must_buy`)";
+    case TaskSetback::lot_too_large: return "had no bidder left, because each bidder gets one task of a `lot`";
+    case TaskSetback::all_failed: return "had a failed contract with every bidder";
+    case TaskSetback::contracts_failed: return "had only failed contracts" + retries;
+    case TaskSetback::no_bids: break;
   }
-  if (says("no bid is worth")) return "had no bid that is worth its price (`must_buy`)";
-  if (says("no bidder is left for it")) return "had no bidder left, because each bidder gets one task of a `lot`";
-  if (says("no bidder is left after")) return "had a failed contract with every bidder";
-  return fmt::format("had only failed contracts{}", retries);
+  if (late_bids(task.owner, setback.auction) > 0) return "got bids only after `bid_window`" + retries;
+  if (setback.busy > 0)
+    return "found no bidder with free `capacity`" + (setback.recalled ? limit("`busy_retries`") : "");
+  if (setback.silent > 0) return "got no answer within `bid_window`" + retries;
+  if (setback.too_expensive == 0) return "had no bidder that is able to do the work";
+  if (setback.too_expensive == setback.asked) return "cost every bidder more than the `reserve`";
+  return fmt::format("cost {} of {} bidders more than the `reserve`, and the rest cannot do the work",
+                     setback.too_expensive, setback.asked);
 }
 
 std::string AuctionLedger::cause_of(const WorkUnit& task, Time end) const {
@@ -101,8 +102,7 @@ std::string AuctionLedger::cause_of(const WorkUnit& task, Time end) const {
     return faults().down(task.owner, end) ? "remained with an auctioneer that is down"
                                           : "vanished when an auctioneer lost its state";
   const auto setback = setbacks_.find({task.owner, task.number});
-  if (setback == setbacks_.end() || setback->second.reason.empty()) return {};
-  return cause_of_failure(task, setback->second);
+  return setback == setbacks_.end() ? "" : cause_of_failure(task, setback->second);
 }
 
 std::vector<std::string> AuctionLedger::causes(const RunEnd& end) const {
@@ -119,7 +119,7 @@ std::vector<std::string> AuctionLedger::causes(const RunEnd& end) const {
               ? "reached an auctioneer while it was down"
               : "still waited for the first call (`earliest`, or older tasks that wait for `capacity`)"] += unit.count;
   });
-  for (const auto& [cause, count] : tasks) all.push_back(fmt::format("{} {}", tasks_text(count), cause));
+  for (const auto& [cause, count] : tasks) all.push_back(fmt::format("{} {}", counted(count, "task"), cause));
   std::uint64_t contracts = 0;
   for (const auto& [how, count] : ends_) contracts += count;
   for (const auto& [how, count] : ends_)

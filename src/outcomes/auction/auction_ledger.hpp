@@ -39,9 +39,8 @@ class AuctionLedger {
     std::uint64_t late = 0;
   };
   /// The last auction that ended without a task being done.
-  struct Setback {
+  struct Setback : TaskSetback {
     std::uint64_t auction = 0;
-    std::string reason;
   };
 
   void on_bid(const Event& event, std::uint64_t auction, AgentId bidder, bool late);
@@ -53,6 +52,7 @@ class AuctionLedger {
   WorkView<AuctionTaskWork> work_;
   std::map<Key, Bidding> auctions_;
   std::map<Key, Setback> setbacks_;  ///< by task
+  std::string first_reason_;         ///< of a setback without a cause
   std::map<ContractEnd, std::uint64_t> ends_;
   std::uint64_t timely_ = 0;
   std::uint64_t late_ = 0;

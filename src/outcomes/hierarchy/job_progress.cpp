@@ -186,36 +186,24 @@ std::vector<std::string> JobProgress::causes(const RunEnd& end) const {
 }
 
 void JobProgress::explain_failures(std::vector<std::string>& causes) const {
+  std::vector<std::string> roles;
+  roles.reserve(vacancies_.size());
+  for (const auto& [role, why] : vacancies_) roles.push_back(fmt::format("`{}`", role));
+  const std::map<std::string_view, std::string> texts{
+      {kRoleVacant,
+       fmt::format("failed because no member could take the role {} (`roles`, `fallback`)", join_text(roles, " or "))},
+      {kRetriesExhausted, "failed in every attempt (`retries`)"},
+      {kFailedEveryAttempt, "failed in their last attempt (`fails`, `attempts`)"},
+      {kCallsFailedEveryAttempt, "failed because a model call of their last attempt failed (`caller`, `attempts`)"},
+      {kBudgetExhausted, "failed because a budget did not cover their next model call (`budget`, `spending_limit`)"},
+      {kRejectedEveryAttempt, "were rejected in their last attempt (`review`, `attempts`)"},
+      {kCreationLimitReached,
+       "failed because their job had reached its limit on created tasks (`created_most`); a job whose tasks create 1 "
+       "or more tasks on average may never end"},
+      {kPredecessorFailed, "failed because a predecessor had failed"}};
   for (const auto& [reason, tasks] : failures_) {
-    if (reason == "nobody holds its role") {
-      std::vector<std::string> roles;
-      roles.reserve(vacancies_.size());
-      for (const auto& [role, why] : vacancies_) roles.push_back(fmt::format("`{}`", role));
-      causes.push_back(fmt::format("{} tasks failed because no member could take the role {} (`roles`, `fallback`)",
-                                   tasks, join_text(roles, " or ")));
-    } else if (reason == "given up by those in charge") {
-      causes.push_back(fmt::format("{} tasks failed in every attempt (`retries`)", tasks));
-    } else if (reason == kFailedEveryAttempt) {
-      causes.push_back(fmt::format("{} tasks failed in their last attempt (`fails`, `attempts`)", tasks));
-    } else if (reason == kCallsFailedEveryAttempt) {
-      causes.push_back(fmt::format(
-          "{} tasks failed because a model call of their last attempt failed (`caller`, `attempts`)", tasks));
-    } else if (reason == kBudgetExhausted) {
-      causes.push_back(fmt::format(
-          "{} tasks failed because a budget did not cover their next model call (`budget`, `spending_limit`)", tasks));
-    } else if (reason == kRejectedEveryAttempt) {
-      causes.push_back(fmt::format("{} tasks were rejected in their last attempt (`review`, `attempts`)", tasks));
-    } else if (reason == kCreationLimitReached) {
-      causes.push_back(
-          fmt::format("{} tasks failed because their job had reached its limit on created tasks (`created_most`); a "
-                      "job whose tasks "
-                      "create 1 or more tasks on average may never end",
-                      tasks));
-    } else if (reason == "what it needs has failed") {
-      causes.push_back(fmt::format("{} tasks failed because a predecessor had failed", tasks));
-    } else {
-      causes.push_back(fmt::format("{} tasks failed: {}", tasks, reason));
-    }
+    const auto known = texts.find(reason);
+    causes.push_back(fmt::format("{} tasks {}", tasks, known == texts.end() ? "failed: " + reason : known->second));
   }
 }
 

@@ -70,6 +70,7 @@ void announce(std::uint64_t auction, const Evaluated& bid, Outbox& out) {
   event.risk = bid.risk;
   event.score = bid.score;
   event.tie = bid.tie;
+  event.unqualified = bid.unqualified;
   out.emit(std::move(event));
 }
 
@@ -107,13 +108,12 @@ void announce(const Roster& roster, const AuctionTerms& terms, const Session& se
 }
 
 void announce_end(const Session& session, std::size_t at, AgentId bidder, std::string reason, Outbox& out) {
-  TaskClosed event;
-  event.auction = session.number;
-  event.task = session.tasks[at].number;
-  event.done = bidder != kNobody;
-  event.bidder = bidder;
-  event.reason = std::move(reason);
-  out.emit(std::move(event));
+  out.emit(TaskClosed{.auction = session.number,
+                      .task = session.tasks[at].number,
+                      .done = bidder != kNobody,
+                      .bidder = bidder,
+                      .reason = std::move(reason),
+                      .setback = session.states[at].setback});
 }
 
 }  // namespace conclave

@@ -14,7 +14,6 @@
 
 #include <algorithm>
 #include <map>
-#include <string>
 #include <utility>
 
 #include "core/backoff.hpp"
@@ -99,9 +98,7 @@ class Auctioned final : public Companion {
     const auto sold = closed ? for_sale_.extract(closed->task) : decltype(for_sale_)::node_type();
     if (!sold) return;
     const Sale& sale = sold.mapped();
-    const bool busy =
-        closed->reason.find("no bids") != std::string::npos && closed->reason.find(" busy") != std::string::npos;
-    if (busy && sale.resales < kResalesMax && backoff_ > Duration()) {
+    if (closed->setback.busy > 0 && sale.resales < kResalesMax && backoff_ > Duration()) {
       const Duration mean = repeated(backoff_ / kFirstResaleDivisor, std::uint64_t{1} << sale.resales);
       return sell_later(view, {sale.key, sale.work, sale.resales + 1}, mean, out);
     }

@@ -393,8 +393,8 @@ void Auctioneer::on_bid(const View& view, AgentId from, BidPtr bid, Outbox& out)
 
 std::string Auctioneer::why_refused(const View& view, AgentId from, const Bid& bid, const Session* session) const {
   if (bid.auctioneer != view.self) return "for another auctioneer";
-  if (!session) return bid.auction == 0 || bid.auction > opened_ ? "no such auction" : "the auction is over";
-  if (session->settled || view.now > session->deadline) return "after the deadline";
+  if (!session) return bid.auction == 0 || bid.auction > opened_ ? "no such auction" : BidRefused::kOver;
+  if (session->settled || view.now > session->deadline) return BidRefused::kLate;
   if (bid.bidder != from) return "somebody else's bid";
   if (!view.crypto.verify(bid, from)) return "the signature does not fit";
   const bool rounds = mechanism_->in_rounds();
@@ -412,7 +412,7 @@ void Auctioneer::on_withdrawn(const View& view, AgentId from, const BidWithdrawn
   const auto session = sessions_.find(withdrawn.auction);
   if (session == sessions_.end() || session->second.settled || view.now > session->second.deadline) return;
   if (!mechanism_->in_rounds() && session->second.bids.erase(from) > 0)
-    announce_refused(withdrawn.auction, from, "withdrawn", out);
+    announce_refused(withdrawn.auction, from, BidRefused::kWithdrawn, out);
 }
 
 /// Another auctioneer shows what a bidder has told it.
@@ -483,12 +483,11 @@ bool Auctioneer::put_off(const View& view, Session& session, std::size_t at, con
   out.set_timer({.name = kCall, .id = task}, *again - view.now);
   session.states[at].closed = true;
   auctions_.erase(task);
-  TaskPutOff event;
-  event.auction = session.number;
-  event.task = task;
-  event.reason = reason;
-  event.again = std::max(true_time_at(view, *again), true_time(view));
-  out.emit(std::move(event));
+  out.emit(TaskPutOff{.auction = session.number,
+                      .task = task,
+                      .reason = reason,
+                      .again = std::max(true_time_at(view, *again), true_time(view)),
+                      .setback = session.states[at].setback});
   // After a later award, the auction has no bidders to release, and its bids say nothing about the present.
   if (waiting_->contains(task) && !reserving_.contains(session.number)) note_free_capacity(view, out);
   return true;

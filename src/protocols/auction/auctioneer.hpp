@@ -90,7 +90,7 @@ class Auctioneer final : public Protocol {
   void learn(const View& view, const Session& session, std::size_t at, const AuctionContract& contract, ContractEnd end,
              Millionths quality, Outbox& out);
   void fail(const View& view, Session& session, std::size_t at, Outbox& out);
-  std::string why_failed(Time now, const Session& session, std::size_t at) const;
+  std::pair<TaskSetback, std::string> why_failed(Time now, const Session& session, std::size_t at) const;
   void on_query(AgentId from, const ContractQuery& query, Outbox& out);
   void release_bidders(const View& view, Session& session, Outbox& out);
   void close(const View& view, Session& session, std::size_t at, AgentId bidder, std::string reason, Outbox& out);

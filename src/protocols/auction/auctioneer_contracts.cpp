@@ -299,25 +299,34 @@ void Auctioneer::learn(const View& view, const Session& session, std::size_t at,
 // The end of a task.
 
 void Auctioneer::fail(const View& view, Session& session, std::size_t at, Outbox& out) {
-  std::string reason = why_failed(view.now, session, at);
+  auto [facts, reason] = why_failed(view.now, session, at);
+  TaskSetback& setback = session.states[at].setback = facts;
   if (put_off(view, session, at, reason, out)) return;
-  if (const auto errand = errands_.extract(session.tasks[at].number); errand && errand.mapped().calls > 1)
+  if (const auto errand = errands_.extract(session.tasks[at].number); errand && errand.mapped().calls > 1) {
+    setback.recalled = true;
+    setback.due = errand.mapped().due.has_value();
     reason = fmt::format("called for {} times{}; at last {}", errand.mapped().calls,
-                         errand.mapped().due ? " until it was due" : "", reason);
+                         setback.due ? " until it was due" : "", reason);
+  }
   ModelTasks::abandon(session.tasks[at], reason, out);
   finish(session, at, kNobody, std::move(reason), out);
 }
 
-std::string Auctioneer::why_failed(Time now, const Session& session, std::size_t at) const {
+std::pair<TaskSetback, std::string> Auctioneer::why_failed(Time now, const Session& session, std::size_t at) const {
+  using enum TaskSetback::Cause;
   const std::uint32_t attempts = session.states[at].attempts;
-  if (attempts > options_.reawards) return fmt::format("awarded {} times in vain", attempts);
+  if (attempts > options_.reawards) return {{contracts_failed}, fmt::format("awarded {} times in vain", attempts)};
   if (attempts > 0 && !in_time(session, at, now, options_.answer_within))
-    return fmt::format("no time is left until it is due, after {} awards", attempts);
-  if (attempts > 0) return fmt::format("no bidder is left after {} awards", attempts);
-  if (session.evaluated.empty() && session.infeasible.empty())
-    return session.why_no_bids(asked() - session.excluded.size());
-  if (session.evaluated.empty()) return fmt::format("no bid can be considered: {}", session.infeasible);
-  return terms_.must_buy ? "no bidder is left for it" : "no bid is worth what it costs";
+    return {{.cause = contracts_failed, .due = true},
+            fmt::format("no time is left until it is due, after {} awards", attempts)};
+  if (attempts > 0) return {{all_failed}, fmt::format("no bidder is left after {} awards", attempts)};
+  if (!session.evaluated.empty() && terms_.must_buy) return {{lot_too_large}, "no bidder is left for it"};
+  if (!session.evaluated.empty()) return {{not_worth}, "no bid is worth what it costs"};
+  if (!session.infeasible.empty()) return {{infeasible}, "no bid can be considered: " + session.infeasible};
+  TaskSetback setback{.cause = no_bids, .asked = asked() - session.excluded.size(), .busy = session.busy_bidders()};
+  setback.silent = setback.asked - std::min(setback.asked, session.declined.size());
+  for (const auto& [bidder, reason] : session.declined) setback.too_expensive += reason == kTooExpensiveReason;
+  return {setback, session.why_no_bids(setback.asked)};
 }
 
 void Auctioneer::close(const View& view, Session& session, std::size_t at, AgentId bidder, std::string reason,

@@ -257,7 +257,7 @@ class Bidder final : public Protocol {
     if (part.offers.empty()) {
       const std::uint64_t auction = call.auction;
       forget(part);
-      return decline(auctioneer, auction, able ? "want more than the reserve" : "cannot do it", out);
+      return decline(auctioneer, auction, able ? kTooExpensiveReason : "cannot do it", out);
     }
     if (part.mechanism->in_rounds()) return;  // prices will be quoted
     send_bid(view, auctioneer, call, 0, part.offers, out);

@@ -46,10 +46,11 @@ std::string outside(const Criterion& criterion, Millionths value) {
 
 /// Why the offer cannot be considered, whatever its score would be.
 std::string why_infeasible(const AuctionTerms& terms, const AuctionTask& task, const TaskOffer& offer,
-                           const Assessment& assessment) {
+                           const Assessment& assessment, bool& unqualified) {
   if (offer.price < 0) return "asks for a negative price";
   if (offer.price > task.reserve) return over_reserve(terms, task, offer);
-  if (offer.duration <= Duration::zero() || offer.duration > task.within)
+  unqualified = offer.duration <= Duration::zero() || offer.duration > task.within;
+  if (unqualified)
     return fmt::format("takes {}, more than the {} allowed", rounded(offer.duration), rounded(task.within));
   if (task.quality_least > 0 && offer.quality.value_or(0) < task.quality_least)
     return fmt::format("promises a quality of {}, where {} is due", amount(offer.quality.value_or(0)),
@@ -58,7 +59,10 @@ std::string why_infeasible(const AuctionTerms& terms, const AuctionTask& task, c
     const std::optional<Millionths> said = claimed(criterion.of, offer);
     if (of_bidder(criterion.of) && !said && criterion.missing == Missing::refused)
       return fmt::format("does not say its {}", name(criterion.of));
-    if (said && !within(criterion, *said)) return outside(criterion, *said);
+    if (said && !within(criterion, *said)) {
+      unqualified = criterion.of == Measure::quality || criterion.of == Measure::performance;
+      return outside(criterion, *said);
+    }
     if (criterion.of == Measure::reliability && !within(criterion, assessment.reliability))
       return outside(criterion, assessment.reliability);
   }
@@ -147,7 +151,7 @@ std::vector<Evaluated> evaluate(const AuctionTerms& terms, const ScoringRule& ru
     bid.offer = offer;
     bid.tie = lots.at(index(bidder));
     bid.risk = assessment.risk;
-    bid.infeasible = why_infeasible(terms, task, offer, assessment);
+    bid.infeasible = why_infeasible(terms, task, offer, assessment, bid.unqualified);
     if (!bid.infeasible.empty()) continue;
     bid.measured.reserve(terms.criteria.size());
     for (const Criterion& criterion : terms.criteria)

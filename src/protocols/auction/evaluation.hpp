@@ -24,6 +24,7 @@ struct Evaluated {
   Millionths risk = 0;
   Millionths score = 0;
   std::uint64_t tie = 0;
+  bool unqualified = false;  ///< as in BidScored
 };
 
 /// The component of each custom criterion, by its position in the terms.

@@ -37,6 +37,7 @@ struct TaskState {
   bool maybe_lost = false;  ///< a contract has ended in a way that a lost message or a restart can explain
   std::optional<Time> due{};
   std::set<AgentId> busy{};  ///< of those tried, the ones that had no room; empty unless the task waits for workers
+  TaskSetback setback{};
 };
 
 struct Session {

@@ -80,6 +80,7 @@ struct BidTaken : RecordOf<BidTaken> {
 };
 struct BidRefused : RecordOf<BidRefused> {
   static constexpr std::string_view kName = "bid_refused";
+  static constexpr const char *kLate = "after the deadline", *kOver = "the auction is over", *kWithdrawn = "withdrawn";
   std::uint64_t auction = 0;
   AgentId bidder = kNobody;
   std::string reason;
@@ -126,6 +127,7 @@ struct BidScored : RecordOf<BidScored> {
   Millionths risk = 0;
   Millionths score = 0;  ///< all parts, less what the risk costs
   std::uint64_t tie = 0;
+  bool unqualified = false;  ///< infeasible by its time, quality or performance; not encoded
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);
@@ -268,6 +270,15 @@ struct BidderPaid : RecordOf<BidderPaid> {
   }
 };
 
+/// Why an auction has ended without its task being done: the facts behind an event's `reason`. It is not encoded.
+struct TaskSetback {
+  enum Cause : std::uint8_t { unknown, no_bids, infeasible, not_worth, lot_too_large, all_failed, contracts_failed };
+  Cause cause = unknown;
+  std::size_t asked = 0, busy = 0, silent = 0, too_expensive = 0;  ///< bidders, with `no_bids`
+  bool recalled = false;                                           ///< the task has failed after several auctions
+  bool due = false;                                                ///< its time has run out
+};
+
 /// The end of a task: done, or reported failed.
 struct TaskClosed : RecordOf<TaskClosed> {
   static constexpr std::string_view kName = "task_closed";
@@ -277,6 +288,7 @@ struct TaskClosed : RecordOf<TaskClosed> {
   bool done = false;
   AgentId bidder = kNobody;  ///< who has done it
   std::string reason;        ///< why it failed
+  TaskSetback setback{};
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);

@@ -129,6 +129,7 @@ struct PriceQuote : RecordOf<PriceQuote> {
 
 /// The reason of a bidder that declines a call or an award for lack of room.
 inline constexpr std::string_view kBusyReason = "busy";
+inline constexpr const char* kTooExpensiveReason = "want more than the reserve";
 
 /// refuse: no bid, and why.
 struct BidDeclined : RecordOf<BidDeclined> {

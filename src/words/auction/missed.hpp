@@ -8,7 +8,7 @@
 
 #include "core/ids.hpp"
 #include "core/record.hpp"
-#include "words/auction/terms.hpp"
+#include "words/auction/events.hpp"
 
 namespace conclave {
 
@@ -19,6 +19,7 @@ struct TaskPutOff : RecordOf<TaskPutOff> {
   std::uint64_t task = 0;
   std::string reason;
   Time again;  ///< at the latest
+  TaskSetback setback{};
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);

@@ -105,5 +105,9 @@ inline constexpr std::string_view kRejectedEveryAttempt = "the last attempt was 
 inline constexpr std::string_view kCreationLimitReached = "its job has reached `created_most`";
 inline constexpr std::string_view kCallsFailedEveryAttempt = "a model call of its last attempt has failed";
 inline constexpr std::string_view kBudgetExhausted = "a budget does not cover its next model call";
+/// The same for a task without a result.
+inline constexpr const char* kRoleVacant = "nobody holds its role";
+inline constexpr const char* kRetriesExhausted = "given up by those in charge";
+inline constexpr const char* kPredecessorFailed = "what it needs has failed";
 
 }  // namespace conclave

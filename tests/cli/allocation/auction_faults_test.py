@@ -76,6 +76,14 @@ class Overlap(AuctionTest):
         self.assert_cause(report, "5 tasks found no bidder with free `capacity`")
 
 
+class Causes(AuctionTest):
+    def test_the_reserve_is_blamed_only_for_the_bidders_that_it_excludes(self):
+        for others, cause in (("500", "cost every bidder more"), ('"-"', "cost 1 of 4 bidders more")):
+            costs = f"costs: [[dig], [500], [{others}], [{others}], [{others}]]"
+            text = auction(bidders=4, task="name: dig", bidder=costs, checks="auction_progress")
+            self.assert_cause(self.simulate(text), f"10 tasks {cause} than the `reserve`")
+
+
 class Recovery(AuctionTest):
     def test_a_task_outlasts_more_bad_winners_than_reawards(self):
         bad = '{ behaviour: no_show, agents: "bidder[0..9]" }, { behaviour: shade_bids, factor: 0.1, agents: "bidder[0..9]" }'

@@ -228,7 +228,7 @@ void TaskLedger::fail(std::uint32_t task, std::vector<Ending>& next) {
   for (; task != kNoTask && !std::exchange(lineage_[task].broken, true); task = lineage_[task].creator) {
     const std::vector<std::uint32_t>& waiting = lineage_[task].waiting;
     for (auto later = waiting.rbegin(); later != waiting.rend(); ++later)
-      next.push_back({*later, false, 0, "what it needs has failed", kNobody});
+      next.push_back({*later, false, 0, kPredecessorFailed, kNobody});
   }
 }
 

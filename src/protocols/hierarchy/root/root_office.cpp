@@ -455,7 +455,7 @@ void RootOffice::release(const View& view, Epoch epoch, TaskLedger& ledger, Team
         enqueue(view, epoch, ledger, task, team, out);
         continue;
       }
-      const auto settled = ledger.settle(task, false, 0, "nobody holds its role");
+      const auto settled = ledger.settle(task, false, 0, kRoleVacant);
       say_settled(epoch, ledger, settled, out);
     }
   if (ledger.over()) close(view, epoch, ledger, out);
@@ -559,8 +559,8 @@ void RootOffice::settle(const View& view, Epoch epoch, const HierarchyResult& re
   }
   const auto settled = ledger.settle(result.name.task, result.completed, result.value,
                                      result.completed ? ""
-                                     : nobody         ? "nobody holds its role"
-                                                      : "given up by those in charge",
+                                     : nobody         ? kRoleVacant
+                                                      : kRetriesExhausted,
                                      result.worker, result.calls);
   if (settled.empty()) return;
   if (result.completed) {
