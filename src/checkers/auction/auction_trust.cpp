@@ -82,6 +82,7 @@ class AuctionTrust final : public Checker {
     open_.forget(name);
     closed_.erase(name);
     arrived_.erase(name);
+    declined_.erase(name);
     erase_auction(placed_, {name.first, name.second, agent(0)});
   }
 
@@ -90,6 +91,9 @@ class AuctionTrust final : public Checker {
       placed_[{placed.auctioneer, placed.auction, event.agent}].try_emplace(placed.task, placed.price);
   }
   void on_sent(const Event& event) {
+    if (const auto* declined = event.record ? event.record->innermost().as<BidDeclined>() : nullptr;
+        declined && open_.find({event.peer, declined->auction}))
+      declined_[{event.peer, declined->auction}].insert(event.agent);
     const Bid* bid = event.record ? event.record->innermost().as<Bid>() : nullptr;
     if (bid && bid->bidder == event.agent && roster_.truthful(event.agent))
       under_way_[{event.agent, event.message}] = {bid->auctioneer, bid->auction};
@@ -153,6 +157,8 @@ class AuctionTrust final : public Checker {
       for (const auto& scored : all) considered[{scored->bidder, task}] = scored->price;
     for (const auto& [bidder, arrival] : bids->second) {
       if (!must_count(arrival, auction.opened->deadline)) continue;
+      // A bidder may decline a call and bid on its duplicate, when the auction has closed early.
+      if (!arrival.taken && declined_[name].contains(bidder)) continue;
       judged_++;
       for (const auto& [task, asked] : prices_of(name, bidder)) {
         const auto found = considered.find({bidder, task});
@@ -190,6 +196,7 @@ class AuctionTrust final : public Checker {
   const Roster& roster_;
   FaultTimeline faults_;
   OpenAuctions open_;
+  std::map<AuctionName, std::set<AgentId>> declined_;
   std::set<std::pair<Time, AuctionName>> ended_;                        ///< of truthful auctioneers, by deadline
   std::set<AuctionName> closed_;                                        ///< auctions of which a task has ended
   std::map<std::tuple<AgentId, std::uint64_t, AgentId>, Prices> placed_;  ///< of truthful bidders

@@ -34,6 +34,10 @@ bool bids_in_rounds(const SettingScope& scope) {
   return rule_in<MechanismCatalog>(scope, "mechanism")->in_rounds();
 }
 
+bool bids_once(const SettingScope& scope) {
+  return !bids_in_rounds(scope);
+}
+
 bool weighs_criteria(const SettingScope& scope) {
   return chooses_by_score(scope) && !rule_in<ScoringCatalog>(scope, "scoring")->quasi_linear();
 }
@@ -171,6 +175,8 @@ const ParamTable& AuctioneerOptions::params() {
                "take plus the bidders' `thinking`, and at least 100ms; for bertsekas as many rounds as prices can "
                "fall, up to 1h",
                {.least = Duration(1)})
+          .add("close_early", &Self::close_early, "end the bidding once every invited bidder has bid or declined")
+          .only_if("the mechanism does not bid in rounds, as `bertsekas` does", bids_once)
           .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")
           .add("answer_within", &Self::answer_within,
                "timeout for the winner's answer. By default at least twice the round trip, including queueing behind "

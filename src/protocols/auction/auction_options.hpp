@@ -128,6 +128,7 @@ struct AuctioneerOptions {
   std::optional<std::uint32_t> recalls;  ///< derived if absent
   std::uint32_t busy_retries = 16;
   Duration busy_wait{};
+  std::optional<bool> close_early{};
 
   static const ParamTable& params();
   /// What one option alone cannot tell.

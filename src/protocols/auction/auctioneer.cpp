@@ -115,10 +115,7 @@ void Auctioneer::on_message(const View& view, AgentId from, const RecordPtr& bod
   dispatch<Bid, BidDeclined, BidWithdrawn, AwardAnswer, ResultReady, ContractResult, ContractQuery>(
       *body, Overload{
                  [&](const Bid&) { on_bid(view, from, std::static_pointer_cast<const Bid>(body), out); },
-                 [&](const BidDeclined& declined) {
-                   if (const auto session = sessions_.find(declined.auction); session != sessions_.end())
-                     session->second.declined.emplace(from, declined.reason.substr(0, kReasonMax));
-                 },
+                 [&](const BidDeclined& declined) { on_declined(view, from, declined, out); },
                  [&](const BidWithdrawn& withdrawn) { on_withdrawn(view, from, withdrawn, out); },
                  [&](const AwardAnswer& answer) { on_answer(view, from, answer, out); },
                  [&](const ResultReady& ready) { on_ready(view, from, ready, out); },
@@ -389,6 +386,26 @@ void Auctioneer::on_bid(const View& view, AgentId from, BidPtr bid, Outbox& out)
   if (options_.compare) testimony_.hear(from, bid, out);
   said = bid;
   counts = std::move(bid);  // whatever its round: an offer that was late may still have taken a task
+  close_if_all_answered(view, *session, out);
+}
+
+void Auctioneer::on_declined(const View& view, AgentId from, const BidDeclined& declined, Outbox& out) {
+  const auto session = sessions_.find(declined.auction);
+  if (session == sessions_.end()) return;
+  session->second.declined.emplace(from, declined.reason.substr(0, kReasonMax));
+  close_if_all_answered(view, session->second, out);
+}
+
+/// May end the session.
+void Auctioneer::close_if_all_answered(const View& view, Session& session, Outbox& out) {
+  if (!options_.close_early.value_or(false) || session.settled || mechanism_->in_rounds()) return;
+  if (session.bids.size() + session.declined.size() + session.excluded.size() < asked()) return;
+  for (const AgentRange group : bidders_)  // the sum counts a bidder twice if it has both bid and declined
+    for (const AgentId bidder : group)
+      if (!session.bids.contains(bidder) && !session.declined.contains(bidder) && !session.excluded.contains(bidder))
+        return;
+  out.cancel_timer({.name = kDeadline, .id = session.number});
+  close_bidding(view, session, out);
 }
 
 std::string Auctioneer::why_refused(const View& view, AgentId from, const Bid& bid, const Session* session) const {

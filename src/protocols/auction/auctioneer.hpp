@@ -71,6 +71,8 @@ class Auctioneer final : public Protocol {
   std::string why_refused(const View& view, AgentId from, const Bid& bid, const Session* session) const;
   void on_withdrawn(const View& view, AgentId from, const BidWithdrawn& withdrawn, Outbox& out);
   void on_shown(const View& view, AgentId from, const BidShown& shown, Outbox& out);
+  void on_declined(const View& view, AgentId from, const BidDeclined& declined, Outbox& out);
+  void close_if_all_answered(const View& view, Session& session, Outbox& out);
   void close_bidding(const View& view, Session& session, Outbox& out);
   std::map<AgentId, Assessment> assess_bidders(Session& session, Outbox& out) const;
 

@@ -147,7 +147,7 @@ void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deploym
                      Derivation& derivation) {
   const auto mechanism = options.make_mechanism();
   const AgentsEstimate& own = path.senders;
-  if (options.busy_retries > 0) return;
+  if (options.busy_retries > 0 || options.close_early.value_or(false)) return;
   if (mechanism->confirms() || mechanism->in_rounds() || own.every == Duration() || any_task_has_due(options)) return;
   const Duration reserved = options.bidding_most() + (options.acknowledge ? path.round_trip() : Duration());
   const std::uint64_t open = std::min(own.requests / own.count, static_cast<std::uint64_t>(reserved / own.every) + 1);

@@ -2,11 +2,13 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
+#include "core/optional_part.hpp"
 #include "core/record.hpp"
-#include "words/auction/terms.hpp"
+#include "words/auction/messages.hpp"
 
 namespace conclave {
 
@@ -47,6 +49,7 @@ struct BundleBoard : RecordOf<BundleBoard> {
   std::vector<Time> heard;            ///< by rank: the latest stamp of each agent's logical clock
   std::vector<std::uint64_t> issued;  ///< by rank: the latest request of each agent
   bool awaits_reply = false;
+  std::optional<std::vector<BundleReceipt>> receipts{};  ///< by rank; only with `quorum`
   static void fields(auto& self, auto& field) {
     field("tasks", self.tasks);
     field("bids", self.bids);
@@ -55,6 +58,7 @@ struct BundleBoard : RecordOf<BundleBoard> {
     field("heard", self.heard);
     field("issued", self.issued);
     field("awaits_reply", self.awaits_reply);
+    optional_part(field, "receipts", self.receipts);
   }
 };
 

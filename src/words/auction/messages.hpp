@@ -277,16 +277,28 @@ struct ContractPayment : RecordOf<ContractPayment> {
   }
 };
 
+/// The agents of CBBA that have one agent's news up to `stamp`.
+struct BundleReceipt {
+  Time stamp{};
+  std::vector<std::uint64_t> witnesses{};  ///< one bit for each rank
+  static void fields(auto& self, auto& field) {
+    field("stamp", self.stamp);
+    field("witnesses", self.witnesses);
+  }
+};
+
 /// What an agent of CBBA knows: the winning bid of each task, by whom, and when it last had word of each agent.
 struct BundleTable : RecordOf<BundleTable> {
   static constexpr std::string_view kName = "bundle_table";
   std::vector<Millionths> bids;
   std::vector<AgentId> winners;
-  std::vector<Time> heard;  ///< by rank in the group
+  std::vector<Time> heard;                               ///< by rank in the group
+  std::optional<std::vector<BundleReceipt>> receipts{};  ///< likewise; only with `quorum`
   static void fields(auto& self, auto& field) {
     field("bids", self.bids);
     field("winners", self.winners);
     field("heard", self.heard);
+    optional_part(field, "receipts", self.receipts);
   }
 };
 

@@ -1,5 +1,6 @@
 """Auctions and CBBA under overlap and benign faults: completed work, verdicts and causes."""
 
+import itertools
 import unittest
 
 from support import CHECK_FAILED, OK, PROJECT, CliTest
@@ -74,6 +75,32 @@ class Overlap(AuctionTest):
         report = self.simulate(auction("busy_retries: 0", workload="requests: 10, every: 100ms"))
         self.assert_work(report, 10, 5, 5)
         self.assert_cause(report, "5 tasks found no bidder with free `capacity`")
+
+
+class EarlyClose(AuctionTest):
+    def test_twenty_bidders_keep_up_at_60_percent_load(self):
+        def stream(early):
+            return self.simulate(auction(f"mechanism: second_price, busy_wait: 1h, close_early: {early}", bidders=20,
+                                         workload="requests: 400, arrivals: poisson, every: 83ms", task="operations: 1Gf",
+                                         checks=f"{CHECKS}, auction_trust"))
+        self.assertIn("`close_early`", str(stream("false")["notes"]))
+        self.assertLess(stream("true")["work_timing"]["auctioned_tasks"]["latency_ns"]["mean"], 1.1e9)
+
+    def test_a_silent_bidder_has_the_whole_window(self):
+        for faults, seconds in (("", 0), ('{ behaviour: crash, agents: "bidder[0]", at: 0s }', 0.1)):
+            result = self.simulate(auction("close_early: true", faults))["outcome"]["auction"]
+            self.assertAlmostEqual(seconds, result["time_to_award_median_ns"] / 1e9, delta=0.005)
+
+
+class OneWayPartitions(AuctionTest):
+    def test_a_quorum_needs_agents_that_hear_the_holder(self):
+        cases = itertools.product(("", "reallocate: true,"), ("", "neighbours: ring,"), (0, 1), ("0s", "1s"))
+        for mode, neighbours, last, start in cases:
+            with self.subTest(mode=mode, neighbours=neighbours, last=last, start=start):
+                mute = f'senders: "robot[0..{last}]", receivers: "robot[{last + 1}..5]", from: {start}, until: 30s'
+                text = robots(f"{mode} {neighbours} quorum: true, operations: 8Gf", f"{{ link: partition, {mute} }}")
+                report = self.simulate(text)
+                self.assert_work(report, 12, 12, kind="bundle_tasks")
 
 
 class Causes(AuctionTest):

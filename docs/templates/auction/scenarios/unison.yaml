@@ -7,7 +7,7 @@ agents:
   - group: auctioneer
     count: 1
     stack: [auctioneer]
-    auctioneer: { mechanism: unison, tasks: [{ name: errand, reserve: 40 }] }
+    auctioneer: { mechanism: unison, close_early: true, tasks: [{ name: errand, reserve: 40 }] }
     workload: { requests: 50, every: 500ms }
   - { group: bidder, count: 5, stack: [bidder], bidder: { cost_least: 0, cost_most: 60 } }
 stop_at: 40s

@@ -9,7 +9,8 @@
 // Lamport's mutual exclusion ("Time, Clocks, and the Ordering of Events in a Distributed System", 1978): an agent that
 // has a later stamp from everybody knows of every earlier claim. So a task has one holder whatever is lost or delayed,
 // unless a running agent is suspected. An agent releases its tasks after half of `silence` if it was not running, or,
-// with `quorum`, if it has not heard a majority.
+// with `quorum`, if it has not heard a majority or no majority has heard it. With `quorum`, a majority must also have
+// seen a claim before it is held (witnesses.hpp).
 //
 // Boards are sent in every round while anything changes, at heartbeats while tasks are unfinished, and otherwise only
 // as replies.
@@ -17,12 +18,14 @@
 // With `travel`, a route begins where and when the agent expects to have finished the tasks that it holds or claims.
 
 #include <algorithm>
+#include <optional>
 #include <vector>
 
 #include "protocols/auction/cbba/agents.hpp"
 #include "protocols/auction/cbba/graph.hpp"
 #include "protocols/auction/cbba/open_tasks.hpp"
 #include "protocols/auction/cbba/peers.hpp"
+#include "protocols/auction/cbba/witnesses.hpp"
 #include "protocols/auction/cbba/work.hpp"
 
 namespace conclave {
@@ -41,6 +44,7 @@ class ContinuousCbba final : public Protocol {
         peers_(group_.count, group_.rank(self_), options.silence),
         recovering_(deployment.instance > 0) {
     if (const std::optional<Journey>& journey = tasks_.builder().worth().journey) route_end_.place = journey->home;
+    if (rules_.quorum) witnesses_.emplace(group_.count, group_.rank(self_));
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
@@ -124,12 +128,17 @@ class ContinuousCbba final : public Protocol {
     send_soon(view, out);
     if (std::exchange(active_, true)) return;
     peers_.restart_timeouts(view.now);
+    if (has_quorum_) witnessed_at_ = view.now;
     last_round_ = std::max(last_round_, view.now - rules_.round);
   }
 
   void send_board(const View& view, Outbox& out) {
-    tasks_.tick(view.now);
+    const Time stamp = tasks_.tick(view.now);
     BundleBoard board = tasks_.board();
+    if (witnesses_) {
+      if (witnesses_->is_request_confirmed()) witnesses_->request(stamp);
+      board.receipts = witnesses_->receipts();
+    }
     board.awaits_reply = active_;
     const bool probe = view.now - last_probe_ >= rules_.silence / kProbesPerSilence;
     if (probe) last_probe_ = view.now;
@@ -149,6 +158,12 @@ class ContinuousCbba final : public Protocol {
     if (tasks_.merge(from, board, out)) {
       follow_claims(view, out);
       changed = true;
+    }
+    if (witnesses_) {
+      const Time before = witnesses_->majority_stamp();
+      witnesses_->note(group_.rank(from), board.heard[group_.rank(self_)]);
+      witnesses_->merge(board.receipts);
+      if (witnesses_->majority_stamp() > before) witnessed_at_ = view.now;
     }
     has_heard_ = true;
     if (changed || disagrees()) note_change(view, out);
@@ -204,7 +219,7 @@ class ContinuousCbba final : public Protocol {
       else if (!peers_.suspected(rank))
         return false;
     }
-    return !rules_.quorum || 2 * confirmed > group_.count;
+    return !witnesses_ || (2 * confirmed > group_.count && witnesses_->majority_stamp() > stamp);
   }
 
   void hold(const View& view, const OpenBundleTasks::Won& won, Outbox& out) {
@@ -288,9 +303,11 @@ class ContinuousCbba final : public Protocol {
 
   void watch_peers(const View& view, Outbox& out) {
     if (peers_.suspect_silent(view.now)) changed_ = view.now;
-    if (rules_.quorum && peers_.hears_majority(view.now) != has_quorum_) {
+    const bool is_heard = group_.count == 1 || view.now - witnessed_at_ <= peers_.lease();
+    if (rules_.quorum && (is_heard && peers_.hears_majority(view.now)) != has_quorum_) {
       has_quorum_ = !has_quorum_;
-      has_quorum_ ? rejoin(view, {}, out) : release("it hears no majority", out);
+      has_quorum_ ? rejoin(view, {}, out)
+                  : release(peers_.hears_majority(view.now) ? "no majority hears it" : "it hears no majority", out);
     }
     for (std::uint32_t rank = 0; rank < group_.count; rank++)
       if (peers_.suspected(rank)) tasks_.forget_bids_of(group_[rank]);
@@ -318,6 +335,7 @@ class ContinuousCbba final : public Protocol {
     // Until the others have heard of its return, they would not wait for it before they hold a task.
     for (OwnClaim& claim : claims_) claim.confirm_after = tasks_.tick(view.now) + quiet_;
     tasks_.bid(0, view.now);
+    if (has_quorum_) witnessed_at_ = view.now;
     last_round_ = bids_changed_ = view.now;
     note_change(view, out);
   }
@@ -329,6 +347,8 @@ class ContinuousCbba final : public Protocol {
   const Duration quiet_;
   OpenBundleTasks tasks_;
   BundlePeers peers_;
+  std::optional<BundleWitnesses> witnesses_;  ///< with `quorum`
+  Time witnessed_at_;                         ///< when it last learnt that a majority has newer news of it
   BundleWork work_;
   std::vector<OwnClaim> claims_;         ///< that are not confirmed, in the order of the route
   std::vector<std::uint64_t> requests_;  ///< for the next round

@@ -4,6 +4,7 @@
 
 #include "core/overlay.hpp"
 #include "protocols/auction/cbba/graph.hpp"
+#include "protocols/auction/cbba/witnesses.hpp"
 #include "words/auction/bundle_stream.hpp"
 #include "words/auction/messages.hpp"
 
@@ -17,6 +18,8 @@ MessageEstimate table_size(const CbbaOptions& options, const Deployment& deploym
   if (!options.continuous(deployment)) {
     BundleTable table;
     table.bids.resize(options.tasks.count), table.winners.resize(options.tasks.count), table.heard.resize(group.count);
+    if (options.quorum && estimated_graph(options.neighbours, deployment).diameter > 1)
+      table.receipts = BundleWitnesses(group.count, 0).receipts();
     return {.bytes = table.encode().wire_bytes()};
   }
   const std::uint64_t arriving =
@@ -25,6 +28,7 @@ MessageEstimate table_size(const CbbaOptions& options, const Deployment& deploym
   BundleBoard board;
   board.tasks.resize(tasks), board.bids.resize(tasks), board.winners.resize(tasks), board.claims.resize(tasks);
   board.heard.resize(group.count), board.issued.resize(group.count);
+  if (options.quorum) board.receipts = BundleWitnesses(group.count, 0).receipts();
   return {.bytes = board.encode().wire_bytes()};
 }
 
@@ -92,7 +96,8 @@ const ParamTable& CbbaOptions::params() {
                "rounds without a change after which an agent takes its bundle as agreed. By default twice the "
                "diameter plus two, each as long as the slowest table took to arrive")
           .add("quorum", &Options::quorum,
-               "agree only while more than half of the group is reachable; this prevents conflicts during a "
+               "agree only while more than half of the group is reachable in both directions; this prevents conflicts "
+               "during a "
                "partition, but no agent agrees if half of them have crashed")
           .add("reallocate", &Options::reallocate,
                "allocate the unfinished tasks of a silent agent again. By default only if the group has a workload")

@@ -16,6 +16,7 @@
 #include "protocols/auction/cbba/graph.hpp"
 #include "protocols/auction/cbba/quiet_period.hpp"
 #include "protocols/auction/cbba/tasks.hpp"
+#include "protocols/auction/cbba/witnesses.hpp"
 #include "protocols/auction/cbba/work.hpp"
 #include "words/auction/follow_up.hpp"
 
@@ -32,7 +33,10 @@ class StaticCbba final : public Protocol {
         builder_(deployment.self, source_.worth(), group_.count),
         quiet_(options, graph_.diameter()),
         finals_(options.tasks.count),
-        latest_tables_(group_.count) {}
+        latest_tables_(group_.count),
+        sends_receipts_(graph_.diameter() > 1) {
+    if (options.quorum) witnesses_.emplace(group_.count, group_.rank(deployment.self));
+  }
 
   void step(const View& view, const Input& input, Outbox& out) override {
     match(
@@ -93,10 +97,15 @@ class StaticCbba final : public Protocol {
     builder_.build({.capacity = source_.capacity(), .outbid = !late_});
     quiet_.note_table(builder_.beliefs(), view.now);
     builder_.beliefs().heard[group_.rank(view.self)] = view.now;
+    if (witnesses_ && announced_bundle_ != builder_.bundle()) {
+      announced_bundle_ = builder_.bundle();
+      witnesses_->request(std::max(view.now, Time(Duration(1))));
+    }
     if (is_table_due(view)) tell(out);
     if (rejoined_ && is_query_due()) ask_neighbours(out);
     if (quiet()) {
       if (has_quorum()) return agree(out);
+      sends_receipts_ |= hears_majority();
       rejoined_ = true;
       waiting_rounds_ = std::clamp<std::int64_t>(2 * waiting_rounds_, 1, kWaitingRoundsMost);
     }
@@ -139,6 +148,7 @@ class StaticCbba final : public Protocol {
     late_ = catching_up_ = true;
     asked_by_.clear();
     builder_.withdraw();
+    announced_bundle_.clear();
   }
   /// After withdrawing, it neither bids nor sends its table until it knows which tasks are free. It does not wait
   /// for a neighbour that has asked the same question.
@@ -154,9 +164,13 @@ class StaticCbba final : public Protocol {
     start_round(view, options_.round, out);
   }
 
-  /// True if a majority has sent tables in the second half of the quiet period, or a neighbour has agreed.
+  /// True if it hears a majority and a majority has seen its bundle, or if a neighbour has agreed.
   bool has_quorum() const {
-    if (!options_.quorum || !finals_.empty()) return true;
+    return !witnesses_ || !finals_.empty() || (hears_majority() && witnesses_->is_request_confirmed());
+  }
+
+  /// In the second half of the quiet period.
+  bool hears_majority() const {
     const Time since = quiet_.middle();
     const auto recent = std::count_if(builder_.beliefs().heard.begin(), builder_.beliefs().heard.end(),
                                       [&](Time at) { return at >= since; });
@@ -225,6 +239,7 @@ class StaticCbba final : public Protocol {
     table.bids = builder_.beliefs().bids;
     table.winners = builder_.beliefs().winners;
     table.heard = builder_.beliefs().heard;
+    if (witnesses_ && sends_receipts_) table.receipts = witnesses_->receipts();
     graph_.send(share(std::move(table)), out);
   }
 
@@ -244,6 +259,12 @@ class StaticCbba final : public Protocol {
       quiet_.note_delay(view.now - sent);
     }
     take_in(builder_.beliefs(), view.self, group_, from, table, view.now);
+    if (witnesses_) {
+      // The sender has noted when this agent's table arrived. It was sent about one delay earlier.
+      witnesses_->note(group_.rank(from), table.heard[group_.rank(view.self)] - std::max(Duration(), view.now - sent));
+      witnesses_->merge(table.receipts);
+      sends_receipts_ |= table.receipts.has_value();
+    }
     finals_.apply(builder_.beliefs());
     builder_.give_up_lost();
     if (waiting_rounds_ > 0 && (has_quorum() || quiet_.has_other_winners(builder_.beliefs()))) rejoin(view, out);
@@ -276,7 +297,10 @@ class StaticCbba final : public Protocol {
   QuietPeriod quiet_;
   BundleFinals finals_;
   BundleWork work_;
-  std::vector<Time> latest_tables_;  ///< by rank: when the newest table from that agent was sent
+  std::vector<Time> latest_tables_;            ///< by rank: when the newest table from that agent was sent
+  bool sends_receipts_;                        ///< the neighbours' own tables may not be enough for a quorum
+  std::optional<BundleWitnesses> witnesses_;   ///< with `quorum`
+  std::vector<std::size_t> announced_bundle_;  ///< for which it has last requested a receipt
   std::set<AgentId> heard_from_;
   std::set<AgentId> asked_by_;  ///< since it withdrew its bids
   Time round_ends_;
