@@ -72,8 +72,10 @@ bool is_lost_in(const WorkUnit& unit, const Downtime& downtime) {
   using Kept = Downtime::WorkKept;
   if (downtime.cause == Downtime::Cause::pause) return false;
   if (!unit.taken_up) return true;
-  if (unit.started == kNever) return downtime.work_kept != Kept::all;
-  return downtime.work_kept == Kept::none && unit.started < downtime.window.until;
+  // An owner can hand a unit on long before it starts.
+  const Time begun = unit.event.agent == unit.owner ? std::min(unit.event.time, unit.started) : unit.started;
+  if (begun == kNever) return downtime.work_kept != Kept::all;
+  return downtime.work_kept == Kept::none && begun < downtime.window.until;
 }
 
 }  // namespace

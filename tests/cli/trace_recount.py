@@ -127,9 +127,9 @@ def bundles(trace):
 
 
 def jobs(trace):
-    submitted = trace.first("job_submitted", lambda _, record: record["job"])
+    started = trace.first("task_started", lambda _, record: record["job"])
     ended = trace.first("job_accepted", lambda _, record: (record["job"], record["failed"] == 0))
-    return [trace.unit(agent, time, submitted.get(job), ended.get((job, True)), ended.get((job, False)))
+    return [trace.unit(agent, time, started.get(job), ended.get((job, True)), ended.get((job, False)))
             for agent, number, time in trace.offers("owner") for job in [agent << 32 | number]]
 
 

@@ -3,7 +3,7 @@
 // bound counts from the offer, or from heal_at when the network was still broken then; jobs that are due after the end
 // are not judged, and a run in which nothing could be judged does not hold. If the owner is down before a job is due,
 // the bound counts from its return. An owner that restarts without its state has forgotten its jobs. The default
-// bound follows the size of the job, but not the time that it waits behind other jobs. It leaves out the time in which
+// bound follows the size of the job, and counts from the end of the jobs before it. It leaves out the time in which
 // members wait for models (call_time.hpp), but not for ever: a stuck job fails although later jobs keep calling.
 //
 // A job may grow. A root creates a task only after it has settled the creator as completed, and it ends a job only when
@@ -17,6 +17,7 @@
 #include <set>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "checkers/hierarchy/call_time.hpp"
 #include "checkers/job_name.hpp"
@@ -72,7 +73,8 @@ class Completion final : public Checker {
               .add(
                   "within", &Options::within,
                   "time in which a job must end. By default 60s, or 4 times the sum of the job's predicted lower bound "
-                  "and its unplanned work if that is more, without the time in which members wait for models",
+                  "and its unplanned work if that is more, without the time in which it waits for other jobs or "
+                  "members wait for models",
                   {.least = std::chrono::nanoseconds(1)})
               .add("failed_most", &Options::failed_most,
                    "maximum number of failed tasks in a job; unlimited by default");
@@ -100,7 +102,8 @@ class Completion final : public Checker {
         *event.record, Overload{
                            [&](const JobSubmitted& job) {
                              const Duration calls = calls_.total(event.time);
-                             jobs_[job.job] = {event, job.tasks, false, {}, calls};
+                             jobs_[job.job] = {event, job.tasks, false, {}, calls, submitted_.size()};
+                             submitted_.push_back(&jobs_[job.job]);
                            },
                            [&](const JobStarted& job) {
                              growth_.erase({job.job, job.epoch.term});
@@ -134,7 +137,7 @@ class Completion final : public Checker {
  private:
   static constexpr Duration kWithinLeast = std::chrono::seconds(60);
   /// Graham's bound for list scheduling is 2. The rest is for data, abilities and recovery.
-  static constexpr std::uint64_t kDemandFactor = 4;
+  static constexpr std::uint64_t kGrahamFactor = 2, kDemandFactor = 4;
 
   struct Job {
     EventPlace since;
@@ -142,6 +145,11 @@ class Completion final : public Checker {
     bool accepted = false;
     JobDemand demand;
     Duration calls_before{};
+    std::size_t position = 0;  ///< in `submitted_`
+    Time ended = kNever;
+    Time progressed{};  ///< when one of its tasks was last settled
+
+    Duration allowed() const { return std::max(kWithinLeast, repeated(demand.total(), kDemandFactor)); }
   };
 
   /// What one root has done for a job since it began it.
@@ -185,11 +193,46 @@ class Completion final : public Checker {
     return std::max(Duration(), calls_.total_until_jobs_end(latest, now) - job.calls_before);
   }
 
-  /// kNever if the owner is still down, or has lost the job with its state.
+  /// When the jobs that were submitted before this one had ended. One that is stuck counts until it is due itself.
+  Time turn_of(const Job& job) const {
+    Time turn = ended_until_;
+    for (std::size_t i = first_open_; i < job.position; i++) {
+      const Job& older = *submitted_[i];
+      turn = older.ended != kNever
+                 ? std::max(turn, older.ended)
+                 : std::min(kFarFuture, std::max({turn, older.since.time, heal_at_}) + older.allowed());
+    }
+    return turn;
+  }
+
+  /// Later jobs may overtake, and count with their sizes until they end. Those that are submitted long after this job's
+  /// last progress excuse nothing, so a stuck job fails although the stream goes on.
+  Duration wait_for_jobs(const Job& job) const {
+    const Time since = std::max(job.since.time, heal_at_), turn = std::max(since, turn_of(job));
+    const Time horizon = std::max(turn, job.progressed) + job.allowed();
+    Duration overtaking{};
+    Time last_end = turn;
+    for (std::size_t i = job.position + 1; i < submitted_.size() && submitted_[i]->since.time < horizon; i++) {
+      overtaking = std::min(kLongestDuration, overtaking + repeated(submitted_[i]->demand.total(), kGrahamFactor));
+      last_end = std::max(last_end, submitted_[i]->ended);
+    }
+    return turn - since + std::min(overtaking, last_end - turn);
+  }
+
+  void note_end(Job& job, Time now) {
+    job.ended = std::min(job.ended, now);
+    for (; first_open_ < submitted_.size() && submitted_[first_open_]->accepted; first_open_++)
+      ended_until_ = std::max(ended_until_, submitted_[first_open_]->ended);
+  }
+
+  /// kNever if the owner is still down, or has lost the job with its state. Exact only if it is not after `now`.
   Time deadline(std::uint64_t id, const Job& job, Time now) const {
-    const Duration by_size = std::max(kWithinLeast, repeated(job.demand.total(), kDemandFactor));
-    const Duration within = within_ ? *within_ : by_size + wait_for_models(id, job, now);
-    return work_deadline(work_->job(id), within, heal_at_, work_->timeline());
+    const auto due = [&](Duration within) {
+      return work_deadline(work_->job(id), within, heal_at_, work_->timeline());
+    };
+    if (within_) return due(*within_);
+    const Duration alone = job.allowed() + wait_for_models(id, job, now);
+    return due(alone) > now ? due(alone) : due(alone + wait_for_jobs(job));
   }
 
   void on_created(const Event& event, const TaskCreated& task) {
@@ -207,6 +250,7 @@ class Completion final : public Checker {
     Growth& growth = growth_[{task.job, task.epoch.term}];
     if (task.completed) growth.completed.insert(task.task);
     growth.open.erase(task.task);
+    if (const auto job = jobs_.find(task.job); job != jobs_.end()) job->second.progressed = event.time;
     const auto [first, fresh] = settled_.try_emplace({task.epoch, task.job, task.task}, event);
     if (!fresh)
       fail(event, task.job, fmt::format("settles task {} of {} twice", task.task, job_name(roster_, task.job)),
@@ -218,6 +262,7 @@ class Completion final : public Checker {
     if (job == jobs_.end())
       return fail(event, finished.job,
                   fmt::format("ends {}, which nobody has submitted", job_name(roster_, finished.job)));
+    note_end(job->second, event.time);
     const Growth growth = std::exchange(growth_[{finished.job, finished.epoch.term}], {});
     if (!growth.open.empty())
       return fail(event, finished.job,
@@ -245,11 +290,12 @@ class Completion final : public Checker {
           {{}, {{"job", accepted.job}}, {job->second.since}}, kFailedWork,
           {{"work", kJobsWork}, {"count", accepted.failed}});
     const Time due = deadline(job->first, job->second, event.time);
+    note_end(job->second, event.time);
     if (event.time <= due) return;
     const WorkUnit& unit = work_->job(accepted.job);
     violation_.note(roster_, event,
                     fmt::format("hears of the end of {}, {} at {:.6f} s, too late", job_name(roster_, accepted.job),
-                                unit.started - unit.offered < std::chrono::milliseconds(1) ? "submitted" : "offered",
+                                unit.event.time - unit.offered < std::chrono::milliseconds(1) ? "submitted" : "offered",
                                 seconds(unit.offered)),
                     {{}, {{"job", accepted.job}}, {job->second.since}}, kLateWork, values(due));
     violation_.reword(fmt::format("{}, offered at {:.6f} s, took {} and ended {} after its deadline of {:.6f} s",
@@ -269,6 +315,9 @@ class Completion final : public Checker {
   const std::optional<Duration> within_;
   const std::optional<std::uint32_t> failed_most_;
   std::map<std::uint64_t, Job> jobs_;
+  std::vector<const Job*> submitted_;  ///< in that order
+  std::size_t first_open_ = 0;         ///< of those, the first that is not accepted
+  Time ended_until_{};                 ///< the last end of those before it
   std::map<std::tuple<Epoch, std::uint64_t, std::uint32_t>, EventPlace> settled_;
   std::map<std::pair<std::uint64_t, std::uint64_t>, Growth> growth_;  ///< by job and term
   std::uint64_t accepted_ = 0;

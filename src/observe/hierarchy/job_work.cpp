@@ -12,7 +12,7 @@ JobWork::JobWork(const RunFacts& facts)
       faults_(facts),
       offers_(facts, faults_),
       account_({.name = std::string(kJobsWork),
-                .definition = "a job, started when its owner submits it and ended when the owner has the report; "
+                .definition = "a job, started with its first task and ended when the owner has the report; "
                               "it has failed if one of its tasks has",
                 .declared = declared_period(facts, kJobsWork),
                 .limits = "the number of workers"},
@@ -33,8 +33,11 @@ void JobWork::observe(const Event& event) {
                       WorkUnit{.owner = event.agent,
                                .number = request,
                                .offered = requested ? offers_.offered(event.agent, request) : event.time,
-                               .started = event.time,
                                .event = event});
+  } else if (const auto* task = event.record->as<TaskStarted>()) {
+    const auto known = jobs_.find(task->job);
+    if (known != jobs_.end() && known->second.state == WorkState::open)
+      known->second.started = std::min(known->second.started, event.time);
   } else if (const auto* accepted = event.record->as<JobAccepted>()) {
     const auto known = jobs_.find(accepted->job);
     if (known != jobs_.end() && known->second.state == WorkState::open)

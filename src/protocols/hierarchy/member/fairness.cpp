@@ -19,6 +19,8 @@ struct Branch {
   std::uint32_t queued = 0;
   std::uint64_t fastest = 0;           ///< at what its fastest worker does best
   std::uint64_t slowest = UINT64_MAX;  ///< at what its slowest one does worst
+  AgentId holder = kNobody;
+  AgentId worker = kNobody;  ///< any of its workers
 };
 
 std::uint32_t count_of(const std::map<AgentId, std::uint32_t>& counts, AgentId agent) {
@@ -37,21 +39,29 @@ std::uint64_t speed_at(const OrgNode& node, bool best) {
 
 /// Whether one of these has had work wait while others had none who would have done it sooner: work that waits for as
 /// much again is done sooner by whoever is more than half as fast.
-bool unfair(const std::vector<Branch>& alike) {
-  return std::any_of(alike.begin(), alike.end(), [&](const Branch& busy) {
-    const auto idle = std::count_if(alike.begin(), alike.end(), [&](const Branch& other) {
-      return other.done == 0 && other.slowest * 3 >= busy.fastest * 2;
-    });
+std::optional<FavourSuspicion> unfair(AgentId manager, const std::vector<Branch>& alike) {
+  for (const Branch& busy : alike) {
+    if (busy.queued / busy.workers < kMuch) continue;
     // In a large team a few subordinates may be idle through faults of their own.
-    const bool half_idle = 2 * static_cast<std::size_t>(idle) + 1 >= alike.size();
-    return busy.queued / busy.workers >= kMuch && idle > kIdleMost && half_idle;
-  });
+    FavourSuspicion found{manager, busy.worker, {}, std::max<std::size_t>(kIdleMost + 1, alike.size() / 2)};
+    for (const Branch& other : alike)
+      if (other.done == 0 && other.slowest * 3 >= busy.fastest * 2) found.idle.push_back(other.holder);
+    if (found.idle.size() >= found.idle_least) return found;
+  }
+  return std::nullopt;
 }
 
 }  // namespace
 
 AgentId favouring_manager(const std::vector<OrgNode>& nodes, const std::map<AgentId, std::uint32_t>& done,
                           const std::map<AgentId, std::uint32_t>& queued) {
+  const std::vector<FavourSuspicion> all = favour_suspicions(nodes, done, queued);
+  return all.empty() ? kNobody : all.front().manager;
+}
+
+std::vector<FavourSuspicion> favour_suspicions(const std::vector<OrgNode>& nodes,
+                                               const std::map<AgentId, std::uint32_t>& done,
+                                               const std::map<AgentId, std::uint32_t>& queued) {
   std::vector<Branch> branches(nodes.size());
   for (std::size_t i = nodes.size(); i-- > 1;) {  // parents come first
     Branch& own = branches[i];
@@ -64,6 +74,9 @@ AgentId favouring_manager(const std::vector<OrgNode>& nodes, const std::map<Agen
              speed_at(nodes[i], true),
              speed_at(nodes[i], false)};
     Branch& above = branches[nodes[i].parent];
+    own.holder = holder;
+    if (nodes[i].skills != 0) own.worker = holder;
+    if (own.workers > 0) above.worker = own.worker;
     above.workers += own.workers, above.skills |= own.skills;
     above.done += own.done, above.queued += own.queued;
     above.fastest = std::max(above.fastest, own.fastest);
@@ -74,9 +87,10 @@ AgentId favouring_manager(const std::vector<OrgNode>& nodes, const std::map<Agen
   for (std::size_t i = 1; i < nodes.size(); i++)
     if (nodes[i].parent != 0 && branches[i].workers > 0)
       teams[{nodes[i].parent, branches[i].skills}].push_back(branches[i]);
+  std::vector<FavourSuspicion> all;
   for (auto team = teams.rbegin(); team != teams.rend(); ++team)
-    if (unfair(team->second)) return nodes[team->first.first].holder;
-  return kNobody;
+    if (const auto found = unfair(nodes[team->first.first].holder, team->second)) all.push_back(*found);
+  return all;
 }
 
 }  // namespace conclave

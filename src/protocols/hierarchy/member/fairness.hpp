@@ -11,6 +11,19 @@
 
 namespace conclave {
 
+/// A team that looks unfair by its results. Those may only be late or overtaken, so this is no evidence yet.
+struct FavourSuspicion {
+  AgentId manager = kNobody;
+  AgentId worker = kNobody;     ///< one below the favourite, or the favourite itself
+  std::vector<AgentId> idle{};  ///< subordinates without a result
+  std::size_t idle_least = 0;   ///< of those, how many must really have had no work
+};
+
+/// Lowest managers first. The arguments are those of favouring_manager().
+std::vector<FavourSuspicion> favour_suspicions(const std::vector<OrgNode>& nodes,
+                                               const std::map<AgentId, std::uint32_t>& done,
+                                               const std::map<AgentId, std::uint32_t>& queued);
+
 /// The lowest manager that favours, below the root; kNobody if all are fair. `done` counts the tasks of each worker
 /// since it has its place, `queued` those of them that waited for one before.
 AgentId favouring_manager(const std::vector<OrgNode>& nodes, const std::map<AgentId, std::uint32_t>& done,

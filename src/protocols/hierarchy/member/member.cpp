@@ -44,6 +44,7 @@
 
 #include "core/group_stack.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
+#include "protocols/hierarchy/member/idle_messages.hpp"
 #include "protocols/hierarchy/owner_messages.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/model_caller.hpp"
@@ -183,6 +184,7 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   if (!placed()) declare(out);
   if (staffing_.has_removals()) out.set_timer({.name = kRemoval}, Duration());
   if (placed() && !place_.ready()) out.set_timer({.name = kJoin}, options_.join_within);
+  idle_since_ = view.now;
   outgoing_.clear();
   exchange_.restart();
   if (elector(view.self) && root_ == kNobody && !succession_.under_way())
@@ -237,31 +239,35 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
   if (oversight_.heard(view, from, out) && from == place_.manager()) out.cancel_timer({.name = kOrphan});
   if (from == place_.manager() && !message.body->as<HierarchyReleased>())
     contact_.on_message(view.now, options_.heartbeat);
-  const bool known = dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined,
-                              HierarchyLoss, HierarchyReleased, HierarchyRecall, HierarchySteal, HierarchyNothing,
-                              HierarchyFinished, HierarchyRollCall, HierarchyAlarmQuery, HierarchyCores>(
-      *message.body, Overload{
-                         [&](const HierarchyDelegate&) {
-                           on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
-                         },
-                         [&](const HierarchyResult&) {
-                           on_result(view, from, std::static_pointer_cast<const HierarchyResult>(message.body), out);
-                         },
-                         [&](const HierarchyBeat& beat) { on_beat(view, from, beat, out); },
-                         [&](const HierarchyCharter& charter) { on_charter(view, from, charter, out); },
-                         [&](const HierarchyCores& envelope) { on_cores(view, from, envelope, out); },
-                         [&](const HierarchyJoined& joined) { on_joined(view, from, joined, out); },
-                         [&](const HierarchyLoss& loss) { on_loss(view, from, loss, out); },
-                         [&](const HierarchyReleased& released) { on_released(view, from, released, out); },
-                         [&](const HierarchyAlarmQuery& query) { on_alarm_query(from, query, out); },
-                         [&](const HierarchyRollCall& call) { on_roll_call(from, call, out); },
-                         [&](const HierarchySteal& steal) { on_steal(view, from, steal, out); },
-                         [&](const HierarchyNothing&) {
-                           if (exchange_.has(from)) exchange_.refused(place_.epoch(), team_.skills(), out);
-                         },
-                         [&](const HierarchyFinished& finished) { on_finished(from, finished, out); },
-                         [&](const HierarchyRecall& recall) { on_recall(view, from, recall, out); },
-                     });
+  const bool known =
+      dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined, HierarchyLoss,
+               HierarchyReleased, HierarchyRecall, HierarchySteal, HierarchyNothing, HierarchyFinished,
+               HierarchyRollCall, HierarchyAlarmQuery, HierarchyIdleQuery, HierarchyIdle, HierarchyCores>(
+          *message.body,
+          Overload{
+              [&](const HierarchyDelegate&) {
+                on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
+              },
+              [&](const HierarchyResult&) {
+                on_result(view, from, std::static_pointer_cast<const HierarchyResult>(message.body), out);
+              },
+              [&](const HierarchyBeat& beat) { on_beat(view, from, beat, out); },
+              [&](const HierarchyCharter& charter) { on_charter(view, from, charter, out); },
+              [&](const HierarchyCores& envelope) { on_cores(view, from, envelope, out); },
+              [&](const HierarchyJoined& joined) { on_joined(view, from, joined, out); },
+              [&](const HierarchyLoss& loss) { on_loss(view, from, loss, out); },
+              [&](const HierarchyReleased& released) { on_released(view, from, released, out); },
+              [&](const HierarchyAlarmQuery& query) { on_alarm_query(from, query, out); },
+              [&](const HierarchyIdleQuery& query) { on_idle_query(view, from, query, out); },
+              [&](const HierarchyIdle& idle) { on_idle(view, from, idle, out); },
+              [&](const HierarchyRollCall& call) { on_roll_call(from, call, out); },
+              [&](const HierarchySteal& steal) { on_steal(view, from, steal, out); },
+              [&](const HierarchyNothing&) {
+                if (exchange_.has(from)) exchange_.refused(place_.epoch(), team_.skills(), out);
+              },
+              [&](const HierarchyFinished& finished) { on_finished(from, finished, out); },
+              [&](const HierarchyRecall& recall) { on_recall(view, from, recall, out); },
+          });
   if (const auto* probe = known ? nullptr : message.body->as<HierarchyProbe>())
     return on_probe(view, from, *probe, out);
   if (!known && !hear_data(view, message, out) && elector(view.self)) hear_elector(view, message, out);

@@ -27,6 +27,9 @@
 
 namespace conclave {
 
+struct HierarchyIdle;
+struct HierarchyIdleQuery;
+
 class HierarchyMember final : public Protocol {
  public:
   using Options = MemberOptions;
@@ -153,6 +156,8 @@ class HierarchyMember final : public Protocol {
   void accuse(const View& view, AgentId accused, std::string offence, TaskName name, Outbox& out);
   void look_for_favours(const View& view, TaskName last, Outbox& out);
   void on_released(const View& view, AgentId from, const HierarchyReleased& released, Outbox& out);
+  void on_idle_query(const View& view, AgentId from, const HierarchyIdleQuery& query, Outbox& out) const;
+  void on_idle(const View& view, AgentId from, const HierarchyIdle& idle, Outbox& out);
   void query_alarm(const View& view, AgentId came, Time heard, Outbox& out) const;
   void on_alarm_query(AgentId from, const HierarchyAlarmQuery& query, Outbox& out) const;
   void on_false_alarm(const View& view, AgentId from, const HierarchyFalseAlarm& alarm, Outbox& out);
@@ -190,6 +195,7 @@ class HierarchyMember final : public Protocol {
   const std::unique_ptr<ModelCaller> caller_;  ///< null without the option `caller`
   Labour labour_;
   OutgoingResults outgoing_;
+  Time idle_since_;  ///< when it last had work, or may have missed an order
 
   // Care and discipline.
   Oversight oversight_;
@@ -211,6 +217,8 @@ class HierarchyMember final : public Protocol {
   bool leads_ = false;
   RootLease lease_;
   Staffing staffing_;
+  std::set<AgentId> confirmed_idle_;  ///< in answer to its latest queries
+  TaskName queried_after_;            ///< the task whose result led to those
 };
 
 }  // namespace conclave

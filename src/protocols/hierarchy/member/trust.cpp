@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "protocols/hierarchy/member/fairness.hpp"
+#include "protocols/hierarchy/member/idle_messages.hpp"
 #include "protocols/hierarchy/member/member.hpp"
 
 namespace conclave {
@@ -46,8 +47,29 @@ void HierarchyMember::accuse(const View& view, AgentId accused, std::string offe
 
 /// At the end of a job the root compares what the workers of each manager have done.
 void HierarchyMember::look_for_favours(const View& view, TaskName last, Outbox& out) {
-  const AgentId manager = favouring_manager(place_.nodes(), office_.done(), team_.queued());
-  if (manager != kNobody) accuse(view, manager, "work for one report only", last, out);
+  confirmed_idle_.clear();
+  queried_after_ = last;
+  for (const FavourSuspicion& each : favour_suspicions(place_.nodes(), office_.done(), team_.queued()))
+    if (!team_.has_overtaken_transfer(each.worker))
+      out.multicast(each.idle,
+                    share(HierarchyIdleQuery{
+                        .epoch = known_, .manager = each.manager, .period = view.now - office_.done_since()}));
+}
+
+void HierarchyMember::on_idle_query(const View& view, AgentId from, const HierarchyIdleQuery& query,
+                                    Outbox& out) const {
+  if (!elector(from) || query.manager != place_.manager() || oversight_.suspects(query.manager)) return;
+  if (held().empty() && view.now - idle_since_ >= query.period)
+    out.send(from, share(HierarchyIdle{.epoch = query.epoch}));
+}
+
+/// An honest manager gives a task to an idle subordinate rather than queue it at another.
+void HierarchyMember::on_idle(const View& view, AgentId from, const HierarchyIdle& idle, Outbox& out) {
+  if (!rooted() || idle.epoch != known_ || !confirmed_idle_.insert(from).second) return;
+  const auto confirmed = [&](AgentId agent) { return confirmed_idle_.contains(agent); };
+  for (const FavourSuspicion& each : favour_suspicions(place_.nodes(), office_.done(), team_.queued()))
+    if (static_cast<std::size_t>(std::ranges::count_if(each.idle, confirmed)) >= each.idle_least)
+      return accuse(view, each.manager, "work for one report only", queried_after_, out);
 }
 
 /// A manager that releases a member which it could reach all the time may have suspected it without reason.

@@ -17,6 +17,7 @@ Team HierarchyMember::new_team() const {
 }
 
 void HierarchyMember::on_order(const View& view, AgentId from, const OrderPtr& order, Outbox& out) {
+  idle_since_ = view.now;
   const bool peer = exchange_.has(from);
   // Peers may have heard of the same term at different revisions.
   const bool stale = peer ? order->epoch.term < place_.epoch().term : order->epoch < place_.epoch();
@@ -72,6 +73,7 @@ void HierarchyMember::on_steal(const View& view, AgentId from, const HierarchySt
 
 void HierarchyMember::on_recall(const View& view, AgentId from, const HierarchyRecall& recall, Outbox& out) {
   if (from != place_.manager()) return;
+  if (!labour_.held().empty()) idle_since_ = view.now;
   for (const TaskName name : recall.names) {
     if (const ResultPtr effort = labour_.drop(view, name, out)) out.send(place_.manager(), effort);
     team_.recall(view, name, out, place_.epoch());
@@ -133,6 +135,7 @@ void HierarchyMember::report_own(const View& view, const ResultPtr& result, Outb
 }
 
 void HierarchyMember::report(const View& view, const ResultPtr& result, Outbox& out) {
+  idle_since_ = view.now;
   if (rooted()) return settle(view, *result, out);
   const AgentId to = exchange_.creditor(result->name).value_or(place_.manager());
   if (to != kNobody) send_result(to, result, out);

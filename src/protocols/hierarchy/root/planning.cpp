@@ -9,6 +9,7 @@
 #include <set>
 
 #include "protocols/hierarchy/root/role_balance.hpp"
+#include "protocols/hierarchy/root/role_search.hpp"
 
 namespace conclave {
 
@@ -188,7 +189,7 @@ class Planner {
   void place_workers(const Shape& shape, const std::vector<JobTask>& tasks) {
     const bool alone = profiles_.size() == 1;  // then the root does all itself
     std::vector<Wanted> wanted = alone ? std::vector<Wanted>() : work_roles(tasks);
-    balance_by_power(wanted);
+    balance_by_power(wanted, tasks);
     Attempt attempt = solve(wanted);
     for (int round = 0; round < kWideningsMax && widen_for_the_idle(wanted, attempt); round++) attempt = solve(wanted);
     const auto holders = announce("workers", wanted, attempt);
@@ -233,22 +234,30 @@ class Planner {
   }
 
   /// On unequal hosts, a role needs its share of the computing power instead of its share of the workers.
-  void balance_by_power(std::vector<Wanted>& wanted) {
+  void balance_by_power(std::vector<Wanted>& wanted, const std::vector<JobTask>& tasks) {
     const std::vector<AgentId> agents = unplaced();
     const auto differs = [&](AgentId agent) { return power_.at(agent) != power_.at(agents.front()); };
     if (wanted.size() < 2 || std::ranges::none_of(agents, differs)) return;
     std::vector<RoleLoad> loads;
-    for (const Wanted& role : wanted) loads.push_back({role.work, most_holders(role), role.longest});
+    for (const Wanted& role : wanted)
+      loads.push_back({role.work, most_holders(role), role.longest, role.skill - 1, role.fewest});
     std::vector<RoleCandidate> candidates;
     for (const AgentId agent : agents) {
       const Profile& profile = profiles_.at(agent);
-      candidates.push_back({profile.roles_max, {}});
+      candidates.push_back(
+          {profile.roles_max, {}, rules_.all_cores ? std::clamp(profile.machine.cores, 1u, kCoresMax) : 1});
       for (const Wanted& role : wanted) {
         const std::uint64_t pace = std::min(profile.abilities[role.skill], role.needs) * kWhole / role.needs;
         candidates.back().power.push_back(passes(role, agent) ? power_.at(agent) * pace + 1 : 0);
       }
     }
-    const std::vector<std::uint32_t> held = balance_roles(loads, candidates);
+    std::vector<std::uint32_t> held = balance_roles(loads, candidates);
+    if (const std::optional<FasterSplit> faster =
+            find_faster_split(tasks, loads, candidates, held, rules_.jobs_overlap)) {
+      held = faster->held;
+      plan_.limits_throughput = faster->limits_throughput;
+      searched_ = true;
+    }
     for (std::size_t role = 0; role < wanted.size(); role++) {
       std::uint64_t holders = 0;
       for (std::size_t i = 0; i < agents.size(); i++)
@@ -439,12 +448,13 @@ class Planner {
   }
 
   /// A manager costs the work its power above that of the weakest agent. A worker outside the roles that balance the
-  /// power costs its power.
+  /// power costs its power, and as much as the worst choice if the makespan depends on that split.
   std::int64_t power_cost(const Wanted& role, AgentId agent) const {
     const std::int64_t power = power_.at(agent);
     if (role.mask != 0) {
       const auto balanced = balanced_.find(agent);
-      return balanced == balanced_.end() || (balanced->second & role.mask) != 0 ? 0 : power;
+      if (balanced == balanced_.end() || (balanced->second & role.mask) != 0) return 0;
+      return power + (searched_ ? static_cast<std::int64_t>(role.criticality) * kWhole : 0);
     }
     const std::int64_t worth = worth_at_work(agent), able = unskilled_ ? 10 : worth;
     return worth + static_cast<std::int64_t>(role.criticality) * (power - weakest_) * able / 10;
@@ -549,6 +559,7 @@ class Planner {
   const std::map<AgentId, std::uint32_t> power_;  ///< see relative_power()
   std::uint32_t weakest_ = kWhole;                ///< of the agents besides the root
   std::map<AgentId, std::uint32_t> balanced_;     ///< the kinds that balance_by_power() gave it, as bits
+  bool searched_ = false;                         ///< those come from find_faster_split()
   JobPlan plan_;
   bool unskilled_ = false;                          ///< some tasks take no skill
   std::uint32_t kinds_ = 0;                         ///< of tasks, as bits

@@ -47,6 +47,7 @@ struct PlanningRules {
   std::uint32_t switching = 100;  ///< what it costs that an agent takes another role than it has
   ManagerCosts costs;
   bool all_cores = false;
+  bool jobs_overlap = false;  ///< so a design must not trade throughput for the makespan of one job
 };
 
 /// The `fallback` of a role that the root is able to take, and no worker holds.
@@ -69,6 +70,7 @@ struct JobPlan {
   std::vector<RecordPtr> events;  ///< what to say of it
   StructureKind structure{};
   std::set<std::uint32_t> far;  ///< sites that have managers of their own
+  bool limits_throughput = false;  ///< its roles make that trade
 };
 
 /// Requires the profile of `root`, who plans and stands at the top.

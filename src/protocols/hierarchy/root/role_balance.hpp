@@ -18,10 +18,13 @@ struct RoleLoad {
   std::uint64_t work = 0;
   std::uint64_t most = 0;     ///< holders
   std::uint64_t longest = 0;  ///< the work of its largest task
+  std::uint32_t kind = 0;     ///< of its tasks
+  std::uint64_t fewest = 0;   ///< holders
 };
 struct RoleCandidate {
   std::uint64_t slots = 1;
   std::vector<std::uint64_t> power;  ///< by role; 0 if it may not hold the role
+  std::uint32_t cores = 1;           ///< that share this power
 };
 
 /// By candidate: its roles, as bits of their indices. Candidates with the fewest choices go first, then the strongest.

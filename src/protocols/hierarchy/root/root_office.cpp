@@ -9,6 +9,7 @@
 #include "protocols/hierarchy/root/bounds.hpp"
 #include "protocols/hierarchy/root/owner_check.hpp"
 #include "protocols/hierarchy/root/role_balance.hpp"
+#include "protocols/hierarchy/root/stream_forecast.hpp"
 #include "protocols/hierarchy/root/timetable.hpp"
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/task_events.hpp"
@@ -48,6 +49,7 @@ RootOffice::RootOffice(PlanningRules rules, PredictionFacts facts, std::uint32_t
       scheduler_(scheduler),
       timetable_(std::make_unique<Timetable>(order)),
       owner_check_(std::make_unique<OwnerCheck>()),
+      stream_(std::make_unique<StreamForecast>()),
       structure_(rules_.structure) {}
 
 RootOffice::RootOffice(RootOffice&&) noexcept = default;
@@ -72,6 +74,7 @@ bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
   if (!has_whole_script(*job)) return false;
   if (!well_formed(job->tasks) || closed(job->job) || jobs_.size() >= kJobsMax) return false;
   latest_job_ = job;
+  rules_.jobs_overlap |= jobs_.size() > jobs_.count(job->job);
   return jobs_.try_emplace(job->job, Offer{owner, job, offers_++}).second;
 }
 
@@ -157,7 +160,10 @@ std::vector<JobTask> RootOffice::all_tasks() const {
   if (!latest_job_) return {JobTask{.kind = kNoSkill}};
   std::vector<JobTask> all;
   const auto add = [&](const HierarchyJob& job) {
-    for (const auto* tasks : {&job.tasks, &job.later}) all.insert(all.end(), tasks->begin(), tasks->end());
+    const auto first = static_cast<std::uint32_t>(all.size());
+    for (const auto* tasks : {&job.tasks, &job.later})
+      for (const JobTask& task : *tasks)
+        for (std::uint32_t& before : all.emplace_back(task).after) before += first;
   };
   if (jobs_.empty()) add(*latest_job_);
   for (const auto& [id, offer] : jobs_) add(*offer.job);
@@ -218,6 +224,7 @@ std::vector<OrgNode> RootOffice::found(const View& view, Epoch epoch, Outbox& ou
   JobPlan plan = choose_plan(view.self, epoch);
   structure_ = plan.structure;
   far_ = std::move(plan.far);
+  limits_throughput_ = plan.limits_throughput;
   for (RecordPtr& event : plan.events) out.put(Emit{std::move(event)});
   planned_ = true;
   span_ = widest(plan.nodes);
@@ -232,6 +239,7 @@ void RootOffice::appoint(const View& view, Epoch epoch, std::vector<OrgNode>& no
   put_to_work(nodes);
   rate(nodes);
   done_.clear(), timetable_->drop_schedules();
+  done_since_ = view.now;
   for (OrgNode& node : nodes) {
     incumbency_.skills[node.holder] = node.skills;
     const auto known = held.find(node.position);
@@ -384,12 +392,13 @@ std::optional<RootOffice::Change> RootOffice::better_roles(AgentId root, const s
     return role_times(tasks, design, rules_.roles.size());
   };
   const RoleTimes as_is = times_of(nodes);
-  if (as_is.busiest / 2 < as_is.even) return std::nullopt;  // without the cost of a design
+  if (!limits_throughput_ && as_is.busiest / 2 < as_is.even) return std::nullopt;  // without the cost of a design
   const JobPlan plan = choose_plan(root, {});
   const Duration anew = times_of(plan.nodes).busiest;
   const Change change{as_is.busiest - anew, price_of(plan.nodes.size())};
   const auto least = Duration(static_cast<std::int64_t>(static_cast<double>(as_is.busiest.count()) * margin.value()));
-  return change.gain >= anew && change.gain > change.price + least ? std::optional(change) : std::nullopt;
+  return (limits_throughput_ || change.gain >= anew) && change.gain > change.price + least ? std::optional(change)
+                                                                                           : std::nullopt;
 }
 
 void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std::uint32_t ability) {

@@ -26,6 +26,7 @@ namespace conclave {
 inline constexpr std::size_t kJobsMax = 1000;
 
 class OwnerCheck;
+class StreamForecast;
 class Timetable;
 struct HierarchyOpenJobs;
 
@@ -126,6 +127,7 @@ class RootOffice {
   std::uint32_t own_kinds() const { return own_kinds_; }
   /// Tasks of each worker since the organisation last changed.
   const std::map<AgentId, std::uint32_t>& done() const { return done_; }
+  Time done_since() const { return done_since_; }
   /// What owners have been told since the last call.
   std::vector<ReportPtr> take_finished() { return std::exchange(finished_, {}); }
 
@@ -194,6 +196,8 @@ class RootOffice {
   Scheduler* const scheduler_;
   std::unique_ptr<Timetable> timetable_;  ///< of the jobs in `ledgers_`
   std::unique_ptr<OwnerCheck> owner_check_;
+  std::unique_ptr<StreamForecast> stream_;
+  bool limits_throughput_ = false;  ///< as in the JobPlan of the last design
   std::uint64_t offers_ = 0;
   HierarchyJobPtr latest_job_;
   StructureKind structure_;      ///< as designed last
@@ -220,6 +224,7 @@ class RootOffice {
       observed_;  ///< likewise: abilities that were less than claimed
   std::vector<AgentId> unfit_;
   std::map<AgentId, std::uint32_t> done_;
+  Time done_since_;
   std::map<TaskName, std::uint32_t> failures_;
   std::map<TaskName, AgentId> holders_;  ///< of results, with direct data
   std::set<TaskName> repeated_;          ///< settled, and executed again because the result is lost

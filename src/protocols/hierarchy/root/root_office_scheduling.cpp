@@ -8,6 +8,7 @@
 #include "core/user_error.hpp"
 #include "protocols/hierarchy/heft.hpp"
 #include "protocols/hierarchy/root/root_office.hpp"
+#include "protocols/hierarchy/root/stream_forecast.hpp"
 #include "protocols/hierarchy/root/timetable.hpp"
 
 namespace conclave {
@@ -44,6 +45,13 @@ std::uint32_t lowest_priority(const HierarchyJob& job) {
   std::uint32_t lowest = UINT32_MAX;
   for (const JobTask& task : job.tasks) lowest = std::min(lowest, details_of(task).priority);
   return lowest;
+}
+
+/// The same work in another time.
+void set_makespan(PerformancePredicted& predicted, Duration makespan) {
+  for (auto* load : {&predicted.load_mean, &predicted.load_max})
+    *load = static_cast<std::uint64_t>(static_cast<double>(*load) * seconds(predicted.makespan) / seconds(makespan));
+  predicted.makespan = makespan;
 }
 
 /// For how long tasks keep each worker busy.
@@ -159,6 +167,7 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
   for (const auto& [id, other] : jobs_)
     if (!ledgers_.contains(id)) first_arrival = std::min(first_arrival, other.arrival);
   timetable_->add(entry->second, has_priorities, offer.arrival, first_arrival);
+  stream_->note_arrival(view.now, entry->second, *timetable_, timetable_->order(has_priorities));
   return plan;
 }
 
@@ -178,8 +187,17 @@ PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger,
     const PerformancePredicted online = expect(epoch, job, nodes, {}, ledger.urgencies(), {.backlog = queue.backlog});
     if (online.makespan <= predicted.makespan) predicted = online, plan.workers.clear();
   }
-  if (!plan.workers.empty()) timetable_->fix(job.job, std::move(plan), std::move(queue.follows));
+  if (!plan.workers.empty()) timetable_->fix(job.job, plan, queue.follows);
   add_queueing(predicted, ledger, nodes, progress, ahead);
+  if (const std::optional<Duration> delay = stream_->delay({ledgers_, *timetable_, progress, nodes, facts_})) {
+    constexpr double kResolution = 0.05;  // of the simulation, which leaves out the managers and their links
+    PerformancePredicted simulated =
+        expect(epoch, job, nodes, plan.workers, ledger.urgencies(), {.follows = queue.follows});
+    if (*delay > Duration()) set_makespan(simulated, simulated.makespan + *delay);
+    add_queueing(simulated, ledger, nodes, progress, ahead);
+    if (seconds(std::chrono::abs(simulated.makespan - predicted.makespan)) > kResolution * seconds(predicted.makespan))
+      predicted = simulated;
+  }
   if (ledgers_.size() > 1) predicted.upper = {};  // the bound is for a job that has the workers to itself
   return predicted;
 }
@@ -234,13 +252,7 @@ void RootOffice::add_queueing(PerformancePredicted& predicted, const TaskLedger&
   const Duration alone = predicted.makespan;
   const Duration queued =
       std::max(alone, ahead.tasks == 0 ? alone : time_behind(own, ahead, nodes, facts_)) + blocking_time(ledger, nodes);
-  if (queued <= alone) return;
-  const auto diluted = [&](std::uint64_t load) {
-    return static_cast<std::uint64_t>(static_cast<double>(load) * seconds(alone) / seconds(queued));
-  };
-  predicted.makespan = queued;
-  predicted.load_mean = diluted(predicted.load_mean);
-  predicted.load_max = diluted(predicted.load_max);
+  if (queued > alone) set_makespan(predicted, queued);
 }
 
 }  // namespace conclave

@@ -51,7 +51,7 @@ void Timetable::add(const TaskLedger& ledger, bool has_priorities, std::uint64_t
   for (auto& [id, other] : jobs_)
     if (other.optional) drop_schedule(other);
   Job& job = jobs_[ledger.job().job];
-  switch (order_.value_or(has_priorities ? JobOrder::rank : JobOrder::arrival)) {
+  switch (order(has_priorities)) {
     case JobOrder::arrival: job.turns = arrival_turns(ledger, arrival, first_arrival); break;
     case JobOrder::fair_share: job.turns = fair_turns(ledger); break;
     case JobOrder::rank: job.turns = {0}; break;

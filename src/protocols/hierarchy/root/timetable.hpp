@@ -29,6 +29,9 @@ class Timetable {
  public:
   /// Without an `order`, jobs go by arrival unless their scheduler gives priorities.
   explicit Timetable(std::optional<JobOrder> order) : order_(order) {}
+  JobOrder order(bool has_priorities) const {
+    return order_.value_or(has_priorities ? JobOrder::rank : JobOrder::arrival);
+  }
 
   /// Gives the tasks of a job their turns, and drops the optional schedules of the other jobs.
   /// `arrival` numbers the offers, and `first_arrival` is the lowest number of a job that had not begun.
@@ -44,6 +47,8 @@ class Timetable {
   std::uint64_t turn(TaskName name) const;
   /// kNobody if the task is assigned online.
   AgentId worker(TaskName name) const;
+  /// True if its static schedule ends when another job begins.
+  bool is_optional(std::uint64_t job) const { return jobs_.at(job).optional; }
   std::uint32_t follows(TaskName name) const;
   void note_settled(TaskName name);
   /// The ready tasks of the ledger that may go to the team now. The others are held back for a later call.

@@ -135,6 +135,9 @@ class Team {
   /// By worker: tasks that have waited for one before, since the organisation last changed. What waits for data does
   /// not count.
   const std::map<AgentId, std::uint32_t>& queued() const { return queued_; }
+  /// True if a task with a large input is open in the worker's branch, although one that was given no earlier has
+  /// ended. Its input may still travel to a member that seems idle.
+  bool has_overtaken_transfer(AgentId worker) const;
   /// Kinds of tasks that those below work at, as bits.
   std::uint32_t skills() const;
   /// All that waits, or the less urgent half of what others with such skills can do and may have; it is gone from here.
@@ -198,6 +201,7 @@ class Team {
     std::set<TaskName> recalled;        ///< that it has been told to drop, and may still list
     Time other_work_seen{};             ///< when it last had a task that is not given, overdue or recalled
     double speed_ratio = 1;             ///< of its fastest worker to its slowest
+    Time newest_settled{};              ///< the latest `at` of the tasks that it has reported
 
     bool accepts(TaskName name) const {
       return joined && !missed.contains(name) && overdue.size() < std::max(1u, workers);
@@ -279,6 +283,7 @@ class Team {
   AgentId maker_of(TaskName name) const;
   static Duration work_around(const Report& report, const Given& given);
   Duration data_around(const Report& report, const Given& given) const;
+  std::size_t overdue_copies(const HierarchyDelegate& order) const;
   Time sizes_known_until(const View& view) const;
   static void count_given(Report& report, const HierarchyDelegate& order, bool more);
 

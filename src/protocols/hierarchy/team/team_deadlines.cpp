@@ -5,6 +5,9 @@
 //   offence   It has still not delivered after several times the work that it can really have had. An estimate without
 //             a bound says nothing about that, so it counts only after somebody's result has shown the task's size.
 //
+// If a task of unknown size is overdue, it is probably long. So it gets no more speculative copies, and each overdue
+// copy multiplies the time allowed for the next.
+//
 // Neither step assumes an order in which a subordinate executes its tasks.
 //
 // Model calls can wait for a provider for any time, and no other result shows for how long. So a task with calls can be
@@ -20,6 +23,8 @@ namespace {
 
 /// Work may take this multiple of its expected time, because machines are shared and estimates are inexact.
 constexpr double kTimesExpected = 3;
+
+constexpr double kBackoffPerCopy = 4;
 
 Duration stretched(Duration time, double factor) {
   return Duration(static_cast<std::int64_t>(std::min(static_cast<double>(time.count()) * factor, 1e18)));
@@ -63,6 +68,12 @@ Duration Team::data_around(const Report& report, const Given& given) const {
   return stretched(transfer_time(to_move_ - given.moved_before, slowest), report.members == 1 ? 1 : 3);
 }
 
+/// 0 unless the task may be of any size.
+std::size_t Team::overdue_copies(const HierarchyDelegate& order) const {
+  if (!unsized_.contains(order.name) || has_bounded_work(order.task)) return 0;
+  return std::ranges::count_if(reports_, [&](const auto& each) { return each.second.overdue.contains(order.name); });
+}
+
 std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Duration most) {
   std::vector<TaskName> names;
   const auto known = reports_.find(agent);
@@ -71,7 +82,10 @@ std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Durati
   const double factor = kTimesExpected * overrun_.mean();
   for (auto given = report.given.begin(); given != report.given.end();) {
     const Given late = given->second;
-    const Duration allowed = std::max(most, stretched(work_around(report, late), factor)) + data_around(report, late);
+    Duration allowed = std::max(most, stretched(work_around(report, late), factor));
+    for (std::size_t copies = overdue_copies(*late.order); copies > 0; copies--)
+      allowed = stretched(allowed, kBackoffPerCopy);
+    allowed += data_around(report, late);
     if (late.waits || late.transfer > 0 || view.now - late.at + late.resent_for <= allowed) {
       ++given;
       continue;

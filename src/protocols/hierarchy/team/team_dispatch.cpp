@@ -144,8 +144,7 @@ bool Team::has_room_for(const Workforce::Choice& choice, const HierarchyDelegate
 Workforce::Choice Team::or_now(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best) {
   if (follows_plan(order)) return best;
   const Workforce::Choice other = soonest(view, order, kNobody, true);
-  const bool hardly_later = other.worker != kNobody && (other.done - view.now) / 11 <= (best.done - view.now) / 10;
-  return hardly_later ? other : best;
+  return Workforce::hardly_later(other, best, view.now) ? other : best;
 }
 
 /// Nobody if no worker can be given the task now.
@@ -243,6 +242,7 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
     for (const auto& [name, given] : report.given) {
       if (given.over || given.finished || doubled_.contains(name) || given.order->kind == OrderKind::by_manager)
         continue;
+      if (overdue_copies(*given.order) > 0) continue;
       if (given.due >= view.now && follows_plan(*given.order)) continue;  // it is as it should be
       late.emplace_back(given.due < view.now ? view.now - given.due : given.due - view.now, name, agent);
     }

@@ -60,6 +60,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
       !details_of(given->second.order->task).restricted())
     queued_[result.worker]++;
   finished_[result.worker] = view.now;
+  report.newest_settled = std::max(report.newest_settled, given->second.at);
   take(view, report, given);
   if (over) return false;
   const bool another = doubled_.erase(result.name) > 0;
@@ -67,6 +68,15 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   held_.erase(result.name);
   if (another) call_off_copies(view, result.name, result.epoch, out);
   return true;
+}
+
+bool Team::has_overtaken_transfer(AgentId worker) const {
+  if (!workforce_.has(worker)) return false;
+  const Report& report = reports_.at(agent(workforce_.kind(worker).branch));
+  const auto overtaken = [&](const auto& each) {
+    return each.second.at <= report.newest_settled && missing_bytes(*each.second.order, kNobody, true) > kBulkBytes;
+  };
+  return std::ranges::any_of(report.given, overtaken) || std::ranges::any_of(report.overdue, overtaken);
 }
 
 /// Whoever else has the task need not do it.

@@ -102,6 +102,10 @@ class Workforce {
   static void keep_better(Choice& best, const Choice& other) {
     if (std::tie(other.done, other.free, other.worker) < std::tie(best.done, best.free, best.worker)) best = other;
   }
+  /// True if `other` has a worker, and needs at most 10% more time from now than `best`.
+  static bool hardly_later(const Choice& other, const Choice& best, Time now) {
+    return other.worker != kNobody && (other.done - now) / 11 <= (best.done - now) / 10;
+  }
 
  private:
   template <class Arrival>

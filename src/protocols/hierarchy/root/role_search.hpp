@@ -1,0 +1,24 @@
+// Improves a split of workers among roles by the time at which the job would end. Tasks cannot be divided, so a slow
+// holder adds nothing to a role whose tasks take it longer than the whole job.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "protocols/hierarchy/root/role_balance.hpp"
+
+namespace conclave {
+
+struct FasterSplit {
+  std::vector<std::uint32_t> held;  ///< as from balance_roles()
+  bool limits_throughput = false;   ///< its busiest role has more work per power than that of the first split
+};
+
+/// A local search from `held`, which rates each split by a list schedule of the tasks. Nothing if no split is clearly
+/// faster, if a candidate holds several roles, or if a task has cores, memory, a table of times or model calls.
+std::optional<FasterSplit> find_faster_split(const std::vector<JobTask>& tasks, const std::vector<RoleLoad>& roles,
+                                             const std::vector<RoleCandidate>& candidates,
+                                             const std::vector<std::uint32_t>& held, bool keep_throughput);
+
+}  // namespace conclave

@@ -1,0 +1,265 @@
+#include "protocols/hierarchy/root/stream_forecast.hpp"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "core/percentile.hpp"
+#include "protocols/hierarchy/team/workforce.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr std::size_t kArrivalsRemembered = 64;
+/// Fewer jobs show no rate.
+constexpr std::size_t kArrivalsLeast = 3;
+/// A stream that has been silent for this many of its mean intervals has ended.
+constexpr std::int64_t kSilentIntervals = 4;
+/// Tasks and choices of workers in one simulation.
+constexpr std::size_t kDispatchStepsMax = 50'000;
+/// With more open jobs for each core, the work that is queued ahead explains nearly all of the delay.
+constexpr std::size_t kOpenJobsPerCoreMax = 8;
+
+/// By the time from now.
+using ExpectedJobs = std::multimap<Time, const JobArrival*>;
+
+/// Each frequent owner is a stream, and all other owners together are one more.
+ExpectedJobs expected_jobs(const std::deque<JobArrival>& recent) {
+  std::map<AgentId, std::size_t> counts;
+  for (const JobArrival& each : recent) counts[each.owner]++;
+  std::map<AgentId, std::vector<const JobArrival*>> streams;
+  for (const JobArrival& each : recent) streams[counts[each.owner] > 1 ? each.owner : kNobody].push_back(&each);
+  ExpectedJobs expected;
+  for (const auto& [owner, jobs] : streams) {
+    if (jobs.size() < kArrivalsLeast) continue;
+    std::vector<Duration> intervals;
+    for (std::size_t i = 1; i < jobs.size(); i++) intervals.push_back(jobs[i]->at - jobs[i - 1]->at);
+    const Duration mean = (jobs.back()->at - jobs.front()->at) / std::ssize(intervals);
+    const Duration median = percentile(intervals, 50), silence = recent.back().at - jobs.back()->at;
+    if (silence / kSilentIntervals >= mean) continue;
+    Time at(silence <= median ? median - silence : median);
+    for (auto job = jobs.rbegin(); job != jobs.rend(); ++job, at += mean) expected.emplace(at, *job);
+  }
+  return expected;
+}
+
+/// Team::dispatch() for one manager of all workers, with exact estimates and without contention on links.
+class DispatchSimulation {
+ public:
+  DispatchSimulation(const StreamState& state, const HierarchyJob& job) : state_(state), job_(job.job) {
+    for (const JobTask& task : job.tasks) priority_ = std::min(priority_, details_of(task).priority);
+    std::vector<std::uint32_t> depth(state.nodes.size());
+    for (std::size_t i = 0; i < depth.size(); i++) {
+      const OrgNode& node = state.nodes[i];
+      if (i > 0) levels_ = std::max(levels_, depth[i] = depth[node.parent] + 1);
+      if (node.skills == 0) continue;
+      workforce_.add(node.holder, {index(node.holder), node.skills, node.speed, node.paces}, Time(), node.cores,
+                     node.memory);
+      room_[node.holder] = std::int64_t{state.facts.limits.window} * node.cores;
+      workers_with_room_++;
+    }
+  }
+
+  void add_open(const TaskLedger& ledger) {
+    const std::vector<JobTask>& all = ledger.job().tasks;
+    std::vector<std::uint32_t> numbers(all.size(), kNoTask);
+    for (std::uint32_t i = 0; i < all.size() && steps_ <= kDispatchStepsMax; i++) {
+      if (!ledger.exists(i) || ledger.settled(i) || details_of(all[i]).priority < priority_) continue;
+      const TaskName name{ledger.job().job, i};
+      numbers[i] = add(all[i], numbers, ledger.owner(), state_.timetable.turn(name), ledger.urgency_of(i));
+      Task& task = tasks_.back();
+      task.own = name.job == job_;
+      own_open_ += task.own;
+      if (!state_.timetable.is_optional(name.job)) task.worker = state_.timetable.worker(name);
+      if (task.missing > 0) continue;
+      if (const auto given = state_.progress.find(name);
+          given != state_.progress.end() && workforce_.has(given->second.worker))
+        given_.emplace(std::pair(given->second.share_left, numbers[i]), given->second);
+      else
+        ready_.insert(rank(numbers[i]));
+    }
+  }
+
+  /// The makespan of the job.
+  std::optional<Duration> run(ExpectedJobs expected) {
+    if (steps_ > kDispatchStepsMax) return std::nullopt;
+    for (const auto& [order, progress] : given_) {
+      Workforce::Choice choice = workforce_.of(progress.worker, work_of(tasks_[order.second]), now_);
+      choice.done += progress.left / choice.slots - choice.takes;
+      give(order.second, choice);
+    }
+    while (own_open_ > 0) {
+      dispatch();
+      if (results_.empty() || steps_ > kDispatchStepsMax) return std::nullopt;
+      now_ = std::min(results_.begin()->first, expected.empty() ? kNever : expected.begin()->first);
+      now_ == results_.begin()->first ? finish(results_.extract(results_.begin()).mapped())
+                                      : add_expected(*expected.extract(expected.begin()).mapped());
+    }
+    return now_ - Time();
+  }
+
+ private:
+  struct Task {
+    const JobTask* source;
+    std::uint64_t turn;
+    Duration urgency;
+    bool own = false;
+    AgentId worker = kNobody;   ///< planned or given
+    std::uint32_t missing = 0;  ///< results
+    std::vector<std::uint32_t> successors{};
+  };
+  using Rank = std::tuple<std::uint32_t, std::uint64_t, Duration, std::uint32_t>;
+
+  Rank rank(std::uint32_t number) const {
+    const Task& task = tasks_[number];
+    return {~details_of(*task.source).priority, task.turn, -task.urgency, number};
+  }
+
+  static Workforce::Work work_of(const Task& task) {
+    return {task.source->flops, task.source->kind, task.source->kind != kNoSkill, &details_of(*task.source)};
+  }
+
+  /// `numbers` has the positions in `tasks_` of the job's earlier tasks, or kNoTask.
+  std::uint32_t add(const JobTask& source, const std::vector<std::uint32_t>& numbers, AgentId owner, std::uint64_t turn,
+                    Duration urgency) {
+    const auto number = static_cast<std::uint32_t>(tasks_.size());
+    tasks_.push_back({&source, turn, urgency});
+    for (const std::uint32_t before : source.after)
+      if (numbers[before] != kNoTask) tasks_[numbers[before]].successors.push_back(number), tasks_.back().missing++;
+    for (const AgentId each : {owner, kNobody}) next_turn_[each] = std::max(next_turn_[each], turn + 1);
+    steps_++;
+    return number;
+  }
+
+  void add_expected(const JobArrival& arrival) {
+    const AgentId behind = arrival.order == JobOrder::fair_share ? arrival.owner : kNobody;
+    const std::uint64_t first_turn = arrival.order == JobOrder::rank ? 0 : std::max(served_, next_turn_[behind]);
+    const std::vector<JobTask>& all = arrival.job->tasks;
+    std::vector<std::uint32_t> numbers(all.size(), kNoTask);
+    for (std::size_t i = 0; i < all.size(); i++) {
+      if (details_of(all[i]).priority < priority_) continue;
+      numbers[i] = add(all[i], numbers, arrival.owner, first_turn + arrival.turns[i], arrival.urgencies[i]);
+      if (tasks_.back().missing == 0) ready_.insert(rank(numbers[i]));
+    }
+  }
+
+  Duration trip(std::uint64_t bytes) const {
+    return (state_.facts.latency + state_.facts.message + transfer_time(bytes, state_.facts.bandwidth)) * levels_;
+  }
+
+  /// Its worker may have no room yet.
+  Workforce::Choice choose(const Task& task) const {
+    const Time there = now_ + trip(0);
+    Workforce::Work work = work_of(task);
+    if (workforce_.can(task.worker, work)) return workforce_.of(task.worker, work, there);
+    const auto soonest = [&](bool with_room) {
+      return workforce_.soonest(work, {}, there, [&](std::uint32_t worker) {
+        return with_room && room_.at(agent(worker)) <= 0 ? kFarFuture : there;
+      });
+    };
+    Workforce::Choice best = soonest(false);
+    if (best.worker == kNobody) {
+      work.by_role = false;
+      best = soonest(false);
+    }
+    if (best.worker == kNobody || room_.at(best.worker) > 0) return best;
+    const Workforce::Choice other = soonest(true);
+    return Workforce::hardly_later(other, best, now_) ? other : best;
+  }
+
+  void dispatch() {
+    std::vector<Workforce::Choice> reserved;
+    for (auto next = ready_.begin(); next != ready_.end() && workers_with_room_ > 0; steps_++) {
+      const std::uint32_t number = std::get<3>(*next);
+      const Workforce::Choice choice = choose(tasks_[number]);
+      if (choice.worker != kNobody && room_.at(choice.worker) > 0) {
+        give(number, choice);
+        next = ready_.erase(next);
+        continue;
+      }
+      ++next;
+      if (choice.worker == kNobody) continue;
+      reserved.push_back(choice);
+      workforce_.book(choice.worker, choice.done, choice.slots);
+    }
+    for (auto each = reserved.rbegin(); each != reserved.rend(); ++each) {
+      workforce_.release(each->worker, each->done, now_, each->slots);
+      workforce_.set_free(each->worker, each->free);
+    }
+  }
+
+  void change_room(const Task& task, std::int64_t sign) {
+    std::int64_t& room = room_.at(task.worker);
+    workers_with_room_ -= room > 0;
+    room += sign * details_of(*task.source).cores;
+    workers_with_room_ += room > 0;
+  }
+
+  void give(std::uint32_t number, const Workforce::Choice& choice) {
+    Task& task = tasks_[number];
+    task.worker = choice.worker;
+    change_room(task, -1);
+    workforce_.book(choice.worker, choice.done, choice.slots);
+    results_.emplace(choice.done + trip(task.source->bytes), number);
+  }
+
+  void finish(std::uint32_t number) {
+    const Task& task = tasks_[number];
+    change_room(task, 1);
+    own_open_ -= task.own;
+    served_ = std::max(served_, task.turn);
+    for (const std::uint32_t later : task.successors)
+      if (--tasks_[later].missing == 0) ready_.insert(rank(later));
+  }
+
+  const StreamState& state_;
+  const std::uint64_t job_;
+  std::uint32_t priority_ = UINT32_MAX;  ///< the job's lowest
+  std::uint32_t levels_ = 0;
+  Workforce workforce_;                   ///< each worker is a branch
+  std::map<AgentId, std::int64_t> room_;  ///< in each worker's window, in cores
+  std::size_t workers_with_room_ = 0;
+  std::vector<Task> tasks_;
+  std::map<std::pair<double, std::uint32_t>, Team::Progress> given_;  ///< at the start; running tasks come first
+  std::set<Rank> ready_;
+  std::multimap<Time, std::uint32_t> results_;  ///< by their arrival at the root
+  std::map<AgentId, std::uint64_t> next_turn_;  ///< by owner; kNobody stands for all
+  std::uint64_t served_ = 0;                    ///< the highest turn of a finished task
+  std::size_t own_open_ = 0;
+  std::size_t steps_ = 0;
+  Time now_{};
+};
+
+}  // namespace
+
+void StreamForecast::note_arrival(Time now, const TaskLedger& ledger, const Timetable& timetable, JobOrder order) {
+  std::vector<std::uint64_t> turns(ledger.offered()->tasks.size());
+  for (std::uint32_t task = 0; task < turns.size(); task++) turns[task] = timetable.turn({ledger.job().job, task});
+  const std::uint64_t lowest = std::ranges::min(turns);
+  for (std::uint64_t& turn : turns) turn -= lowest;
+  recent_.push_back({now, ledger.owner(), ledger.offered(), order, ledger.urgencies(), std::move(turns)});
+  std::size_t tasks = 0;
+  for (const JobArrival& each : recent_) tasks += each.urgencies.size();
+  for (; recent_.size() > (tasks > kDispatchStepsMax ? 1 : kArrivalsRemembered); recent_.pop_front())
+    tasks -= recent_.front().urgencies.size();
+}
+
+std::optional<Duration> StreamForecast::delay(const StreamState& state) const {
+  std::size_t cores = 0;
+  for (const OrgNode& node : state.nodes) cores += node.skills != 0 ? node.cores : 0;
+  if (state.ledgers.size() > kOpenJobsPerCoreMax * cores) return std::nullopt;
+  ExpectedJobs expected = expected_jobs(recent_);
+  if (state.ledgers.size() == 1 && expected.empty()) return std::nullopt;
+  const HierarchyJob& job = *recent_.back().job;
+  DispatchSimulation alone(state, job), shared(state, job);
+  alone.add_open(state.ledgers.at(job.job));
+  const std::optional<Duration> least = alone.run({});
+  if (!least || (state.ledgers.size() == 1 && Time(*least) <= expected.begin()->first)) return std::nullopt;
+  for (const auto& [id, ledger] : state.ledgers) shared.add_open(ledger);
+  const std::optional<Duration> makespan = shared.run(std::move(expected));
+  return makespan ? std::optional(std::max(Duration(), *makespan - *least)) : std::nullopt;
+}
+
+}  // namespace conclave

@@ -1,0 +1,52 @@
+// The delay that a job suffers from the others in a stream.
+//
+// The work that is queued ahead is only a part of it. While a job waits for predecessors, tasks of later jobs fill the
+// workers' windows, and each of its stages then queues behind them. So the root simulates its own dispatching, with the
+// open jobs and with those that it expects to arrive meanwhile. It expects the recent jobs again, at their recent rate.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "protocols/hierarchy/root/ledger.hpp"
+#include "protocols/hierarchy/root/prediction.hpp"
+#include "protocols/hierarchy/root/timetable.hpp"
+#include "protocols/hierarchy/team/team.hpp"
+
+namespace conclave {
+
+/// The root's state when a job begins.
+struct StreamState {
+  const std::map<std::uint64_t, TaskLedger>& ledgers;
+  const Timetable& timetable;
+  const std::map<TaskName, Team::Progress>& progress;
+  const std::vector<OrgNode>& nodes;  ///< with their speeds
+  const PredictionFacts& facts;
+};
+
+struct JobArrival {
+  Time at;
+  AgentId owner;
+  HierarchyJobPtr job;
+  JobOrder order;
+  std::vector<Duration> urgencies;
+  std::vector<std::uint64_t> turns;  ///< by written task, counted from the lowest
+};
+
+class StreamForecast {
+ public:
+  /// Requires that the job is in the timetable.
+  void note_arrival(Time now, const TaskLedger& ledger, const Timetable& timetable, JobOrder order);
+
+  /// By how much the job that has just arrived will take longer than alone. Tasks of lower priorities are left out.
+  /// Nothing if no other job can delay it, or if the simulation would be too long.
+  std::optional<Duration> delay(const StreamState& state) const;
+
+ private:
+  std::deque<JobArrival> recent_;  ///< oldest first
+};
+
+}  // namespace conclave
