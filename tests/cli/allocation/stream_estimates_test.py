@@ -13,7 +13,7 @@ from support import CHECK_FAILED
 class Predictions(StreamTest):
     def test_the_median_job_takes_as_long_as_predicted(self):
         job = {"tasks": 12, "layers": 4, "work": "3Gf", "spread": "80%"}
-        for speeds, load, options in (([2, 2, 2, 4, 4, 8, 8], 0.8, {}), ([1, 1, 1, 8, 8], 0.5, {}),
+        for speeds, load, options in (([2, 2, 2, 4, 4, 8, 8], 0.8, {}), ([1, 1, 1, 8, 8], 0.5, {"scheduler": "heft"}),
                                       ([1, 2, 3, 4] * 3, 0.6, {"span": 3})):
             with self.subTest(speeds):
                 stream = owner(job, requests=150, arrivals="poisson", every=f"{round(36e3 / sum(speeds) / load)}ms")

@@ -167,7 +167,7 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
   for (const auto& [id, other] : jobs_)
     if (!ledgers_.contains(id)) first_arrival = std::min(first_arrival, other.arrival);
   timetable_->add(entry->second, has_priorities, offer.arrival, first_arrival);
-  stream_->note_arrival(view.now, entry->second, *timetable_, timetable_->order(has_priorities));
+  stream_->note_arrival(view.now, entry->second, *timetable_, timetable_->order(has_priorities), plan);
   return plan;
 }
 

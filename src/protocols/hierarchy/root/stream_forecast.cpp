@@ -45,6 +45,19 @@ ExpectedJobs expected_jobs(const std::deque<JobArrival>& recent) {
   return expected;
 }
 
+/// True for independent tasks that no job like the recent ones would overtake.
+bool waits_only_once(const JobArrival& latest, const std::deque<JobArrival>& recent) {
+  const auto priority = [](const JobTask& task) { return details_of(task).priority; };
+  const std::vector<JobTask>& tasks = latest.job->tasks;
+  const std::uint32_t lowest = priority(*std::ranges::min_element(tasks, {}, priority));
+  const auto overtakes = [&](const JobArrival& other) {
+    return other.order == JobOrder::rank || (other.order == JobOrder::fair_share && other.owner != latest.owner) ||
+           priority(*std::ranges::max_element(other.job->tasks, {}, priority)) > lowest;
+  };
+  return std::ranges::all_of(tasks, [](const JobTask& task) { return task.after.empty(); }) &&
+         std::ranges::none_of(recent, overtakes);
+}
+
 /// Team::dispatch() for one manager of all workers, with exact estimates and without contention on links.
 class DispatchSimulation {
  public:
@@ -73,13 +86,12 @@ class DispatchSimulation {
       task.own = name.job == job_;
       own_open_ += task.own;
       if (!state_.timetable.is_optional(name.job)) task.worker = state_.timetable.worker(name);
-      if (task.missing > 0) continue;
-      if (const auto given = state_.progress.find(name);
-          given != state_.progress.end() && workforce_.has(given->second.worker))
-        given_.emplace(std::pair(given->second.share_left, numbers[i]), given->second);
-      else
-        ready_.insert(rank(numbers[i]));
+      const auto given = state_.progress.find(name);
+      if (task.missing > 0 || given == state_.progress.end() || !workforce_.has(given->second.worker)) continue;
+      given_.emplace(std::pair(given->second.share_left, numbers[i]), given->second);
+      task.released = true;
     }
+    release_job(numbers, [&](std::uint32_t task) { return state_.timetable.follows({ledger.job().job, task}); });
   }
 
   /// The makespan of the job.
@@ -107,7 +119,9 @@ class DispatchSimulation {
     Duration urgency;
     bool own = false;
     AgentId worker = kNobody;   ///< planned or given
-    std::uint32_t missing = 0;  ///< results
+    std::uint32_t missing = 0;  ///< results, and the task that it follows
+    bool released = false;
+    std::uint32_t follower = kNoTask;
     std::vector<std::uint32_t> successors{};
   };
   using Rank = std::tuple<std::uint32_t, std::uint64_t, Duration, std::uint32_t>;
@@ -141,7 +155,27 @@ class DispatchSimulation {
     for (std::size_t i = 0; i < all.size(); i++) {
       if (details_of(all[i]).priority < priority_) continue;
       numbers[i] = add(all[i], numbers, arrival.owner, first_turn + arrival.turns[i], arrival.urgencies[i]);
-      if (tasks_.back().missing == 0) ready_.insert(rank(numbers[i]));
+      if (!arrival.workers.empty()) tasks_.back().worker = arrival.workers[i];
+    }
+    release_job(numbers, [&](std::uint32_t task) { return arrival.follows.empty() ? kNoTask : arrival.follows[task]; });
+  }
+
+  /// `follows` is as in the Timetable.
+  void release_job(const std::vector<std::uint32_t>& numbers, const auto& follows) {
+    for (std::uint32_t i = 0; i < numbers.size(); i++) {
+      const std::uint32_t before = numbers[i] == kNoTask || follows(i) == kNoTask ? kNoTask : numbers[follows(i)];
+      if (before == kNoTask || tasks_[before].released) continue;
+      tasks_[before].follower = numbers[i];
+      tasks_[numbers[i]].missing++;
+    }
+    for (const std::uint32_t number : numbers) release_if_ready(number);
+  }
+
+  void release_if_ready(std::uint32_t number) {
+    while (number != kNoTask && tasks_[number].missing == 0 && !std::exchange(tasks_[number].released, true)) {
+      ready_.insert(rank(number));
+      number = tasks_[number].follower;
+      if (number != kNoTask) tasks_[number].missing--;
     }
   }
 
@@ -211,7 +245,7 @@ class DispatchSimulation {
     own_open_ -= task.own;
     served_ = std::max(served_, task.turn);
     for (const std::uint32_t later : task.successors)
-      if (--tasks_[later].missing == 0) ready_.insert(rank(later));
+      if (--tasks_[later].missing == 0) release_if_ready(later);
   }
 
   const StreamState& state_;
@@ -234,12 +268,17 @@ class DispatchSimulation {
 
 }  // namespace
 
-void StreamForecast::note_arrival(Time now, const TaskLedger& ledger, const Timetable& timetable, JobOrder order) {
+void StreamForecast::note_arrival(Time now, const TaskLedger& ledger, const Timetable& timetable, JobOrder order,
+                                  const JobSchedule& plan) {
   std::vector<std::uint64_t> turns(ledger.offered()->tasks.size());
   for (std::uint32_t task = 0; task < turns.size(); task++) turns[task] = timetable.turn({ledger.job().job, task});
   const std::uint64_t lowest = std::ranges::min(turns);
   for (std::uint64_t& turn : turns) turn -= lowest;
   recent_.push_back({now, ledger.owner(), ledger.offered(), order, ledger.urgencies(), std::move(turns)});
+  if (!plan.only_if_faster) {
+    recent_.back().workers = plan.workers;
+    recent_.back().follows = worker_order(plan, ledger.offered()->tasks);
+  }
   std::size_t tasks = 0;
   for (const JobArrival& each : recent_) tasks += each.urgencies.size();
   for (; recent_.size() > (tasks > kDispatchStepsMax ? 1 : kArrivalsRemembered); recent_.pop_front())
@@ -249,7 +288,8 @@ void StreamForecast::note_arrival(Time now, const TaskLedger& ledger, const Time
 std::optional<Duration> StreamForecast::delay(const StreamState& state) const {
   std::size_t cores = 0;
   for (const OrgNode& node : state.nodes) cores += node.skills != 0 ? node.cores : 0;
-  if (state.ledgers.size() > kOpenJobsPerCoreMax * cores) return std::nullopt;
+  if (state.ledgers.size() > kOpenJobsPerCoreMax * cores || waits_only_once(recent_.back(), recent_))
+    return std::nullopt;
   ExpectedJobs expected = expected_jobs(recent_);
   if (state.ledgers.size() == 1 && expected.empty()) return std::nullopt;
   const HierarchyJob& job = *recent_.back().job;

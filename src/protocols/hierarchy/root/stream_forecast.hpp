@@ -33,16 +33,19 @@ struct JobArrival {
   HierarchyJobPtr job;
   JobOrder order;
   std::vector<Duration> urgencies;
-  std::vector<std::uint64_t> turns;  ///< by written task, counted from the lowest
+  std::vector<std::uint64_t> turns;      ///< by written task, counted from the lowest
+  std::vector<AgentId> workers{};        ///< of a static schedule that outlasts further arrivals
+  std::vector<std::uint32_t> follows{};  ///< likewise
 };
 
 class StreamForecast {
  public:
   /// Requires that the job is in the timetable.
-  void note_arrival(Time now, const TaskLedger& ledger, const Timetable& timetable, JobOrder order);
+  void note_arrival(Time now, const TaskLedger& ledger, const Timetable& timetable, JobOrder order,
+                    const JobSchedule& plan);
 
   /// By how much the job that has just arrived will take longer than alone. Tasks of lower priorities are left out.
-  /// Nothing if no other job can delay it, or if the simulation would be too long.
+  /// Nothing if only the work ahead of it can delay it, or if the simulation would be too long.
   std::optional<Duration> delay(const StreamState& state) const;
 
  private:
