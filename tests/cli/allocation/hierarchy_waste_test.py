@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from support import CHECK_FAILED, CliTest
+from support import CHECK_FAILED, OK, CliTest
 
 ALL_DONE = {"completion": {"failed_most": 0, "within": "300s"}}
 TWO_ROLES = [{"skill": "a"}, {"skill": "b"}]
@@ -79,9 +79,10 @@ class DefaultLimits(WasteTest):
                 self.run_with(scenario(3, slow, job, 110), ["completion"])
         self.run_with(scenario(3, slow, jobs[0], 110), [{"completion": {"within": "60s"}}], code=CHECK_FAILED)
 
-    def test_waiting_behind_other_jobs_does_not_extend_it(self):
+    def test_waiting_behind_other_jobs_extends_only_the_default(self):
         queued = scenario(3, {"heartbeat": "2s"}, {"tasks": 2, "work": "10Gf"}, 110, requests=9, every="1s")
-        self.run_with(queued, ["completion"], code=CHECK_FAILED)
+        self.run_with(queued, ["completion"], code=OK)
+        self.run_with(queued, [{"completion": {"within": "60s"}}], code=CHECK_FAILED)
 
     def test_losses_under_an_ordering_layer_replace_no_member(self):
         document = scenario(7, {"span": 2}, {"tasks": 4, "work": "1Gf"}, 40, [{"link": "loss", "probability": "2%"}],
