@@ -96,6 +96,7 @@ class Completion final : public Checker {
     work_.observe(event);
     if (event.kind == EventKind::requested) return;
     calls_.observe(event);
+    if (event.kind == EventKind::emitted && !within_) follow_tasks(event);
     if (event.kind != EventKind::emitted || !roster_.truthful(event.agent) || violation_) return;
     if (!within_) measure_demand(*event.record);
     dispatch<JobSubmitted, JobStarted, TaskCreated, TaskSettled, JobFinished, JobAccepted>(
@@ -148,7 +149,17 @@ class Completion final : public Checker {
     std::size_t position = 0;  ///< in `submitted_`
     Time ended = kNever;
     Time progressed{};  ///< when one of its tasks was last settled
+    std::map<std::uint32_t, Time> running{};  ///< by task: since when
+    Duration longest_run{};                   ///< of the tasks that run no more
 
+    void stop(std::uint32_t task, Time now) {
+      if (const auto start = running.extract(task)) longest_run = std::max(longest_run, now - start.mapped());
+    }
+    /// True if one task has had a worker for longer than the whole job may take.
+    bool has_stalled(Time now) const {
+      return longest_run > allowed() ||
+             std::ranges::any_of(running, [&](const auto& task) { return now - task.second > allowed(); });
+    }
     Duration allowed() const { return std::max(kWithinLeast, repeated(demand.total(), kDemandFactor)); }
   };
 
@@ -174,6 +185,16 @@ class Completion final : public Checker {
       with_demand(task->job, [&](JobDemand& demand) { demand.on_finished(task->task, task->elapsed); });
     if (const auto* task = record.as<EstimateExceeded>())
       with_demand(task->job, [&](JobDemand& demand) { demand.on_exceeded(task->task, task->excess); });
+  }
+
+  void follow_tasks(const Event& event) {
+    dispatch<TaskStarted, TaskResumed>(*event.record, [&](const auto& task) {
+      if (const auto job = jobs_.find(task.job); job != jobs_.end())
+        job->second.running.try_emplace(task.task, event.time);
+    });
+    dispatch<TaskFinished, TaskPreempted, TaskSettled>(*event.record, [&](const auto& task) {
+      if (const auto job = jobs_.find(task.job); job != jobs_.end()) job->second.stop(task.task, event.time);
+    });
   }
 
   void check_backlog(Time end) {
@@ -207,8 +228,9 @@ class Completion final : public Checker {
 
   /// Later jobs may overtake, and count with their sizes until they end. Those that are submitted long after this job's
   /// last progress excuse nothing, so a stuck job fails although the stream goes on.
-  Duration wait_for_jobs(const Job& job) const {
+  Duration wait_for_jobs(const Job& job, Time now) const {
     const Time since = std::max(job.since.time, heal_at_), turn = std::max(since, turn_of(job));
+    if (job.has_stalled(now)) return turn - since;
     const Time horizon = std::max(turn, job.progressed) + job.allowed();
     Duration overtaking{};
     Time last_end = turn;
@@ -232,7 +254,7 @@ class Completion final : public Checker {
     };
     if (within_) return due(*within_);
     const Duration alone = job.allowed() + wait_for_models(id, job, now);
-    return due(alone) > now ? due(alone) : due(alone + wait_for_jobs(job));
+    return due(alone) > now ? due(alone) : due(std::max(alone, job.allowed() + wait_for_jobs(job, now)));
   }
 
   void on_created(const Event& event, const TaskCreated& task) {

@@ -13,17 +13,16 @@ AuctionTaskWork::AuctionTaskWork(const RunFacts& facts)
       faults_(facts),
       offered_(facts),
       offers_(facts, faults_),
-      account_(
-          {.name = std::string(kAuctionedWork),
-           .definition = "a task offered to an auctioneer, started at the first call for bids and ended when the "
-                         "auctioneer closes it",
-           .declared = declared_period(facts, kAuctionedWork),
-           .limits =
-               "the bidders' `capacity`, which a bid reserves for the whole `bid_window` unless `close_early` is set"},
-          faults_, [this](Time end, const WorkAccount::Visit& visit) {
-            for (const auto& [name, task] : tasks_) visit(task);
-            each_uncalled(end, visit);
-          }) {}
+      account_({.name = std::string(kAuctionedWork),
+                .definition = "a task offered to an auctioneer, started at the first call for bids and ended when the "
+                              "auctioneer closes it",
+                .declared = declared_period(facts, kAuctionedWork),
+                .limits = "the bidders' `capacity`, which bids reserve for the whole `bid_window` if a bidder is "
+                          "silent or `close_early` is off"},
+               faults_, [this](Time end, const WorkAccount::Visit& visit) {
+                 for (const auto& [name, task] : tasks_) visit(task);
+                 each_uncalled(end, visit);
+               }) {}
 
 void AuctionTaskWork::observe(const Event& event) {
   faults_.observe(event);

@@ -306,7 +306,8 @@ class AuctionOutcome final : public StreamedOutcome {
     auction->scores++;
     if (auction->listed) auction->scored.push_back(std::static_pointer_cast<const BidScored>(event.record));
     // The price is the bidder's choice, and its reliability the auctioneer's estimate.
-    if (roster_.truthful(bid.bidder) && bid.unqualified) auction->excluded.emplace(bid.task, bid.bidder);
+    if (roster_.truthful(bid.bidder) && (bid.missed == BidLimit::within || bid.missed == BidLimit::ability))
+      auction->excluded.emplace(bid.task, bid.bidder);
   }
 
   void on_left(const Event& event, const TaskLeft& left) {

@@ -26,6 +26,16 @@ std::string_view contract_cause(ContractEnd end) {
   return {};
 }
 
+/// Such as " (`reserve`, `within`)".
+std::string options_of(std::set<BidLimit> limits) {
+  constexpr std::string_view kOptions[] = {"", "reserve", "within", "due", "quality_least", "criteria", "criteria"};
+  if (limits.contains(BidLimit::criteria)) limits.erase(BidLimit::ability);
+  std::string text;
+  for (const BidLimit limit : limits)
+    text += fmt::format("{}`{}`", text.empty() ? " (" : ", ", kOptions[static_cast<std::size_t>(limit)]);
+  return text.empty() ? text : text + ")";
+}
+
 }  // namespace
 
 void AuctionLedger::observe(const Event& event) {
@@ -79,7 +89,7 @@ std::string AuctionLedger::cause_of_failure(const WorkUnit& task, const Setback&
   switch (setback.cause) {
     case TaskSetback::unknown: return first_reason_.empty() ? "" : "had no result, first because: " + first_reason_;
     case TaskSetback::infeasible:
-      return "had no acceptable bid (`reserve`, `within`, `quality_least`, `criteria`)" + (setback.due ? retries : "");
+      return "had no acceptable bid" + options_of(setback.missed) + (setback.due ? retries : "");
     case TaskSetback::not_worth: return "had no bid that is worth its price (`must_buy`)";
     case TaskSetback::lot_too_large: return "had no bidder left, because each bidder gets one task of a `lot`";
     case TaskSetback::all_failed: return "had a failed contract with every bidder";

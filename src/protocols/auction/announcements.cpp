@@ -70,7 +70,7 @@ void announce(std::uint64_t auction, const Evaluated& bid, Outbox& out) {
   event.risk = bid.risk;
   event.score = bid.score;
   event.tie = bid.tie;
-  event.unqualified = bid.unqualified;
+  event.missed = bid.missed;
   out.emit(std::move(event));
 }
 

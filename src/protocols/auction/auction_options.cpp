@@ -176,7 +176,7 @@ const ParamTable& AuctioneerOptions::params() {
                "fall, up to 1h",
                {.least = Duration(1)})
           .add("close_early", &Self::close_early, "end the bidding once every invited bidder has bid or declined")
-          .only_if("the mechanism does not bid in rounds, as `bertsekas` does", bids_once)
+          .only_if("the mechanism takes one bid per bidder, unlike `bertsekas`", bids_once)
           .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")
           .add("answer_within", &Self::answer_within,
                "timeout for the winner's answer. By default at least twice the round trip, including queueing behind "

@@ -457,6 +457,7 @@ void Auctioneer::close_bidding(const View& view, Session& session, Outbox& out) 
     for (Evaluated& each : evaluate(terms_, *scoring_, session.tasks[at], offers[at], assessments, history_.archive(),
                                     lots_.child(session.number), measures_)) {
       announce(session.number, each, out);
+      if (each.missed != BidLimit::none) session.states[at].setback.missed.insert(each.missed);
       if (each.infeasible.empty()) {
         session.evaluated.push_back(std::move(each));
       } else if (session.infeasible.empty()) {

@@ -322,7 +322,12 @@ std::pair<TaskSetback, std::string> Auctioneer::why_failed(Time now, const Sessi
   if (attempts > 0) return {{all_failed}, fmt::format("no bidder is left after {} awards", attempts)};
   if (!session.evaluated.empty() && terms_.must_buy) return {{lot_too_large}, "no bidder is left for it"};
   if (!session.evaluated.empty()) return {{not_worth}, "no bid is worth what it costs"};
-  if (!session.infeasible.empty()) return {{infeasible}, "no bid can be considered: " + session.infeasible};
+  if (!session.infeasible.empty()) {
+    std::set<BidLimit> missed = session.states[at].setback.missed;
+    const bool shortened = session.states[at].due && session.tasks[at].within < time_limit(session.tasks[at]);
+    if (shortened && missed.erase(BidLimit::within) > 0) missed.insert(BidLimit::due);
+    return {{.cause = infeasible, .missed = missed}, "no bid can be considered: " + session.infeasible};
+  }
   TaskSetback setback{.cause = no_bids, .asked = asked() - session.excluded.size(), .busy = session.busy_bidders()};
   setback.silent = setback.asked - std::min(setback.asked, session.declined.size());
   for (const auto& [bidder, reason] : session.declined) setback.too_expensive += reason == kTooExpensiveReason;

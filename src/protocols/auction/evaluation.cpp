@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <tuple>
 
 #include "core/units.hpp"
 #include "words/auction/amounts.hpp"
@@ -45,26 +46,25 @@ std::string outside(const Criterion& criterion, Millionths value) {
 }
 
 /// Why the offer cannot be considered, whatever its score would be.
-std::string why_infeasible(const AuctionTerms& terms, const AuctionTask& task, const TaskOffer& offer,
-                           const Assessment& assessment, bool& unqualified) {
-  if (offer.price < 0) return "asks for a negative price";
-  if (offer.price > task.reserve) return over_reserve(terms, task, offer);
-  unqualified = offer.duration <= Duration::zero() || offer.duration > task.within;
-  if (unqualified)
-    return fmt::format("takes {}, more than the {} allowed", rounded(offer.duration), rounded(task.within));
+std::pair<BidLimit, std::string> why_infeasible(const AuctionTerms& terms, const AuctionTask& task,
+                                                const TaskOffer& offer, const Assessment& assessment) {
+  if (offer.price < 0) return {BidLimit::criteria, "asks for a negative price"};
+  if (offer.price > task.reserve) return {BidLimit::reserve, over_reserve(terms, task, offer)};
+  if (offer.duration <= Duration::zero() || offer.duration > task.within)
+    return {BidLimit::within,
+            fmt::format("takes {}, more than the {} allowed", rounded(offer.duration), rounded(task.within))};
   if (task.quality_least > 0 && offer.quality.value_or(0) < task.quality_least)
-    return fmt::format("promises a quality of {}, where {} is due", amount(offer.quality.value_or(0)),
-                       amount(task.quality_least));
+    return {BidLimit::quality_least, fmt::format("promises a quality of {}, where {} is due",
+                                                 amount(offer.quality.value_or(0)), amount(task.quality_least))};
   for (const Criterion& criterion : terms.criteria) {
     const std::optional<Millionths> said = claimed(criterion.of, offer);
     if (of_bidder(criterion.of) && !said && criterion.missing == Missing::refused)
-      return fmt::format("does not say its {}", name(criterion.of));
-    if (said && !within(criterion, *said)) {
-      unqualified = criterion.of == Measure::quality || criterion.of == Measure::performance;
-      return outside(criterion, *said);
-    }
+      return {BidLimit::criteria, fmt::format("does not say its {}", name(criterion.of))};
+    const bool ability = criterion.of == Measure::quality || criterion.of == Measure::performance;
+    if (said && !within(criterion, *said))
+      return {ability ? BidLimit::ability : BidLimit::criteria, outside(criterion, *said)};
     if (criterion.of == Measure::reliability && !within(criterion, assessment.reliability))
-      return outside(criterion, assessment.reliability);
+      return {BidLimit::criteria, outside(criterion, assessment.reliability)};
   }
   return {};
 }
@@ -105,6 +105,7 @@ void measure_custom(const AuctionTerms& terms, const AuctionTask& task, const As
       continue;
     }
     bid.infeasible = value ? outside(criterion, *value) : fmt::format("has no {}", name(criterion));
+    bid.missed = BidLimit::criteria;
     return bid.measured.clear();
   }
 }
@@ -151,7 +152,7 @@ std::vector<Evaluated> evaluate(const AuctionTerms& terms, const ScoringRule& ru
     bid.offer = offer;
     bid.tie = lots.at(index(bidder));
     bid.risk = assessment.risk;
-    bid.infeasible = why_infeasible(terms, task, offer, assessment, bid.unqualified);
+    std::tie(bid.missed, bid.infeasible) = why_infeasible(terms, task, offer, assessment);
     if (!bid.infeasible.empty()) continue;
     bid.measured.reserve(terms.criteria.size());
     for (const Criterion& criterion : terms.criteria)

@@ -9,6 +9,7 @@
 
 #include "protocols/auction/history.hpp"
 #include "words/auction/bid_measure.hpp"
+#include "words/auction/events.hpp"
 #include "words/auction/messages.hpp"
 #include "words/auction/rules.hpp"
 
@@ -24,7 +25,7 @@ struct Evaluated {
   Millionths risk = 0;
   Millionths score = 0;
   std::uint64_t tie = 0;
-  bool unqualified = false;  ///< as in BidScored
+  BidLimit missed{};
 };
 
 /// The component of each custom criterion, by its position in the terms.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -114,6 +115,9 @@ struct CapabilityAssessed : RecordOf<CapabilityAssessed> {
   }
 };
 
+/// The limit that an infeasible bid misses. `ability` is a bound of the criterion quality or performance.
+enum class BidLimit : std::uint8_t { none, reserve, within, due, quality_least, ability, criteria };
+
 /// A bid for a task as it was judged when bidding was over. Bids that cannot be considered have a reason and no score.
 struct BidScored : RecordOf<BidScored> {
   static constexpr std::string_view kName = "bid_scored";
@@ -127,7 +131,7 @@ struct BidScored : RecordOf<BidScored> {
   Millionths risk = 0;
   Millionths score = 0;  ///< all parts, less what the risk costs
   std::uint64_t tie = 0;
-  bool unqualified = false;  ///< infeasible by its time, quality or performance; not encoded
+  BidLimit missed{};  ///< not encoded
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);
@@ -277,6 +281,7 @@ struct TaskSetback {
   std::size_t asked = 0, busy = 0, silent = 0, too_expensive = 0;  ///< bidders, with `no_bids`
   bool recalled = false;                                           ///< the task has failed after several auctions
   bool due = false;                                                ///< its time has run out
+  std::set<BidLimit> missed{};                                     ///< by the bids, with `infeasible`
 };
 
 /// The end of a task: done, or reported failed.

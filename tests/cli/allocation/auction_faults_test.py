@@ -104,6 +104,11 @@ class OneWayPartitions(AuctionTest):
 
 
 class Causes(AuctionTest):
+    def test_only_the_limit_that_the_bids_miss_is_named(self):
+        for option, value in (("within", "1s"), ("due", "1s"), ("quality_least", 1)):
+            text = auction(task=f"operations: 5Gf, {option}: {value}", checks="auction_progress")
+            self.assert_cause(self.simulate(text), f"had no acceptable bid (`{option}`)")
+
     def test_the_reserve_is_blamed_only_for_the_bidders_that_it_excludes(self):
         for others, cause in (("500", "cost every bidder more"), ('"-"', "cost 1 of 4 bidders more")):
             costs = f"costs: [[dig], [500], [{others}], [{others}], [{others}]]"

@@ -45,13 +45,21 @@ class Queues(StreamTest):
         report = self.run_json(self.write("stuck.yaml", json.dumps(document)), "--no-trace", "--cause-runs=0", code=CHECK_FAILED)
         self.assertIn("job 1 of owner[0]", report["checks"][0]["detail"])
 
+    def test_later_jobs_do_not_excuse_a_task_that_has_its_worker(self):
+        owners = [owner({"graph": [{"work": "1Gf", "actual_work": "900Gf"}]}),
+                  owner({"tasks": 1, "work": "4Gf"}, "stream", requests=15, every="5s", start="3s")]
+        document = scenario(5, {"heartbeat": "1s"}, *owners, stop_at="70s", checks=["completion"])
+        self.run_json(self.write("stuck.yaml", json.dumps(document)), "--no-trace", code=CHECK_FAILED)
+
 
 class HonestMembers(StreamTest):
     def test_copies_of_a_long_task_get_rarer(self):
-        """The second copy starts after about 14 s, and the third would after 62 s."""
+        """They start after about 2, 8 and 20 s."""
         job = {"graph": [{"work": "1Gf", "actual_work": "40Gf"}, *[{"work": "1Gf"}] * 3]}
         waste = self.outcome(scenario(9, {"enforce_deadlines": True}, owner(job)))["waste"]
-        self.assertEqual((2, 0), (waste["repeated_executions"], waste["accusations"]))
+        self.assertEqual((3, 0), (waste["repeated_executions"], waste["accusations"]))
+        teams = scenario(13, {"enforce_deadlines": True, "span": 3}, owner(job), edition=2)
+        self.assertEqual(5, self.outcome(teams)["waste"]["repeated_executions"])
 
     def test_workers_whose_results_are_outstanding_are_not_idle(self):
         """Half of each team computes long tasks, while short ones queue at the other half."""

@@ -50,7 +50,7 @@ void HierarchyMember::look_for_favours(const View& view, TaskName last, Outbox& 
   confirmed_idle_.clear();
   queried_after_ = last;
   for (const FavourSuspicion& each : favour_suspicions(place_.nodes(), office_.done(), team_.queued()))
-    if (!team_.has_overtaken_transfer(each.worker))
+    if (!team_.has_overtaken_transfer(view.now, each.worker))
       out.multicast(each.idle,
                     share(HierarchyIdleQuery{
                         .epoch = known_, .manager = each.manager, .period = view.now - office_.done_since()}));

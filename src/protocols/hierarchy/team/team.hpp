@@ -136,8 +136,8 @@ class Team {
   /// not count.
   const std::map<AgentId, std::uint32_t>& queued() const { return queued_; }
   /// True if a task with a large input is open in the worker's branch, although one that was given no earlier has
-  /// ended. Its input may still travel to a member that seems idle.
-  bool has_overtaken_transfer(AgentId worker) const;
+  /// ended, and if its input may still travel to a member that seems idle.
+  bool has_overtaken_transfer(Time now, AgentId worker) const;
   /// Kinds of tasks that those below work at, as bits.
   std::uint32_t skills() const;
   /// All that waits, or the less urgent half of what others with such skills can do and may have; it is gone from here.

@@ -6,7 +6,7 @@
 //             a bound says nothing about that, so it counts only after somebody's result has shown the task's size.
 //
 // If a task of unknown size is overdue, it is probably long. So it gets no more speculative copies, and each overdue
-// copy multiplies the time allowed for the next.
+// copy doubles the time allowed for the next.
 //
 // Neither step assumes an order in which a subordinate executes its tasks.
 //
@@ -24,7 +24,9 @@ namespace {
 /// Work may take this multiple of its expected time, because machines are shared and estimates are inexact.
 constexpr double kTimesExpected = 3;
 
-constexpr double kBackoffPerCopy = 4;
+constexpr double kBackoffPerCopy = 2;
+/// A team makes copies of its own, so it counts as several.
+constexpr std::uint32_t kCopiesPerTeam = 4;
 
 Duration stretched(Duration time, double factor) {
   return Duration(static_cast<std::int64_t>(std::min(static_cast<double>(time.count()) * factor, 1e18)));
@@ -68,10 +70,28 @@ Duration Team::data_around(const Report& report, const Given& given) const {
   return stretched(transfer_time(to_move_ - given.moved_before, slowest), report.members == 1 ? 1 : 3);
 }
 
+bool Team::has_overtaken_transfer(Time now, AgentId worker) const {
+  if (!workforce_.has(worker)) return false;
+  const Report& report = reports_.at(agent(workforce_.kind(worker).branch));
+  std::uint64_t bytes = 0;
+  Time latest{};
+  for (const auto& [name, given] : report.given) {
+    const std::uint64_t input = missing_bytes(*given.order, kNobody, true);
+    if (input <= kBulkBytes || given.at > report.newest_settled) continue;
+    bytes += input;
+    latest = std::max(latest, given.at);
+  }
+  const Bandwidth slowest{std::min(rules_.bandwidth.bits_per_second, slowest_link_)};
+  return now - latest < stretched(transfer_time(bytes, slowest), kTimesExpected);
+}
+
 /// 0 unless the task may be of any size.
 std::size_t Team::overdue_copies(const HierarchyDelegate& order) const {
   if (!unsized_.contains(order.name) || has_bounded_work(order.task)) return 0;
-  return std::ranges::count_if(reports_, [&](const auto& each) { return each.second.overdue.contains(order.name); });
+  std::size_t copies = 0;
+  for (const auto& [agent, report] : reports_)
+    if (report.overdue.contains(order.name)) copies += report.members > 1 ? kCopiesPerTeam : 1;
+  return copies;
 }
 
 std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Duration most) {

@@ -70,15 +70,6 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   return true;
 }
 
-bool Team::has_overtaken_transfer(AgentId worker) const {
-  if (!workforce_.has(worker)) return false;
-  const Report& report = reports_.at(agent(workforce_.kind(worker).branch));
-  const auto overtaken = [&](const auto& each) {
-    return each.second.at <= report.newest_settled && missing_bytes(*each.second.order, kNobody, true) > kBulkBytes;
-  };
-  return std::ranges::any_of(report.given, overtaken) || std::ranges::any_of(report.overdue, overtaken);
-}
-
 /// Whoever else has the task need not do it.
 void Team::call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox& out) {
   for (auto& [other, theirs] : reports_) {
