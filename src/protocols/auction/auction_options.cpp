@@ -171,9 +171,8 @@ const ParamTable& AuctioneerOptions::params() {
           .add("tasks", &Self::tasks, "task descriptions, used in turn for each request and each place in its lot")
           .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
           .add("bid_window", &Self::bid_window,
-               "time from the call for bids to the deadline. By default twice the time that the call and all bids "
-               "take plus the bidders' `thinking`, and at least 100ms; for bertsekas as many rounds as prices can "
-               "fall, up to 1h",
+               "time from the call for bids to the deadline. By default twice the time of the call and all bids plus "
+               "the bidders' `thinking`, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h",
                {.least = Duration(1)})
           .add("close_early", &Self::close_early, "end the bidding once every invited bidder has bid or declined")
           .only_if("the mechanism takes one bid per bidder, unlike `bertsekas`", bids_once)
