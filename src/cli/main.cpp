@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
+#include <new>
 
 #include "cli/commands.hpp"
 #include "core/assert.hpp"
@@ -128,6 +129,9 @@ int main(int argc, char** argv) {
     if (std::fflush(stdout) == 0) conclave::leave(exit_code);
     fmt::print(stderr, "conclave: error: cannot write to the standard output\n");
     return conclave::kExitUsage;
+  } catch (const std::bad_alloc&) {
+    std::fputs("conclave: error: out of memory\n      = use fewer agents or requests, or raise the memory limit\n",
+               stderr);
   } catch (const std::exception& error) {
     fmt::print(stderr, "conclave: internal error: {}\n", error.what());
   } catch (...) {

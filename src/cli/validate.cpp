@@ -2,14 +2,22 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <memory>
+#include <new>
+#include <set>
 
 #include "cli/commands.hpp"
 #include "cli/style.hpp"
 #include "cli/sweep/sweep.hpp"
 #include "core/user_error.hpp"
+#include "engine/run.hpp"
+#include "process/jobs.hpp"
 #include "run/given_scenario.hpp"
+#include "scenario/data_files.hpp"
 #include "scenario/file_kind.hpp"
+#include "scenario/input_files.hpp"
+#include "scenario/scenario_text.hpp"
 
 namespace conclave {
 
@@ -26,6 +34,53 @@ void print_columns_read(const std::string& scenario, const std::vector<ColumnRea
   }
 }
 
+/// A file can have several readers, and a column is unused only if none of them reads it.
+void print_unused_and_rows(const std::string& file, const Scenario& scenario,
+                           const std::vector<FileReading>& readings) {
+  std::set<std::string> printed;
+  for (const FileReading& reading : readings) {
+    std::vector<std::string> unused = reading.report.unused;
+    for (const ColumnReading& read : scenario.columns_read)
+      if (read.file == reading.file) std::erase(unused, read.column);
+    std::string rows = fmt::format("{} taken", reading.report.taken);
+    for (const auto& [reason, count] : reading.report.skipped)
+      if (count > 0) rows += fmt::format(", {} skipped ({})", count, reason);
+    for (const auto& [topic, found] :
+         {std::pair("unused", listed_names(unused, unused.size())), std::pair("rows", rows)}) {
+      const std::string line = fmt::format("{}: {}: {}: {}\n", file, topic, reading.file, found);
+      if (!found.empty() && printed.insert(line).second) fmt::print(stderr, "{}", line);
+    }
+  }
+}
+
+Loaded load_with_readings(const std::string& file, const Overrides& overrides, std::vector<FileReading>& readings) {
+  if (file == "-") return ScenarioText(GivenScenario(file).input(), "stdin").load(overrides, readings);
+  try {
+    return ScenarioText(*read_input(file, InputKind::yaml).text, file).load(overrides, readings);
+  } catch (const InputError&) {
+    return load_scenario(file, overrides);  // which words the error
+  }
+}
+
+/// Builds the platform and the agents as `run` does, in a child because a process has one engine. Empty if that works.
+std::string setup_error(const Scenario& scenario) {
+  const auto set_up = [&]() -> std::string {
+    try {
+      const Run run(scenario);
+      return {};
+    } catch (const PlatformError& error) {
+      return fmt::format("platform: {}", error.what());
+    } catch (const UserError& error) {
+      return error.what();
+    } catch (const std::bad_alloc&) {
+      return "there is not enough memory for the platform and the agents";
+    }
+  };
+  const std::optional<JobResult> result = run_job(set_up, {});
+  if (!result) return "interrupted";
+  return result->crash.empty() ? result->output : "the run cannot be set up: " + result->crash;
+}
+
 /// Prints the errors of a scenario or a sweep.
 bool is_valid(const std::string& file, const std::vector<std::string>& set) {
   try {
@@ -34,14 +89,18 @@ bool is_valid(const std::string& file, const std::vector<std::string>& set) {
       return open_campaign(file).has_value();
     }
     require_scenario(file);
-    const Loaded loaded = GivenScenario(file).load({.set = set});
+    std::vector<FileReading> readings;
+    const Loaded loaded = load_with_readings(file, {.set = set}, readings);
     fmt::print(stderr, "{}", loaded.errors);
     if (!loaded.scenario) return false;
     for (const Advisory& warning : loaded.scenario->warnings)
       fmt::print(stderr, "{}: warning: {}\n", file, warning.text);
     for (const Advisory& note : loaded.scenario->notes) fmt::print(stderr, "{}: note: {}\n", file, note.text);
     print_columns_read(file, loaded.scenario->columns_read);
-    return true;
+    print_unused_and_rows(file, *loaded.scenario, readings);
+    const std::string error = setup_error(*loaded.scenario);
+    if (!error.empty()) fmt::print(stderr, "{}: error: {}\n", file, error);
+    return error.empty();
   } catch (const UserError& error) {
     fmt::print(stderr, "conclave: error: {}\n", error.what());
     return false;

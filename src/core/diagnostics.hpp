@@ -53,6 +53,11 @@ class Diagnostics {
   std::vector<std::string> warnings_;
 };
 
+/// The message for a key that its section does not have.
+inline std::string unknown_key(const std::string& key) {
+  return "unknown key `" + key + "`";
+}
+
 /// The name nearest to `wanted` in edit distance, if it is near enough to be meant; empty otherwise.
 std::string nearest(std::string_view wanted, const std::vector<std::string>& names);
 

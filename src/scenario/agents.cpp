@@ -12,7 +12,7 @@
 #include "scenario/configured_options.hpp"
 #include "scenario/disk_settings.hpp"
 #include "scenario/draft.hpp"
-#include "scenario/import/job_file.hpp"
+#include "scenario/job_file.hpp"
 #include "scenario/program_group.hpp"
 #include "scenario/stack_rules.hpp"
 #include "scenario/stake_section.hpp"
@@ -46,7 +46,7 @@ GroupSection read_keys(const Value& entry, Diagnostics& diagnostics) {
       diagnostics.error(key.at, fmt::format("`{}` is not in the stack of this group", key.key),
                         "options are given only for what the stack names");
     } else {
-      diagnostics.error(key.at, fmt::format("unknown key `{}`", key.key), suggestion(key.key, known));
+      diagnostics.error(key.at, unknown_key(key.key), suggestion(key.key, known));
     }
   }
   return group;
@@ -88,7 +88,7 @@ void read_stack(const Value& entry, GroupSection& group, Draft& draft) {
     const Value* given = entry.find(name);
     Value options;
     if (given && component) {
-      options = draft.tables.in_place(*given, *component->params, group.count, draft.diagnostics);
+      options = draft.tables.in_place(*given, *component->params, group.count);
       given = &options;
     }
     if (contains(seen, name)) {
@@ -170,6 +170,20 @@ Location written_at(const Value& entries, const GroupSection& group, std::string
   return written && written->is_map() ? place_of(*written, key) : entries.at;
 }
 
+void note_missing_workload(Draft& draft) {
+  const std::vector<GroupSection>& groups = draft.scenario.groups;
+  if (std::ranges::any_of(groups, [](const GroupSection& group) { return group.workload.has_value(); })) return;
+  for (const GroupSection& group : groups) {
+    const Traits& traits = traits_of(ProtocolKind::kName, group.protocol.name);
+    if ((traits.client || traits.submits_jobs) && traits.reads.find("workload") != std::string_view::npos)
+      draft.diagnostics.note("no_workload",
+                             fmt::format("`{}` issues no requests, because it has no `workload`; add one to the group, "
+                                         "such as `workload: {{ requests: 10 }}`",
+                                         group.name),
+                             {{"group", group.name}});
+  }
+}
+
 }  // namespace
 
 void check_groups(Draft& draft) {
@@ -194,6 +208,7 @@ void read_agents(Draft& draft) {
   draft.roster_complete = complete;
   if (draft.diagnostics.empty()) check_receiver_stacks(draft.scenario.groups, draft.diagnostics);
   if (draft.diagnostics.empty()) note_replaced_access_links(draft);
+  if (draft.diagnostics.empty()) note_missing_workload(draft);
   draft.section.agents.written = std::move(all_resolved);
 }
 

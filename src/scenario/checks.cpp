@@ -3,12 +3,37 @@
 #include <fmt/core.h>
 
 #include "core/checker.hpp"
+#include "core/join_text.hpp"
 #include "scenario/component_hint.hpp"
 #include "scenario/draft.hpp"
 
 namespace conclave {
 
 namespace {
+
+/// Unless one name is near, it begins with the checkers of the scenario's protocols: those of the named property, or
+/// all.
+std::string checker_hint(const std::string& name, const Scenario& scenario) {
+  std::string hint = component_hint(CheckerKind::kName, name, CheckerCatalog::names());
+  const PropertyKind property = name == "safety"     ? PropertyKind::safety
+                                : name == "liveness" ? PropertyKind::liveness
+                                                     : PropertyKind::undeclared;
+  const bool any = property == PropertyKind::undeclared;
+  std::vector<std::string_view> names;
+  for (const ComponentInfo& checker : all_components()) {
+    const auto is_checked = [&](const GroupSection& group) {
+      const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol.name);
+      return protocol && protocol->family == checker.family;
+    };
+    const PropertyKind own = checker.traits.checker.property;
+    if (checker.kind == CheckerKind::kName && std::ranges::any_of(scenario.groups, is_checked) &&
+        (any || property == (own == PropertyKind::durability ? PropertyKind::safety : own)))
+      names.push_back(checker.name);
+  }
+  if (names.empty() || (any && !nearest(name, CheckerCatalog::names()).empty())) return hint;
+  return fmt::format("the {}checkers for these protocols are: {}{}", any ? "" : name + " ", join_text(names, ", "),
+                     any ? "\n" + hint : "");
+}
 
 void read_check(const Value& entry, Draft& draft, Value& all_resolved) {
   const bool with_options = entry.is_map() && entry.entries.size() == 1;
@@ -19,7 +44,7 @@ void read_check(const Value& entry, Draft& draft, Value& all_resolved) {
   const Location named = with_options ? entry.entries[0].at : entry.at;
   if (!CheckerCatalog::has(name))
     return draft.diagnostics.error(named, fmt::format("unknown checker `{}`", name),
-                                   component_hint(CheckerKind::kName, name, CheckerCatalog::names()));
+                                   checker_hint(name, draft.scenario));
   const auto check = [&draft](const auto& judge) {
     const ScenarioSection& section = draft.section;
     if (section.stop_at == Duration::zero()) return;  // reported: nothing can be said about times

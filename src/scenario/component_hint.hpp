@@ -35,7 +35,7 @@ void reject_unknown_keys(const ComponentInfo& component, std::vector<std::string
   Diagnostics found;  // only the component knows the aliases of its options
   Catalog::configure(std::string(component.name), options, found);
   std::erase_if(options.entries, [&](const Value::Entry& entry) {
-    const std::string message = fmt::format("unknown key `{}`", entry.key);
+    const std::string message = unknown_key(entry.key);
     const auto reports = [&](const Diagnostic& error) { return error.at == entry.at && error.message == message; };
     if (std::none_of(found.all().begin(), found.all().end(), reports)) return false;
     diagnostics.error(entry.at, message, suggestion(entry.key, with_period_aliases(known)));

@@ -12,7 +12,7 @@
 #include "core/diagnostics.hpp"
 #include "core/value.hpp"
 #include "scenario/graph_files.hpp"
-#include "scenario/import/option_tables.hpp"
+#include "scenario/option_tables.hpp"
 #include "scenario/scenario.hpp"
 #include "scenario/sections.hpp"
 
@@ -24,7 +24,8 @@ struct Draft {
   Diagnostics& diagnostics;
   ScenarioSection section;  ///< the keys as read; agents, faults and checks become their resolved selves
   Scenario scenario;
-  OptionTables tables{files, scenario};
+  DataFiles data{files, scenario, diagnostics};
+  OptionTables tables{data};
   GraphFiles graphs{};
   bool roster_complete = false;  ///< every group is well-formed: what depends on who takes part can be judged
   std::vector<std::function<void()>> checks_of_components;  ///< to be made once the roster is complete

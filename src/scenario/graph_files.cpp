@@ -35,7 +35,9 @@ const ParamTable& GraphColumnsSection::params() {
           .add("to", &GraphColumnsSection::to, "column of an edge's second node")
           .add("latency", &GraphColumnsSection::latency,
                "column of a platform's latencies; a unit may follow in brackets, as in `weight (us)`")
-          .add("bandwidth", &GraphColumnsSection::bandwidth, "column of a platform's bandwidths, as in `4 (Mbps)`");
+          .add("bandwidth", &GraphColumnsSection::bandwidth, "column of a platform's bandwidths, as in `4 (Mbps)`")
+          .add("loss", &GraphColumnsSection::loss,
+               "column of a platform's loss rates, as in `drops (%)`; `none` ignores them");
   return table;
 }
 
@@ -65,17 +67,15 @@ const ParamTable& GraphSection::params() {
 }
 
 const NamedGraph* GraphFiles::read(const Value& name, const GraphColumns& columns, Draft& draft) {
-  const std::filesystem::path path =
-      find_named_file(draft.files.folder(name.at), name.text, name.at, draft.diagnostics);
+  const std::filesystem::path path = draft.data.find(name.text, name.at);
   if (path.empty()) return nullptr;
   const std::string key = fmt::format("{}\n{}\n{}", path.string(), columns.from.value_or(""), columns.to.value_or(""));
   if (const auto known = graphs_.find(key); known != graphs_.end()) return &known->second;
-  try {
-    return &graphs_.emplace(key, NamedGraph{path, read_graph(text_of_file(path), columns)}).first->second;
-  } catch (const TableError& error) {
-    draft.diagnostics.error(name.at, fmt::format("{}: {}", name.text, error.what()));
-    return nullptr;
-  }
+  const NamedGraph* graph = nullptr;
+  draft.data.guard(name.text, name.at, [&] {
+    graph = &graphs_.emplace(key, NamedGraph{path, read_graph(text_of_file(path), columns)}).first->second;
+  });
+  return graph;
 }
 
 void GraphFiles::read_platform(GraphSection& section, const Value& written, Draft& draft) {
@@ -83,19 +83,17 @@ void GraphFiles::read_platform(GraphSection& section, const Value& written, Draf
   const GraphColumns columns = section.columns.value_or(GraphColumnsSection{});
   const NamedGraph* file = name && name->is_scalar() ? read(*name, columns, draft) : nullptr;
   if (!file) return;
-  try {
+  draft.data.guard(name->text, name->at, [&] {
     if (file->graph.nodes.size() > kHostsMax)
       throw TableError(fmt::format("the graph has more than {} nodes, the limit for a platform", kHostsMax));
     GraphLinks links =
         graph_links(file->graph, columns, {section.latency, section.edge_bandwidth, section.latency_per_km});
-    report_file(name->text, links.report, draft.scenario);
+    draft.data.add_report(name->text, links.report);
     section.file = file->path.string();
     platform_ = std::make_shared<PlatformGraph>(PlatformGraph{section, {}, std::move(links.links)});
     for (const GraphNode& node : file->graph.nodes) platform_->hosts.push_back(node.label);
     draft.scenario.platform = PlatformFile{file->path, platform_};
-  } catch (const TableError& error) {
-    draft.diagnostics.error(name->at, fmt::format("{}: {}", name->text, error.what()));
-  }
+  });
 }
 
 bool GraphFiles::place_members(const GraphFile& graph, const EdgeList& list, const Overlay& overlay) {

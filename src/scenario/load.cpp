@@ -13,6 +13,7 @@
 #include "scenario/overlay_section.hpp"
 #include "scenario/override.hpp"
 #include "scenario/python_files.hpp"
+#include "scenario/remedies.hpp"
 #include "scenario/scenario_text.hpp"
 #include "scenario/shipped.hpp"
 #include "scenario/swarm.hpp"
@@ -58,7 +59,7 @@ void fill_in(Draft& draft, const std::filesystem::path& file) {
 }
 
 Scenario read_scenario(const Value& written, const std::filesystem::path& file, bool swarm, OtherFiles& files,
-                       Diagnostics& diagnostics) {
+                       Diagnostics& diagnostics, std::vector<FileReading>& readings) {
   const Value document = with_declared_outage_periods(written, diagnostics);
   Draft draft{.document = document, .files = files, .diagnostics = diagnostics};
   if (!read_python(draft)) return {};  // or else every name that the files declare would be reported as unknown
@@ -85,6 +86,7 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
   const Advisories& found = diagnostics.advisories();
   scenario.warnings.insert(scenario.warnings.end(), found.warnings.begin(), found.warnings.end());
   scenario.notes.insert(scenario.notes.end(), found.notes.begin(), found.notes.end());
+  readings = draft.data.readings();
   return std::move(draft.scenario);
 }
 
@@ -116,6 +118,11 @@ ScenarioText::ScenarioText(std::string text, std::filesystem::path file)
     : text_(std::move(text)), file_(std::move(file)), document_(parse_yaml(text_, diagnostics_)) {}
 
 Loaded ScenarioText::load(const Overrides& overrides) const {
+  std::vector<FileReading> readings;
+  return load(overrides, readings);
+}
+
+Loaded ScenarioText::load(const Overrides& overrides, std::vector<FileReading>& readings) const {
   const InputRecord read_once;
   Diagnostics diagnostics = diagnostics_;
   Loaded loaded;
@@ -125,7 +132,8 @@ Loaded ScenarioText::load(const Overrides& overrides) const {
       Value document = with_included(overridden(*document_, overrides, true, diagnostics), files, diagnostics);
       if (diagnostics.empty()) {  // or else much would seem to be missing
         document = overridden(std::move(document), overrides, false, diagnostics);
-        loaded.scenario = read_scenario(document, file_, overrides.swarm, files, diagnostics);
+        loaded.scenario = read_scenario(document, file_, overrides.swarm, files, diagnostics, readings);
+        if (!diagnostics.empty()) diagnostics = with_key_remedies(diagnostics, document);
         for (const InputFile& file : read_once.files()) loaded.scenario->files_read.insert(file.path);
       }
       diagnostics = files.told(diagnostics);
@@ -134,6 +142,7 @@ Loaded ScenarioText::load(const Overrides& overrides) const {
     }
   }
   if (diagnostics.empty()) return loaded;
+  diagnostics = with_typing_remedies(diagnostics, text_);
   return {std::nullopt, diagnostics.text(file_.string(), text_, overrides.set), diagnostics.all()};
 }
 

@@ -30,7 +30,7 @@ void check_overlay_kind(const Value& written, Diagnostics& diagnostics) {
   const Value* columns = written.find("columns");
   if (columns && kind->key != "file")
     diagnostics.error(columns->at, fmt::format("`columns` beside `{}`", kind->key), "only a file has columns");
-  for (const char* key : {"latency", "bandwidth"})
+  for (const char* key : {"latency", "bandwidth", "loss"})
     if (const Value* column = columns ? columns->find(key) : nullptr)
       diagnostics.error(column->at, fmt::format("an overlay has no {}", key),
                         "name this column in `platform: { graph: { file: FILE, columns: … } }`");
@@ -110,17 +110,15 @@ class OverlayBuilder {
     const auto position = static_cast<std::size_t>(&owner_ - draft_.scenario.groups.data());
     draft_.section.agents.written.items[position].find("overlay")->set("file",
                                                                        Value::scalar(file->path.string(), true));
-    try {
+    std::shared_ptr<const Overlay> overlay;
+    draft_.data.guard(name.text, name.at, [&] {
       EdgeList list = overlay_edges(file->graph, draft_.scenario.roster, groups_);
-      auto overlay = std::make_shared<const Overlay>(owner_.name, groups_, list.edges);
+      overlay = std::make_shared<const Overlay>(owner_.name, groups_, list.edges);
       const bool placed = draft_.graphs.place_members(file->graph, list, *overlay);
       add_notes(name.text, file->graph, list.renumbered ? overlay.get() : nullptr, placed, list.report);
-      report_file(name.text, list.report, draft_.scenario);
-      return overlay;
-    } catch (const TableError& error) {
-      draft_.diagnostics.error(name.at, fmt::format("{}: {}", name.text, error.what()));
-      return nullptr;
-    }
+      draft_.data.add_report(name.text, list.report);
+    });
+    return overlay;
   }
 
   void add_notes(const std::string& name, const GraphFile& graph, const Overlay* renumbered, bool placed,
@@ -132,10 +130,12 @@ class OverlayBuilder {
                                          graph.nodes.back().label, roster.name(renumbered->member(members_ - 1))));
     const EdgeTable& table = graph.table;
     std::vector<std::string> unused;
-    for (std::size_t i = 0; !placed && i < table.header.cells.size(); i++)
-      if (i != table.ends[0] && i != table.ends[1] &&
-          looks_like_measurement(table.header.cells[i], table.rows[0].cell(i)))
+    for (std::size_t i = 0; i < std::max(table.header.width(), table.rows[0].width()); i++) {
+      if (i == table.ends[0] || i == table.ends[1]) continue;
+      report.unused.push_back(table.header.title(i));
+      if (!placed && !table.header.cell(i).empty() && is_datum(table.rows[0].cell(i)))
         unused.push_back(table.header.cells[i]);
+    }
     if (!unused.empty())
       report.notes.push_back(fmt::format(
           "an overlay does not use the column{} {}; `platform: {{ graph: {{ file: {} }} }}` reads latencies "

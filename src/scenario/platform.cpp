@@ -34,16 +34,13 @@ void read_table(Draft& draft, RegionsPlatform& regions, const Value& written) {
       draft.diagnostics.error(also->at, fmt::format("`{}` beside `file`", key), "the table has both");
   }
   const Location at = place_of(written, "file");
-  const std::filesystem::path path = find_named_file(draft.files.folder(at), *regions.file, at, draft.diagnostics);
-  if (path.empty()) return;
-  try {
-    RoundTripTable table = read_round_trips(text_of_file(path));
-    report_file(*regions.file, table.report, draft.scenario);
+  const auto read = [&](std::string_view text, const TableMessages& messages) {
+    RoundTripTable table = read_round_trips(text);
+    messages.report = std::move(table.report);
     regions.names = std::move(table.names);
     regions.round_trips = std::move(table.round_trips);
-  } catch (const TableError& error) {
-    draft.diagnostics.error(at, fmt::format("{}: {}", *regions.file, error.what()));
-  }
+  };
+  if (draft.data.read(*regions.file, at, read).empty()) return;
   regions.file.reset();
 }
 

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "core/diagnostics.hpp"
 #include "core/value.hpp"
@@ -11,12 +12,16 @@
 
 namespace conclave {
 
+struct FileReading;
+
 class ScenarioText {
  public:
   ScenarioText() = default;
   /// As if `text` stood in `file`.
   ScenarioText(std::string text, std::filesystem::path file);
   Loaded load(const Overrides& overrides = {}) const;
+  /// Also says what was read of each table, graph and workflow.
+  Loaded load(const Overrides& overrides, std::vector<FileReading>& readings) const;
 
  private:
   std::string text_;

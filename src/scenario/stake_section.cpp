@@ -13,7 +13,6 @@
 #include "core/stake.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/import/stake_table.hpp"
-#include "scenario/named_file.hpp"
 #include "scenario/stake_selection.hpp"
 
 namespace conclave {
@@ -51,6 +50,7 @@ void check_stake_keys(const StakeSection& stake, Diagnostics& diagnostics) {
   only_with("seed", law != StakeLaw::equal && law != StakeLaw::zipf, "random distributions");
   only_with("column", stake.file.has_value(), "`file`");
   only_with("host_column", stake.file.has_value(), "`file`");
+  only_with("where", stake.file.has_value(), "`file`");
   only_with("rows", stake.file.has_value(), "`file`");
 }
 
@@ -95,23 +95,16 @@ void check_stake_place(const StakeRow& row, const Scenario& scenario, const Tabl
 }
 
 /// Also gives the group the hosts that the table names.
-std::vector<StakeAmount> amounts_in_table(const StakeSection& stake, GroupSection& group, Draft& draft) {
-  const Location at = place_of(stake.written, "file");
-  const std::filesystem::path path = find_named_file(draft.files.folder(at), *stake.file, at, draft.diagnostics);
-  const auto lines_before = path.empty() ? std::nullopt : draft.files.add(*stake.file, path, at, draft.diagnostics);
-  if (!lines_before) return {};
-  FileReport report;
-  const TableMessages messages{draft.diagnostics, report, *lines_before};
-  std::vector<StakeRow> rows;
-  try {
-    rows = read_stake_table(text_of_file(path), stake.column, stake.host_column, messages);
-  } catch (const TableError& error) {
-    draft.diagnostics.error(at, fmt::format("{}: {}", *stake.file, error.what()));
-  }
-  report_file(*stake.file, report, draft.scenario);
+std::vector<StakeAmount> amounts_in_table(std::string_view text, const TableMessages& messages, GroupSection& group,
+                                          Draft& draft) {
+  const StakeSection& stake = *group.stake;
+  std::vector<StakeRow> rows = read_stake_table(text, stake.column, stake.host_column, messages, stake.where);
   if (stake.rows == StakeRows::largest)
     std::ranges::stable_sort(rows, [](const StakeRow& a, const StakeRow& b) { return b.amount < a.amount; });
-  if (stake.rows != StakeRows::all && rows.size() > group.count) rows.resize(group.count);
+  if (stake.rows != StakeRows::all && rows.size() > group.count) {
+    messages.report.drop(rows.size() - group.count, "beyond the group's `count`");
+    rows.resize(group.count);
+  }
   if (stake.host_column && !group.hosts.empty())
     draft.diagnostics.error(place_of(stake.written, "host_column"), "`host_column` and `hosts` both place the members",
                             "remove one of them");
@@ -128,15 +121,22 @@ std::vector<StakeAmount> amounts_in_table(const StakeSection& stake, GroupSectio
 /// Of a list or a table. Empty after an error.
 std::vector<std::uint64_t> written_weights(const StakeSection& stake, GroupSection& group, Draft& draft) {
   const std::size_t errors_before = draft.diagnostics.count();
-  const std::vector<StakeAmount> amounts =
-      stake.file ? amounts_in_table(stake, group, draft) : read_stake_list(stake.written, draft.diagnostics);
+  std::vector<StakeAmount> amounts;
+  if (stake.file) {
+    draft.data.read(*stake.file, place_of(stake.written, "file"),
+                    [&](std::string_view text, const TableMessages& messages) {
+                      amounts = amounts_in_table(text, messages, group, draft);
+                    });
+  } else {
+    amounts = read_stake_list(stake.written, draft.diagnostics);
+  }
   if (draft.diagnostics.count() > errors_before) return {};
   if (amounts.size() != group.count) {
     draft.diagnostics.error(stake.written.at,
                             fmt::format("{} has {} amounts, but the group has {} members",
                                         stake.file.value_or("`stake`"), amounts.size(), group.count),
                             stake.file && amounts.size() > group.count
-                                ? "change `count`, or choose rows with `rows: largest` or `rows: first`"
+                                ? "change `count`, or choose rows with `where`, `rows: largest` or `rows: first`"
                                 : "expected one amount per member");
     return {};
   }
@@ -194,6 +194,7 @@ const ParamTable& StakeSection::params() {
                "`weight`, `power` or `voting power`, or else the only column of numbers")
           .add("host_column", &StakeSection::host_column,
                "title or number of the column with each member's host or region; it replaces the group's `hosts`")
+          .add("where", &StakeSection::where, "only the rows with these values are members, as in `{ jailed: false }`")
           .add("rows", &StakeSection::rows,
                "all: the table has exactly `count` rows; first: the first `count` rows; largest: the `count` largest "
                "amounts, in descending order");

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "scenario/row_filter.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -24,6 +25,7 @@ struct StakeSection {
   std::optional<std::string> file;
   std::optional<std::string> column;
   std::optional<std::string> host_column;
+  RowFilter where;
   StakeRows rows = StakeRows::all;
   Value written;                       ///< the list, or the map of the keys above
   std::vector<std::uint64_t> weights;  ///< by rank; set by complete_stake()

@@ -23,6 +23,14 @@ struct Refused {};
 
 constexpr std::string_view kNoAnchors = "anchors and aliases are not supported: write the value out";
 
+std::string too_deep_message() {
+  return fmt::format("lists and maps are nested more than {} deep", kScenarioDepthMax);
+}
+
+std::string too_many_message() {
+  return fmt::format("more than {} values: this is no scenario", kScenarioNodesMax);
+}
+
 /// Turns yaml-cpp's places (from 0, in bytes) into ours (from 1, in characters).
 class Places {
  public:
@@ -143,16 +151,14 @@ class TreeBuilder final : public YAML::EventHandler {
   }
 
   void note_node(const YAML::Mark& mark) {
-    if (++nodes_ > kScenarioNodesMax)
-      refuse(mark, fmt::format("more than {} values: this is no scenario", kScenarioNodesMax));
+    if (++nodes_ > kScenarioNodesMax) refuse(mark, too_many_message());
     if (places_.byte(mark) == '!') diagnostics_.error(places_.at(mark), "tags are not supported: leave it out");
   }
 
   void open(const YAML::Mark& mark, Value value) {
     note_node(mark);
     if (awaits_key()) refuse(mark, "a key must be a text, not " + value.describe(), "a bracket may be left open");
-    if (open_.size() == kScenarioDepthMax)
-      refuse(mark, fmt::format("lists and maps are nested more than {} deep", kScenarioDepthMax));
+    if (open_.size() == kScenarioDepthMax) refuse(mark, too_deep_message());
     open_.push_back({.value = std::move(value)});
   }
 
@@ -177,6 +183,10 @@ class TreeBuilder final : public YAML::EventHandler {
     if (value.text == "<<" && !value.quoted) refuse(mark, "merge keys are not supported: write the entries out");
     Open& map = open_.back();
     const auto [first, fresh] = map.keys.emplace(value.text, value.at);
+    const bool in_list = open_.size() > 1 && (open_[open_.size() - 2].dashes || value.text == "group");
+    if (!fresh && in_list && value.text == map.value.entries.front().key && value.at.line > first->second.line)
+      refuse(mark, fmt::format("the key `{}` is given twice", value.text),
+             fmt::format("the first is in line {}; begin each entry of a list with `- `", first->second.line));
     if (!fresh)
       diagnostics_.error(value.at, fmt::format("the key `{}` is given twice", value.text),
                          fmt::format("the first is in line {}", first->second.line));
@@ -291,10 +301,30 @@ bool check_text(std::string_view text, Diagnostics& diagnostics) {
   return false;
 }
 
+/// yaml-cpp keeps all tokens between brackets, at about 240 bytes each, before it reports the first. So this looks for
+/// texts that are far beyond the limits. The tolerance is for brackets in unquoted texts.
+bool check_brackets(std::string_view text, Diagnostics& diagnostics) {
+  constexpr std::size_t kToleratedDepth = 10'000;
+  std::size_t depth = 0, values = 0, too_deep = 0, at = 0;
+  for (; at < text.size() && depth <= kToleratedDepth && values <= 2 * kScenarioNodesMax; at++) {
+    const char c = text[at];
+    const bool begins = at == 0 || std::string_view(" \t\n[{,").find(text[at - 1]) != std::string_view::npos;
+    if (begins && (c == '#' || c == '"' || c == '\''))
+      at = std::min(text.find_first_of(std::string{c == '#' ? '\n' : c, '\n'}, at + 1), text.size());
+    if ((c == '[' || c == '{') && depth++ == kScenarioDepthMax) too_deep = at;
+    if (depth > 0 && (c == ']' || c == '}')) depth--, values++;
+    if (depth > 0 && c == ',') values++;
+  }
+  if (at >= text.size()) return true;
+  const bool deep = depth > kToleratedDepth;
+  diagnostics.error(Places(text).of_byte(deep ? too_deep : at), deep ? too_deep_message() : too_many_message());
+  return false;
+}
+
 }  // namespace
 
 std::optional<Value> parse_yaml(std::string_view text, Diagnostics& diagnostics) {
-  if (!check_text(text, diagnostics)) return std::nullopt;
+  if (!check_text(text, diagnostics) || !check_brackets(text, diagnostics)) return std::nullopt;
   const std::size_t errors_before = diagnostics.count();
   TreeBuilder builder(text, diagnostics);
   try {

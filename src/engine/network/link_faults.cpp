@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/distribution.hpp"
+#include "engine/network/edge_loss.hpp"
 #include "engine/platform/placement.hpp"
 
 namespace conclave {
@@ -92,7 +93,7 @@ LinkFaults::LinkFaults(const Scenario& scenario, const std::vector<std::string>&
                        const std::vector<std::uint32_t>& placed)
     : watcher_(scenario.link_watcher),
       entries_(scenario.link_faults.size()),
-      struck_(std::make_unique<std::atomic<bool>[]>(entries_)) {
+      struck_(std::make_unique<std::atomic<bool>[]>(entries_ + 1)) {
   const Stream draws(scenario.seed, "link");
   const auto shared = std::make_shared<const std::vector<std::uint32_t>>(placed);
   std::vector<std::pair<LinkScope, BandwidthCut>> cuts;
@@ -115,6 +116,15 @@ LinkFaults::LinkFaults(const Scenario& scenario, const std::vector<std::string>&
     const auto* plain = dynamic_cast<const PlainRule*>(rule.get());
     const std::optional<PlainFate> fate = plain ? plain->plainly() : std::nullopt;
     rules_.push_back({std::move(scope), std::move(rule), draws.child(i), i, fate, &fault});
+  }
+  if (auto rule = edge_loss_rule(scenario, placed)) {  // it has the entry after those of the scenario
+    const Time until = scenario.heal_at > Duration() ? Time(scenario.heal_at) : kNever;
+    const LinkFault all{.until = until, .probability = Probability::of(1)};
+    static const LinkFault kUnlisted{};
+    losing_count_++;
+    rule_changes_.push_back(until);
+    rules_.push_back({LinkScope(all, false, scenario.roster.size(), hosts, shared), std::move(rule),
+                      Stream(scenario.seed, "edge_loss"), entries_, std::nullopt, &kUnlisted});
   }
   std::sort(rule_changes_.begin(), rule_changes_.end());
   if (!cuts.empty()) cut_links(cuts, scenario.roster.size());

@@ -47,7 +47,7 @@ bool is_access_log(std::string_view text) {
 }
 
 Sheet read_access_log(std::string_view text) {
-  Sheet sheet{' ', {{1, {"time", "http_code", "response_bytes"}}}};
+  Sheet sheet{' ', {{1, {"time", "http_code", "response_bytes"}}}, true};
   for (std::size_t number = 1; !text.empty(); number++) {
     const std::string_view line = take_log_line(text);
     if (is_log_remark(line)) continue;

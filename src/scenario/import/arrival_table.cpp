@@ -31,6 +31,8 @@ class ArrivalReader {
                             .output_tokens = columns.output_tokens},
                  .time = columns.time,
                  .payload = columns.payload,
+                 .count = columns.count,
+                 .where = columns.where,
                  .time_unit = columns.time_unit,
                  .payload_unit = columns.payload_unit,
                  .arrivals = true,
@@ -42,7 +44,7 @@ class ArrivalReader {
 
   ArrivalTable read() {
     read_times();
-    const bool sized = has_sizes();
+    const bool sized = has_sizes(), counted = has_counts();
     select_rows();
     for (const Arrival& arrival : arrivals_)
       if (!times_.times[arrival.row]) throw CellError(table_.cell(arrival.row, time_).at, "the time is missing");
@@ -53,9 +55,11 @@ class ArrivalReader {
     for (const Arrival& arrival : arrivals_) {
       out_.times.emplace_back(static_cast<std::int64_t>(time_of(arrival) - origin));
       if (sized) out_.sizes.push_back(arrival.bytes);
+      if (counted) out_.counts.push_back(read_count(arrival.row));
       if (!tokens_.empty()) out_.tokens.push_back(tokens_[arrival.call]);
     }
-    table_.report_columns();
+    table_.report_columns(counted || !tokens_.empty() ? ""
+                                                      : "; each row is one request, unless `count` names a column");
     return std::move(out_);
   }
 
@@ -110,6 +114,19 @@ class ArrivalReader {
     table_.forget(CallField::size);
     return number &&
            standard_unit(QuantityKind::size, number->suffix.empty() ? first.source->match.unit : number->suffix);
+  }
+
+  bool has_counts() {
+    if (table_.column(CallField::requests).chosen) return table_.require(CallField::requests), true;
+    const Table::Cell first = table_.cell(0, CallField::requests);
+    table_.forget(CallField::requests);
+    return first.text && (!first.has_value() || scan_number(*first.text));
+  }
+
+  std::uint32_t read_count(std::size_t row) {
+    const Table::Cell cell = table_.cell(row, CallField::requests);
+    if (!cell.has_value()) throw table_.missing(row, CallField::requests, "the row");
+    return table_.count(cell, "requests", UINT32_MAX);
   }
 
   std::uint32_t read_size(std::size_t row) {

@@ -12,6 +12,7 @@
 #include "core/recording.hpp"
 #include "core/units.hpp"
 #include "scenario/import/file_report.hpp"
+#include "scenario/row_filter.hpp"
 
 namespace conclave {
 
@@ -26,12 +27,15 @@ struct ArrivalColumns {
   std::optional<ByteCount> payload_unit;
   std::optional<std::string> input_tokens, cached_tokens, output_tokens;
   std::optional<std::string> model;  ///< only its calls are read
+  std::optional<std::string> count;
+  RowFilter where;
 };
 
 struct ArrivalTable {
   /// In ascending order. Dates, times of day and Unix times count from the earliest row.
   std::vector<Duration> times;
   std::vector<std::uint32_t> sizes;                             ///< in bytes; empty if the table has none
+  std::vector<std::uint32_t> counts;                            ///< of the requests in each row; empty if a row is one
   std::vector<RecordedTokens> tokens;                           ///< empty if the table has none
   std::vector<std::string> models;                              ///< the distinct names in `tokens`
   std::shared_ptr<const std::vector<std::string>> model_names;  ///< owns the text of those names

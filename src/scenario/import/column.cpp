@@ -4,9 +4,9 @@
 #include <charconv>
 
 #include "core/diagnostics.hpp"
+#include "core/utf8.hpp"
 #include "scenario/import/sheet.hpp"
 #include "scenario/import/sheet_cell.hpp"
-#include "scenario/import/timestamp.hpp"
 
 namespace conclave {
 
@@ -188,27 +188,22 @@ std::vector<ColumnMatch> match_title(std::span<const Column> columns, const std:
   return matches;
 }
 
-bool looks_like_measurement(const std::string& title, const std::string& cell) {
-  if (title.empty() || title.size() > kTitleBytesMax) return false;
-  if (title_has(title, {"time",     "timestamp", "date",    "latency",    "delay",  "rtt",   "jitter", "duration",
-                        "runtime",  "walltime",  "elapsed", "ttft",       "rate",   "speed", "bw",     "bandwidth",
-                        "capacity", "bitrate",   "size",    "throughput", "memory", "bytes", "tokens", "maxwalltime"}))
-    return true;
-  if (title_key(title) == "success" || title_key(title) == "usage" || title_key(title) == "usagedetails") return true;
-  if (title_has(title, {"token"}) && title_has(title, {"count"})) return true;
-  const std::optional<WrittenNumber> number = scan_number(cell);
-  for (const QuantityKind kind : {QuantityKind::duration, QuantityKind::size, QuantityKind::bandwidth}) {
-    const std::string unit = split_unit(title, kind).unit;
-    // `cost_min` and `node_b` have no unit.
-    if (folded(unit) != "min" && folded(unit) != "b" && standard_unit(kind, unit)) return true;
-    if (number && standard_unit(kind, number->suffix)) return true;
+TimeSpan time_span_of(std::string_view title) {
+  std::string previous;
+  for (std::string word : title_words(title)) {
+    std::erase_if(word, [](char c) { return !is_letter(c) && !is_digit(c); });
+    word = folded(word);
+    if (word == "oneway" || word == "owd" || (word == "way" && (previous == "one" || previous == "1")))
+      return TimeSpan::one_way;
+    if (title_has(word, {"rtt", "rtts", "ping", "roundtrip", "trip", "trips"})) return TimeSpan::round_trip;
+    previous = word;
   }
-  return cell.find(':') != std::string::npos && scan_timestamp(cell).has_value();
+  return TimeSpan::unstated;
 }
 
 std::string near_title(const Column& column, const std::string& title) {
   constexpr std::size_t kLengthMin = 4, kLengthMax = 100;  // a shorter title is near to any short one
-  if (title.size() < kLengthMin || title.size() > kLengthMax) return {};
+  if (split_title(title).name.size() < kLengthMin || title.size() > kLengthMax) return {};
   const std::vector<std::string> titles = column.chosen ? std::vector{*column.chosen} : column.titles;
   std::vector<std::string> keys;
   keys.reserve(titles.size());

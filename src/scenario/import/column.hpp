@@ -76,8 +76,13 @@ SplitTitle split_unit(std::string_view title, QuantityKind kind);
 /// Whether one of the title's words, which `_`, spaces or capitals separate, is among these words in lower case.
 bool title_has(std::string_view title, std::initializer_list<std::string_view> wanted);
 
-/// Whether the title or a cell below it suggests a time, a rate, a size or a number of tokens.
-bool looks_like_measurement(const std::string& title, const std::string& cell = {});
+enum class TimeSpan : std::uint8_t { unstated, one_way, round_trip };
+
+/// What a title or a caption says about the times of a network. Its first word such as `one-way` or `RTT` decides.
+TimeSpan time_span_of(std::string_view title);
+
+/// As the choice of an optional column, this disables it.
+inline constexpr std::string_view kNoColumn = "none";
 
 /// The usual or chosen title of the column that `title` nearly is; empty if there is none.
 std::string near_title(const Column& column, const std::string& title);

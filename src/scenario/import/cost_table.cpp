@@ -48,13 +48,11 @@ class CostRows {
     if (matrix_.rows.empty() || matrix_.columns.empty()) throw TableError("there are no rows of numbers");
     for (const SheetRow& row : matrix_.rows)
       for (const std::size_t column : columns_of(row)) numbers_.learn(row.cells[column], row.line);
-    numbers_.reject_totals(matrix_.rows);
+    numbers_.check_totals(matrix_.rows, matrix_.columns, messages_.report.notes);
     Value list = Value::list();
     if (matrix_.has_header()) list.items.push_back(read_titles());
     for (const SheetRow& row : matrix_.rows) list.items.push_back(read_row(row));
-    const auto title = [&](std::size_t column) {
-      return matrix_.header.cell(column).empty() ? std::to_string(column + 1) : matrix_.header.cell(column);
-    };
+    const auto title = [&](std::size_t column) { return matrix_.header.title(column); };
     if (matrix_.label_column) messages_.report.columns.push_back({title(*matrix_.label_column), "row label", ""});
     const std::string first = title(matrix_.columns.front()), last = title(matrix_.columns.back());
     messages_.report.columns.push_back({first == last ? first : first + " … " + last, "cost", ""});
@@ -130,7 +128,7 @@ Value read_cost_table(std::string_view text, std::size_t rows, const TableMessag
   Sheet sheet = read_sheet(text);
   regroup_or_library(sheet);
   const char separator = sheet.separator;
-  const SheetMatrix matrix = read_matrix(std::move(sheet), {.rows = rows}, messages.report.warnings);
+  const SheetMatrix matrix = read_matrix(std::move(sheet), {.rows = rows}, messages.report);
   return CostRows(matrix, separator, messages).read();
 }
 

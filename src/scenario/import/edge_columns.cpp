@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include <charconv>
 #include <utility>
 
 namespace conclave {
@@ -14,26 +15,35 @@ constexpr std::string_view kRedundantEdgeTitles[] = {"LinkSpeed", "LinkSpeedUnit
 }  // namespace
 
 std::vector<Column> edge_columns(const EdgeTable& table, const GraphColumns& chosen) {
-  std::vector<Column> columns{{.name = "from", .chosen = std::to_string(table.ends[0] + 1), .number_first = true},
-                              {.name = "to", .chosen = std::to_string(table.ends[1] + 1), .number_first = true},
-                              {.name = "latency",
-                               .kind = QuantityKind::duration,
-                               .titles = {"latency", "delay", "rtt", "ping", "round_trip", "round_trip_time",
-                                          "one_way_latency", "one_way_delay"},
-                               .words = {"latency", "delay", "rtt", "ping", "roundtrip", "trip"},
-                               .fallbacks = {"avg"},  // the summary of `ping` has the columns min, avg, max and mdev
-                               .chosen = chosen.latency,
-                               .option = "columns: { latency: {} }",
-                               .default_unit = "ms",
-                               .number_first = true},
-                              {.name = "bandwidth",
-                               .kind = QuantityKind::bandwidth,
-                               .titles = {"bandwidth", "bw", "bitrate", "throughput", "LinkSpeedRaw"},
-                               .words = {"bandwidth", "bw", "bitrate", "throughput"},
-                               .words_with_unit = {"capacity", "rate", "speed"},
-                               .chosen = chosen.bandwidth,
-                               .option = "columns: { bandwidth: {} }",
-                               .number_first = true}};
+  std::vector<Column> columns{
+      {.name = "from", .chosen = std::to_string(table.ends[0] + 1), .number_first = true},
+      {.name = "to", .chosen = std::to_string(table.ends[1] + 1), .number_first = true},
+      {.name = "latency",
+       .kind = QuantityKind::duration,
+       .titles = {"latency", "delay", "rtt", "ping", "round_trip", "round_trip_time", "one_way_latency",
+                  "one_way_delay"},
+       .words = {"latency", "delay", "rtt", "ping", "roundtrip", "trip"},
+       .fallbacks = {"avg", "one_way", "owd"},  // the summary of `ping` has the columns min, avg, max and mdev
+       .chosen = chosen.latency,
+       .option = "columns: { latency: {} }",
+       .default_unit = "ms",
+       .number_first = true},
+      {.name = "bandwidth",
+       .kind = QuantityKind::bandwidth,
+       .titles = {"bandwidth", "bw", "bitrate", "throughput", "LinkSpeedRaw"},
+       .words = {"bandwidth", "bw", "bitrate", "throughput"},
+       .words_with_unit = {"capacity", "rate", "speed"},
+       .chosen = chosen.bandwidth,
+       .option = "columns: { bandwidth: {} }",
+       .number_first = true}};
+  columns.push_back({.name = "loss",
+                     .kind = QuantityKind::probability,
+                     .titles = {"packet_loss", "loss", "loss_rate", "packet_loss_rate", "loss_probability"},
+                     .chosen = chosen.loss,
+                     .option = "columns: { loss: {} }",
+                     .ordered = true,
+                     .number_first = true});
+  if (chosen.loss == kNoColumn) columns.back() = {};
   return columns;
 }
 
@@ -51,9 +61,10 @@ EdgeValues::EdgeValues(const EdgeTable& edges, std::vector<Column> columns, File
 
 bool EdgeValues::has_round_trips() const {
   const Table::Source* times = table_.find(EdgeField::latency);
-  return times && (title_has(times->title, {"rtt", "ping", "roundtrip", "trip"}) ||
-                   (!columns_[EdgeField::latency].chosen && !title_has(times->title, {"latency", "delay"}) &&
-                    title_has(times->title, {"avg"})));
+  if (!times) return false;
+  const TimeSpan span = time_span_of(times->title);
+  if (span != TimeSpan::unstated || columns_[EdgeField::latency].chosen) return span == TimeSpan::round_trip;
+  return split_unit(times->title, QuantityKind::duration).key == "avg";
 }
 
 template <class Quantity>
@@ -74,6 +85,17 @@ std::optional<Duration> EdgeValues::time(std::size_t row) {
 std::optional<Bandwidth> EdgeValues::bandwidth(std::size_t row) {
   return read<Bandwidth>(row, EdgeField::bandwidth,
                          "a bandwidth such as `100Mbps`, or a number under a title such as `bandwidth (Mbps)`");
+}
+
+std::optional<Probability> EdgeValues::loss(std::size_t row) {
+  const Table::Cell cell = table_.cell(row, EdgeField::loss);
+  const std::string written = cell.has_value() ? table_.quantity(cell) : "";
+  double fraction = -1;
+  if (is_number(written)) std::from_chars(written.data(), written.data() + written.size(), fraction);
+  if (fraction >= 0 && fraction <= 1) return Probability::of(fraction);
+  return read<Probability>(row, EdgeField::loss,
+                           "a fraction from 0 to 1, or a percentage under a title such as `loss (%)`; `columns: { "
+                           "loss: none }` ignores the column");
 }
 
 }  // namespace conclave

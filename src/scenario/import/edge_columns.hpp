@@ -1,4 +1,4 @@
-// The columns of an edge table: its two nodes, a time and a bandwidth.
+// The columns of an edge table: its two nodes, a time, a bandwidth and a loss rate.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@ namespace conclave {
 
 /// Positions among the declared columns.
 struct EdgeField {
-  enum : std::uint8_t { from, to, latency, bandwidth };
+  enum : std::uint8_t { from, to, latency, bandwidth, loss };
 };
 
 std::vector<Column> edge_columns(const EdgeTable& table, const GraphColumns& chosen);
@@ -30,6 +30,7 @@ class EdgeValues {
   /// As the file gives it.
   std::optional<Duration> time(std::size_t row);
   std::optional<Bandwidth> bandwidth(std::size_t row);
+  std::optional<Probability> loss(std::size_t row);
 
  private:
   template <class Quantity>

@@ -34,13 +34,11 @@ class EdgeListBuilder {
 
   EdgeList build() {
     out_.report = graph_.table.report;
-    for (const std::size_t end : {0u, 1u}) {
-      const std::size_t column = graph_.table.ends.at(end);
-      const std::string& title = graph_.table.header.cell(column);
-      out_.report.columns.push_back({title.empty() ? std::to_string(column + 1) : title, end == 0 ? "from" : "to", ""});
-    }
+    out_.report.columns.push_back({graph_.table.header.title(graph_.table.ends[0]), "from", ""});
+    out_.report.columns.push_back({graph_.table.header.title(graph_.table.ends[1]), "to", ""});
     choose_ranks();
     for (std::size_t i = 0; i < graph_.edges.size(); i++) add_edge(graph_.edges[i], graph_.table.rows[i]);
+    out_.report.drop(graph_.edges.size() - out_.edges.size(), "from a node to itself");
     return std::move(out_);
   }
 

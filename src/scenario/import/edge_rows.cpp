@@ -24,7 +24,7 @@ constexpr std::string_view kEdgeTargetTitles[] = {"to",          "target",   "ds
 constexpr std::pair<std::string_view, std::string_view> kEdgeTitlePairs[] = {
     {"from", "to"},  {"source", "target"}, {"source", "destination"}, {"source", "dest"},     {"src", "dst"},
     {"src", "dest"}, {"start", "end"},     {"origin", "destination"}, {"sender", "receiver"}, {"provider", "customer"},
-    {"1", "2"}};
+    {"1", "2"},      {"nodea", "nodeb"}};
 /// A header of named nodes is sought among this many rows, and this many of its columns.
 constexpr std::size_t kEdgeHeaderRowsMax = 30;
 constexpr std::size_t kEdgeTitlesMax = 200;
@@ -90,7 +90,7 @@ std::optional<EdgeEnds> named_ends(const SheetRow& row) {
 std::optional<std::size_t> header_in_comment(const Sheet& sheet) {
   const auto first = std::ranges::find_if_not(sheet.rows, &SheetRow::is_comment);
   if (first == sheet.rows.begin() || first == sheet.rows.end() || !holds_data(*first)) return std::nullopt;
-  const SheetRow titles = sheet.uncommented(first[-1]);
+  const SheetRow titles = uncommented(first[-1], sheet.separator);
   const std::optional<EdgeEnds> ends = named_ends(titles);
   if (!ends || (*ends)[1] != (*ends)[0] + 1 || titles.width() != first->width()) return std::nullopt;
   return static_cast<std::size_t>(first - sheet.rows.begin()) - 1;
@@ -145,7 +145,7 @@ class EdgeRowsReader {
  public:
   EdgeRowsReader(Sheet sheet, const GraphColumns& chosen) : chosen_(chosen) {
     if (const std::optional<std::size_t> header = header_in_comment(sheet))
-      sheet.rows[*header] = sheet.uncommented(sheet.rows[*header]);
+      sheet.rows[*header] = uncommented(sheet.rows[*header], sheet.separator);
     rows_ = std::move(sheet.rows);
     out_.separator = sheet.separator;
     // KONECT files have `%` comments.
@@ -170,6 +170,8 @@ class EdgeRowsReader {
       if ((i < first && rows_[i].line < out_.header.line) || i >= end) out_.captions.push_back(rows_[i]);
     for (std::size_t i = first; i < end; i++)
       if (rows_[i].cells != out_.header.cells) out_.rows.push_back(std::move(rows_[i]));
+    out_.report.skip(end - first - out_.rows.size(), "repeated header");
+    if (out_.header.cells.empty()) out_.report.skip(first, "above the edges");
     return std::move(out_);
   }
 
@@ -293,6 +295,15 @@ class EdgeRowsReader {
 };
 
 }  // namespace
+
+Sheet read_edge_sheet(std::string_view text, const GraphColumns& chosen) {
+  return read_sheet(text, [&](const SheetRow& row) -> std::size_t {
+    const auto is_titled = [&](const std::optional<std::string>& end) {
+      return end && !chosen_position(*end) && find_chosen_column(row, *end);
+    };
+    return is_titled(chosen.from) || is_titled(chosen.to) || named_ends(row) || (row.line == 1 && paired_ends(row));
+  });
+}
 
 EdgeTable read_edge_rows(Sheet sheet, const GraphColumns& chosen) {
   return EdgeRowsReader(std::move(sheet), chosen).read();

@@ -18,6 +18,7 @@ struct GraphColumns {
   std::optional<std::string> to;
   std::optional<std::string> latency;
   std::optional<std::string> bandwidth;
+  std::optional<std::string> loss;
 };
 
 struct EdgeTable : TableRows {
@@ -29,6 +30,7 @@ struct EdgeTable : TableRows {
 };
 
 /// All throw TableError. Those that take a text require the result of decoded_text().
+Sheet read_edge_sheet(std::string_view text, const GraphColumns& chosen);
 EdgeTable read_edge_rows(Sheet sheet, const GraphColumns& chosen);
 EdgeTable read_matrix_market(std::string_view text);
 EdgeTable read_graphml(std::string_view text);

@@ -7,45 +7,35 @@
 
 #include "core/join_text.hpp"
 #include "core/utf8.hpp"
-#include "scenario/scenario.hpp"
+#include "core/wording.hpp"
+#include "scenario/import/sheet_cell.hpp"
 
 namespace conclave {
 
-namespace {
-
-void add_file_texts(const std::string& file, const std::vector<std::string>& found, std::vector<Advisory>& texts) {
-  constexpr std::size_t kFileTextsMax = 20;
-  const auto add = [&](const std::string& text) {
-    std::string named = fmt::format("{}: {}", file, text);
-    if (std::ranges::find(texts, named, &Advisory::text) == texts.end())
-      texts.push_back({"input_file", std::move(named), {{"file", file}}});
+void FileReport::count_rows(std::span<const SheetRow> rows, std::span<const SheetRow> remarks, char separator) {
+  taken = rows.size();
+  skip(remarks.size(), "comment or caption");
+  const auto is_like_row = [&](const SheetRow& remark) {
+    const SheetRow row = uncommented(remark, separator);
+    if (rows.empty() || row.cells.size() != rows[0].cells.size()) return false;
+    for (std::size_t i = 0; i < row.cells.size(); i++)
+      if (is_datum(rows[0].cells[i]) && !is_datum(row.cells[i]) && !is_missing(row.cells[i])) return false;
+    const bool prose = remark.cells[0] == "#" || remark.cells[0].starts_with("# ") || !remark.is_comment();
+    return holds_data(rows[0]) ? holds_data(row) : !prose;
   };
-  for (std::size_t i = 0; i < std::min(found.size(), kFileTextsMax); i++) add(found[i]);
-  if (found.size() > kFileTextsMax) add(fmt::format("{} more messages are not shown", found.size() - kFileTextsMax));
+  if (const auto first = std::ranges::find_if(remarks, is_like_row); first != remarks.end())
+    notes.push_back(fmt::format("line {}: `{}` is skipped as a {}, but has the shape of data ({} in all)", first->line,
+                                cut_off(join_text(first->cells, std::string(1, separator)), 60),
+                                first->is_comment() ? "comment" : "caption",
+                                counted(std::ranges::count_if(remarks, is_like_row), "such row")));
 }
 
-}  // namespace
-
-void report_file(const std::string& file, const FileReport& report, Scenario& scenario) {
-  add_file_texts(file, report.warnings, scenario.warnings);
-  add_file_texts(file, report.notes, scenario.notes);
-  std::vector<ColumnReading>& all = scenario.columns_read;
-  for (const FileReport::Column& column : report.columns) {
-    ColumnReading reading{file, column.title, column.read_as, column.unit};
-    if (std::ranges::find(all, reading) == all.end()) all.push_back(std::move(reading));
-  }
-}
-
-std::string listed_names(const std::vector<std::string>& names) {
-  constexpr std::size_t kListedMax = 8, kNameMax = 60;
+std::string listed_names(const std::vector<std::string>& names, std::size_t most) {
+  constexpr std::size_t kNameMax = 60;
   std::vector<std::string> listed;
-  for (std::size_t i = 0; i < std::min(names.size(), kListedMax); i++)
+  for (std::size_t i = 0; i < std::min(names.size(), most); i++)
     listed.push_back(fmt::format("`{}`", cut_off(names[i], kNameMax)));
-  return fmt::format("{}{}", join_text(listed, ", "), names.size() > kListedMax ? " and more" : "");
-}
-
-std::string unread_note(std::string_view noun, const std::vector<std::string>& titles) {
-  return fmt::format("{}s that look like measurements are not read: {}", noun, listed_names(titles));
+  return fmt::format("{}{}", join_text(listed, ", "), names.size() > most ? " and more" : "");
 }
 
 CellError surplus_cells(const SheetRow& row, std::size_t width, std::string_view reference) {

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -9,8 +11,6 @@
 #include "scenario/import/sheet.hpp"
 
 namespace conclave {
-
-struct Scenario;
 
 struct FileReport {
   struct Column {
@@ -21,16 +21,19 @@ struct FileReport {
   std::vector<Column> columns;
   std::vector<std::string> warnings;
   std::vector<std::string> notes;
+  std::vector<std::string> unused{};             ///< the titles of all other columns
+  std::size_t taken = 0;                         ///< rows
+  std::map<std::string, std::size_t> skipped{};  ///< rows, by reason
+
+  /// Takes the rows and skips the remarks, which are comments and captions. Notes those that have the shape of a row.
+  void count_rows(std::span<const SheetRow> rows, std::span<const SheetRow> remarks, char separator);
+  void skip(std::size_t rows, const std::string& reason) { skipped[reason] += rows; }
+  /// Skips rows that have counted as taken.
+  void drop(std::size_t rows, const std::string& reason) { taken -= rows, skip(rows, reason); }
 };
 
-/// Adds the report to the scenario, with the name of the file in front of each text. Skips what is there already.
-void report_file(const std::string& file, const FileReport& report, Scenario& scenario);
-
 /// The first few names in backticks.
-std::string listed_names(const std::vector<std::string>& names);
-
-/// The note on titles that look like measurements. `noun` is "column" or "attribute".
-std::string unread_note(std::string_view noun, const std::vector<std::string>& titles);
+std::string listed_names(const std::vector<std::string>& names, std::size_t most = 8);
 
 /// The column of a location is the number of the cell.
 inline Location cell_place(const SheetRow& row, std::size_t column) {

@@ -38,14 +38,16 @@ GraphAttributes::GraphAttributes() {
   nodes_.defaults.resize(1);
 }
 
-bool GraphAttributes::is_kept_of_nodes(const std::string& name) {
+bool GraphAttributes::is_kept_of_nodes(const std::string& name, const std::string& value) {
   const auto [entry, added] = kept_of_nodes_.try_emplace(name);
-  if (added) entry->second = looks_like_measurement(name) || !match_title(position_columns(), name).empty();
+  if (added) entry->second = !match_title(position_columns(), name).empty();
+  if (!entry->second && !value.empty() && others_of_nodes_.insert(name).second)
+    nodes_.table.others.push_back({name, value, {}});
   return entry->second;
 }
 
 void GraphAttributes::set_node_default(const std::string& name, const std::string& value) {
-  if (is_kept_of_nodes(name)) nodes_.set_default(name, value);
+  if (is_kept_of_nodes(name, value)) nodes_.set_default(name, value);
 }
 
 void GraphAttributes::add_edge(std::size_t line, std::string source, std::string target, const Values& values) {
@@ -55,7 +57,7 @@ void GraphAttributes::add_edge(std::size_t line, std::string source, std::string
 }
 
 void GraphAttributes::add_node(std::size_t line, std::string id, Values values) {
-  std::erase_if(values, [&](const auto& value) { return !is_kept_of_nodes(value.first); });
+  std::erase_if(values, [&](const auto& value) { return !is_kept_of_nodes(value.first, value.second); });
   nodes_.add(line, values).cells[0] = std::move(id);
 }
 

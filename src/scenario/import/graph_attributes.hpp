@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -21,7 +22,7 @@ class GraphAttributes {
   void set_edge_default(const std::string& name, const std::string& value) { edges_.set_default(name, value); }
   void set_node_default(const std::string& name, const std::string& value);
   void add_edge(std::size_t line, std::string source, std::string target, const Values& values);
-  /// Keeps only coordinates, and attributes that look like measurements.
+  /// Keeps only coordinates, and the names of other attributes.
   void add_node(std::size_t line, std::string id, Values values);
   /// Gives each node that has an entry another label.
   void rename_nodes(const std::map<std::string, std::string>& labels);
@@ -39,10 +40,11 @@ class GraphAttributes {
     SheetRow& add(std::size_t line, const Values& values);
   };
 
-  bool is_kept_of_nodes(const std::string& name);
+  bool is_kept_of_nodes(const std::string& name, const std::string& value);
 
   Elements edges_, nodes_;
   std::map<std::string, bool> kept_of_nodes_;
+  std::set<std::string> others_of_nodes_;
 };
 
 }  // namespace conclave

@@ -39,7 +39,7 @@ EdgeTable read_edge_table(std::string_view bytes, const GraphColumns& columns) {
   if (const std::string_view format = unsupported_graph_format(start); !format.empty())
     throw TableError(
         fmt::format("the file is in the format {}; expected an edge list, Matrix Market, GraphML or GML", format));
-  return read_edge_rows(read_sheet(text), columns);
+  return read_edge_rows(read_edge_sheet(text, columns), columns);
 }
 
 /// Without letter case and a final period, and with full-width letters as ordinary ones.
@@ -62,6 +62,7 @@ class GraphBuilder {
     const EdgeTable& table = out_.table;
     if (table.rows.empty())
       throw TableError("there is no edge; expected rows such as `0,1`, `peer[0],peer[1]` or `Oslo,Riga`");
+    out_.table.report.count_rows(table.rows, table.captions, table.separator);
     for (const SheetRow& row : table.rows) out_.edges.push_back({add(row, table.ends[0]), add(row, table.ends[1])});
     for (const std::string& label : table.nodes) add({label});
     if (table.nodes.empty()) {

@@ -9,6 +9,7 @@
 
 #include "scenario/import/edge_columns.hpp"
 #include "scenario/import/node_positions.hpp"
+#include "scenario/import/sheet_caption.hpp"
 
 namespace conclave {
 
@@ -37,7 +38,8 @@ class GraphLinksBuilder {
                         : ""));
     if (defaults_.latency_per_km) positions_ = read_positions(graph_.table.node_attributes, nodes_);
     for (std::size_t i = 0; i < graph_.edges.size(); i++)
-      if (graph_.edges[i].from != graph_.edges[i].to) add(graph_.edges[i], i);
+      graph_.edges[i].from != graph_.edges[i].to ? add(graph_.edges[i], i)
+                                                 : out_.report.drop(1, "from a node to itself");
     for (const auto& [nodes, given] : directions_) {
       const GraphLink::Direction either = given[0].value_or(given[1].value_or(GraphLink::Direction{}));
       out_.links.push_back({nodes, {given[0].value_or(either), given[1].value_or(either)}});
@@ -52,7 +54,12 @@ class GraphLinksBuilder {
     nodes_.report_columns();
     std::vector<std::string>& notes = out_.report.notes;
     const Table::Source* times = values_.table().find(EdgeField::latency);
-    if (times && (times->unit_assumed || round_trips_))
+    if (highest_loss_ > 0)
+      notes.push_back(fmt::format(
+          "edges lose up to {:.4g}% of messages, by the column `{}`; `columns: {{ loss: none }}` ignores it",
+          100 * highest_loss_, values_.table().find(EdgeField::loss)->title));
+    if (times && (times->unit_assumed || round_trips_ ||
+                  time_span_of(times->title, graph_.table.captions) == TimeSpan::round_trip))
       notes.push_back(fmt::format("the column `{}` is read as {}{}", times->title,
                                   round_trips_ ? "round-trip times" : "one-way latencies",
                                   times->unit_assumed ? " in milliseconds" : ""));
@@ -92,7 +99,9 @@ class GraphLinksBuilder {
     if (bandwidth.bits_per_second < 8)
       throw TableError(
           fmt::format("line {}: the edge has a bandwidth of {}; expected at least 8bps", row.line, text(bandwidth)));
-    return {*latency, bandwidth};
+    const Probability loss = values_.loss(index).value_or(Probability());
+    highest_loss_ = std::max(highest_loss_, loss.value());
+    return {*latency, bandwidth, loss};
   }
 
   void add(OverlayEdge edge, std::size_t index) {
@@ -101,6 +110,7 @@ class GraphLinksBuilder {
     auto& known = directions_[{std::min(edge.from, edge.to), std::max(edge.from, edge.to)}].at(edge.from > edge.to);
     if (directions_.size() > kGraphLinksMax)
       throw TableError(fmt::format("the graph has more than {} edges, the limit for a platform", kGraphLinksMax));
+    if (known) out_.report.drop(1, "parallel edge");
     if (known && *known != direction && !std::exchange(noted_parallel_, true))
       out_.report.notes.push_back(
           fmt::format("line {}: of several edges from `{}` to `{}`, the one with the lowest latency is used", row.line,
@@ -120,6 +130,7 @@ class GraphLinksBuilder {
   std::size_t by_distance_ = 0, by_default_ = 0;  ///< edges whose latency comes from there
   std::map<std::array<std::uint32_t, 2>, std::array<std::optional<GraphLink::Direction>, 2>> directions_;
   std::size_t without_bandwidth_ = 0;
+  double highest_loss_ = 0;
   bool noted_parallel_ = false;
 };
 

@@ -1,4 +1,4 @@
-// Turns a graph file into the links of a platform, with a latency and a bandwidth in each direction.
+// Turns a graph file into the links of a platform, with a latency, a bandwidth and a loss rate in each direction.
 #pragma once
 
 #include <array>
@@ -20,6 +20,7 @@ struct GraphLink {
   struct Direction {
     Duration latency{};  ///< one way
     Bandwidth bandwidth;
+    Probability loss{};
     bool operator==(const Direction&) const = default;
   };
   std::array<std::uint32_t, 2> nodes{};   ///< ascending positions in GraphFile::nodes

@@ -43,7 +43,12 @@ class RecordReceiver final : public JsonRecordReceiver {
 
   void take_record(const Value& record) override {
     if (!record.is_map()) throw CellError(record.at, fmt::format("found {}, expected an object", record.describe()));
-    if (rows_.has_quantity(record) || !add_lists(record, "")) add_row(record);
+    if (rows_.has_quantity(record)) return add_row(record);
+    // If nothing is wanted, the error should name the members of the records, and not those of their wrapper.
+    const auto is_wanted = [&](const Value::Entry& entry) { return rows_.is_wanted(entry.key); };
+    if (add_lists(record, "", false)) return;
+    if (rows_.size() > 0 || std::ranges::any_of(record.entries, is_wanted) || !add_lists(record, "", true))
+      add_row(record);
   }
   bool take_element(std::string_view /*list*/, const Value& /*element*/) override { return false; }
   void skip_line(Location at) override {
@@ -58,13 +63,15 @@ class RecordReceiver final : public JsonRecordReceiver {
   }
 
   /// Returns false if the object has no list of records at any depth.
-  bool add_lists(const Value& object, const std::string& prefix) {
+  bool add_lists(const Value& object, const std::string& prefix, bool any) {
     bool found = false;
     for (const Value::Entry& entry : object.entries) {
       const std::string path = cut_off(prefix + entry.key, kMemberPathMax);
-      if (entry.value.is_map()) found = add_lists(entry.value, path + ".") || found;
+      if (entry.value.is_map()) found = add_lists(entry.value, path + ".", any) || found;
       const std::vector<Value>& items = entry.value.items;
-      if (std::ranges::none_of(items, [&](const Value& item) { return rows_.has_quantity(item); })) continue;
+      if (std::ranges::none_of(items,
+                               [&](const Value& item) { return any ? item.is_map() : rows_.has_quantity(item); }))
+        continue;
       found = true;
       if (lists_.size() < kMemberColumnsMax) lists_.insert(path);
       for (const Value& item : items) add_row(item);
@@ -103,6 +110,7 @@ void RecordRows::add(const std::string& title, const Value& value, Location at) 
   if (column && value.is_list() && (column->kind != QuantityKind::text || column->chosen))
     throw CellError(value.at,
                     fmt::format("found {}, expected a number or a text as `{}`", value.describe(), column->name));
+  if (!column && value.is_list()) put(title, "", at, value.at, {});
   if (title.size() >= kMemberPathMax) return;
   for (const Value::Entry& entry : value.entries) add(title + "." + entry.key, entry.value, entry.at);
 }
@@ -146,18 +154,6 @@ bool RecordRows::has_quantity(const Value& object, const std::string& prefix) {
            const Column* column = entry.value.is_scalar() ? member_called(prefix + entry.key).column : nullptr;
            return column && column->kind != QuantityKind::text;
          });
-}
-
-void RecordRows::remove_rows(const std::vector<bool>& removed) {
-  const auto remove = [&](auto& list) {
-    std::size_t kept = 0;
-    for (std::size_t i = 0; i < list.size(); i++)
-      if (!removed[i]) std::swap(list[kept++], list[i]);
-    list.resize(kept);
-  };
-  remove(out_.rows);
-  remove(out_.places);
-  remove(out_.row_places);
 }
 
 TableRows read_record_rows(std::string_view text, std::span<const Column> columns, FileReport& report) {

@@ -24,8 +24,9 @@ class RecordRows {
   void add_text(const std::string& title, const std::string& text, Location at, std::string_view unit = {});
   /// Whether the object has a member, outside lists, that stands for a column of numbers.
   bool has_quantity(const Value& object, const std::string& prefix = {});
+  bool is_wanted(const std::string& title) { return member_called(title).column != nullptr; }
   /// Removes the rows for which `removed` is true.
-  void remove_rows(const std::vector<bool>& removed);
+  void remove_rows(const std::vector<bool>& removed) { out_.remove(removed); }
 
   std::size_t size() const { return out_.rows.size(); }
   TableRows take() { return std::move(out_); }

@@ -17,7 +17,7 @@ constexpr std::size_t kPairedRegionsMax = 2048;
 constexpr std::size_t kRegionsWithGapsMax = 512;
 
 /// The times are in the column with a time in its title, or else in the only other column that has a title.
-std::vector<Column> round_trip_columns(const EdgeTable& table) {
+std::vector<Column> round_trip_columns(const EdgeTable& table, FileReport& report) {
   std::vector<Column> columns = edge_columns(table, {});
   columns.resize(EdgeField::latency + 1);
   Column& times = columns.back();
@@ -35,19 +35,22 @@ std::vector<Column> round_trip_columns(const EdgeTable& table) {
                                      ? "there is no column of times"
                                      : fmt::format("both `{}` and `{}` may hold the times",
                                                    table.header.cells[others[0]], table.header.cells[others[1]])));
+  report.notes.push_back(fmt::format("no column has a title such as `rtt_ms`, so the times are read from `{}`",
+                                     table.header.cells[others[0]]));
   times.chosen = std::to_string(others.front() + 1);
   return columns;
 }
 
 MeasuredRoundTrips mean_round_trips(const GraphFile& graph, FileReport& report) {
   __extension__ using Wide = __int128;
-  EdgeValues values(graph.table, round_trip_columns(graph.table), report);
+  EdgeValues values(graph.table, round_trip_columns(graph.table, report), report);
   const std::size_t regions = graph.nodes.size();
   std::vector<Wide> sums(regions * regions);
   std::vector<std::uint32_t> counts(regions * regions);
   for (std::size_t i = 0; i < graph.edges.size(); i++) {
     const Table::Cell cell = values.table().cell(i, EdgeField::latency);
     const std::optional<Duration> time = !cell.text || is_infinite(*cell.text) ? std::nullopt : values.time(i);
+    report.drop(time ? 0 : 1, "no time");
     if (!time) continue;
     const std::size_t pair = graph.edges[i].from * regions + graph.edges[i].to;
     sums[pair] += time->count();
@@ -58,6 +61,9 @@ MeasuredRoundTrips mean_round_trips(const GraphFile& graph, FileReport& report) 
   for (std::size_t pair = 0; pair < sums.size(); pair++)
     if (counts[pair] > 0)
       means[pair / regions][pair % regions] = Duration(static_cast<std::int64_t>(sums[pair] / counts[pair]));
+  const Table::Source& source = *values.table().find(EdgeField::latency);
+  if (source.unit_assumed) report.notes.push_back(fmt::format("the column `{}` is read in milliseconds", source.title));
+  convert_to_round_trips(means, source.title, graph.table.captions, report);
   return means;
 }
 

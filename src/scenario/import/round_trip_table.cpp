@@ -31,7 +31,7 @@ class RoundTripReader {
  public:
   explicit RoundTripReader(Sheet sheet)
       : numbers_(sheet.separator, SheetNumbers::IfAmbiguous::assume_decimals, out_.report.warnings),
-        matrix_(read_matrix(std::move(sheet), {.square = true}, out_.report.warnings)) {}
+        matrix_(read_matrix(std::move(sheet), {.square = true}, out_.report)) {}
 
   RoundTripTable read() {
     if (matrix_.rows.empty() || matrix_.columns.empty())
@@ -39,12 +39,13 @@ class RoundTripReader {
     choose_columns();
     for (const SheetRow& row : matrix_.rows)
       for (std::size_t to = 0; to < regions_in(row); to++) numbers_.learn(row.cells[columns_[to]], row.line);
-    numbers_.reject_totals(matrix_.rows);
+    numbers_.check_totals(matrix_.rows, columns_, out_.report.notes);
     read_names();
     times_.resize(out_.names.size());
     for (std::size_t i = 0; i < matrix_.rows.size(); i++) read_row(matrix_.rows[i], region_of_row(i));
-    complete_round_trips(times_, out_);
     report_columns();
+    convert_to_round_trips(times_, corner(), captions(), out_.report);
+    complete_round_trips(times_, out_);
     return std::move(out_);
   }
 
@@ -54,7 +55,9 @@ class RoundTripReader {
   /// Columns without a title are ignored, but a number beyond the header shows that its row is shifted.
   void choose_columns() {
     for (const std::size_t column : matrix_.columns)
-      if (!matrix_.has_header() || !matrix_.header.cell(column).empty()) columns_.push_back(column);
+      matrix_.has_header() && matrix_.header.cell(column).empty()
+          ? out_.report.unused.push_back(matrix_.header.title(column))
+          : columns_.push_back(column);
     if (columns_.empty()) throw TableError(fmt::format("line {}: the header names no region", matrix_.header.line));
     const std::size_t titles = matrix_.header.cells.size();
     for (const SheetRow& row : matrix_.rows) {
@@ -67,14 +70,19 @@ class RoundTripReader {
                                     columns_.begin());
   }
 
+  std::string corner() const { return matrix_.label_column ? matrix_.header.cell(*matrix_.label_column) : ""; }
+
+  std::vector<SheetRow> captions() const {
+    std::vector<SheetRow> texts = matrix_.preamble;
+    texts.push_back({matrix_.header.line, {corner()}});
+    texts.insert(texts.end(), matrix_.notes.begin(), matrix_.notes.end());
+    return texts;
+  }
+
   /// The unit in the corner cell or in the text around the table; milliseconds if there is none.
   std::string table_unit() {
-    const std::string corner = matrix_.label_column ? matrix_.header.cell(*matrix_.label_column) : "";
-    if (std::string unit = corner_time_unit(corner); !unit.empty()) return unit;
-    std::vector<SheetRow> texts = matrix_.preamble;
-    texts.push_back({matrix_.header.line, {corner}});
-    texts.insert(texts.end(), matrix_.notes.begin(), matrix_.notes.end());
-    const CaptionVerdict verdict = unit_of_captions(texts, matrix_.rows[0].line, QuantityKind::duration);
+    if (std::string unit = corner_time_unit(corner()); !unit.empty()) return unit;
+    const CaptionVerdict verdict = unit_of_captions(captions(), matrix_.rows[0].line, QuantityKind::duration);
     if (!verdict.doubt.empty()) out_.report.warnings.push_back(verdict.doubt);
     return verdict.unit.empty() ? "ms" : verdict.unit;
   }
@@ -200,6 +208,22 @@ class RoundTripReader {
 
 }  // namespace
 
+void convert_to_round_trips(MeasuredRoundTrips& times, const std::string& title, std::span<const SheetRow> captions,
+                            FileReport& report) {
+  const TimeSpan span = time_span_of(title, captions);
+  if (span == TimeSpan::unstated && title_has(title, {"latency", "latencies", "delay"}))
+    report.notes.push_back(
+        fmt::format("`{}` is read as round-trip times; write `RTT` or `one-way` in the title", title));
+  if (span != TimeSpan::one_way) return;
+  if (time_span_of(title) != span)
+    report.notes.emplace_back("the times are read as one-way latencies, as a caption says");
+  for (FileReport::Column& column : report.columns)
+    if (column.read_as == "round-trip time") column.read_as = "latency";
+  for (auto& row : times)
+    for (std::optional<Duration>& time : row)
+      if (time) time = std::min(2 * *time, kLongestDuration);
+}
+
 // A zero means "not measured" wherever there is another value to use: half tables are often filled with zeros.
 void complete_round_trips(const MeasuredRoundTrips& measured, RoundTripTable& table) {
   const std::vector<std::string>& names = table.names;
@@ -227,7 +251,7 @@ void complete_round_trips(const MeasuredRoundTrips& measured, RoundTripTable& ta
 }
 
 RoundTripTable read_round_trips(std::string_view text) {
-  Sheet sheet = read_sheet(text);
+  Sheet sheet = read_edge_sheet(text, {});
   return has_edge_titles(sheet) ? read_round_trip_rows(std::move(sheet)) : RoundTripReader(std::move(sheet)).read();
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -30,6 +31,9 @@ RoundTripTable read_round_trip_rows(Sheet sheet);
 
 /// [from][to]; a row may be short.
 using MeasuredRoundTrips = std::vector<std::vector<std::optional<Duration>>>;
+/// Doubles the times if their title or a caption calls them one-way. Requires that the report has their columns.
+void convert_to_round_trips(MeasuredRoundTrips& times, const std::string& title, std::span<const SheetRow> captions,
+                            FileReport& report);
 /// Fills in the symmetric times of a table that has its names. Throws TableError if a pair has none.
 void complete_round_trips(const MeasuredRoundTrips& measured, RoundTripTable& table);
 

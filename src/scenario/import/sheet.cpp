@@ -3,11 +3,16 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <map>
+#include <span>
 
+#include "core/join_text.hpp"
 #include "core/utf8.hpp"
 #include "scenario/import/access_log.hpp"
 #include "scenario/import/gzip.hpp"
 #include "scenario/import/sheet_cell.hpp"
+#include "scenario/import/sheet_units.hpp"
+#include "scenario/import/timestamp.hpp"
 
 namespace conclave {
 
@@ -98,7 +103,7 @@ class SeparatorCounts {
   bool aligned_ = true;  ///< every line has several fields, and all lines below the first end with a value
 };
 
-char find_separator(std::string_view text) {
+char most_frequent_separator(std::string_view text) {
   SeparatorCounts counts;
   each_filled_part(text, '\n', [&](std::string_view line) {
     if (!line.starts_with('#') && !line.starts_with("```")) counts.add(line);
@@ -110,19 +115,51 @@ char find_separator(std::string_view text) {
 /// Splits by RFC 4180: a quoted cell may hold separators and line ends, and two quotes stand for one.
 class RowSplitter {
  public:
-  RowSplitter(std::string_view text, char separator) : text_(text), separator_(separator) {}
+  /// A `sample` may end anywhere, even within quotes.
+  RowSplitter(std::string_view text, char separator, bool sample = false)
+      : text_(text), separator_(separator), sample_(sample) {}
 
-  std::vector<SheetRow> split() {
-    std::vector<SheetRow> rows;
-    for (; at_ < text_.size(); line_++) {
+  Sheet split() {
+    constexpr std::size_t kSampleRows = 250;
+    for (; at_ < text_.size() && !(sample_ && rows_.size() == kSampleRows); line_++) {
+      if (read_fields()) continue;
       SheetRow row = read_row();
       const bool fence = row.width() == 1 && row.cells[0].starts_with("```");  // copied from Markdown
-      if (row.filled() > 0 && !fence && !is_markdown_rule(row)) rows.push_back(std::move(row));
+      if (row.filled() > 0 && !fence && !is_markdown_rule(row)) rows_.push_back(under_header(std::move(row)));
     }
-    return rows;
+    return {separator_, std::move(rows_), !fields_.empty()};
   }
 
  private:
+  /// W3C's `#Fields:` and Zeek's `#fields` have a separator of their own. A later one can add or move columns.
+  bool read_fields() {
+    const std::string keyword = folded(text_.substr(at_, 8));
+    if (keyword != "#fields:" && keyword != "#fields\t") return false;
+    const std::string_view line = text_.substr(at_ + 8, text_.find('\n', at_) - at_ - 8);
+    at_ += keyword.size() + line.size() + 1;
+    if (fields_.empty()) header_ = rows_.size(), rows_.push_back({line_, {}});
+    order_.clear();
+    const std::size_t mark = line.find_first_of("\t,");
+    each_filled_part(line, mark == line.npos ? ' ' : line[mark], [&](std::string_view title) {
+      const auto [field, added] = fields_.try_emplace(trimmed(title), fields_.size());
+      if (added) rows_[header_].cells.push_back(field->first);
+      order_.push_back(field->second);
+    });
+    if (fields_.empty()) rows_.pop_back();
+    return true;
+  }
+
+  SheetRow under_header(SheetRow row) {
+    if (row.is_comment() || row.cells.size() > order_.size()) return row;
+    SheetRow moved{row.line, {}};
+    for (std::size_t i = 0; i < row.cells.size(); i++) {
+      moved.cells.resize(std::max(moved.cells.size(), order_[i] + 1));
+      moved.cells[order_[i]] = std::move(row.cells[i]);
+    }
+    cells_ += moved.cells.size() - row.cells.size();
+    return moved;
+  }
+
   bool is_markdown_rule(const SheetRow& row) const {
     return separator_ == '|' && std::ranges::all_of(row.cells, [](const std::string& cell) {
              return cell.empty() || (cell.size() > 1 && cell.find_first_not_of("-:+") == std::string::npos);
@@ -137,7 +174,8 @@ class RowSplitter {
     const std::size_t end = comment ? std::min(text_.find('\n', at_), text_.size()) : text_.size();
     do {
       std::string cell = read_cell(end, comment);
-      if (separator_ != ' ' || !cell.empty()) row.cells.push_back(std::move(cell));
+      if (separator_ != ' ' || !cell.empty() || (at_ > 0 && text_[at_ - 1] == '"'))
+        row.cells.push_back(std::move(cell));
       if (++cells_ > kSheetCellsMax) throw TableError(fmt::format("the table has more than {} cells", kSheetCellsMax));
     } while (at_ < text_.size() && text_[at_++] != '\n');
     return row;
@@ -159,7 +197,7 @@ class RowSplitter {
       line_ += text_[at_] == '\n';
       cell += text_[at_];
     }
-    if (!comment)
+    if (!comment && !sample_)
       throw TableError(fmt::format("line {}: a cell begins with `\"` but has no closing quote", first_line));
     return cell;
   }
@@ -170,8 +208,52 @@ class RowSplitter {
 
   const std::string_view text_;
   const char separator_;
-  std::size_t at_ = 0, line_ = 1, cells_ = 0;
+  const bool sample_;
+  std::size_t at_ = 0, line_ = 1, cells_ = 0, header_ = 0;
+  std::vector<SheetRow> rows_;
+  std::map<std::string, std::size_t> fields_;  ///< the columns of a log, by title
+  std::vector<std::size_t> order_;             ///< those that its latest header names
 };
+
+/// The score of the best header whose width at least half of the rows below it have. Any text splits into one cell,
+/// and into words, so a separator that is not the most `frequent` one must not split a value or keep another one.
+std::size_t header_fit(const Sheet& sample, const HeaderScore& score, bool frequent) {
+  const bool words = sample.separator == ' ' && !frequent && !sample.log;
+  const auto is_joined = [](const std::string& cell) { return cell.find_first_of(",;\t|") != cell.npos; };
+  std::size_t best = 0;
+  for (std::size_t i = 0; i + 1 < sample.rows.size(); i++) {
+    if (sample.log && sample.rows[i].is_comment()) continue;
+    const SheetRow header = uncommented(sample.rows[i], sample.separator), &next = sample.rows[i + 1];
+    if ((header.filled() < 2 && !frequent) || holds_data(header)) continue;
+    if (words && (std::ranges::any_of(header.cells, is_joined) || is_joined(next.cell(0)) ||
+                  is_datum(join_text(next.cells, " "))))
+      continue;
+    std::size_t rows = 0, fitting = 0;
+    for (const SheetRow& row : std::span(sample.rows).subspan(i + 1)) {
+      const bool wide = row.cells.size() >= header.width() && row.width() <= header.cells.size();
+      if (row.is_comment()) continue;
+      rows++;
+      fitting += wide;
+      if (sample.log) fitting += std::min(row.cells.size(), header.cells.size()) + holds_data(row);
+    }
+    if (sample.log) return fitting;  // its header is known, and its rows can differ in width
+    if (fitting > 0 && 2 * fitting >= rows) best = std::max(best, score(header));
+    if (best > 0 && !sample.rows[i].is_comment() && holds_data(next)) break;
+  }
+  return best;
+}
+
+char find_separator(std::string_view text, const HeaderScore& score) {
+  constexpr std::size_t kSampleBytes = 1 << 18;
+  const char frequent = most_frequent_separator(text);
+  std::pair<std::size_t, char> best{0, frequent};
+  for (const char each : std::string_view(score ? ";\t,| " : "")) {
+    const Sheet sample = RowSplitter(text.substr(0, kSampleBytes), each, true).split();
+    const std::size_t fit = header_fit(sample, score, each == frequent);
+    if (fit > best.first || (fit == best.first && each == frequent)) best = {fit, each};
+  }
+  return best.second;
+}
 
 /// Markdown has a bar at both ends of each row.
 void remove_frame(std::vector<SheetRow>& rows) {
@@ -242,13 +324,23 @@ bool SheetRow::is_comment() const {
   return cell(0).starts_with('#') && !is_spreadsheet_error(cell(0));
 }
 
-SheetRow Sheet::uncommented(SheetRow row) const {
+SheetRow uncommented(SheetRow row, char separator) {
+  if (!row.is_comment()) return row;
   row.cells[0] = trimmed(std::string_view(row.cells[0]).substr(1));
-  if (separator == ' ' && (row.cells[0].empty() || row.cells[0] == "Fields:")) row.cells.erase(row.cells.begin());
+  if (separator == ' ' && row.cells[0].empty()) row.cells.erase(row.cells.begin());
   return row;
 }
 
-Sheet read_sheet(std::string_view text) {
+bool is_datum(const std::string& cell) {
+  const std::optional<WrittenNumber> number = scan_number(cell);
+  return (number && (number->suffix.empty() || is_any_unit(number->suffix))) || scan_timestamp(cell);
+}
+
+bool holds_data(const SheetRow& row) {
+  return std::ranges::any_of(row.cells, is_datum);
+}
+
+Sheet read_sheet(std::string_view text, const HeaderScore& score) {
   const std::string plain = decoded_text(text);
   if (static_cast<std::size_t>(std::count(plain.begin(), plain.end(), '\n')) > kSheetLinesMax)
     throw TableError(fmt::format("the table has more than {} lines", kSheetLinesMax));
@@ -259,9 +351,9 @@ Sheet read_sheet(std::string_view text) {
     separator = rest[4];
     rest.remove_prefix(std::min(rest.find('\n'), rest.size()));
   } else {
-    separator = find_separator(rest);
+    separator = find_separator(rest, score);
   }
-  Sheet sheet{separator, RowSplitter(rest, separator).split()};
+  Sheet sheet = RowSplitter(rest, separator).split();
   if (separator == '|') {
     remove_frame(sheet.rows);
     remove_bold(sheet.rows);

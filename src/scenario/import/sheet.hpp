@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -19,6 +20,10 @@ struct SheetRow {
 
   /// The empty string if the row is shorter.
   const std::string& cell(std::size_t column) const;
+  /// Of a header: the cell, or its number from 1 if it is empty.
+  std::string title(std::size_t column) const {
+    return cell(column).empty() ? std::to_string(column + 1) : cell(column);
+  }
   /// Number of cells that are not empty.
   std::size_t filled() const;
   /// Number of cells up to the last one that is not empty.
@@ -30,10 +35,15 @@ struct SheetRow {
 struct Sheet {
   char separator = ',';        ///< a space stands for any run of spaces
   std::vector<SheetRow> rows;  ///< empty rows are omitted
-
-  /// A comment row without its `#`. `numpy.savetxt` and the W3C log format (`#Fields:`) write their header as one.
-  SheetRow uncommented(SheetRow row) const;
+  bool log = false;            ///< its format defines the header, and a row is one request
 };
+
+/// A comment row without its `#`. `numpy.savetxt` writes its header as one.
+SheetRow uncommented(SheetRow row, char separator);
+
+/// Whether the cell, or one of the row, is a number, a quantity or a timestamp.
+bool is_datum(const std::string& cell);
+bool holds_data(const SheetRow& row);
 
 /// A table that cannot be read. The message begins with the line, if there is one.
 struct TableError : std::runtime_error {
@@ -44,9 +54,12 @@ struct TableError : std::runtime_error {
 /// Throws TableError if it is not UTF-8.
 std::string decoded_text(std::string_view text);
 
-/// Detects the separator and trims each cell. Throws TableError if the text is not UTF-8, has an unclosed quote or
-/// exceeds a limit.
-Sheet read_sheet(std::string_view text);
+/// How well a row names the columns that a reader wants; 0 if it names none.
+using HeaderScore = std::function<std::size_t(const SheetRow&)>;
+
+/// The separator is the one under which a header names the wanted columns and the rows have its width, or else the one
+/// that most lines have. Trims each cell. Throws TableError for invalid UTF-8, an unclosed quote or an exceeded limit.
+Sheet read_sheet(std::string_view text, const HeaderScore& score = {});
 
 /// Removes spaces at both ends, and replaces non-breaking spaces with ordinary ones.
 std::string trimmed(std::string_view cell);

@@ -83,6 +83,12 @@ std::string bracketed_time_unit(const std::string& title) {
   return standard_unit(QuantityKind::duration, parts.unit).value_or("");
 }
 
+TimeSpan time_span_of(std::string_view title, std::span<const SheetRow> captions) {
+  std::string text(title);
+  for (const SheetRow& caption : captions) text += " " + caption_text(caption);
+  return time_span_of(text);
+}
+
 CaptionVerdict unit_of_captions(std::span<const SheetRow> captions, std::size_t first_data_line, QuantityKind kind) {
   if (kind != QuantityKind::duration) return {unit_at_end_of_captions(captions, kind), {}};
   for (auto row = captions.rbegin(); row != captions.rend(); ++row) {

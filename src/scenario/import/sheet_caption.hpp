@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenario/import/column.hpp"
 #include "scenario/import/sheet.hpp"
 #include "scenario/import/sheet_units.hpp"
 
@@ -28,6 +29,9 @@ std::vector<CaptionUnit> caption_units(std::string_view text);
 
 /// The unit of time in brackets in a title, or the empty string. `US` is the country unless the title mentions a time.
 std::string bracketed_time_unit(const std::string& title);
+
+/// That of the title, or else of the first caption that states one.
+TimeSpan time_span_of(std::string_view title, std::span<const SheetRow> captions);
 
 struct CaptionVerdict {
   std::string unit;   ///< empty unless the captions state exactly one

@@ -179,7 +179,7 @@ class MatrixLayout {
 
   std::optional<std::size_t> header_in_comment() {
     if (out_.preamble.empty() || !out_.preamble.back().is_comment()) return std::nullopt;
-    SheetRow row = sheet_.uncommented(out_.preamble.back());
+    SheetRow row = uncommented(out_.preamble.back(), sheet_.separator);
     const auto is_unit = [](const std::string& cell) { return cell.starts_with('(') || cell.starts_with('['); };
     if (row.filled() == 0 || row.cells.size() != out_.rows[0].cells.size() ||
         std::any_of(row.cells.begin(), row.cells.end(), is_unit))
@@ -374,8 +374,15 @@ class MatrixLayout {
 
 }  // namespace
 
-SheetMatrix read_matrix(Sheet sheet, const MatrixShape& shape, std::vector<std::string>& warnings) {
-  return MatrixLayout(std::move(sheet), shape, warnings).find();
+SheetMatrix read_matrix(Sheet sheet, const MatrixShape& shape, FileReport& report) {
+  const char separator = sheet.separator;
+  SheetMatrix matrix = MatrixLayout(std::move(sheet), shape, report.warnings).find();
+  report.count_rows(matrix.rows, matrix.preamble, separator);
+  report.count_rows(matrix.rows, matrix.notes, separator);
+  for (std::size_t i = 0; !matrix.rows.empty() && i < std::max(matrix.header.width(), matrix.rows[0].width()); i++)
+    if (i != matrix.label_column && !std::ranges::binary_search(matrix.columns, i))
+      report.unused.push_back(matrix.header.title(i));
+  return matrix;
 }
 
 bool counts_up(const std::vector<std::string>& labels) {

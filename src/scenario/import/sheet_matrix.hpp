@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario/import/sheet.hpp"
+#include "scenario/import/file_report.hpp"
 
 namespace conclave {
 
@@ -29,7 +29,7 @@ struct SheetMatrix {
 };
 
 /// The result has no rows if the sheet has no data. Adds a warning wherever the layout is a guess.
-SheetMatrix read_matrix(Sheet sheet, const MatrixShape& shape, std::vector<std::string>& warnings);
+SheetMatrix read_matrix(Sheet sheet, const MatrixShape& shape, FileReport& report);
 
 /// Whether the texts are 0, 1, 2, ... or 1, 2, 3, ..., as the default labels of pandas and R are.
 bool counts_up(const std::vector<std::string>& labels);

@@ -101,21 +101,36 @@ double SheetNumbers::approximate(const std::string& cell) const {
   return number->negative ? -value : value;
 }
 
-void SheetNumbers::reject_totals(std::span<const SheetRow> rows) const {
+void SheetNumbers::check_totals(std::span<const SheetRow> rows, std::span<const std::size_t> columns,
+                                std::vector<std::string>& notes) const {
   constexpr std::size_t kRowsMin = 3;
   constexpr double kTolerance = 1e-3;  // spreadsheets save the rounded values that they display
   if (rows.size() < kRowsMin) return;
-  const SheetRow& last = rows.back();
-  const auto label = std::find_if(last.cells.begin(), last.cells.end(), is_totals_label);
-  if (label == last.cells.end()) return;
-  std::vector<double> sums(last.cells.size());
-  for (const SheetRow& row : rows.first(rows.size() - 1))
-    for (std::size_t i = 0; i < std::min(sums.size(), row.cells.size()); i++) sums[i] += approximate(row.cells[i]);
-  for (std::size_t i = 0; i < sums.size(); i++) {
-    if (std::abs(approximate(last.cells[i]) - sums[i]) < kTolerance * std::abs(sums[i]))
-      throw TableError(
-          fmt::format("line {}: the row `{}` holds the sums of the rows above it; delete it, or begin it with `#`",
-                      last.line, *label));
+  for (const bool last : {true, false}) {
+    const SheetRow& total = last ? rows.back() : rows.front();
+    const std::span<const SheetRow> others = rows.subspan(last ? 0 : 1, rows.size() - 1);
+    const auto is_sum = [&](std::size_t column) {
+      const double stated = approximate(total.cell(column));
+      double sum = 0;
+      for (std::size_t i = 0; i < others.size() && std::abs(sum) < 2 * std::abs(stated); i++)
+        sum += approximate(others[i].cell(column));
+      return std::abs(stated - sum) < kTolerance * std::abs(sum);
+    };
+    const auto label = std::ranges::find_if(total.cells, is_totals_label);
+    const bool labelled = label != total.cells.end();
+    bool sums = !columns.empty() && (labelled || rows.size() > kRowsMin) && std::ranges::all_of(columns, is_sum);
+    for (std::size_t i = 0; labelled && last && i < std::min(total.cells.size(), kSheetCellsMax / rows.size()); i++)
+      sums = sums || is_sum(i);
+    if (!sums) continue;
+    const auto is_named = [](const SheetRow& row) {  // pandas calls its margins `All`
+      return std::ranges::any_of(
+          row.cells, [](const std::string& cell) { return !cell.empty() && cell != "All" && !scan_number(cell); });
+    };
+    const std::string found = fmt::format("line {}: the row{} holds the sums of the rows {} it", total.line,
+                                          labelled ? " `" + *label + "`" : "", last ? "above" : "below");
+    if (labelled || (!is_named(total) && std::ranges::all_of(others, is_named)))
+      throw TableError(found + "; delete it, or begin it with `#`");
+    notes.push_back(found + ", and is read as data; delete it if it is a total");
   }
 }
 

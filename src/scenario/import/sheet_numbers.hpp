@@ -30,8 +30,10 @@ class SheetNumbers {
   /// position, for an ambiguous, infinite or oversized number and for a spreadsheet error.
   std::string quantity(const std::string& cell, std::size_t line, QuantityKind kind, const std::string& title_unit);
 
-  /// Throws TableError if the last row is labelled as a total and holds the sum of a column.
-  void reject_totals(std::span<const SheetRow> rows) const;
+  /// Throws TableError if the first or last row holds the sums of these columns, and is labelled as a total or alone
+  /// has no label. With any other label it gets a note.
+  void check_totals(std::span<const SheetRow> rows, std::span<const std::size_t> columns,
+                    std::vector<std::string>& notes) const;
 
  private:
   /// `.` or `,`; 0 if the table does not show it.

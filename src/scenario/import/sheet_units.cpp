@@ -41,7 +41,7 @@ constexpr UnitSpellings kUnitSpellings[] = {
     {QuantityKind::speed, "Mf", " mflop mflops "},
     {QuantityKind::speed, "Gf", " gflop gflops "},
     {QuantityKind::speed, "Tf", " tflop tflops "},
-    {QuantityKind::probability, "%", " percent "}};
+    {QuantityKind::probability, "%", " percent pct "}};
 
 /// `digits` times ten to the power of `exponent`, times `factor`, rounded half up. Returns nothing above 10^18.
 std::optional<std::uint64_t> scaled_decimal(std::string_view digits, long exponent, std::uint64_t factor) {
@@ -98,6 +98,12 @@ std::optional<std::string> standard_unit(QuantityKind kind, std::string_view wri
       return std::string(known.unit);
   }
   return std::nullopt;
+}
+
+bool is_any_unit(const std::string& text) {
+  const auto kinds = {QuantityKind::duration, QuantityKind::size, QuantityKind::bandwidth, QuantityKind::speed,
+                      QuantityKind::probability};
+  return std::ranges::any_of(kinds, [&](QuantityKind kind) { return standard_unit(kind, text).has_value(); });
 }
 
 DecimalNumber::DecimalNumber(std::string digits, long exponent) : digits_(std::move(digits)), exponent_(exponent) {

@@ -16,6 +16,7 @@ QuantityKind quantity_kind(std::string_view type);
 /// The standard spelling of a unit of this kind: `min` for `MIN` and `minutes`. Returns nothing for an unknown unit,
 /// and for one that confuses bits with bytes (`Mb` as a size, `MBps` as a bandwidth).
 std::optional<std::string> standard_unit(QuantityKind kind, std::string_view written);
+bool is_any_unit(const std::string& text);
 
 /// An exact non-negative number: `digits` times ten to the power of `exponent`.
 class DecimalNumber {

@@ -3,9 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 
+#include "scenario/import/sheet_matrix.hpp"
 #include "scenario/import/table.hpp"
 
 namespace conclave {
@@ -41,21 +43,63 @@ class AmountReader {
   std::string unit_;
 };
 
-/// The number, from 1, of the only column of numbers.
-std::string only_numeric_column(const TableRows& rows) {
-  std::vector<std::string> numbers;
-  const std::vector<std::string>& cells = rows.rows.front().cells;
-  for (std::size_t i = 0; i < cells.size(); i++)
-    if (is_number(cells[i])) numbers.push_back(std::to_string(i + 1));
-  if (numbers.size() == 1) return numbers.front();
-  if (numbers.empty()) throw TableError("there is no row with a number");
-  throw TableError(
-      fmt::format("several columns hold numbers, so set `column` to a title or a number: {}",
-                  rows.header.cells.empty() ? "the table has no header" : suggestion("stake", rows.header.cells)));
+bool is_amount(const std::string& cell) {
+  const std::optional<WrittenNumber> number = scan_number(cell);
+  return (number && number->suffix.find_first_of("0123456789") == std::string::npos) || is_currency_amount(cell);
+}
+
+/// For a table without a usual title: its only column of amounts, unless that is something else.
+std::size_t only_column_of_amounts(const TableRows& rows, FileReport& report) {
+  const SheetRow &header = rows.header, &first = rows.rows.front();
+  std::vector<long> votes(std::max(header.cells.size(), first.cells.size()));
+  std::vector<std::string> labels, titles;
+  for (const SheetRow& row : rows.rows) {
+    labels.push_back(row.cell(0));
+    for (std::size_t i = 0; i < std::min(votes.size(), row.cells.size()); i++)
+      if (!is_missing(row.cells[i])) votes[i] += is_amount(row.cells[i]) ? 1 : -1;
+  }
+  std::vector<std::size_t> found;
+  for (std::size_t i = 0; i < votes.size(); i++)
+    if (votes[i] > 0 || is_number(first.cell(i))) found.push_back(i), titles.push_back(header.title(i));
+  if (found.empty() || is_amount(header.cell(found[0])))
+    throw TableError("there is no row with a number below a title such as `stake`");
+  const auto plain = static_cast<std::size_t>(std::ranges::find_if(first.cells, is_number) - first.cells.begin());
+  const bool titled = std::ranges::count_if(first.cells, is_number) == 1 &&
+                      title_has(header.cell(plain), {"stake", "staked", "amount", "balance", "bonded", "delegated"});
+  if (found.size() > 1 && !titled)
+    throw TableError("several columns hold numbers, so set `column` to a title or a number: " +
+                     listed_names(titles, 40));
+  const std::size_t column = titled ? plain : found[0];
+  if (title_has(header.cell(column), {"rank", "index", "id", "position", "commission", "fee"}) ||
+      (!titled && column == 0 && first.width() > 1 &&
+       (counts_up(labels) || (header.filled() > 0 && header.cell(0).empty()))))
+    throw TableError(
+        fmt::format("no column has a title such as `stake`, and `{}` is a rank, an index or a fee; set `column` to a "
+                    "title or a number",
+                    header.title(column)));
+  if (first.width() > 1 || header.filled() > 0)
+    report.notes.push_back(
+        fmt::format("no column is called `stake`, so `{}` is read; set `column` to confirm it", header.title(column)));
+  return column;
+}
+
+/// A list of validators often includes those that cannot vote.
+void note_mixed_status(const TableRows& rows, const Column& status, FileReport& report) {
+  for (std::size_t i = 0; i < rows.header.cells.size(); i++) {
+    const std::string& title = rows.header.cells[i];
+    if (match_title({&status, 1}, title).empty() || std::ranges::count(report.unused, title) == 0) continue;
+    std::set<std::string> values;
+    for (const SheetRow& row : rows.rows) values.insert(row.cell(i));
+    if (values.size() > 1)
+      report.notes.push_back(
+          fmt::format("rows count as members whatever their `{0}` ({1}); select them with `where: {{ {0}: VALUE }}`",
+                      title, listed_names({values.begin(), values.end()})));
+  }
 }
 
 std::vector<StakeRow> read_stake_rows(std::string_view text, const std::optional<std::string>& chosen,
-                                      const std::optional<std::string>& place_column, const TableMessages& messages) {
+                                      const std::optional<std::string>& place_column, const TableMessages& messages,
+                                      const RowFilter& where) {
   std::vector<Column> columns{{.name = "stake",
                                .kind = QuantityKind::amount,
                                .titles = {"stake", "weight", "power", "voting_power"},
@@ -67,9 +111,15 @@ std::vector<StakeRow> read_stake_rows(std::string_view text, const std::optional
   if (place_column)
     columns.push_back(
         {.name = "host", .chosen = place_column, .option = "host_column: {}", .nested = true, .number_first = true});
-  const TableRows rows = read_rows(decoded_text(text), columns, messages.report);
+  const Column status{.titles = {"status", "state", "jailed", "active", "is_active", "delinquent", "slashed"},
+                      .nested = true};
+  const std::string plain = decoded_text(text);
+  std::vector<Column> kept = columns;
+  if (holds_json(plain)) kept.push_back(status);
+  const TableRows rows = read_rows(plain, kept, messages.report, where);
   if (rows.rows.empty()) throw TableError("there is no row with a number");
-  if (!chosen && rows.is_sheet() && !rows.has(columns[0])) columns[0].chosen = only_numeric_column(rows);
+  if (!chosen && rows.is_sheet() && !rows.has(columns[0]))
+    columns[0].chosen = std::to_string(only_column_of_amounts(rows, messages.report) + 1);
   Table table(rows, columns, messages.report);
   if (const Table::Source* place = place_column ? table.find(1) : nullptr) {
     // A title that is chosen for the places is not offered to the stake.
@@ -95,6 +145,7 @@ std::vector<StakeRow> read_stake_rows(std::string_view text, const std::optional
     }
   }
   table.report_columns();
+  note_mixed_status(rows, status, messages.report);
   return members;
 }
 
@@ -138,8 +189,9 @@ std::vector<StakeAmount> read_stake_list(const Value& list, Diagnostics& diagnos
 }
 
 std::vector<StakeRow> read_stake_table(std::string_view text, const std::optional<std::string>& column,
-                                       const std::optional<std::string>& place_column, const TableMessages& messages) {
-  return reporting_position(messages, [&] { return read_stake_rows(text, column, place_column, messages); });
+                                       const std::optional<std::string>& place_column, const TableMessages& messages,
+                                       const RowFilter& where) {
+  return reporting_position(messages, [&] { return read_stake_rows(text, column, place_column, messages, where); });
 }
 
 ScaledStake scaled_stake(const std::vector<StakeAmount>& amounts) {

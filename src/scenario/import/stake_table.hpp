@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenario/import/table_options.hpp"
+#include "scenario/row_filter.hpp"
 
 namespace conclave {
 
@@ -34,7 +35,8 @@ struct StakeRow {
 /// A column is a title or a number from 1. Without `column`, the table must have one column with a title such as
 /// `stake`, or only one column of numbers. Reports cells that are no amounts or places. Throws TableError.
 std::vector<StakeRow> read_stake_table(std::string_view text, const std::optional<std::string>& column,
-                                       const std::optional<std::string>& place_column, const TableMessages& messages);
+                                       const std::optional<std::string>& place_column, const TableMessages& messages,
+                                       const RowFilter& where = {});
 
 struct ScaledStake {
   std::vector<std::uint64_t> weights;

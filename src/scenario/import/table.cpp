@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <charconv>
 #include <map>
 #include <utility>
 
@@ -58,8 +59,17 @@ bool is_about_other_column(const SheetRow& caption, const SheetRow& header, std:
   };
   if (caption_units(text).empty() || is_named(own)) return false;
   for (std::size_t i = 0; i < std::min(header.cells.size(), kComparedMax); i++)
-    if (looks_like_measurement(header.cells[i]) && is_named(i)) return true;
+    if ((is_about_time(header.cells[i]) || title_has(header.cells[i], {"duration", "elapsed", "jitter", "ttft"})) &&
+        is_named(i))
+      return true;
   return false;
+}
+
+std::string first_value(std::span<const SheetRow> rows, std::size_t column) {
+  constexpr std::size_t kSearchedRows = 200;
+  for (const SheetRow& row : rows.first(std::min(rows.size(), kSearchedRows)))
+    if (!is_missing(row.cell(column))) return row.cells[column];
+  return {};
 }
 
 }  // namespace
@@ -81,8 +91,7 @@ Table::Table(const TableRows& rows, std::span<const Column> columns, FileReport&
     numbers_.learn("0.5", 0);  // JSON has decimal points
     return;
   }
-  learn_numbers();
-  numbers_.reject_totals(rows_.rows);
+  check_numbers();
   check_widths();
 }
 
@@ -105,8 +114,8 @@ void Table::bind_titles() {
       if (!chosen_unit && !below.empty() && (match.unit.empty() || standard_unit(column.kind, below)))
         match.unit = below;
       std::vector<Source>& sources = sources_[match.column];
-      sources.push_back({i, std::move(match), title.empty() ? std::to_string(i + 1) : title,
-                         rows_.is_sheet() ? cell_place(first, i) : rows_.title_places[i]});
+      sources.push_back(
+          {i, std::move(match), header.title(i), rows_.is_sheet() ? cell_place(first, i) : rows_.title_places[i]});
     }
   }
   for (std::vector<Source>& sources : sources_)
@@ -114,17 +123,17 @@ void Table::bind_titles() {
 }
 
 /// Where a guess is allowed, a decimal comma counts in any column. A point there may belong to an address.
-void Table::learn_numbers() {
+void Table::check_numbers() {
   std::vector<std::size_t> numeric;
   for (std::size_t i = 0; i < columns_.size(); i++)
     if (find(i) && columns_[i].kind != QuantityKind::text && !columns_[i].instants) numeric.push_back(find(i)->index);
-  if (numeric.empty()) return;
   for (const SheetRow& row : rows_.rows) {
     for (const std::size_t index : numeric) numbers_.learn(row.cell(index), row.line);
-    if (rules_.ambiguous == SheetNumbers::IfAmbiguous::reject) continue;
+    if (numeric.empty() || rules_.ambiguous == SheetNumbers::IfAmbiguous::reject) continue;
     for (const std::string& cell : row.cells)
       if (cell.find(',') != std::string::npos) numbers_.learn(cell, row.line);
   }
+  numbers_.check_totals(rows_.rows, numeric, report_.notes);
 }
 
 /// An unquoted separator inside a cell shifts the rest of its row. A surplus number shows that; a surplus text may be
@@ -214,7 +223,7 @@ std::vector<TableRows::Other> Table::unread() const {
   std::vector<TableRows::Other> titles = rows_.others;
   for (std::size_t i = 0; i < rows_.header.cells.size(); i++)
     if (!read.contains(i) && !rows_.header.cells[i].empty())
-      titles.push_back({rows_.header.cells[i], size() > 0 ? rows_.rows.front().cell(i) : "",
+      titles.push_back({rows_.header.cells[i], first_value(rows_.rows, i),
                         rows_.is_sheet() ? cell_place(rows_.header, i) : rows_.title_places[i]});
   std::ranges::stable_sort(titles, {}, &TableRows::Other::at);
   return titles;
@@ -222,6 +231,7 @@ std::vector<TableRows::Other> Table::unread() const {
 
 std::optional<Table::NearTitle> Table::near(std::size_t column) const {
   for (const TableRows::Other& other : unread()) {
+    if (columns_[column].count && !columns_[column].chosen && !is_datum(other.first_cell)) continue;  // `request`
     std::string expected = near_title(columns_[column], other.title);
     if (!expected.empty() && (columns_[column].chosen || match_title(columns_, other.title).empty()))
       return NearTitle{other.title, std::move(expected), other.at};
@@ -248,7 +258,7 @@ void Table::require(std::size_t column) const {
       rows_.is_sheet() && rows_.header.cells.empty()
           ? fmt::format("the table has no header, so its columns are numbered from 1 to {}", rows_.rows.front().width())
       : titles.empty() ? "the file has no other"
-                       : "the file also has " + listed_names(titles));
+                       : "the file also has " + listed_names(titles, 40));
   throw CellError(first, problem, join_text(hints, "; "));
 }
 
@@ -304,6 +314,16 @@ std::string Table::quantity(const Cell& cell) {
   return written;
 }
 
+std::uint32_t Table::count(const Cell& cell, std::string_view things, std::uint32_t most) {
+  const std::string digits = is_whole_number(*cell.text) ? *cell.text : quantity(cell), shown = cut_off(*cell.text, 60);
+  if (!is_whole_number(digits))
+    throw CellError(cell.at, fmt::format("found `{}`, expected a whole number of {}, 0 or more", shown, things));
+  std::uint32_t value = 0;
+  if (std::from_chars(digits.data(), digits.data() + digits.size(), value).ec != std::errc() || value > most)
+    throw CellError(cell.at, fmt::format("`{}` is too large; expected at most {} {}", shown, most, things));
+  return value;
+}
+
 WideCount Table::scaled(const Cell& cell) {
   Source& source = *cell.source;
   const QuantityKind kind = columns_[source.match.column].kind;
@@ -352,7 +372,7 @@ Table::Instants Table::instants(std::size_t column, std::optional<std::size_t> d
   return found;
 }
 
-void Table::report_columns() {
+void Table::report_columns(std::string_view advice) {
   std::set<std::string> misspelt;
   for (std::size_t i = 0; i < columns_.size(); i++) {
     for (const Source& source : sources_[i])
@@ -363,19 +383,25 @@ void Table::report_columns() {
       report_.notes.push_back(fmt::format("line {}, column {}: the unknown {} `{}` is ignored; did you mean `{}`?",
                                           close->at.line, close->at.column, noun(), close->found, close->expected));
   }
-  std::vector<TableRows::Other> others = unread();
-  std::erase_if(others, [&](const TableRows::Other& other) {
-    const std::string key = title_key(other.title);
+  const auto is_read = [&](const std::string& title) {
+    return std::ranges::count(report_.columns, title, &FileReport::Column::title) > 0;
+  };
+  for (std::size_t i = 0; size() > 0 && i < rows_.rows[0].width(); i++)
+    if (rows_.header.cell(i).empty() && !is_read(rows_.header.title(i)))
+      report_.unused.push_back(rows_.header.title(i));
+  std::vector<std::string> noted;
+  for (const TableRows::Other& other : unread()) {
+    if (is_read(other.title)) continue;
+    report_.unused.push_back(other.title);
+    const std::string key = title_key(other.title), value = folded(other.first_cell);
     const auto is_end = [&](std::string_view end) { return key.ends_with(title_key(end)); };
-    return misspelt.contains(other.title) || std::ranges::any_of(rules_.redundant, is_end) ||
-           !looks_like_measurement(other.title, other.first_cell);
-  });
-  std::vector<std::string> titles;
-  titles.reserve(others.size());
-  for (const TableRows::Other& other : others) titles.push_back(other.title);
-  if (!titles.empty())
-    report_.notes.push_back(
-        fmt::format("line {}, column {}: {}", others[0].at.line, others[0].at.column, unread_note(noun(), titles)));
+    if (misspelt.contains(other.title) || std::ranges::any_of(rules_.redundant, is_end) ||
+        title_has(other.title, {"id"}))
+      continue;
+    if (is_datum(other.first_cell) || value == "true" || value == "false") noted.push_back(other.title);
+  }
+  if (!noted.empty() && !rows_.log)
+    report_.notes.push_back(fmt::format("{}s with values are not read: {}{}", noun(), listed_names(noted), advice));
 }
 
 }  // namespace conclave

@@ -74,6 +74,8 @@ class Table {
   // These require a cell with a text.
   /// In the notation of core/units.hpp. A text that is no such quantity is returned for its parser to report.
   std::string quantity(const Cell& cell);
+  /// A whole number of these `things`, up to `most`.
+  std::uint32_t count(const Cell& cell, std::string_view things, std::uint32_t most);
   /// Nanoseconds or bytes.
   WideCount scaled(const Cell& cell);
   /// A whole column of points in time. Times of day are joined with the dates in the column `dates`.
@@ -81,8 +83,9 @@ class Table {
 
   /// The titles that are not read, in the order of the file.
   std::vector<TableRows::Other> unread() const;
-  /// Reports the columns that were read. Notes other titles that look like measurements, or nearly name a column.
-  void report_columns();
+  /// Reports each column as read or unused. Notes unused ones that hold numbers, times or truth values, with the
+  /// `advice`, and titles that nearly name a column.
+  void report_columns(std::string_view advice = {});
 
  private:
   struct NearTitle {
@@ -91,7 +94,7 @@ class Table {
   };
 
   void bind_titles();
-  void learn_numbers();
+  void check_numbers();
   void check_widths();
   const char* noun() const;
   std::string expected_titles(std::size_t column) const;

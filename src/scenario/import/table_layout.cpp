@@ -1,4 +1,6 @@
-// Finds the captions, the header and the row of units in a sheet.
+// Finds the captions, the header and the row of units in a sheet, and selects the rows of a table.
+
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <iterator>
@@ -8,7 +10,7 @@
 #include "scenario/import/json_records.hpp"
 #include "scenario/import/record_rows.hpp"
 #include "scenario/import/sheet_cell.hpp"
-#include "scenario/import/table_rows.hpp"
+#include "scenario/import/table.hpp"
 #include "scenario/import/timestamp.hpp"
 
 namespace conclave {
@@ -16,12 +18,6 @@ namespace conclave {
 namespace {
 
 constexpr std::size_t kRowsAboveHeaderMax = 200;
-
-bool is_any_unit(const std::string& text) {
-  const auto kinds = {QuantityKind::duration, QuantityKind::size, QuantityKind::bandwidth, QuantityKind::speed,
-                      QuantityKind::probability};
-  return std::ranges::any_of(kinds, [&](QuantityKind kind) { return standard_unit(kind, text).has_value(); });
-}
 
 bool is_timestamp_cell(const std::string& cell) {
   return scan_timestamp(cell).has_value();
@@ -55,7 +51,7 @@ void uncomment_header(Sheet& sheet, std::span<const Column> columns) {
   if (score > 0 && !holds_data(*first)) return;
   const auto above = static_cast<std::size_t>(first - rows.begin());
   for (std::size_t i = above; i > 0 && above - i < kRowsAboveHeaderMax; i--) {
-    SheetRow row = sheet.uncommented(rows[i - 1]);
+    SheetRow row = uncommented(rows[i - 1], sheet.separator);
     const bool fits = first == rows.end() || row.width() == first->width() ||
                       (i == above && (sheet.separator != ' ' || row.width() < first->width()));
     if (!fits || header_candidate(row, columns).score <= score) continue;
@@ -113,24 +109,10 @@ bool is_units_row(const SheetRow& row, const SheetRow& header, std::span<const C
   return has_unit;
 }
 
-}  // namespace
-
-bool holds_data(const SheetRow& row) {
-  return std::ranges::any_of(row.cells, [](const std::string& cell) {
-    const std::optional<WrittenNumber> number = scan_number(cell);
-    return (number && (number->suffix.empty() || is_any_unit(number->suffix))) || is_timestamp_cell(cell);
-  });
-}
-
-bool TableRows::has(const Column& column) const {
-  for (std::size_t i = 0; i < header.cells.size(); i++)
-    if (!match_title({&column, 1}, header.cells[i], is_sheet() ? std::optional(i) : std::nullopt).empty()) return true;
-  return false;
-}
-
-TableRows find_layout(Sheet sheet, std::span<const Column> columns) {
-  uncomment_header(sheet, columns);
-  TableRows table{.separator = sheet.separator, .rows = std::move(sheet.rows)};
+/// The header is the row that names most columns. If none does, it is the row above the first one with data, if any.
+TableRows find_layout(Sheet sheet, std::span<const Column> columns, FileReport& report) {
+  if (!sheet.log) uncomment_header(sheet, columns);
+  TableRows table{.separator = sheet.separator, .log = sheet.log, .rows = std::move(sheet.rows)};
   std::vector<SheetRow>& rows = table.rows;
   std::ranges::copy_if(rows, std::back_inserter(table.captions), &SheetRow::is_comment);
   std::erase_if(rows, [](const SheetRow& row) { return row.is_comment(); });
@@ -147,13 +129,71 @@ TableRows find_layout(Sheet sheet, std::span<const Column> columns) {
   rows.erase(rows.begin(), below);
   // Files that were joined repeat their header. A single title could also be a name.
   if (table.header.filled() > 1)
-    std::erase_if(rows, [&](const SheetRow& row) { return row.cells == table.header.cells && !holds_data(row); });
+    report.skip(
+        std::erase_if(rows, [&](const SheetRow& row) { return row.cells == table.header.cells && !holds_data(row); }),
+        "repeated header");
   return table;
 }
 
-TableRows read_rows(std::string_view text, std::span<const Column> columns, FileReport& report) {
-  if (begins_json_document(text.substr(skip_json_comments(text, 0)))) return read_record_rows(text, columns, report);
-  return find_layout(read_sheet(text), columns);
+void keep_matching(TableRows& rows, std::span<const Column> columns, const RowFilter& where, FileReport& report) {
+  Table table(rows, columns, report);
+  std::vector<bool> removed(table.size());
+  for (std::size_t i = 0; i < where.size(); i++) {
+    table.require(i);
+    std::set<std::string> others;
+    for (std::size_t row = 0; row < table.size(); row++) {
+      const std::string* cell = table.cell(row, i).text;
+      const auto is_cell = [&](const std::string& value) { return folded(value) == (cell ? folded(*cell) : ""); };
+      if (removed[row] || std::ranges::any_of(where[i].values, is_cell)) continue;
+      removed[row] = true;
+      others.insert(cell ? *cell : "");
+      report.drop(1, "excluded by `where`");
+    }
+    if (report.taken == 0)
+      throw CellError(
+          table.find(i)->at,
+          fmt::format("`where` leaves no row: none has {} as `{}`", listed_names(where[i].values), where[i].title),
+          "found " + listed_names({others.begin(), others.end()}));
+    report.columns.push_back({table.find(i)->title, "filter", ""});
+  }
+  rows.remove(removed);
+}
+
+}  // namespace
+
+bool TableRows::has(const Column& column) const {
+  for (std::size_t i = 0; i < header.cells.size(); i++)
+    if (!match_title({&column, 1}, header.cells[i], is_sheet() ? std::optional(i) : std::nullopt).empty()) return true;
+  return false;
+}
+
+void TableRows::remove(const std::vector<bool>& removed) {
+  const auto remove_from = [&](auto& list) {
+    std::size_t kept = 0;
+    for (std::size_t i = 0; i < list.size(); i++)
+      if (!removed[i]) std::swap(list[kept++], list[i]);
+    list.resize(kept);
+  };
+  remove_from(rows);
+  remove_from(places);
+  remove_from(row_places);
+}
+
+bool holds_json(std::string_view text) {
+  return begins_json_document(text.substr(skip_json_comments(text, 0)));
+}
+
+TableRows read_rows(std::string_view text, std::vector<Column> columns, FileReport& report, const RowFilter& where) {
+  for (const RowCondition& condition : where) columns.push_back({.name = "filter", .chosen = condition.title});
+  const auto score = [&](const SheetRow& row) { return header_candidate(row, columns).score; };
+  TableRows rows = holds_json(text) ? read_record_rows(text, columns, report)
+                                    : find_layout(read_sheet(text, score), columns, report);
+  report.count_rows(rows.rows, rows.captions, rows.separator);
+  if (rows.rows.empty() && !rows.captions.empty() && rows.captions.back().line > rows.header.line && !rows.log)
+    throw CellError(cell_place(rows.captions.back(), 0), "there are no rows below the header, only comments",
+                    "remove the `#` from rows of data, or put another column first");
+  if (!where.empty() && !rows.rows.empty()) keep_matching(rows, std::span(columns).last(where.size()), where, report);
+  return rows;
 }
 
 }  // namespace conclave

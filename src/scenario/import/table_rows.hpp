@@ -11,6 +11,7 @@
 #include "core/value.hpp"
 #include "scenario/import/column.hpp"
 #include "scenario/import/file_report.hpp"
+#include "scenario/row_filter.hpp"
 
 namespace conclave {
 
@@ -25,6 +26,7 @@ struct TableRows {
 
   Format format = Format::sheet;
   char separator = ',';
+  bool log = false;                  ///< see Sheet
   std::vector<SheetRow> captions{};  ///< comments, and the rows above the header
   SheetRow header{};                 ///< has no cells if the columns have no titles
   SheetRow units{};                  ///< has no cells if there is no row of units
@@ -39,16 +41,12 @@ struct TableRows {
   bool is_sheet() const { return format == Format::sheet; }
   /// Whether one of the titles stands for the column.
   bool has(const Column& column) const;
+  void remove(const std::vector<bool>& removed);
 };
 
-/// Takes decoded text. Throws TableError.
-TableRows read_rows(std::string_view text, std::span<const Column> columns, FileReport& report);
-
-/// The header is the row that names most columns. If none does, it is the row above the first one with data, if any.
-/// Throws TableError if the sheet is empty.
-TableRows find_layout(Sheet sheet, std::span<const Column> columns);
-
-/// Whether the row has a number, a quantity or a timestamp.
-bool holds_data(const SheetRow& row);
+/// Both take decoded text. The second throws TableError.
+bool holds_json(std::string_view text);
+TableRows read_rows(std::string_view text, std::vector<Column> columns, FileReport& report,
+                    const RowFilter& where = {});
 
 }  // namespace conclave

@@ -41,6 +41,8 @@ std::optional<WideCount> scaled_cell(const std::string& cell, std::size_t line, 
   if (suffix > 0) unit = unit_value(kind, number->suffix);
   const std::string text =
       numbers.quantity(trimmed(cell.substr(0, cell.size() - suffix)), line, QuantityKind::integer, {});
+  if (kind == QuantityKind::duration && suffix == 3 && number && number->suffix[0] == ':')
+    throw TableError(fmt::format("`{0}` can begin with hours or with minutes; write `{0}:00` or `00:{0}`", cell));
   if (!number || (suffix > 0 && !unit))
     throw TableError(fmt::format(
         "`{}` is not a {}; expected a value such as {}", cell, what,

@@ -7,7 +7,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -45,8 +44,8 @@ struct Workflow {
 };
 
 /// A workflow that cannot be read. The message begins with the line, if it is known.
-struct WorkflowError : std::runtime_error {
-  using std::runtime_error::runtime_error;
+struct WorkflowError : TableError {
+  using TableError::TableError;
 };
 
 /// The default speed of the machine on which run times were measured: SimGrid's for DAX, and one for other formats.

@@ -143,7 +143,8 @@ class DaxReader {
     for (const DaxProperties* properties : owners)
       if (properties == &own ||
           (!properties->empty() && listed_programs_.insert(properties->begin()->second.at).second))
-        for (const auto& [key, property] : *properties) graph_.ignores(key);
+        for (const auto& [key, property] : *properties)
+          graph_.ignores(key, is_datum(std::string(property.text)) || key.starts_with("request_"));
   }
 
   WorkflowNode read_job(const XmlNode& job) {

@@ -7,6 +7,7 @@
 
 #include "core/utf8.hpp"
 #include "scenario/import/dot_graph.hpp"
+#include "scenario/import/sheet_caption.hpp"
 #include "scenario/import/workflow_graph.hpp"
 
 namespace conclave {
@@ -98,7 +99,8 @@ void read_dot(WorkflowGraph& graph) {
   const WorkflowSource& source = graph.source();
   DotGraph dot = parse_dot(source);
   for (std::string& warning : dot.warnings) graph.warn(std::move(warning));
-  for (const std::string& name : dot.other_attributes) graph.ignores(name);
+  for (const std::string& name : dot.other_attributes)
+    graph.ignores(name, is_about_time(name));  // most numbers are for drawing
   if (std::ranges::any_of(dot.nodes, [](const DotNode& node) { return is_set(node.attributes.size); }))
     graph.reads("node.size", "work", "f");
   if (std::ranges::any_of(dot.edges, [](const DotEdge& edge) { return is_set(edge.size); }))

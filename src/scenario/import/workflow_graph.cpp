@@ -140,21 +140,19 @@ void WorkflowGraph::reads(const std::string& attribute, const char* read_as, std
   if (read_.insert(attribute).second) report_.columns.push_back({attribute, read_as, std::string(unit)});
 }
 
-void WorkflowGraph::ignores(const std::string& attribute) {
+void WorkflowGraph::ignores(const std::string& attribute, bool quantity) {
   constexpr std::size_t kIgnoredMax = 1000;
-  if (ignored_.size() < kIgnoredMax) ignored_.insert(attribute);
+  if (ignored_.size() < kIgnoredMax) ignored_[attribute] |= quantity;
 }
 
 void WorkflowGraph::note_ignored_attributes() {
-  // What a task requests in the profiles of Globus, Pegasus and HTCondor.
-  const std::set<std::string> requests{"count",     "hostcount",   "xcount",      "maxmemory",  "minmemory", "maxtime",
-                                       "cores",     "nodes",       "totalmemory", "maxcputime", "ppn",       "gpus",
-                                       "diskspace", "requestcpus", "requestgpus", "requestdisk"};
   std::vector<std::string> names;
-  for (const std::string& name : ignored_)
-    if (!read_.contains(name) && (looks_like_measurement(name) || requests.contains(title_key(name))))
-      names.push_back(name);
-  if (!names.empty()) report_.notes.push_back(unread_note("attribute", names));
+  for (const auto& [name, quantity] : ignored_) {
+    if (read_.contains(name) || name == "id" || name == "name" || name == "label") continue;
+    report_.unused.push_back(name);
+    if (quantity && name != "level" && !title_has(name, {"version"})) names.push_back(name);
+  }
+  if (!names.empty()) report_.notes.push_back("attributes with values are not read: " + listed_names(names));
 }
 
 std::vector<std::uint32_t> WorkflowGraph::topological_order() const {

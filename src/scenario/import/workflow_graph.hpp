@@ -35,8 +35,8 @@ class WorkflowGraph {
   void warn(std::string message) { report_.warnings.push_back(std::move(message)); }
   /// Reports how an attribute is read. Repetitions count once.
   void reads(const std::string& attribute, const char* read_as, std::string_view unit = {});
-  /// An attribute that is not read gets a note if it looks like a measurement.
-  void ignores(const std::string& attribute);
+  /// An attribute that is not read gets a note if it holds a `quantity`.
+  void ignores(const std::string& attribute, bool quantity);
 
   /// Consumes the graph. Throws WorkflowError if it has no task or has a cycle.
   Workflow finish();
@@ -65,7 +65,8 @@ class WorkflowGraph {
   std::vector<std::vector<WorkflowDependency>> incoming_;  ///< by node; `task` is the index of a node
   std::map<std::string, std::uint32_t, std::less<>> ids_;
   FileReport report_;
-  std::set<std::string> read_, ignored_;  ///< attributes
+  std::set<std::string> read_;           ///< attributes
+  std::map<std::string, bool> ignored_;  ///< true for those with a quantity
   std::size_t tasks_ = 0, dependencies_ = 0;
   std::uint32_t edges_numbered_ = 0;
 };

@@ -139,7 +139,7 @@ class WfCommonsReader {
     if (const auto priority = read_value(run, {"priority"}, "priority"))
       task.priority = source_.priority(*priority, std::nullopt, task.id);
     for (auto entry = run.begin(); run.is_object() && entry != run.end(); ++entry)
-      if (entry->is_primitive() && !entry->is_null()) graph_.ignores(entry.key());
+      if (entry->is_number()) graph_.ignores(entry.key(), true);
   }
 
   void read_task(const SortedJson& written, std::uint32_t index) {

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "scenario/draft.hpp"
-#include "scenario/named_file.hpp"
 #include "scenario/workload/rate_profile.hpp"
+#include "scenario/workload/replayed_requests.hpp"
 
 namespace conclave {
 
@@ -75,19 +75,6 @@ void count_generated(WorkloadSection& workload, const Value& written, std::uint3
                             "lower `requests`, `duration` or `stop_at`, or raise `every`");
 }
 
-/// Applies `speed`, `duration` and `requests` to the rows.
-void select_rows(ReplaySection& replay, const WorkloadSection& workload, std::uint32_t agents) {
-  __extension__ using Wide = __int128;
-  std::vector<Duration>& times = replay.table.times;
-  for (Duration& time : times)
-    time = Duration(static_cast<std::int64_t>(
-        std::min(Wide{time.count()} * Factor::kOne / replay.speed.millionths, Wide{kLongestDuration.count()})));
-  if (workload.duration) times.erase(std::ranges::lower_bound(times, *workload.duration), times.end());
-  if (workload.requests_max) times.resize(std::min<std::uint64_t>(times.size(), *workload.requests_max * agents));
-  if (!replay.table.sizes.empty()) replay.table.sizes.resize(times.size());
-  if (!replay.table.tokens.empty()) replay.table.tokens.resize(times.size());
-}
-
 /// Only a protocol that declares it, so that such columns stay without meaning for all others.
 bool reads_of_workload(const GroupSection& group, std::string_view setting) {
   return !group.stack.empty() &&
@@ -97,22 +84,19 @@ bool reads_of_workload(const GroupSection& group, std::string_view setting) {
 /// Returns false after an error.
 bool read_replay_file(ReplaySection& replay, Location at, const GroupSection& group, bool sizes, Draft& draft) {
   const ArrivalContent content{.sizes = sizes, .tokens = reads_of_workload(group, "workload.tokens")};
-  const std::filesystem::path path = find_named_file(draft.files.folder(at), replay.file, at, draft.diagnostics);
-  const auto lines_before = path.empty() ? std::nullopt : draft.files.add(replay.file, path, at, draft.diagnostics);
-  if (!lines_before) return false;
-  FileReport report;
-  try {
-    replay.table = read_arrivals(text_of_file(path), replay, content, {draft.diagnostics, report, *lines_before});
-  } catch (const TableError& error) {
-    draft.diagnostics.error(at, fmt::format("{}: {}", replay.file, error.what()));
-  }
-  if (!replay.table.models.empty() && !reads_of_workload(group, "workload.models"))
-    report.notes.push_back(
-        fmt::format("`{}` does not use the models of the rows ({}); `model` in `replay` selects the rows of one",
-                    group.stack.back(), listed_names(replay.table.models)));
-  report_file(replay.file, report, draft.scenario);
-  replay.file = path.string();
-  return !replay.table.times.empty();
+  bool has_rows = false;
+  const auto read = [&](std::string_view text, const TableMessages& messages) {
+    replay.table = read_arrivals(text, replay, content, messages);
+    if (replay.table.times.empty()) return;
+    if (!replay.table.models.empty() && !reads_of_workload(group, "workload.models"))
+      messages.report.notes.push_back(
+          fmt::format("`{}` does not use the models of the rows ({}); `model` in `replay` selects the rows of one",
+                      group.stack.back(), listed_names(replay.table.models)));
+    select_requests(replay, *group.workload, group.count, messages.report);
+    has_rows = true;
+  };
+  replay.file = draft.data.read(replay.file, at, read).string();
+  return has_rows;
 }
 
 void complete_replay(GroupSection& group, const Value& written, Draft& draft) {
@@ -130,7 +114,6 @@ void complete_replay(GroupSection& group, const Value& written, Draft& draft) {
   const Value& section = *written.find("replay");
   if (!read_replay_file(replay, section.is_map() ? place_of(section, "file") : section.at, group, !own_sizes, draft))
     return;
-  select_rows(replay, workload, agents);
   const ArrivalTable& table = replay.table;
   workload.requests = (table.times.size() + agents - 1) / agents;
   if (workload.requests > 1)
@@ -244,6 +227,13 @@ const ParamTable& ReplaySection::params() {
           .only_if("stack reads workload.tokens")
           .add("model", &ReplaySection::model, "only the calls of this model are replayed; by default all")
           .only_if("stack reads workload.tokens")
+          .add("count", &ReplaySection::count,
+               "title of the column with the number of requests in each row; by default one such as `requests`; with "
+               "`none`, each row is one request")
+          .add("interval", &ReplaySection::interval,
+               "recorded time over which the requests of a row are spread; by default the smallest gap between rows")
+          .add("where", &ReplaySection::where,
+               "only the rows with these values are replayed, as in `{ method: [PUT, POST] }`")
           .add("speed", &ReplaySection::speed, "how many times faster than recorded the requests arrive",
                {.least = Factor{1}});
   return table;

@@ -28,6 +28,7 @@ struct SizeSection {
 struct ReplaySection : ArrivalColumns {
   std::string file;
   Factor speed{Factor::kOne};
+  std::optional<Duration> interval;
   /// The rows that the workload's `requests` and `duration` leave, with their times divided by `speed`.
   ArrivalTable table;
   static const ParamTable& params();

@@ -180,7 +180,7 @@ class Formats(RecordingTest):
         table = "A,B,C,latency\n" + "".join(f"{duration},{tokens},{output},none\n" for _, duration, tokens, _, output in CALLS)
         served = self.served(table, time_unit="1ms", columns={"duration": "A", "input_tokens": "B", "output_tokens": "C"})
         self.assertEqual({(duration, tokens, 0, output) for duration, tokens, _, output in EXPECTED}, served)
-        self.assert_noted("calls: line 1, column 4: columns that look like measurements are not read: `latency`")
+        self.assert_noted("calls: columns with values are not read: `latency`")
         self.assert_noted("3 of 3 calls lack the time to the first token")
 
     def test_only_the_time_after_the_first_token_grows_with_the_output(self):
@@ -258,7 +258,7 @@ class Spans(RecordingTest):
                                 {"gen_ai.usage.input_tokens": 900, "gen_ai.usage.cache_read.input_tokens": 800}))
         self.assert_noted("the cache's 4000 tokens exceed the input")
         tokens({"gen_ai.usage.input_tokens": 900, "vendor.reused_tokens": 800})
-        self.assert_noted("attributes that look like measurements are not read: `vendor.reused_tokens`")
+        self.assert_noted("attributes with values are not read: `vendor.reused_tokens`")
 
     def test_other_spans_and_other_models_are_counted(self):
         other = (1, 9000, 9, 0, 9)

@@ -55,6 +55,25 @@ class Graphs(CliTest):
                 times.setdefault(event["agent"] - 2, event["t"] - start["t"])
         return [times[rank] for rank in range(len(times))]
 
+    def test_each_edge_of_a_route_loses_messages(self):
+        def run(table, *options, ends="ac", **keys):
+            self.write("graph", table)
+            agents = [{"group": "sender", "count": 1, "stack": ["traffic"], "traffic": {"to": "sink"}, "hosts": [ends[0]],
+                       "workload": {"requests": 2000, "every": "1ms"}},
+                      {"group": "sink", "count": 1, "stack": ["traffic"], "hosts": [ends[1]]}]
+            scenario = {"seed": 1, "platform": {"graph": {"file": "graph", "latency": "1ms", **keys}}, "agents": agents, "stop_at": "9s"}
+            report = self.run_json(self.write("x.yaml", json.dumps(scenario)), "--no-trace", *options)
+            return report["work"]["messages"]["completed"] / 2000, report["fingerprint"]
+
+        table = "from,to,packet_loss\na,b,0.2\nb,c,0.5\nc,b,0\n"
+        lossy = run(table)
+        self.assertAlmostEqual(0.8 * 0.5, lossy[0], delta=0.035)
+        self.assertAlmostEqual(0.8, run(table, ends="ca")[0], delta=0.035)
+        self.assertAlmostEqual(0.7, run(table, "--set", "heal_at=1s")[0], delta=0.035)
+        self.assertEqual(lossy, run("from,to,loss (%)\na,b,20\nb,c,50\n", "--set", "executor=exact"))
+        self.assertEqual(lossy, run(table, "--set", "executor=windowed", "--threads", "2"))
+        self.assertEqual(run("from,to\na,b\nb,c\n"), run(table, columns={"loss": "none"}))
+
     def milliseconds(self, *arguments, **options):
         return [round(time / 1e6) for time in self.deliveries(self.scenario(*arguments, **options))]
 

@@ -202,6 +202,63 @@ class TableRules(CliTest):
             f"`{reader.measured} (ms)` as {reader.read_as} in ms" if reader.timed else "`stake` as stake",
             self.expect(OK, self.conclave("validate", self.scenario(reader, self.table(reader)))).stderr))
 
+    def validated(self, reader, content):
+        return self.expect(OK, self.conclave("validate", self.scenario(reader, content))).stderr
+
+    def test_the_header_decides_the_separator(self):
+        def check(reader):
+            expected = self.results(reader, self.table(reader))["fingerprint"]
+            table = self.table(reader, ["agent"], ["Mozilla/5.0+(X11;+Linux;7"], unit="_ms")
+            for separator in ",\t| ":
+                self.assertEqual(expected, self.results(reader, table.replace(",", separator))["fingerprint"], separator)
+        self.each_reader(check)
+
+    def test_validate_lists_unused_columns_and_skipped_rows(self):
+        def check(reader):
+            table = self.table(reader, ["colour"], ["red"])
+            header, first = table.splitlines()[:2]
+            said = self.validated(reader, f"{table}# the end\n#{first}\n{header}\n")
+            self.assertRegex(said, "unused: t: .*`colour`\n")
+            self.assertIn("rows: t: 3 taken, 2 skipped (comment or caption), 1 skipped (repeated header)\n", said)
+            self.assertIn(f"note: t: line 6: `#{first}` is skipped as a comment, but has the shape of data (1 such row", said)
+        self.each_reader(check)
+
+    def test_one_way_times_are_not_halved(self):
+        regions = READERS[1]
+        expected = self.results(regions, "from,to,rtt_ms\na,b,100\n")["fingerprint"]
+        for table in ("from,to,one_way_latency_ms\na,b,50\n", "from,to,oneWayMs\na,b,50\n", "One-way delay (ms),a,b\na,,50\nb,,\n",
+                      "# One-way times, half of the RTT\n,a,b\na,,50\nb,,\n", "RTT (twice one-way),a,b\na,,100\nb,,\n"):
+            self.assertEqual(expected, self.results(regions, table)["fingerprint"], table)
+        self.assertIn("`latency_ms` is read as round-trip times", self.validated(regions, "from,to,latency_ms\na,b,100\n"))
+
+    def test_other_numbers_do_not_become_the_stake(self):
+        for header, row in (("rank,name,bonded", "{0},v,{0}00 ATOM"), (",name,amount", "{0},v,{0}0%"), ("name,rank", "v,{0}"),
+                            ("validator,commission,delegated", "v,0.{0},{0}0uatom"), ("name,commission", "v,{0}%"), ("", "{0},v")):
+            table = "\n".join([header, *map(row.format, (1, 2, 3))])
+            self.assertIn("set `column`", self.refusal(READERS[-1], table), table)
+        self.assertIn("so `Einsatz` is read", self.validated(READERS[-1], "Name,Einsatz\na,5 SOL\nb,7 SOL\nc,1 SOL\n"))
+
+    def test_a_sum_without_a_known_label(self):
+        rows = "a,50\nb,7\nc,1\n"
+        for table in (rows + ",58\n", rows + "All,58\n", "Total,58\n" + rows):
+            self.assertIn("holds the sums", self.refusal(READERS[-1], "name,stake\n" + table))
+        self.assertIn("line 5: the row holds the sums", self.validated(self.staked(rows="first"), f"name,stake\n{rows}Summe,58\n"))
+
+    def staked(self, **keys):
+        replicas, clients = READERS[-1].scenario["agents"]
+        return dataclasses.replace(READERS[-1], scenario={"agents": [{**replicas, "stake": {"file": "t", **keys}}, clients]})
+
+    def test_where_selects_validators(self):
+        rows = [(900, True, "active"), (40, False, "Active"), (800, False, "exited"), (30, False, "exiting"), (20, False, "active")]
+        records = json.dumps({"validators": [dict(zip(("tokens", "jailed", "status"), row)) for row in rows]})
+        for table in (records, "tokens,jailed,status\n" + "".join("{},{},{}\n".format(*row) for row in rows)):
+            self.assertIn("select them with `where: { status: VALUE }`", self.validated(self.staked(rows="largest"), table))
+            results = self.results(self.staked(where={"jailed": False, "status": ["active", "exiting"]}), table)
+            self.assertEqual([40, 30, 20], results["outcome"]["consensus"]["stake"]["replica"]["weights"])
+            self.assertEqual([], [note for note in results["notes"] if note.startswith("t: ")])
+            self.assertIn("`exited`", self.refusal(self.staked(where={"status": "bonded"}), table))
+            self.assertIn("did you mean `jailed`?", self.refusal(self.staked(where={"jaild": False}), table))
+
     def test_a_shifted_row_is_an_error(self):
         self.each_reader(lambda reader: self.assertIn(
             f"line 2, column {len(reader.others) + 2}: the row has", self.refusal(reader, self.table(reader, cells=["5"]))))
@@ -225,7 +282,7 @@ class TableRules(CliTest):
             titles = [f"avg_queue_{reader.measured}_ms", "upload_bytes", "seen", "colour"]
             results = self.results(reader, self.table(reader, titles, ["3", "7", "2024-03-04 10:00:00", "red"]))
             self.assertEqual(self.results(reader, self.table(reader))["fingerprint"], results["fingerprint"])
-            self.assertIn(f"are not read: `{titles[0]}`, `upload_bytes`, `seen`\n", "\n".join(results["notes"]) + "\n")
+            self.assertRegex("\n".join(results["notes"]) + "\n", f"are not read: `{titles[0]}`, `upload_bytes`, `seen`[;\n]")
         self.each_reader(check)
 
     def test_a_number_without_a_unit_is_an_error_or_reported(self):
@@ -268,6 +325,7 @@ class TableRules(CliTest):
                 outcome = self.results(READERS[-1], json.dumps(reply))["outcome"]
                 self.assertEqual(amounts, outcome["consensus"]["stake"]["replica"]["weights"])
         self.assertIn("the file also has `bonded`", self.refusal(READERS[-1], '[{"bonded": 5}]'))
+        self.assertIn("the file also has `bonded`", self.refusal(READERS[-1], '{"id": 1, "result": {"all": [{"bonded": 5}]}}'))
 
 
 if __name__ == "__main__":

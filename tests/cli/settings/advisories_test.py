@@ -40,7 +40,7 @@ class Source(unittest.TestCase):
                           r"|std::vector<std::string> (warnings|notes)\([^)]*\) const override")
         found = [f"{file.relative_to(PROJECT)}: {match[0]}" for file in sorted((PROJECT / "src").rglob("*.[ch]pp"))
                  for match in bare.finditer(file.read_text(encoding="utf-8"))
-                 if match[3] != "report" or "scenario" not in file.relative_to(PROJECT).parts]  # report_file() gives those a kind
+                 if match[3] != "report" or "scenario" not in file.relative_to(PROJECT).parts]  # DataFiles gives those a kind
         self.assertEqual([], found, "give each a kind, and list it in docs/reference/advisories.md")
 
 

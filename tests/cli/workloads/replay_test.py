@@ -36,6 +36,11 @@ SAME_TIMES = {
                           for time, size in (("00:00", 5), ("00:01.5", "-"), ("01:02", 7))),
     "W3C log": "#Version: 1.0\n#Fields: date time cs-method sc-status\n" + "".join(
         f"2024-03-04 10:{time} GET 200\n" for time in ("00:00", "00:01.5", "01:02")),
+    "IIS": "#Fields: date time cs(User-Agent)\n2024-03-04 10:00:00 a;+b\n2024-03-04 10:00:01.5 a;+b,+c\n"
+           "#Date: 2024-03-04 10:01:00\n#Fields: s-port cs(User-Agent) date time\n80 a;+b 2024-03-04 10:01:02\n",
+    "CloudFront": "#Fields: date time agent\n" + "".join(f"2024-03-04\t10:{time}\ta;b\n" for time in ("00:00", "00:01.5", "01:02")),
+    "Zeek": "#separator \\x09\n#fields\tts\tagent\n#types\ttime\tstring\n" + "".join(
+        f"17000000{time}\ta (b; c d)\n" for time in ("00.0", "01.5", "62.0")) + "#close\t2023-11-14-22-15-00\n",
     "response times": "date,time_ms\n2024-03-04 10:00:00,120\n2024-03-04 10:00:01.5,20\n2024-03-04 10:01:02,45\n",
     "finer than the dates": "date,time_ms\n2024-03-04 10:00:00,0\n2024-03-04 10:00:01,1500\n2024-03-04 10:01:02,62000\n",
     "time of day": "time\n9:59:00\n09:59:01.500\n10:00:02\n",
@@ -63,12 +68,25 @@ BAD = [
     ("time\n1970-01-01 00:00\n2024-03-04 10:00\n", "line 3, column 1: `2024-03-04 10:00` is too long after"),
     ("time,timestamp\n1s,2s\n", "both `time` and `timestamp` can be meant"),
     ("when,what\n1s,a\n", "there is no column `time` or `timestamp`"),
+    ("[pid: 88|app: 0] 10.0.0.1 () {34 vars} [Mon Mar  4 10:00:00 2024] GET / => 5 bytes\n" * 3, "kind of log is not supported"),
+    ("Mar  4 10:00:00 lb haproxy[6]: 10.0.0.1:55 web 200 74 \"GET /\"\n" * 3, "kind of log is not supported"),
+    ("time (s),requests\n0,2.5\n", "line 2, column 2: found `2.5`, expected a whole number of requests"),
+    ("time (s),requests\n0,4000000000\n", "set the workload's `duration` or `requests`"),
     ("time\n", "there are no rows"),
     ("", "the file is empty"),
 ]
 
 
 class Replay(WorkloadTest):
+    def test_counts_are_spread_over_their_interval(self):
+        self.write("t", "time (s),requests,hits,site\n0,4,1,a\n0,1,1,b\n8,0,1,a\n24,2,2,a\n")
+        for keys, replay, seconds in (({}, {}, [0, 0, 2, 4, 6, 24, 28]), ({"requests": 3}, {}, [0, 0, 2]),
+                                      ({"duration": "3s"}, {"speed": 2}, [0, 0, 1, 2]), ({}, {"count": "none"}, [0, 0, 8, 24]),
+                                      ({}, {"count": "hits", "interval": "2s", "where": {"site": "a"}}, [0, 8, 24, 25])):
+            with self.subTest(**keys, **replay):
+                self.assertEqual([[each * SECOND for each in seconds]], self.times({"replay": {"file": "t", **replay}, **keys}))
+                self.assertEqual(len(seconds), self.run_json("out/scenario.yaml")["work"]["messages"]["offered"])
+
     def test_times_and_sizes_are_exact(self):
         draws = random.Random(1)
         times = sorted(draws.randrange(100 * SECOND) for _ in range(300)) + [100 * SECOND] * 3

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <initializer_list>
 
-#include "scenario/import/json_records.hpp"
+#include "core/utf8.hpp"
 #include "scenario/import/recordings/call_spans.hpp"
 
 namespace conclave {
@@ -89,6 +89,7 @@ bool is_field_read(const CallRequest& request, std::size_t field) {
   switch (field) {
     case CallField::start: return request.arrivals || request.durations;
     case CallField::date: return request.arrivals;
+    case CallField::requests: return request.arrivals && request.count != kNoColumn;
     case CallField::size: return request.sizes;
     case CallField::end:
     case CallField::duration:
@@ -111,6 +112,7 @@ void apply_options(std::vector<Column>& all, const CallRequest& request, bool sp
   const RecordingColumns& titles = request.titles;
   if (request.arrivals && !spans) choose(CallField::start, request.time);
   choose(CallField::size, request.payload);
+  choose(CallField::requests, request.count);
   choose(CallField::duration, titles.duration);
   choose(CallField::first_token, titles.first_token);
   choose(CallField::input_tokens, titles.input_tokens);
@@ -130,6 +132,24 @@ void apply_options(std::vector<Column>& all, const CallRequest& request, bool sp
   if (request.payload_unit) all[CallField::size].option_unit = request.payload_unit->bytes;
 }
 
+/// A line of a log has its time amid other text, where a table has a cell for it.
+void reject_other_log(const TableRows& rows) {
+  constexpr std::size_t kSearchedRows = 50, kTimestampBytesMax = 36;
+  const auto is_log_text = [](std::string cell) {
+    if (cell.size() <= kTimestampBytesMax || is_datum(cell)) return false;
+    std::ranges::replace_if(cell, is_digit, '0');
+    return cell.find("00:00:00") != cell.npos;
+  };
+  for (std::size_t i = 0; i <= std::min(rows.rows.size(), kSearchedRows); i++) {
+    const SheetRow& row = i == 0 ? rows.header : rows.rows[i - 1];
+    if (std::ranges::any_of(row.cells, is_log_text) &&
+        std::ranges::none_of(row.cells, [](const std::string& cell) { return scan_timestamp(cell).has_value(); }))
+      throw CellError(cell_place(row, 0), "this kind of log is not supported",
+                      "expected the Common, Combined, W3C or Zeek format, JSON records, or a table with a header; "
+                      "extract the times into a column `time`");
+  }
+}
+
 }  // namespace
 
 std::vector<Column> call_columns(const CallRequest& request, TableRows::Format format) {
@@ -142,6 +162,11 @@ std::vector<Column> call_columns(const CallRequest& request, TableRows::Format f
                           .titles = {"payload", "size", "bytes", "payload_size", "request_size"},
                           .unit_option = "payload_unit",
                           .option_unit_first = true};
+  all[CallField::requests] = {
+      .name = "count",
+      .kind = QuantityKind::integer,
+      .titles = {"requests", "request_count", "num_requests", "number_of_requests", "http_requests"},
+      .count = true};
   all[CallField::start].identifies_header = request.arrivals;
   const bool spans = format == TableRows::Format::spans;
   for (std::size_t field = 0; spans && field < all.size(); field++) {
@@ -165,12 +190,17 @@ CallTable::CallTable(std::string_view bytes, const CallRequest& request, FileRep
 TableRows CallTable::read(std::string_view bytes, const CallRequest& request, FileReport& report) {
   using Format = TableRows::Format;
   const std::string text = decoded_text(bytes);
-  const bool json = begins_json_document(std::string_view(text).substr(skip_json_comments(text, 0)));
+  const bool json = holds_json(text);
   const Format format = holds_spans(text, json) ? Format::spans : json ? Format::records : Format::sheet;
   columns_ = call_columns(request, format);
+  if (format == Format::spans && !request.where.empty())
+    throw TableError("`where` does not apply to spans; `model` selects among them");
   if (format == Format::spans) return read_span_rows(text, columns_, report);
   if (json) reject_other_exports(text);
-  TableRows rows = read_rows(text, columns_, report);
+  TableRows rows = read_rows(text, columns_, report, request.where);
+  const auto is_titled = [&](const Column& column) { return rows.has(column); };
+  if (!json && !rows.log && !chosen_position(request.time.value_or("")) && std::ranges::none_of(columns_, is_titled))
+    reject_other_log(rows);
   if (rows.rows.empty()) throw CellError(cell_place(rows.header, 0), "there are no rows below the header");
   const bool plain_list = rows.is_sheet() && rows.header.cells.empty() && rows.rows.front().width() == 1;
   if (request.arrivals && plain_list && !request.time) columns_[CallField::start].chosen = "1";

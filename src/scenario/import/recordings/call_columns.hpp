@@ -17,6 +17,7 @@ struct CallField {
     start,
     date,
     size,
+    requests,
     end,
     duration,
     first_token,
@@ -38,7 +39,8 @@ struct CallField {
 /// The fields that are read, and the user's titles and units for them.
 struct CallRequest {
   RecordingColumns titles{};
-  std::optional<std::string> time{}, payload{};
+  std::optional<std::string> time{}, payload{}, count{};
+  RowFilter where{};
   std::optional<Duration> time_unit{};
   std::optional<ByteCount> payload_unit{};
   bool arrivals = false;  ///< for a workload, whose options have no key `columns`

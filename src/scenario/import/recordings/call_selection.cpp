@@ -49,7 +49,8 @@ void CallSelection::keep_model(const std::optional<std::string>& name) {
   }
   const std::size_t all = file_.calls.size();
   if (std::erase_if(file_.calls, [&](const MeasuredCall& call) { return file_.models[call.model] != *name; }) > 0)
-    notes_.push_back(fmt::format("calls of `{}`: {} of {}", *name, file_.calls.size(), all));
+    report_.notes.push_back(fmt::format("calls of `{}`: {} of {}", *name, file_.calls.size(), all));
+  report_.drop(all - file_.calls.size(), "another model");
 }
 
 void CallSelection::keep_answered(std::string_view advice) {
@@ -61,9 +62,11 @@ void CallSelection::keep_answered(std::string_view advice) {
                     fmt::format("all {} calls were refused or have failed, one with `{}`", all, file_.first_failure),
                     "expected calls without an error, or with the status `ok` or 200");
   const std::size_t others = std::erase_if(file_.calls, [](const MeasuredCall& call) { return !is_answered(call); });
+  report_.drop(others, "refused or failed");
   if (others > 0)
-    notes_.push_back(fmt::format("{} refused and {} failed of {} calls are left out (the file's first error is `{}`){}",
-                                 refused, others - refused, all, file_.first_failure, advice));
+    report_.notes.push_back(
+        fmt::format("{} refused and {} failed of {} calls are left out (the file's first error is `{}`){}", refused,
+                    others - refused, all, file_.first_failure, advice));
 }
 
 void CallSelection::keep_counted() {
@@ -74,16 +77,18 @@ void CallSelection::keep_counted() {
   if (first == file_.calls.end()) return;
   const Location at = table_.place(first->row);
   const std::size_t all = file_.calls.size(), uncounted = std::erase_if(file_.calls, lacks_token_counts);
-  notes_.push_back(fmt::format("{} of {} calls lack token counts and are left out, the first in line {}, column {}",
-                               uncounted, all, at.line, at.column));
+  report_.drop(uncounted, "no token counts");
+  report_.notes.push_back(
+      fmt::format("{} of {} calls lack token counts and are left out, the first in line {}, column {}", uncounted, all,
+                  at.line, at.column));
 }
 
 void CallSelection::count_all_as_answered() {
   for (MeasuredCall& call : file_.calls) call.status = RecordedCall::Status::answered;
   table_.forget(CallField::error);
   table_.forget(CallField::status);
-  notes_.push_back(fmt::format("no call has a known status of success (the first has `{}`), so all count as answered",
-                               file_.first_failure));
+  report_.notes.push_back(fmt::format(
+      "no call has a known status of success (the first has `{}`), so all count as answered", file_.first_failure));
 }
 
 Location CallSelection::place(const MeasuredCall& call, std::size_t field) const {

@@ -18,7 +18,7 @@ class CallSelection {
  public:
   /// Reads the calls. Borrows `table` and `report`.
   CallSelection(Table& table, const CallRequest& request, FileReport& report)
-      : table_(table), notes_(report.notes), file_(read_measured_calls(table, request, report)) {}
+      : table_(table), report_(report), file_(read_measured_calls(table, request, report)) {}
 
   const std::vector<MeasuredCall>& calls() const { return file_.calls; }
   const MeasuredCalls& file() const { return file_; }
@@ -43,7 +43,7 @@ class CallSelection {
 
  private:
   Table& table_;
-  std::vector<std::string>& notes_;
+  FileReport& report_;
   MeasuredCalls file_;
 };
 

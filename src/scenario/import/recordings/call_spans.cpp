@@ -176,7 +176,9 @@ class SpanReceiver final : public JsonRecordReceiver {
                       "`text_completion` or `generate_content`, `openinference.span.kind` with `LLM`, the `type` "
                       "`GENERATION`, or `gen_ai.request.model` without an operation",
                       skipped_ + wrappers, among));
+    report.taken = rows_.size();
     const auto note = [&](std::size_t count, std::string_view what, std::string_view more) {
+      report.skip(count, std::string(what));
       if (count > 0) report.notes.push_back(fmt::format("{} are skipped: {}{}", what, count, more));
     };
     note(skipped_, "spans that are not model calls", among);

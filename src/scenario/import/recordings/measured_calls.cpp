@@ -3,7 +3,6 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <set>
 
@@ -38,6 +37,7 @@ class CallReader {
       if (!has_kinds || is_call_kind(row)) add(row);
     if (const std::size_t others = table_.size() - out_.calls.size(); others > 0)
       report_.notes.push_back(fmt::format("rows that are not model calls are skipped: {}", others));
+    report_.drop(table_.size() - out_.calls.size(), "no model call");
     include_cache();
     return std::move(out_);
   }
@@ -108,16 +108,7 @@ class CallReader {
 
   std::optional<std::uint32_t> read_tokens(const Table::Cell& cell) {
     if (!cell.has_value()) return std::nullopt;
-    const std::string digits = is_whole_number(*cell.text) ? *cell.text : table_.quantity(cell);
-    if (!is_whole_number(digits))
-      throw CellError(cell.at,
-                      fmt::format("found `{}`, expected a whole number of tokens, 0 or more", quoted_cell(cell)));
-    std::uint32_t count = 0;
-    if (std::from_chars(digits.data(), digits.data() + digits.size(), count).ec != std::errc() ||
-        count > kRecordedTokensMax)
-      throw CellError(
-          cell.at, fmt::format("`{}` is too large; expected at most {} tokens", quoted_cell(cell), kRecordedTokensMax));
-    return count;
+    return table_.count(cell, "tokens", kRecordedTokensMax);
   }
 
   /// A refusal in either field counts, because `error` may only say that there was one.

@@ -1,4 +1,4 @@
-#include "scenario/import/job_file.hpp"
+#include "scenario/job_file.hpp"
 
 #include <fmt/core.h>
 
@@ -99,6 +99,8 @@ UsedNeeds choose_needs(Workflow& workflow, const Value& job, const Value* member
     if (in_file && !used)
       workflow.report.notes.push_back(fmt::format("the tasks' `{}` in the file are not used, because {}", need,
                                                   job.find(need) ? "the job sets that option" : lack));
+    for (const FileReport::Column& read : workflow.report.columns)
+      if (!used && read.read_as == need) workflow.report.unused.push_back(read.title);
     if (!used)
       std::erase_if(workflow.report.columns, [&](const FileReport::Column& read) { return read.read_as == need; });
     return in_file && used;
@@ -187,21 +189,18 @@ Value with_tasks_of_file(const Value& entry, Draft& draft) {
   }
   const Value& file = *job->find("file");
   const std::optional<ComputeSpeed> speed = speed_of(*job, draft.diagnostics);
-  const std::filesystem::path path =
-      file.is_scalar() ? find_named_file(draft.files.folder(file.at), file.text, file.at, draft.diagnostics)
-                       : std::filesystem::path();
+  const std::filesystem::path path = file.is_scalar() ? draft.data.find(file.text, file.at) : std::filesystem::path();
   if (!file.is_scalar()) params_detail::wrong_type(file, "the name of a file", draft.diagnostics);
   if (!path.empty()) {
-    try {
+    draft.data.guard(file.text, file.at, [&] {
       Workflow workflow = read_workflow(text_of_file(path), speed);
       const Value* members = members_entry(entry.find(protocol_of(entry)), draft.document);
       match_roles(workflow, member_option(members, "roles"));
       warn_of_missing_run_times(workflow, *job);
       tasks.set("graph", graph_of(workflow.tasks, *job, choose_needs(workflow, *job, members), file.at));
-      report_file(file.text, workflow.report, draft.scenario);
-    } catch (const WorkflowError& error) {
-      draft.diagnostics.error(file.at, fmt::format("{}: {}", file.text, error.what()));
-    }
+      workflow.report.taken = workflow.tasks.size();
+      draft.data.add_report(file.text, workflow.report);
+    });
   }
   Value full = entry;
   put_job(full, std::move(tasks));

@@ -8,31 +8,29 @@
 #include <string>
 
 #include "core/params.hpp"
-#include "scenario/other_files.hpp"
+#include "scenario/data_files.hpp"
 
 namespace conclave {
 
 struct RecordedCalls;
-struct Scenario;
 enum class RecordingUse : std::uint8_t;
 
 class OptionTables {
  public:
-  /// Borrows `files`, to which each table is added, and `scenario`, which gets their reports.
-  OptionTables(OtherFiles& files, Scenario& scenario) : files_(files), scenario_(scenario) {}
+  /// Borrows `files`.
+  explicit OptionTables(DataFiles& files) : files_(files) {}
 
   /// The options of a component with each named table replaced by its rows. `agents` is the size of the group, which
   /// is the expected number of rows in a table of costs.
-  Value in_place(const Value& options, const ParamTable& declared, std::size_t agents, Diagnostics& diagnostics);
+  Value in_place(const Value& options, const ParamTable& declared, std::size_t agents);
 
  private:
-  Value read_table(const Value& name, const ParamTable* keys, std::size_t agents, Diagnostics& diagnostics);
+  Value read_table(const Value& name, const ParamTable* keys, std::size_t agents);
   /// Of a section, a list of sections, or a map of names to sections, at any depth.
-  void read_recordings(Value& value, const ParamTable& section, Diagnostics& diagnostics);
-  void read_recording(Value& option, RecordingUse use, Diagnostics& diagnostics);
+  void read_recordings(Value& value, const ParamTable& section);
+  void read_recording(Value& option, RecordingUse use);
 
-  OtherFiles& files_;
-  Scenario& scenario_;
+  DataFiles& files_;
   /// By use and options, so that each is read once. Null after an error. Configured components own them afterwards.
   std::map<std::string, std::shared_ptr<const RecordedCalls>> recordings_;
 };

@@ -1,0 +1,60 @@
+#include "engine/network/edge_loss.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "engine/network/routes.hpp"
+#include "engine/platform/graph_routes.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+namespace {
+
+class EdgeLoss final : public EachCopy<EdgeLoss> {
+ public:
+  EdgeLoss(std::shared_ptr<const PlatformGraph> graph, std::vector<std::uint32_t> placed)
+      : graph_(std::move(graph)), placed_(std::move(placed)), routes_(*graph_) {
+    // With more hosts, routes are looked up on demand, on one thread. With fewer, all threads only read the table.
+    const std::set<std::uint32_t> hosts(placed_.begin(), placed_.end());
+    if (hosts.size() > kIrregularMax) return;
+    for (const std::uint32_t from : hosts)
+      for (const std::uint32_t to : hosts) loss_between(from, to);
+  }
+
+  bool loses() const override { return true; }
+  void befall(const Envelope& envelope, const Stream& draws, Fate& fate) const {
+    if (loss_between(placed_[index(envelope.from)], placed_[index(envelope.to)]).hits(draws.at(1)))
+      fate.lost = DropReason::loss;
+  }
+
+ private:
+  Probability loss_between(std::uint32_t from, std::uint32_t to) const {
+    if (from == to) return {};
+    if (const auto known = losses_.find({from, to}); known != losses_.end()) return known->second;
+    double arrives = 1;
+    for (const GraphRoutes::Arc arc : routes_.path(from, to))
+      arrives *= 1 - graph_->links[arc / 2].directions.at(arc % 2).loss.value();
+    return losses_[{from, to}] = Probability::of(1 - arrives);
+  }
+
+  const std::shared_ptr<const PlatformGraph> graph_;
+  const std::vector<std::uint32_t> placed_;
+  mutable GraphRoutes routes_;
+  mutable std::map<std::pair<std::uint32_t, std::uint32_t>, Probability> losses_;
+};
+
+}  // namespace
+
+std::unique_ptr<const LinkRule> edge_loss_rule(const Scenario& scenario, const std::vector<std::uint32_t>& placed) {
+  const auto* file = std::get_if<PlatformFile>(&scenario.platform);
+  const auto loses = [](const GraphLink& link) {
+    return link.directions[0].loss != Probability() || link.directions[1].loss != Probability();
+  };
+  if (!file || !file->graph || std::ranges::none_of(file->graph->links, loses)) return nullptr;
+  return std::make_unique<EdgeLoss>(file->graph, placed);
+}
+
+}  // namespace conclave

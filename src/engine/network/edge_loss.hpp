@@ -1,0 +1,17 @@
+// The loss rates of a graph platform's edges, as a link rule. Each edge of a route loses a copy independently.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "core/link_rule.hpp"
+
+namespace conclave {
+
+struct Scenario;
+
+/// Null unless the platform has an edge with loss. `placed` has the host of each agent.
+std::unique_ptr<const LinkRule> edge_loss_rule(const Scenario& scenario, const std::vector<std::uint32_t>& placed);
+
+}  // namespace conclave
