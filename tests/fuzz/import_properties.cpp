@@ -205,6 +205,21 @@ std::string meaning_as_graph(std::string_view text) {
   return meaning;
 }
 
+std::string meaning_as_jobs(std::string_view text) {
+  Diagnostics diagnostics;
+  FileReport report;
+  const JobColumns columns;
+  const ArrivalTable table = read_arrivals(text, {}, {.jobs = &columns, .beginning = true}, {diagnostics, report});
+  require_import(table.jobs.size() == table.times.size(), "each arrival has a job");
+  require_import(table.jobs.empty() || report.taken == table.jobs.size(), "the report counts the rows that are taken");
+  std::string meaning;
+  for (const RecordedJob& job : table.jobs) {
+    require_import(job.tasks > 0 && job.cores > 0 && job.flops >= 0, "a job has a task, a core and no negative work");
+    meaning += fmt::format(" {}x{}:{}/{}", job.tasks, job.cores, job.flops, job.estimated_flops.value_or(0));
+  }
+  return meaning;
+}
+
 std::string meaning_as_stake(std::string_view text) {
   Diagnostics diagnostics;
   FileReport report;
@@ -272,9 +287,10 @@ ImportResult check_imports(std::string_view text) {
   try {
     result.accepted += accepted_as_table(text, meaning_as_stake);
     result.accepted += accepted_as_workflow(text);
-    for (const auto meaning : {meaning_as_round_trips, meaning_as_costs, meaning_as_records, meaning_as_arrivals,
-                               meaning_as_edges, meaning_as_graph, meaning_as_calls<RecordingUse::timing>,
-                               meaning_as_calls<RecordingUse::tokens>, meaning_as_calls<RecordingUse::replies>})
+    for (const auto meaning :
+         {meaning_as_round_trips, meaning_as_costs, meaning_as_records, meaning_as_arrivals, meaning_as_jobs,
+          meaning_as_edges, meaning_as_graph, meaning_as_calls<RecordingUse::timing>,
+          meaning_as_calls<RecordingUse::tokens>, meaning_as_calls<RecordingUse::replies>})
       result.accepted += accepted_as_table(text, meaning);
   } catch (const ImportViolation& violation) {
     result.violation = fmt::format("violated: {}", violation.what());

@@ -149,6 +149,11 @@ std::span<const RecordedTokens> GroupWorkload::tokens(std::uint32_t rank) const 
   return agents_[rank].tokens;
 }
 
+std::span<const RecordedJob> GroupWorkload::jobs() const {
+  if (!section_.replay) return {};
+  return section_.replay->table.jobs;
+}
+
 Duration GroupWorkload::peak_interval() const {
   const double interval = static_cast<double>(section_.every.count()) / RateProfile(section_.profile).peak_factor();
   const auto longest = static_cast<double>(kLongestDuration.count());

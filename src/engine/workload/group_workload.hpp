@@ -6,6 +6,7 @@
 #include <mutex>
 #include <vector>
 
+#include "core/offered_jobs.hpp"
 #include "core/offered_tokens.hpp"
 #include "scenario/scenario.hpp"
 
@@ -13,7 +14,7 @@ namespace conclave {
 
 /// Random times and sizes are sampled in advance, from streams that are keyed by the group's name and the agent's rank.
 /// So they depend on no other group, and raising `count` leaves those of the first agents as they were.
-class GroupWorkload final : public OfferedLoad {
+class GroupWorkload final : public OfferedLoad, public OfferedJobs {
  public:
   /// Borrows the group, which must have a workload with requests.
   GroupWorkload(const GroupSection& group, std::uint64_t seed, Time stop_at);
@@ -39,6 +40,7 @@ class GroupWorkload final : public OfferedLoad {
   Time last_offer() const override { return last_offer_; }
   bool open_loop() const override { return lists_times_; }
   std::span<const RecordedTokens> tokens(std::uint32_t rank) const override;
+  std::span<const RecordedJob> jobs() const override;
 
  private:
   struct Listed {

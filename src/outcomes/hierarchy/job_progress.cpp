@@ -8,6 +8,7 @@
 #include "core/join_text.hpp"
 #include "core/params.hpp"
 #include "core/units.hpp"
+#include "words/hierarchy/replayed_jobs.hpp"
 
 namespace conclave {
 
@@ -164,7 +165,10 @@ void JobProgress::list_tasks(Time end, const WorkAccount::Visit& visit) const {
              .state = task.state});
   }
   work_->each_unsubmitted(end, [&](WorkUnit tasks) {
-    tasks.count *= job_size(roster_.group_of(tasks.owner));
+    const Group& owners = roster_.group_of(tasks.owner);
+    const ReplayedJobs log(estimate_, roster_, owners);
+    tasks.count =
+        log.all().empty() ? tasks.count * job_size(owners) : log.tasks(tasks.owner, tasks.number, tasks.count);
     if (tasks.count > 0) visit(tasks);
   });
 }

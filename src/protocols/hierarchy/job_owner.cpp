@@ -13,16 +13,19 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/group_stack.hpp"
 #include "core/offered_tokens.hpp"
 #include "protocols/hierarchy/election_messages.hpp"
 #include "protocols/hierarchy/job_advice.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/job_checks.hpp"
+#include "protocols/hierarchy/job_replay.hpp"
 #include "protocols/hierarchy/job_script.hpp"
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/owner_messages.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/budget_keeper.hpp"
+#include "words/hierarchy/scheduler.hpp"
 
 namespace conclave {
 namespace {
@@ -36,6 +39,7 @@ class JobOwner final : public Protocol {
     bool pace = true;
     JobSection job;
     std::optional<JobModelChoice> job_model;
+    std::optional<Factor> weight;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
@@ -49,6 +53,10 @@ class JobOwner final : public Protocol {
                    {.least = std::chrono::nanoseconds(1)})
               .add("pace", &Options::pace, "`retry` counts from when the offer has left the link; false allows storms")
               .add("job", &Options::job, "the job that each request submits")
+              .add("weight", &Options::weight,
+                   "share of each of these owners relative to others, under the members' `job_order: fair_share`; 1 by "
+                   "default",
+                   {.least = Factor::of(0.001), .most = Factor::of(1000)})
               .add("job_model", &Options::job_model,
                    "a class in Python that decides each attempt's actual work, its end and the tasks that it creates");
       return table;
@@ -62,10 +70,12 @@ class JobOwner final : public Protocol {
         roster_(deployment.roster),
         rank_(deployment.group.agents.rank(deployment.self)),
         replayed_(offered_tokens(deployment.estimate, deployment.group.agents, deployment.self)),
+        log_(deployment.estimate, deployment.roster, deployment.group),
         model_(options.job_model ? options.job_model->chosen.make(deployment) : nullptr),
         draws_(Stream(deployment.seed, "job").child(deployment.roster.random_key(deployment.self))) {
     const AgentRange members = deployment.roster.find(options.members)->agents;
     for (std::uint32_t i = 0; i < std::min(options.electors, members.count); i++) electors_.push_back(members[i]);
+    if (options.weight && has_fair_shares(options, deployment)) weight_ = options.weight->millionths;
   }
 
   static void check(const Options& options, const Deployment& deployment, const Value& written,
@@ -106,12 +116,17 @@ class JobOwner final : public Protocol {
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     const AgentRange members = deployment.roster.find(options.members)->agents;
     const PathEstimate path = deployment.estimate.between(deployment.group.agents, members);
+    const ReplayedJobs log(deployment.estimate, deployment.roster, deployment.group);
+    report_replayed_jobs(options.job, log, derivation);
+    const JobSection largest = largest_replayed_job(options.job, log);
     const Duration offer =
-        path.broadcast({.bytes = size_of_job(options.job).offer_bytes}, std::min(options.electors, members.count));
+        path.broadcast({.bytes = size_of_job(largest).offer_bytes}, std::min(options.electors, members.count));
     derivation.at_least("retry", options.retry, 4 * offer, offer, "offering the job to all electors takes that long");
     report_unused_job_options(options.job, options.job_model.has_value(), *deployment.roster.find(options.members),
                               deployment.estimate, derivation);
-    report_overridden_variation(options.job, derivation);
+    report_overridden_variation(largest, derivation);
+    if (options.weight && !has_fair_shares(options, deployment))
+      derivation.no_effect("weight", "has no effect without `job_order: fair_share` of the members");
     report_unused_call_options(options.job, *deployment.roster.find(options.members), deployment.estimate, derivation);
   }
 
@@ -130,11 +145,20 @@ class JobOwner final : public Protocol {
   }
 
  private:
+  static bool has_fair_shares(const Options& options, const Deployment& deployment) {
+    return option_in<JobOrder>(deployment.estimate.options(options.members, "hierarchy_member"), "job_order") ==
+           JobOrder::fair_share;
+  }
+
   void submit(const View& view, std::uint64_t number, Outbox& out) {
     const std::uint64_t id = std::uint64_t{index(view.self)} << 32 | number;
     JobRequest request{.source = rank_, .number = number};
     if (number - 1 < replayed_.size()) request.tokens = replayed_[number - 1];
-    HierarchyJob job = script_job(id, section_, draws_.child(number), roster_, model_.get(), request);
+    const RecordedJob* row = log_.find(view.self, number);
+    const std::optional<JobSection> recorded = row ? std::optional(replayed_job(section_, log_, *row)) : std::nullopt;
+    HierarchyJob job =
+        script_job(id, recorded ? *recorded : section_, draws_.child(number), roster_, model_.get(), request);
+    job.weight = weight_;
     out.emit(JobSubmitted{.job = job.job, .tasks = job.tasks.size()});
     if (has_calls(job)) out.emit(ResultWanted{.task = task_key(rank_, number)});
     open_[id] = share(std::move(job));
@@ -212,8 +236,10 @@ class JobOwner final : public Protocol {
   const Roster& roster_;
   const std::uint32_t rank_;
   const std::span<const RecordedTokens> replayed_;
+  const ReplayedJobs log_;
   const std::unique_ptr<JobModel> model_;
   const Stream draws_;
+  std::optional<std::uint64_t> weight_;
   std::vector<AgentId> electors_;
   std::map<std::uint64_t, HierarchyJobPtr> open_;
   std::uint64_t latest_ = 0;  ///< the last job that it has submitted

@@ -40,7 +40,9 @@ struct HierarchyJob : RecordOf<HierarchyJob> {
   /// The rest of its script (job_script.hpp), numbered on from `tasks`. It stands for what executions will bring about,
   /// so it is not among the fields and costs no bytes. Each has details.
   std::vector<JobTask> later{};
+  std::optional<std::uint64_t> weight{};  ///< of its owner's fair share, in millionths
   static void fields(auto& self, auto& field) {
+    optional_part(field, "weight", self.weight);
     field("job", self.job);
     field("tasks", self.tasks);
   }

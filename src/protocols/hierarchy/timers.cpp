@@ -6,6 +6,7 @@
 
 #include "core/group_stack.hpp"
 #include "core/roster.hpp"
+#include "protocols/hierarchy/job_replay.hpp"
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/structure.hpp"
 #include "words/consensus/commit_estimate.hpp"
@@ -31,7 +32,8 @@ JobSize largest_job(const Deployment& deployment) {
     if (!owner || owner->find("members")->text != deployment.group.name) continue;
     Diagnostics none;  // the owner has read it already
     const std::optional<JobSection> section = ParamType<JobSection>::read(*owner->find("job"), none);
-    const JobSize size = section ? size_of_job(*section) : JobSize();
+    const ReplayedJobs log(deployment.estimate, deployment.roster, group);
+    const JobSize size = section ? size_of_job(largest_replayed_job(*section, log)) : JobSize();
     largest = {std::max(largest.tasks, size.tasks), std::max(largest.offer_bytes, size.offer_bytes),
                std::max(largest.data_bytes, size.data_bytes)};
   }

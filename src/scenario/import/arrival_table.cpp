@@ -37,7 +37,9 @@ class ArrivalReader {
                  .payload_unit = columns.payload_unit,
                  .arrivals = true,
                  .sizes = content.sizes,
-                 .tokens = content.tokens},
+                 .tokens = content.tokens && !content.jobs,
+                 .jobs = content.jobs},
+        beginning_(content.beginning),
         report_(report),
         file_(text, request_, report),
         table_(file_.table()) {}
@@ -55,11 +57,12 @@ class ArrivalReader {
     for (const Arrival& arrival : arrivals_) {
       out_.times.emplace_back(static_cast<std::int64_t>(time_of(arrival) - origin));
       if (sized) out_.sizes.push_back(arrival.bytes);
+      if (request_.jobs) out_.jobs.push_back(jobs_[arrival.row].value_or(RecordedJob()));
       if (counted) out_.counts.push_back(read_count(arrival.row));
       if (!tokens_.empty()) out_.tokens.push_back(tokens_[arrival.call]);
     }
-    table_.report_columns(counted || !tokens_.empty() ? ""
-                                                      : "; each row is one request, unless `count` names a column");
+    table_.report_columns(
+        counted || request_.jobs || !tokens_.empty() ? "" : "; each row is one request, unless `count` names a column");
     return std::move(out_);
   }
 
@@ -145,7 +148,9 @@ class ArrivalReader {
         table_.column(CallField::cached_tokens).chosen)
       return select_calls();
     if (wanted_.model && request_.tokens) table_.require(CallField::input_tokens);
-    for (std::uint32_t row = 0; row < table_.size(); row++) arrivals_.push_back({row});
+    if (request_.jobs) jobs_ = read_jobs(table_, CallField::count, request_.jobs->core_speed, report_);
+    for (std::uint32_t row = 0; row < table_.size(); row++)
+      if (!request_.jobs || jobs_[row]) arrivals_.push_back({row});
   }
 
   void select_calls() {
@@ -167,23 +172,32 @@ class ArrivalReader {
   }
 
   void check_extent(WideCount origin) {
-    if (time_of(arrivals_.back()) - origin <= kLongestDuration.count()) return;
+    const auto is_late = [&](const Arrival& arrival) { return time_of(arrival) - origin > kLongestDuration.count(); };
+    if (!is_late(arrivals_.back())) return;
+    if (beginning_ && !is_late(arrivals_.front())) {
+      const std::size_t late = std::erase_if(arrivals_, is_late);
+      report_.notes.push_back(fmt::format("rows after the first {} are skipped: {}", text(kLongestDuration), late));
+      return report_.drop(late, "after the longest run");
+    }
     const Table::Cell first = table_.cell(arrivals_.front().row, time_),
                       last = table_.cell(arrivals_.back().row, time_);
     throw CellError(last.at,
                     fmt::format("`{}` is too long after `{}` in line {}", *last.text, *first.text, first.at.line),
-                    fmt::format("a recording can span at most {}", text(kLongestDuration)));
+                    fmt::format("a recording can span at most {}; `duration` or `requests` takes its beginning",
+                                text(kLongestDuration)));
   }
 
   const ArrivalColumns& wanted_;
   const CallRequest request_;
+  const bool beginning_;
   FileReport& report_;
   CallTable file_;
   Table& table_;
   std::size_t time_ = CallField::start;
   Table::Instants times_;
   std::vector<Arrival> arrivals_;
-  std::vector<RecordedTokens> tokens_;  ///< by call
+  std::vector<RecordedTokens> tokens_;            ///< by call
+  std::vector<std::optional<RecordedJob>> jobs_;  ///< by row
   ArrivalTable out_;
 };
 

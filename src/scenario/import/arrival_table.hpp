@@ -12,6 +12,7 @@
 #include "core/recording.hpp"
 #include "core/units.hpp"
 #include "scenario/import/file_report.hpp"
+#include "scenario/import/job_log.hpp"
 #include "scenario/row_filter.hpp"
 
 namespace conclave {
@@ -36,6 +37,7 @@ struct ArrivalTable {
   std::vector<Duration> times;
   std::vector<std::uint32_t> sizes;                             ///< in bytes; empty if the table has none
   std::vector<std::uint32_t> counts;                            ///< of the requests in each row; empty if a row is one
+  std::vector<RecordedJob> jobs;                                ///< empty unless they are wanted
   std::vector<RecordedTokens> tokens;                           ///< empty if the table has none
   std::vector<std::string> models;                              ///< the distinct names in `tokens`
   std::shared_ptr<const std::vector<std::string>> model_names;  ///< owns the text of those names
@@ -45,6 +47,8 @@ struct ArrivalTable {
 struct ArrivalContent {
   bool sizes = false;
   bool tokens = false;
+  const JobColumns* jobs = nullptr;
+  bool beginning = false;  ///< only the first rows are needed, so the table may be longer than any run
 };
 
 /// Reports a bad cell in `messages` and then returns no rows.

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "scenario/import/job_log.hpp"
 #include "scenario/import/json_records.hpp"
 #include "scenario/import/record_rows.hpp"
 #include "scenario/import/sheet_cell.hpp"
@@ -185,9 +186,12 @@ bool holds_json(std::string_view text) {
 
 TableRows read_rows(std::string_view text, std::vector<Column> columns, FileReport& report, const RowFilter& where) {
   for (const RowCondition& condition : where) columns.push_back({.name = "filter", .chosen = condition.title});
+  const bool swf =
+      columns.front().identifies_header && !chosen_position(columns.front().chosen.value_or("")) && is_swf(text);
   const auto score = [&](const SheetRow& row) { return header_candidate(row, columns).score; };
-  TableRows rows = holds_json(text) ? read_record_rows(text, columns, report)
-                                    : find_layout(read_sheet(text, score), columns, report);
+  TableRows rows = holds_json(text)
+                       ? read_record_rows(text, columns, report)
+                       : find_layout(swf ? read_swf(text, report) : read_sheet(text, score), columns, report);
   report.count_rows(rows.rows, rows.captions, rows.separator);
   if (rows.rows.empty() && !rows.captions.empty() && rows.captions.back().line > rows.header.line && !rows.log)
     throw CellError(cell_place(rows.captions.back(), 0), "there are no rows below the header, only comments",

@@ -111,6 +111,7 @@ void select_requests(ReplaySection& replay, const WorkloadSection& workload, std
   table.counts.clear();
   list_by_request(table.sizes, requests);
   list_by_request(table.tokens, requests);
+  list_by_request(table.jobs, requests);
 }
 
 }  // namespace conclave

@@ -81,17 +81,37 @@ bool reads_of_workload(const GroupSection& group, std::string_view setting) {
          traits_of(ProtocolKind::kName, group.stack.back()).reads.find(setting) != std::string_view::npos;
 }
 
+bool takes_jobs(const GroupSection& group) {
+  return !group.stack.empty() && traits_of(ProtocolKind::kName, group.stack.back()).submits_jobs;
+}
+
+/// Null unless the rows are jobs, as those of the Standard Workload Format are by default.
+const JobColumns* job_columns_of(ReplaySection& replay, std::string_view text, const GroupSection& group,
+                                 FileReport& report) {
+  if (!takes_jobs(group)) {
+    if (replay.jobs) report.notes.emplace_back("`jobs` has no effect, because the group submits no jobs");
+    return nullptr;
+  }
+  if (!replay.jobs && !replay.time && is_swf(decoded_text(text))) replay.jobs = std::make_shared<JobLogSection>();
+  return replay.jobs && replay.jobs->enabled ? replay.jobs.get() : nullptr;
+}
+
 /// Returns false after an error.
 bool read_replay_file(ReplaySection& replay, Location at, const GroupSection& group, bool sizes, Draft& draft) {
-  const ArrivalContent content{.sizes = sizes, .tokens = reads_of_workload(group, "workload.tokens")};
+  ArrivalContent content{.sizes = sizes, .tokens = reads_of_workload(group, "workload.tokens")};
+  content.beginning = group.workload->duration || group.workload->requests_max;
   bool has_rows = false;
   const auto read = [&](std::string_view text, const TableMessages& messages) {
+    content.jobs = job_columns_of(replay, text, group, messages.report);
     replay.table = read_arrivals(text, replay, content, messages);
     if (replay.table.times.empty()) return;
     if (!replay.table.models.empty() && !reads_of_workload(group, "workload.models"))
       messages.report.notes.push_back(
           fmt::format("`{}` does not use the models of the rows ({}); `model` in `replay` selects the rows of one",
                       group.stack.back(), listed_names(replay.table.models)));
+    if (takes_jobs(group) && !replay.jobs && replay.table.tokens.empty() && !messages.report.unused.empty())
+      messages.report.notes.emplace_back(
+          "all rows submit the same `job`; `jobs: true` in `replay` reads their run times and cores");
     select_requests(replay, *group.workload, group.count, messages.report);
     has_rows = true;
   };
@@ -176,6 +196,45 @@ struct ParamType<std::shared_ptr<const ReplaySection>> {
 template <>
 struct SectionOf<std::shared_ptr<const ReplaySection>> : SectionOf<ReplaySection> {};
 
+template <>
+struct ParamType<std::shared_ptr<const JobLogSection>> {
+  static std::string name() { return "true, false, or section"; }
+  static std::string schema() {
+    return fmt::format(R"({{"anyOf":[{{"type":"boolean"}},{}]}})", JobLogSection::params().schema());
+  }
+  static std::optional<std::shared_ptr<const JobLogSection>> read(const Value& value, Diagnostics& diagnostics) {
+    JobLogSection jobs;
+    if (value.is_scalar()) {
+      jobs.enabled = ParamType<bool>::read(value, diagnostics).value_or(false);
+    } else {
+      JobLogSection::params().read(value, &jobs, diagnostics);
+    }
+    return std::make_shared<const JobLogSection>(std::move(jobs));
+  }
+  static Value write(const std::shared_ptr<const JobLogSection>& jobs) {
+    return !jobs ? Value() : jobs->enabled ? JobLogSection::params().write(jobs.get()) : ParamType<bool>::write(false);
+  }
+};
+template <>
+struct SectionOf<std::shared_ptr<const JobLogSection>> : SectionOf<JobLogSection> {};
+
+const ParamTable& JobLogSection::params() {
+  static const auto table =
+      Params<JobLogSection>()
+          .add("run_time", &JobLogSection::run_time,
+               "title of the column of actual times; by default one such as `run_time`, `elapsed` or `duration`")
+          .add("estimate", &JobLogSection::estimate,
+               "title of the times that schedulers expect, such as `estimate`, `requested_time` or `time_limit`; with "
+               "`none` they know the actual times")
+          .add("cores", &JobLogSection::cores,
+               "title of the cores of each task, such as `cores`, `processors` or `ncpus`; 1 with `none`")
+          .add("tasks", &JobLogSection::tasks,
+               "title of the number of equal, independent tasks, such as `tasks`; 1 with `none`")
+          .add("core_speed", &JobLogSection::core_speed, "speed of the cores on which the times were measured",
+               {.least = ComputeSpeed{1}});
+  return table;
+}
+
 const ParamTable& RateStep::params() {
   constexpr Limits<Factor> kFactors{.most = Factor::of(10'000)};
   static const auto table =
@@ -234,6 +293,8 @@ const ParamTable& ReplaySection::params() {
                "recorded time over which the requests of a row are spread; by default the smallest gap between rows")
           .add("where", &ReplaySection::where,
                "only the rows with these values are replayed, as in `{ method: [PUT, POST] }`")
+          .add("jobs", &ReplaySection::jobs,
+               "each row defines the tasks of its job; the default for the Standard Workload Format")
           .add("speed", &ReplaySection::speed, "how many times faster than recorded the requests arrive",
                {.least = Factor{1}});
   return table;

@@ -25,10 +25,17 @@ struct SizeSection {
   static const ParamTable& params();
 };
 
+/// `true`, `false`, or the options.
+struct JobLogSection : JobColumns {
+  bool enabled = true;
+  static const ParamTable& params();
+};
+
 struct ReplaySection : ArrivalColumns {
   std::string file;
   Factor speed{Factor::kOne};
   std::optional<Duration> interval;
+  std::shared_ptr<const JobLogSection> jobs;
   /// The rows that the workload's `requests` and `duration` leave, with their times divided by `speed`.
   ArrivalTable table;
   static const ParamTable& params();

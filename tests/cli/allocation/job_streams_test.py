@@ -189,6 +189,16 @@ class Order(StreamTest):
         self.assertAlmostEqual(10, self.latencies(scenario(5, {"job_order": "fair_share"}, *owners))[-1], delta=0.6)
         self.assertAlmostEqual(25, self.latencies(scenario(5, {}, *owners))[-1], delta=0.2)
 
+    def test_weights_give_shares_of_three_to_one(self):
+        """Each owner has 30 s of work. One gets three of the four workers and ends at 10 s, and the other ends at 15 s."""
+        for weights, expected in (((3, 1), [10, 15]), ((0.5, 1.5), [15, 10])):
+            owners = [owner({"tasks": 120, "work": "250Mf"}, name) for name in "ab"]
+            for group, weight in zip(owners, weights):
+                group["job_owner"]["weight"] = weight
+            for wanted, found in zip(expected, self.latencies(scenario(5, {"job_order": "fair_share"}, *owners)), strict=True):
+                self.assertAlmostEqual(wanted, found, delta=0.3)
+        self.assertIn("without `job_order: fair_share`", "".join(self.report(scenario(5, {}, *owners))["notes"]))
+
     def test_a_new_root_keeps_the_order_of_arrival(self):
         owners = [owner({"tasks": 24, "work": "500Mf"}, name, start=start) for name, start in (("late", "200ms"), ("early", "0s"))]
         late, early = self.latencies(scenario(6, {}, *owners, faults=[{"behaviour": "crash", "agents": "member[0]", "at": "1s"}]))

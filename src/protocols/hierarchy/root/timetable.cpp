@@ -77,7 +77,8 @@ void Timetable::forget(std::uint64_t job) {
   }
 }
 
-/// A turn counts thousands of operations. A created task has its creator's, because its work is not known in advance.
+/// A turn counts thousands of operations, divided by the owner's weight. A created task has its creator's, because its
+/// work is not known in advance.
 std::vector<std::uint64_t> Timetable::fair_turns(const TaskLedger& ledger) {
   const std::vector<JobTask>& tasks = ledger.job().tasks;
   const std::size_t written = ledger.offered()->tasks.size();
@@ -85,10 +86,11 @@ std::vector<std::uint64_t> Timetable::fair_turns(const TaskLedger& ledger) {
     return ledger.urgency_of(a) > ledger.urgency_of(b);
   };
   std::vector<std::uint64_t> turns(tasks.size());
+  const std::uint64_t weight = std::max<std::uint64_t>(ledger.offered()->weight.value_or(Factor::kOne), 1);
   std::uint64_t& next = owner_turns_[ledger.owner()];
   next = std::max(next, served_);
   for (const std::uint32_t task : sorted_tasks(written, more_urgent))
-    turns[task] = std::exchange(next, next + tasks[task].flops / 1000 + 1);
+    turns[task] = std::exchange(next, next + tasks[task].flops / 1000 * Factor::kOne / weight + 1);
   for (std::size_t task = written; task < tasks.size(); task++)
     if (const std::uint32_t creator = details_of(tasks[task]).creator; creator < task) turns[task] = turns[creator];
   return turns;

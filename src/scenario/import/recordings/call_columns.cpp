@@ -33,6 +33,12 @@ void declare_times(std::vector<Column>& all, const CallRequest& request, bool sh
   // Records have many members, so the rarer names must not compete with the usual ones.
   for (const char* title : {"at", "t", "ts", "datetime", "epoch", "unix_time", "submit_time", "created_at"})
     if (request.arrivals) (sheet ? start.titles : start.fallbacks).emplace_back(title);
+  if (request.jobs) {  // a job's start is not its arrival
+    start.titles = {"submit_time",  "submit", "submission_time", "submitted", "arrival",
+                    "arrival_time", "time",   "timestamp"};
+    start.fallbacks.clear();
+    start.ordered = true;
+  }
   all[CallField::date] = instant("time", {"date"});
   all[CallField::end] = instant("end", {"end", "end_time", "ended_at", "finished_at"});
   all[CallField::first_token_at] = instant("first_token_at", {"completion_start_time"});
@@ -178,6 +184,8 @@ std::vector<Column> call_columns(const CallRequest& request, TableRows::Format f
   apply_options(all, request, spans);
   for (std::size_t field = 0; field < all.size(); field++)
     if (!is_field_read(request, field)) all[field] = {.name = all[field].name};
+  if (!request.jobs) return all;
+  for (Column& column : job_columns(*request.jobs, request.time_unit)) all.push_back(std::move(column));
   return all;
 }
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/recording.hpp"
-#include "scenario/import/table.hpp"
+#include "scenario/import/job_log.hpp"
 
 namespace conclave {
 
@@ -48,6 +48,7 @@ struct CallRequest {
   bool tokens = true;  ///< with models and errors
   bool durations = false;
   bool replies = false;
+  const JobColumns* jobs = nullptr;  ///< their columns follow those of CallField
 };
 
 /// A column for each field. Those that are not read have no titles.

@@ -1,0 +1,25 @@
+// The jobs that a workload replays from the log of a batch system.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+
+namespace conclave {
+
+struct RecordedJob {
+  std::uint32_t tasks = 1;
+  std::uint32_t cores = 1;  ///< of each task
+  double flops = 0;         ///< of each core
+  std::optional<double> estimated_flops{};
+};
+
+/// The engine's OfferedLoad has this interface too.
+class OfferedJobs {
+ public:
+  virtual ~OfferedJobs() = default;
+  /// Those of the whole group, whose agents take them in turn. Empty unless it replays a job log.
+  virtual std::span<const RecordedJob> jobs() const = 0;
+};
+
+}  // namespace conclave

@@ -1,0 +1,37 @@
+// The rows of a job log as the jobs of a group of owners. A task runs on one worker, so a recorded task with more cores
+// than any worker has becomes several parts.
+#pragma once
+
+#include <cstdint>
+#include <span>
+
+#include "core/estimate.hpp"
+#include "core/offered_jobs.hpp"
+#include "core/roster.hpp"
+
+namespace conclave {
+
+class ReplayedJobs {
+ public:
+  /// Borrows from the estimate.
+  ReplayedJobs(const NetworkEstimate& estimate, const Roster& roster, const Group& owners);
+
+  /// Empty unless the owners replay a job log.
+  std::span<const RecordedJob> all() const { return jobs_; }
+  /// That of an owner's request, which is numbered from 1. Null if there is none.
+  const RecordedJob* find(AgentId owner, std::uint64_t number) const;
+
+  std::uint32_t worker_cores() const { return worker_cores_; }
+  /// Of each recorded task.
+  std::uint32_t parts(const RecordedJob& job) const { return (job.cores + worker_cores_ - 1) / worker_cores_; }
+  std::uint64_t tasks(const RecordedJob& job) const { return std::uint64_t{job.tasks} * parts(job); }
+  /// Of `count` successive requests.
+  std::uint64_t tasks(AgentId owner, std::uint64_t first, std::uint64_t count) const;
+
+ private:
+  AgentRange owners_;
+  std::span<const RecordedJob> jobs_;
+  std::uint32_t worker_cores_ = 1;
+};
+
+}  // namespace conclave
