@@ -90,7 +90,7 @@ void ParamTable::read(const Value& map, void* options, Diagnostics& diagnostics)
       known = true;
       param.read(entry.value, options, diagnostics);
     }
-    if (!known) diagnostics.error(entry.at, fmt::format("unknown key `{}`", entry.key), suggestion(entry.key, names()));
+    if (!known) diagnostics.error(entry.at, unknown_key(entry.key), suggestion(entry.key, names()));
   }
   for (const Param& param : params_) {
     if (!param.same_as.empty() && map.find(param.name) && map.find(param.same_as))

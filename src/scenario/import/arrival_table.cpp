@@ -22,6 +22,13 @@ WideCount extent_of(const Table::Instants& instants) {
   return last.value_or(0) - first.value_or(0);
 }
 
+Duration smallest_gap(const std::vector<WideCount>& times) {
+  WideCount smallest = std::min<WideCount>(times.back() - times.front(), kLongestDuration.count());
+  for (std::size_t i = 1; i < times.size(); i++)
+    if (times[i] > times[i - 1]) smallest = std::min(smallest, times[i] - times[i - 1]);
+  return Duration(static_cast<std::int64_t>(smallest));
+}
+
 class ArrivalReader {
  public:
   ArrivalReader(std::string_view text, const ArrivalColumns& columns, ArrivalContent content, FileReport& report)
@@ -44,7 +51,18 @@ class ArrivalReader {
         file_(text, request_, report),
         table_(file_.table()) {}
 
-  ArrivalTable read() {
+  /// Of all rows, in ascending order.
+  std::vector<WideCount> sorted_times() {
+    if (times_.times.empty()) read_times();
+    std::vector<WideCount> all;
+    for (const std::optional<WideCount>& time : times_.times)
+      if (time) all.push_back(*time);
+    std::ranges::sort(all);
+    return all;
+  }
+
+  /// `unfiltered` are the sorted_times() without `where`, so that all selections from a file share one time axis.
+  ArrivalTable read(const std::vector<WideCount>& unfiltered) {
     read_times();
     const bool sized = has_sizes(), counted = has_counts();
     select_rows();
@@ -52,7 +70,10 @@ class ArrivalReader {
       if (!times_.times[arrival.row]) throw CellError(table_.cell(arrival.row, time_).at, "the time is missing");
     for (Arrival& arrival : arrivals_) arrival.bytes = sized ? read_size(arrival.row) : 0;
     std::ranges::stable_sort(arrivals_, {}, [&](const Arrival& arrival) { return time_of(arrival); });
-    const WideCount origin = times_.absolute ? time_of(arrivals_.front()) : 0;
+    const WideCount origin = !times_.absolute     ? 0
+                             : unfiltered.empty() ? time_of(arrivals_.front())
+                                                  : std::min(unfiltered.front(), time_of(arrivals_.front()));
+    if (counted) out_.gap = smallest_gap(unfiltered.empty() ? sorted_times() : unfiltered);
     check_extent(origin);
     for (const Arrival& arrival : arrivals_) {
       out_.times.emplace_back(static_cast<std::int64_t>(time_of(arrival) - origin));
@@ -121,9 +142,14 @@ class ArrivalReader {
 
   bool has_counts() {
     if (table_.column(CallField::requests).chosen) return table_.require(CallField::requests), true;
-    const Table::Cell first = table_.cell(0, CallField::requests);
+    if (!table_.find(CallField::requests)) return false;
+    for (std::size_t row = 0; row < table_.size(); row++)
+      if (const Table::Cell cell = table_.cell(row, CallField::requests); cell.text && is_number(*cell.text))
+        return true;
     table_.forget(CallField::requests);
-    return first.text && (!first.has_value() || scan_number(*first.text));
+    report_.notes.push_back(
+        fmt::format("`{}` holds no numbers, so each row is one request", table_.find(CallField::requests)->title));
+    return false;
   }
 
   std::uint32_t read_count(std::size_t row) {
@@ -134,7 +160,8 @@ class ArrivalReader {
 
   std::uint32_t read_size(std::size_t row) {
     const Table::Cell cell = table_.cell(row, CallField::size);
-    if (!cell.has_value()) throw CellError(cell.at, "the size is missing");
+    if (!cell.has_value())
+      throw CellError(cell.at, "the size is missing", "write 0, or give the workload one `payload` for all requests");
     const WideCount bytes = table_.scaled(cell);
     if (bytes > kPayloadMax.bytes)
       throw CellError(cell.at, fmt::format("`{}` is above the largest payload, {}", *cell.text, text(kPayloadMax)));
@@ -205,7 +232,14 @@ class ArrivalReader {
 
 ArrivalTable read_arrivals(std::string_view text, const ArrivalColumns& columns, ArrivalContent content,
                            const TableMessages& messages) {
-  return reporting_position(messages, [&] { return ArrivalReader(text, columns, content, messages.report).read(); });
+  return reporting_position(messages, [&] {
+    ArrivalColumns all = columns;
+    all.where.clear();
+    FileReport repeated;
+    const auto unfiltered =
+        columns.where.empty() ? std::vector<WideCount>() : ArrivalReader(text, all, content, repeated).sorted_times();
+    return ArrivalReader(text, columns, content, messages.report).read(unfiltered);
+  });
 }
 
 }  // namespace conclave

@@ -33,13 +33,14 @@ struct ArrivalColumns {
 };
 
 struct ArrivalTable {
-  /// In ascending order. Dates, times of day and Unix times count from the earliest row.
+  /// In ascending order. Dates, times of day and Unix times count from the file's earliest row.
   std::vector<Duration> times;
-  std::vector<std::uint32_t> sizes;                             ///< in bytes; empty if the table has none
-  std::vector<std::uint32_t> counts;                            ///< of the requests in each row; empty if a row is one
-  std::vector<RecordedJob> jobs;                                ///< empty unless they are wanted
-  std::vector<RecordedTokens> tokens;                           ///< empty if the table has none
-  std::vector<std::string> models;                              ///< the distinct names in `tokens`
+  Duration gap{};                      ///< the smallest between two different times of the file, if it has counts
+  std::vector<std::uint32_t> sizes;    ///< in bytes; empty if the table has none
+  std::vector<std::uint32_t> counts;   ///< of the requests in each row; empty if a row is one
+  std::vector<RecordedJob> jobs;       ///< empty unless they are wanted
+  std::vector<RecordedTokens> tokens;  ///< empty if the table has none
+  std::vector<std::string> models;     ///< the distinct names in `tokens`
   std::shared_ptr<const std::vector<std::string>> model_names;  ///< owns the text of those names
 };
 

@@ -196,6 +196,7 @@ TimeSpan time_span_of(std::string_view title) {
     if (word == "oneway" || word == "owd" || (word == "way" && (previous == "one" || previous == "1")))
       return TimeSpan::one_way;
     if (title_has(word, {"rtt", "rtts", "ping", "roundtrip", "trip", "trips"})) return TimeSpan::round_trip;
+    if (word == "way" && (previous == "two" || previous == "2")) return TimeSpan::round_trip;
     previous = word;
   }
   return TimeSpan::unstated;

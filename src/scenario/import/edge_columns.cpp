@@ -15,27 +15,27 @@ constexpr std::string_view kRedundantEdgeTitles[] = {"LinkSpeed", "LinkSpeedUnit
 }  // namespace
 
 std::vector<Column> edge_columns(const EdgeTable& table, const GraphColumns& chosen) {
-  std::vector<Column> columns{
-      {.name = "from", .chosen = std::to_string(table.ends[0] + 1), .number_first = true},
-      {.name = "to", .chosen = std::to_string(table.ends[1] + 1), .number_first = true},
-      {.name = "latency",
-       .kind = QuantityKind::duration,
-       .titles = {"latency", "delay", "rtt", "ping", "round_trip", "round_trip_time", "one_way_latency",
-                  "one_way_delay"},
-       .words = {"latency", "delay", "rtt", "ping", "roundtrip", "trip"},
-       .fallbacks = {"avg", "one_way", "owd"},  // the summary of `ping` has the columns min, avg, max and mdev
-       .chosen = chosen.latency,
-       .option = "columns: { latency: {} }",
-       .default_unit = "ms",
-       .number_first = true},
-      {.name = "bandwidth",
-       .kind = QuantityKind::bandwidth,
-       .titles = {"bandwidth", "bw", "bitrate", "throughput", "LinkSpeedRaw"},
-       .words = {"bandwidth", "bw", "bitrate", "throughput"},
-       .words_with_unit = {"capacity", "rate", "speed"},
-       .chosen = chosen.bandwidth,
-       .option = "columns: { bandwidth: {} }",
-       .number_first = true}};
+  std::vector<Column> columns{{.name = "from", .chosen = std::to_string(table.ends[0] + 1), .number_first = true},
+                              {.name = "to", .chosen = std::to_string(table.ends[1] + 1), .number_first = true},
+                              {.name = "latency",
+                               .kind = QuantityKind::duration,
+                               .titles = {"latency", "delay", "rtt", "ping", "round_trip", "round_trip_time",
+                                          "one_way_latency", "one_way_delay"},
+                               .words = {"latency", "delay", "rtt", "ping", "roundtrip", "trip"},
+                               .words_with_unit = {"way", "oneway", "owd"},
+                               .fallbacks = {"avg"},  // the summary of `ping` has the columns min, avg, max and mdev
+                               .chosen = chosen.latency,
+                               .option = "columns: { latency: {} }",
+                               .default_unit = "ms",
+                               .number_first = true},
+                              {.name = "bandwidth",
+                               .kind = QuantityKind::bandwidth,
+                               .titles = {"bandwidth", "bw", "bitrate", "throughput", "LinkSpeedRaw"},
+                               .words = {"bandwidth", "bw", "bitrate", "throughput"},
+                               .words_with_unit = {"capacity", "rate", "speed"},
+                               .chosen = chosen.bandwidth,
+                               .option = "columns: { bandwidth: {} }",
+                               .number_first = true}};
   columns.push_back({.name = "loss",
                      .kind = QuantityKind::probability,
                      .titles = {"packet_loss", "loss", "loss_rate", "packet_loss_rate", "loss_probability"},

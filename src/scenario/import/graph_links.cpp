@@ -55,9 +55,10 @@ class GraphLinksBuilder {
     std::vector<std::string>& notes = out_.report.notes;
     const Table::Source* times = values_.table().find(EdgeField::latency);
     if (highest_loss_ > 0)
-      notes.push_back(fmt::format(
-          "edges lose up to {:.4g}% of messages, by the column `{}`; `columns: {{ loss: none }}` ignores it",
-          100 * highest_loss_, values_.table().find(EdgeField::loss)->title));
+      notes.push_back(
+          fmt::format("edges lose up to {:.4g}% of messages until any `heal_at`, by the column `{}`; `columns: {{ "
+                      "loss: none }}` ignores it",
+                      100 * highest_loss_, values_.table().find(EdgeField::loss)->title));
     if (times && (times->unit_assumed || round_trips_ ||
                   time_span_of(times->title, graph_.table.captions) == TimeSpan::round_trip))
       notes.push_back(fmt::format("the column `{}` is read as {}{}", times->title,

@@ -246,13 +246,16 @@ std::size_t header_fit(const Sheet& sample, const HeaderScore& score, bool frequ
 char find_separator(std::string_view text, const HeaderScore& score) {
   constexpr std::size_t kSampleBytes = 1 << 18;
   const char frequent = most_frequent_separator(text);
+  const std::string_view sample = text.substr(0, kSampleBytes);
+  const auto fit_of = [&](char each) {
+    return header_fit(RowSplitter(sample, each, true).split(), score, each == frequent);
+  };
   std::pair<std::size_t, char> best{0, frequent};
-  for (const char each : std::string_view(score ? ";\t,| " : "")) {
-    const Sheet sample = RowSplitter(text.substr(0, kSampleBytes), each, true).split();
-    const std::size_t fit = header_fit(sample, score, each == frequent);
-    if (fit > best.first || (fit == best.first && each == frequent)) best = {fit, each};
+  for (const char each : std::string_view(";\t,| ")) {
+    const std::size_t fit = score && each != frequent && sample.find(each) != sample.npos ? fit_of(each) : 0;
+    if (fit > best.first) best = {fit, each};
   }
-  return best.second;
+  return best.first > 0 && best.first > fit_of(frequent) ? best.second : frequent;
 }
 
 /// Markdown has a bar at both ends of each row.

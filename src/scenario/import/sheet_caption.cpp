@@ -85,7 +85,10 @@ std::string bracketed_time_unit(const std::string& title) {
 
 TimeSpan time_span_of(std::string_view title, std::span<const SheetRow> captions) {
   std::string text(title);
-  for (const SheetRow& caption : captions) text += " " + caption_text(caption);
+  for (const SheetRow& caption : captions) {
+    const std::string whole = caption_text(caption);
+    text += " " + whole.substr(0, std::min(whole.find(';'), whole.find(" for ")));  // `halve them for one-way times`
+  }
   return time_span_of(text);
 }
 

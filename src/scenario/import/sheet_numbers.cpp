@@ -121,6 +121,10 @@ void SheetNumbers::check_totals(std::span<const SheetRow> rows, std::span<const 
     bool sums = !columns.empty() && (labelled || rows.size() > kRowsMin) && std::ranges::all_of(columns, is_sum);
     for (std::size_t i = 0; labelled && last && i < std::min(total.cells.size(), kSheetCellsMax / rows.size()); i++)
       sums = sums || is_sum(i);
+    if (labelled && !sums)
+      notes.push_back(fmt::format(
+          "line {}: the row `{}` is read as data, because it is not the sum of the others; delete it if it is a total",
+          total.line, *label));
     if (!sums) continue;
     const auto is_named = [](const SheetRow& row) {  // pandas calls its margins `All`
       return std::ranges::any_of(
@@ -128,9 +132,9 @@ void SheetNumbers::check_totals(std::span<const SheetRow> rows, std::span<const 
     };
     const std::string found = fmt::format("line {}: the row{} holds the sums of the rows {} it", total.line,
                                           labelled ? " `" + *label + "`" : "", last ? "above" : "below");
-    if (labelled || (!is_named(total) && std::ranges::all_of(others, is_named)))
-      throw TableError(found + "; delete it, or begin it with `#`");
-    notes.push_back(found + ", and is read as data; delete it if it is a total");
+    const bool unnamed = !is_named(total) && std::ranges::all_of(others, is_named);
+    if (labelled || (last && unnamed)) throw TableError(found + "; delete it, or begin it with `#`");
+    if (last || unnamed) notes.push_back(found + ", and is read as data; delete it if it is a total");
   }
 }
 

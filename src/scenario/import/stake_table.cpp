@@ -70,11 +70,12 @@ std::size_t only_column_of_amounts(const TableRows& rows, FileReport& report) {
     throw TableError("several columns hold numbers, so set `column` to a title or a number: " +
                      listed_names(titles, 40));
   const std::size_t column = titled ? plain : found[0];
-  if (title_has(header.cell(column), {"rank", "index", "id", "position", "commission", "fee"}) ||
+  if (title_has(header.cell(column),
+                {"rank", "index", "id", "no", "nr", "position", "commission", "fee", "apr", "apy", "uptime"}) ||
       (!titled && column == 0 && first.width() > 1 &&
        (counts_up(labels) || (header.filled() > 0 && header.cell(0).empty()))))
     throw TableError(
-        fmt::format("no column has a title such as `stake`, and `{}` is a rank, an index or a fee; set `column` to a "
+        fmt::format("no column has a title such as `stake`, and `{}` is a rank, an index or a rate; set `column` to a "
                     "title or a number",
                     header.title(column)));
   if (first.width() > 1 || header.filled() > 0)

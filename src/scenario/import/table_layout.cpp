@@ -141,10 +141,13 @@ void keep_matching(TableRows& rows, std::span<const Column> columns, const RowFi
   std::vector<bool> removed(table.size());
   for (std::size_t i = 0; i < where.size(); i++) {
     table.require(i);
-    std::set<std::string> others;
+    std::set<std::string> others, unseen(where[i].values.begin(), where[i].values.end());
     for (std::size_t row = 0; row < table.size(); row++) {
       const std::string* cell = table.cell(row, i).text;
-      const auto is_cell = [&](const std::string& value) { return folded(value) == (cell ? folded(*cell) : ""); };
+      const auto is_cell = [&](const std::string& value) {
+        return folded(value) == (cell ? folded(trimmed(*cell)) : "");
+      };
+      std::erase_if(unseen, is_cell);
       if (removed[row] || std::ranges::any_of(where[i].values, is_cell)) continue;
       removed[row] = true;
       others.insert(cell ? *cell : "");
@@ -155,6 +158,8 @@ void keep_matching(TableRows& rows, std::span<const Column> columns, const RowFi
           table.find(i)->at,
           fmt::format("`where` leaves no row: none has {} as `{}`", listed_names(where[i].values), where[i].title),
           "found " + listed_names({others.begin(), others.end()}));
+    for (const std::string& value : unseen)
+      report.notes.push_back(fmt::format("`where`: no row has `{}` as `{}`", value, where[i].title));
     report.columns.push_back({table.find(i)->title, "filter", ""});
   }
   rows.remove(removed);

@@ -24,14 +24,6 @@ Duration scaled_time(Duration time, std::uint64_t numerator, std::uint64_t denom
       std::min(Wide{time.count()} * numerator / denominator, Wide{kLongestDuration.count()})));
 }
 
-/// 0 if all times are equal.
-Duration smallest_gap(const std::vector<Duration>& times) {
-  Duration smallest = times.back() - times.front();
-  for (std::size_t i = 1; i < times.size(); i++)
-    if (times[i] > times[i - 1]) smallest = std::min(smallest, times[i] - times[i - 1]);
-  return smallest;
-}
-
 Duration interval_of_rows(const ReplaySection& replay, FileReport& report) {
   const ArrivalTable& table = replay.table;
   if (table.counts.empty()) {
@@ -41,11 +33,11 @@ Duration interval_of_rows(const ReplaySection& replay, FileReport& report) {
   if (!table.sizes.empty() || !table.tokens.empty())
     report.notes.emplace_back("the size or the tokens of a row are read as those of each of its requests");
   if (replay.interval) return *replay.interval;
-  const Duration gap = smallest_gap(table.times);
   report.notes.push_back(fmt::format(
       "the rows count {}; those of a row are spread over {}, the smallest gap between rows, unless `interval` is set",
-      counted(std::accumulate(table.counts.begin(), table.counts.end(), std::uint64_t{0}), "request"), text(gap)));
-  return gap;
+      counted(std::accumulate(table.counts.begin(), table.counts.end(), std::uint64_t{0}), "request"),
+      text(table.gap)));
+  return table.gap;
 }
 
 /// The first `most` requests before `end`, in the order of their times.

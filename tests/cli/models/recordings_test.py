@@ -177,7 +177,7 @@ class Formats(RecordingTest):
                       self.rejection(json.dumps({"latency_ms": 500, "usage": {**usage, "cache_read_input_tokens": "many"}})))
 
     def test_columns_and_their_unit_can_be_named(self):
-        table = "A,B,C,latency\n" + "".join(f"{duration},{tokens},{output},none\n" for _, duration, tokens, _, output in CALLS)
+        table = "A,B,C,latency\n" + "".join(f"{duration},{tokens},{output},-7\n" for _, duration, tokens, _, output in CALLS)
         served = self.served(table, time_unit="1ms", columns={"duration": "A", "input_tokens": "B", "output_tokens": "C"})
         self.assertEqual({(duration, tokens, 0, output) for duration, tokens, _, output in EXPECTED}, served)
         self.assert_noted("calls: columns with values are not read: `latency`")

@@ -61,7 +61,8 @@ class Graphs(CliTest):
             agents = [{"group": "sender", "count": 1, "stack": ["traffic"], "traffic": {"to": "sink"}, "hosts": [ends[0]],
                        "workload": {"requests": 2000, "every": "1ms"}},
                       {"group": "sink", "count": 1, "stack": ["traffic"], "hosts": [ends[1]]}]
-            scenario = {"seed": 1, "platform": {"graph": {"file": "graph", "latency": "1ms", **keys}}, "agents": agents, "stop_at": "9s"}
+            scenario = {"seed": 1, "platform": {"graph": {"file": "graph", "latency": "1ms", **keys}},
+                        "agents": agents, "stop_at": "9s"}
             report = self.run_json(self.write("x.yaml", json.dumps(scenario)), "--no-trace", *options)
             return report["work"]["messages"]["completed"] / 2000, report["fingerprint"]
 
@@ -72,7 +73,7 @@ class Graphs(CliTest):
         self.assertAlmostEqual(0.7, run(table, "--set", "heal_at=1s")[0], delta=0.035)
         self.assertEqual(lossy, run("from,to,loss (%)\na,b,20\nb,c,50\n", "--set", "executor=exact"))
         self.assertEqual(lossy, run(table, "--set", "executor=windowed", "--threads", "2"))
-        self.assertEqual(run("from,to\na,b\nb,c\n"), run(table, columns={"loss": "none"}))
+        self.assertEqual(run("from,to,oneway\na,b,0\nb,c,1\n"), run(table, columns={"loss": "none"}))
 
     def milliseconds(self, *arguments, **options):
         return [round(time / 1e6) for time in self.deliveries(self.scenario(*arguments, **options))]

@@ -227,7 +227,8 @@ class TableRules(CliTest):
         regions = READERS[1]
         expected = self.results(regions, "from,to,rtt_ms\na,b,100\n")["fingerprint"]
         for table in ("from,to,one_way_latency_ms\na,b,50\n", "from,to,oneWayMs\na,b,50\n", "One-way delay (ms),a,b\na,,50\nb,,\n",
-                      "# One-way times, half of the RTT\n,a,b\na,,50\nb,,\n", "RTT (twice one-way),a,b\na,,100\nb,,\n"):
+                      "# One-way times, half of the RTT\n,a,b\na,,50\nb,,\n", "RTT (twice one-way),a,b\na,,100\nb,,\n",
+                      "# In ms; halve them for one-way times\n,a,b\na,,100\nb,,\n"):
             self.assertEqual(expected, self.results(regions, table)["fingerprint"], table)
         self.assertIn("`latency_ms` is read as round-trip times", self.validated(regions, "from,to,latency_ms\na,b,100\n"))
 
@@ -243,6 +244,7 @@ class TableRules(CliTest):
         for table in (rows + ",58\n", rows + "All,58\n", "Total,58\n" + rows):
             self.assertIn("holds the sums", self.refusal(READERS[-1], "name,stake\n" + table))
         self.assertIn("line 5: the row holds the sums", self.validated(self.staked(rows="first"), f"name,stake\n{rows}Summe,58\n"))
+        self.assertIn("`Total` is read as data", self.validated(self.staked(rows="first"), f"name,stake\n{rows}Total,59\n"))
 
     def staked(self, **keys):
         replicas, clients = READERS[-1].scenario["agents"]

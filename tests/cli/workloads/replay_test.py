@@ -71,6 +71,7 @@ BAD = [
     ("[pid: 88|app: 0] 10.0.0.1 () {34 vars} [Mon Mar  4 10:00:00 2024] GET / => 5 bytes\n" * 3, "kind of log is not supported"),
     ("Mar  4 10:00:00 lb haproxy[6]: 10.0.0.1:55 web 200 74 \"GET /\"\n" * 3, "kind of log is not supported"),
     ("time (s),requests\n0,2.5\n", "line 2, column 2: found `2.5`, expected a whole number of requests"),
+    ("time (s),requests\n0,many\n1,2\n", "line 2, column 2: found `many`"),
     ("time (s),requests\n0,4000000000\n", "set the workload's `duration` or `requests`"),
     ("time\n", "there are no rows"),
     ("", "the file is empty"),
@@ -86,6 +87,12 @@ class Replay(WorkloadTest):
             with self.subTest(**keys, **replay):
                 self.assertEqual([[each * SECOND for each in seconds]], self.times({"replay": {"file": "t", **replay}, **keys}))
                 self.assertEqual(len(seconds), self.run_json("out/scenario.yaml")["work"]["messages"]["offered"])
+
+    def test_a_selection_keeps_the_origin_and_the_interval_of_the_file(self):
+        self.write("t", "time,requests,site\n10:00:00,1,a\n10:00:02,2,b\n10:00:10,1,b\n")
+        workload = {"replay": {"file": "t", "where": {"site": ["b", "z"]}}}
+        self.assertEqual([[2 * SECOND, 3 * SECOND, 10 * SECOND]], self.times(workload))
+        self.assertIn("t: `where`: no row has `z` as `site`", self.report(senders(workload))["notes"])
 
     def test_times_and_sizes_are_exact(self):
         draws = random.Random(1)

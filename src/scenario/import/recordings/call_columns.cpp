@@ -210,6 +210,8 @@ TableRows CallTable::read(std::string_view bytes, const CallRequest& request, Fi
   if (!json && !rows.log && !chosen_position(request.time.value_or("")) && std::ranges::none_of(columns_, is_titled))
     reject_other_log(rows);
   if (rows.rows.empty()) throw CellError(cell_place(rows.header, 0), "there are no rows below the header");
+  if (request.arrivals && !rows.has(columns_[CallField::start]) && !rows.has(columns_[CallField::date]))
+    columns_[CallField::start].titles.emplace_back("submit");
   const bool plain_list = rows.is_sheet() && rows.header.cells.empty() && rows.rows.front().width() == 1;
   if (request.arrivals && plain_list && !request.time) columns_[CallField::start].chosen = "1";
   return rows;
