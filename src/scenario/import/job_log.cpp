@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <utility>
 
 #include "core/wording.hpp"
@@ -12,7 +13,7 @@ namespace conclave {
 
 namespace {
 
-enum JobField : std::uint8_t { kJobRunTime, kJobEstimate, kJobCores, kJobTasks };
+enum JobField : std::uint8_t { kJobRunTime, kJobEstimate, kJobCores, kJobTasks, kJobId };
 
 constexpr std::array kSwfTitles{"job",
                                 "submit_time_s",
@@ -79,7 +80,8 @@ std::vector<Column> job_columns(const JobColumns& chosen, std::optional<Duration
           column(QuantityKind::duration, chosen.estimate,
                  {"estimate", "estimated_time", "estimated", "requested_time", "time_limit"}),
           column(QuantityKind::integer, chosen.cores, {"cores", "processors", "procs", "cpus", "ncpus", "alloc_cpus"}),
-          column(QuantityKind::integer, chosen.tasks, {"tasks", "num_tasks"})};
+          column(QuantityKind::integer, chosen.tasks, {"tasks", "num_tasks"}),
+          Column{.name = "job", .titles = {"job_id"}}};
 }
 
 std::vector<std::optional<RecordedJob>> read_jobs(Table& table, std::size_t first, ComputeSpeed core_speed,
@@ -88,8 +90,18 @@ std::vector<std::optional<RecordedJob>> read_jobs(Table& table, std::size_t firs
   for (std::size_t column = first; column <= first + kJobTasks; column++)
     if (column == first + kJobRunTime || table.column(column).chosen) table.require(column);
   std::vector<std::optional<RecordedJob>> jobs(table.size());
-  std::size_t ran = 0, estimated = 0;
+  std::size_t ran = 0, estimated = 0, steps = 0;
+  std::set<std::string> ids;
   for (std::size_t row = 0; row < table.size(); row++) {
+    // Slurm lists the steps `7.batch` and `7.0` below the job `7`.
+    if (const std::string* id = table.cell(row, first + kJobId).text) {
+      const std::size_t dot = id->find('.');
+      if (dot != std::string::npos && ids.contains(id->substr(0, dot))) {
+        steps++;
+        continue;
+      }
+      ids.insert(*id);
+    }
     const auto count = [&](std::size_t column) {
       const Table::Cell cell = table.cell(row, column);
       return is_recorded(cell) ? table.count(cell, table.column(column).name, kCountMax) : cell.text ? 0 : 1;
@@ -101,15 +113,18 @@ std::vector<std::optional<RecordedJob>> read_jobs(Table& table, std::size_t firs
     RecordedJob job{.tasks = count(first + kJobTasks), .cores = count(first + kJobCores)};
     if (!is_recorded(time) || job.tasks == 0 || job.cores == 0) continue;
     job.flops = flops(time);
+    if (job.flops == 0) continue;
     if (is_recorded(estimate) && flops(estimate) > 0) job.estimated_flops = flops(estimate), estimated++;
     jobs[row] = job;
     ran++;
   }
   if (ran == 0) throw CellError(table.place(0), "no job has a run time, cores and tasks");
-  report.drop(jobs.size() - ran, "no run time, cores or tasks");
-  if (ran < jobs.size())
+  const std::size_t all = jobs.size() - steps;
+  report.drop(steps, "part of another row");
+  report.drop(all - ran, "no run time, cores or tasks");
+  if (ran < all)
     report.notes.push_back(
-        fmt::format("jobs without a run time, cores or tasks are skipped: {} of {}", jobs.size() - ran, jobs.size()));
+        fmt::format("jobs without a run time, cores or tasks are skipped: {} of {}", all - ran, all));
   if (estimated < ran && table.find(first + kJobEstimate))
     report.notes.push_back(
         fmt::format("the run time is also the estimate of {} without one", counted(ran - estimated, "job")));

@@ -64,10 +64,11 @@ class JobLogs(CliTest):
         self.assertAlmostEqual(60, self.results["outcome"]["hierarchy"]["jobs"][0]["predicted"]["makespan"] / 1e9, delta=0.1)
         expected = self.results["fingerprint"]
         self.assertEqual(expected, self.run_json("out/scenario.yaml", "--no-trace")["fingerprint"])
-        slurm = "Submit|Elapsed|NCPUS|Timelimit\n" + "".join(
-            f"2024-03-04T10:00:{at:02}|00:00:{time:02}|{cores}|0-00:{limit // 60:02}:{limit % 60:02}\n" for at, time, cores, limit in JOBS)
+        slurm = "JobID|Submit|Elapsed|NCPUS|Timelimit\n" + "".join(
+            f"{at}{step}|2024-03-04T10:00:{at:02}|00:00:{time:02}|{cores}|0-00:{limit // 60:02}:{limit % 60:02}\n"
+            for at, time, cores, limit in JOBS for step in ("", ".batch"))
         for log, keys in ((gzip.compress(swf(JOBS).encode()), {}), (slurm, {"jobs": True}),
-                          (swf([(0, 3, 2, 60), (20, 2, 4, 1), (10, 5, -1, 5), (5, -1, 1, 9)]) + swf(JOBS, status=2), {}),
+                          (swf([(0, 3, 2, 60), (20, 2, 4, 1), (10, 5, -1, 5), (5, 0, 1, 9)]) + swf(JOBS, status=2), {}),
                           (swf([*JOBS, (20_000_000, 1, 1, 1)]), {"workload": {"requests": 3}}),
                           (json.dumps([dict(zip(("arrival", "took", "cores", "estimate"), job)) for job in JOBS]),
                            {"jobs": {"run_time": "took"}, "time_unit": "1s"})):
@@ -86,6 +87,7 @@ class JobLogs(CliTest):
         self.assertEqual([6], self.latencies(log, workers=2, jobs=True))
         self.assertEqual(4, self.results["work"]["job_tasks"]["completed"])
         self.assertIn("wider tasks are divided", "".join(self.results["notes"]))
+        self.assertIn("after `stop_at` are not offered: 1 of 2", "".join(self.results["notes"]))
         crashed = self.run_json("s.yaml", "--set", "faults=[{ behaviour: crash, agents: owner, at: 1ms }]", "--set", "stop_at=20h")
         self.assertEqual(4 + 3, crashed["work"]["job_tasks"]["offered"])
 
