@@ -1,12 +1,18 @@
 """The disk of an agent: an ordered log of records, of which a prefix is durable."""
 
-from typing import TYPE_CHECKING, Any, Callable, Hashable, Iterable
+from typing import Any, Callable, Hashable, Iterable, Protocol
 
 from ._component import SYNCED, next_number
 from ._native import native
 
-if TYPE_CHECKING:
-    from ._agent import Agent
+
+class _Owner(Protocol):
+    """What a disk needs of its agent."""
+    _conclave_recovered_records: tuple[Any, ...]
+
+    def on_synced(self, key: Any) -> Any: ...
+
+    def _conclave_own_loop(self) -> Any: ...
 
 
 class Disk:
@@ -15,7 +21,7 @@ class Disk:
     The object is false if the agent's group has no `disk`. Then writes do nothing, and syncs take no time.
     """
 
-    def __init__(self, agent: "Agent") -> None:
+    def __init__(self, agent: _Owner) -> None:
         self._agent = agent
         self._number = 0
         self._pending: dict[int, Callable[[], Any]] = {}

@@ -27,7 +27,7 @@ _REAL_IO = ("sockets, pipes, TLS and subprocesses are outside the simulation: us
 _set_running_loop = asyncio._set_running_loop
 
 if TYPE_CHECKING:
-    from ._network import Network
+    from ._ports import Ports
     _BaseLoop = Any  # this loop implements only a part of the abstract interface
 else:
     _BaseLoop = asyncio.AbstractEventLoop
@@ -284,9 +284,9 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     # For Agent.
 
     @functools.cached_property
-    def network(self) -> "Network":
-        from ._network import Network
-        return Network(self)
+    def network(self) -> "Ports":
+        from ._ports import Ports
+        return Ports(self)
 
     def can_act(self) -> bool:
         """False in destructors that must have no effects: after the agent's end, and in a garbage collection."""

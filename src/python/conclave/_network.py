@@ -1,89 +1,22 @@
-"""The ports and connections of one agent."""
+"""What the transports and connections of one agent share: its address, its tables of ports, and the way to other agents."""
 
-import asyncio
-import errno
 import socket
-from typing import TYPE_CHECKING, Any, Callable, Container
+from typing import Any
 
 from ._addresses import LOCAL_HOSTS, address_of, agent_at
-from ._connection import Connection, os_error
 from ._native import native
-from ._packets import Datagram, StreamAck, StreamData, StreamOpen, StreamProbe, StreamReset
-from ._transports import DatagramTransport, Server, StreamTransport
-
-if TYPE_CHECKING:
-    from ._event_loop import AgentLoop
 
 EPHEMERAL_PORTS = range(49152, 65536)
-ProtocolFactory = Callable[[], Any]
 
 
 class Network:
-    def __init__(self, loop: "AgentLoop") -> None:
+    def __init__(self, loop: Any) -> None:
         self.loop = loop
         self.address = address_of(loop.agent)
-        self.endpoints: dict[int, DatagramTransport] = {}  # by port
-        self.servers: dict[int, Server] = {}
-        self._connections: dict[tuple[int, int], Connection] = {}  # by peer and stream
+        self.endpoints: dict[int, Any] = {}  # for datagrams, by port
+        self.servers: dict[int, Any] = {}
+        self._connections: dict[tuple[int, int], Any] = {}  # by peer and stream
         self._ended: dict[tuple[int, int], int | None] = {}  # the bytes received, or None after a reset
-        self._ports_taken = 0
-
-    # For the event loop.
-
-    async def create_datagram_endpoint(self, make_protocol: ProtocolFactory, local: Any, remote: Any) -> tuple[Any, Any]:
-        port = self._bind(local, self.endpoints)
-        transport = DatagramTransport(self, port, self.destination(*remote[:2]) if remote else None)
-        protocol = make_protocol()
-        transport.set_protocol(protocol)
-        self.endpoints[port] = transport
-        protocol.connection_made(transport)
-        return transport, protocol
-
-    async def create_server(self, make_protocol: ProtocolFactory, host: Any, port: Any, start_serving: bool) -> Server:
-        for each in host if isinstance(host, (list, tuple)) and host else [host or None]:
-            bound = self._bind((each, port), self.servers)
-        server = self.servers[bound] = Server(self, bound, make_protocol)
-        if start_serving:
-            await server.start_serving()
-        return server
-
-    async def create_connection(self, make_protocol: ProtocolFactory, host: Any, port: Any, local: Any) -> tuple[Any, Any]:
-        peer, port = self.destination(host, port)
-        own_port = self._bind(local, self.servers)
-        transport = self._new_transport(peer, 2 * self.loop.new_number(), own_port, port)
-        transport.established = self.loop.create_future()
-        transport.connection.open(own_port, port)
-        try:
-            await transport.established
-        except asyncio.CancelledError:
-            transport.abort()
-            raise
-        if transport.is_closing():
-            raise os_error(errno.ECONNRESET)
-        protocol = make_protocol()
-        transport.start(protocol)
-        return transport, protocol
-
-    def address_info(self, host: Any, port: Any, socket_type: int) -> list[tuple[Any, ...]]:
-        agent, port = self.destination(host, port)
-        return [(socket.AF_INET, each, protocol, "", (address_of(agent), port))
-                for each, protocol in ((socket.SOCK_STREAM, socket.IPPROTO_TCP), (socket.SOCK_DGRAM, socket.IPPROTO_UDP))
-                if socket_type in (0, each)]
-
-    def receive(self, sender: int, packet: Any) -> None:
-        if isinstance(packet, Datagram):
-            if endpoint := self.endpoints.get(packet.port):
-                endpoint.receive(sender, packet)
-            return
-        key = sender, packet.stream
-        if isinstance(packet, StreamOpen) and key not in self._connections and key not in self._ended:
-            self._accept(sender, packet)
-        if connection := self._connections.get(key):
-            connection.receive(packet)
-        elif not isinstance(packet, (StreamAck, StreamReset)):
-            self._answer_without_connection(key, packet)
-
-    # For transports and connections.
 
     def destination(self, host: Any, port: Any) -> tuple[int, int]:
         """The agent and the port."""
@@ -100,42 +33,7 @@ class Network:
         if self.loop.can_act():
             native.send(receiver, packet)
 
-    def forget(self, connection: Connection, orderly: bool) -> None:
+    def forget(self, connection: Any, orderly: bool) -> None:
         key = connection.peer, connection.stream
         del self._connections[key]
         self._ended[key] = connection.received if orderly else None
-
-    def _bind(self, address: Any, taken: Container[int]) -> int:
-        agent, wanted = self.destination(*(address or (None, 0))[:2])
-        if agent != self.loop.agent:
-            raise os_error(errno.EADDRNOTAVAIL)
-        for _ in range(1 if wanted else len(EPHEMERAL_PORTS)):
-            found = wanted or self._next_ephemeral_port()
-            if found not in taken:
-                return found
-        raise os_error(errno.EADDRINUSE)
-
-    def _next_ephemeral_port(self) -> int:
-        self._ports_taken += 1
-        return EPHEMERAL_PORTS[(self._ports_taken - 1) % len(EPHEMERAL_PORTS)]
-
-    def _new_transport(self, peer: int, stream: int, own_port: int, peer_port: int) -> StreamTransport:
-        transport = StreamTransport(self, peer, stream, own_port, peer_port)
-        self._connections[peer, stream] = transport.connection
-        return transport
-
-    def _accept(self, client: int, request: StreamOpen) -> None:
-        server = self.servers.get(request.port)
-        if server and server.is_serving():
-            server.accept(self._new_transport(client, request.stream, request.port, request.source_port))
-        else:
-            self._ended[client, request.stream] = None  # a duplicate must not open what the client has given up
-
-    def _answer_without_connection(self, key: tuple[int, int], packet: Any) -> None:
-        """An end that has closed still lets its peer close in order. New data resets the peer."""
-        received = self._ended.get(key)
-        if received is not None and isinstance(packet, StreamData) and packet.offset >= received:
-            received = self._ended[key] = received + 1 if (packet.offset, packet.data) == (received, b"") else None
-        probe: Any = packet if isinstance(packet, StreamProbe) else None
-        stream = packet.stream ^ 1
-        self.send(key[0], StreamReset(stream) if received is None else StreamAck(stream, received, received, probe, ()))

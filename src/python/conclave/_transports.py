@@ -4,14 +4,12 @@ import asyncio
 import errno
 import socket
 import sys
-from typing import TYPE_CHECKING, Any, Callable, NamedTuple
+from typing import Any, Callable, NamedTuple
 
 from ._addresses import address_of
 from ._connection import Connection, os_error
+from ._network import Network
 from ._packets import Datagram
-
-if TYPE_CHECKING:
-    from ._network import Network
 
 Address = tuple[str, int]
 DATAGRAM_BYTES_MAX = 65507  # as in UDP over IPv4
@@ -43,7 +41,7 @@ class Socket(NamedTuple):
 
 
 class _Transport(asyncio.BaseTransport):
-    def __init__(self, network: "Network", described: Socket) -> None:
+    def __init__(self, network: Network, described: Socket) -> None:
         super().__init__({"socket": described, "sockname": described.own, "peername": described.peer})
         self._network = network
         self._protocol: Any = None
@@ -72,7 +70,7 @@ def _as_bytes(data: object) -> bytes:
 
 
 class DatagramTransport(_Transport, asyncio.DatagramTransport):
-    def __init__(self, network: "Network", port: int, remote: tuple[int, int] | None) -> None:
+    def __init__(self, network: Network, port: int, remote: tuple[int, int] | None) -> None:
         """`remote` is the only agent and port that it exchanges datagrams with."""
         super().__init__(network, Socket(socket.SOCK_DGRAM, (network.address, port), remote and (address_of(remote[0]), remote[1])))
         self._port, self._remote = port, remote
@@ -110,7 +108,7 @@ class DatagramTransport(_Transport, asyncio.DatagramTransport):
 
 
 class StreamTransport(_Transport, asyncio.Transport):
-    def __init__(self, network: "Network", peer: int, stream: int, own_port: int, peer_port: int) -> None:
+    def __init__(self, network: Network, peer: int, stream: int, own_port: int, peer_port: int) -> None:
         super().__init__(network, Socket(socket.SOCK_STREAM, (network.address, own_port), (address_of(peer), peer_port),
                                          is_readable=self._is_readable))
         self.connection = Connection(network, peer, stream, self)
@@ -239,7 +237,7 @@ class StreamTransport(_Transport, asyncio.Transport):
 
 
 class Server(asyncio.AbstractServer):
-    def __init__(self, network: "Network", port: int, make_protocol: Callable[[], asyncio.BaseProtocol]) -> None:
+    def __init__(self, network: Network, port: int, make_protocol: Callable[[], asyncio.BaseProtocol]) -> None:
         self._network, self._port, self._make_protocol = network, port, make_protocol
         self._serving = False
         self._clients: dict[StreamTransport, None] = {}
