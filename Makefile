@@ -16,7 +16,7 @@ FUZZ_SECONDS := $(if $(filter command line,$(origin SECONDS)),$(SECONDS),60)
 # Python, which scenarios with `python:` load.
 PACKAGES := g++ cmake ninja-build pkg-config libsimgrid-dev libboost-dev libyaml-cpp-dev libeigen3-dev doctest-dev libfmt-dev \
             libsqlitecpp-dev libsodium-dev libxxhash-dev libzstd-dev libprotozero-dev liblemon-dev libcli11-dev nlohmann-json3-dev python3 perl \
-            libpython3-dev zlib1g-dev python3-jsonschema python3-yaml
+            libpython3-dev zlib1g-dev python3-jsonschema python3-yaml python3-greenlet
 
 # What only analysis/ needs on top: `make figures` draws with it, and `make test` tests it.
 ANALYSIS := python3-pandas python3-matplotlib
@@ -26,7 +26,7 @@ LINKER := mold
 
 # What the tests of the Python package need on top.
 PYTHON_TESTS := python3-pip python3-venv python3-wheel git python3-scipy python3-networkx python3-anyio libpython3.11-testsuite \
-                python3-aiohttp python3-httpx
+                python3-aiohttp python3-httpx python3-requests
 
 # What only `make wheel` needs on top.
 WHEEL_TOOLS := python3-pip python3-wheel python3-setuptools patchelf dpkg-dev
@@ -43,7 +43,7 @@ GO := golang-go
 TOOLS := clang clang-format clang-tidy libclang-dev llvm-dev libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package wheel interpreters outside outside-tools container test test-slow test-all test-times test-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
+.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-slow test-all test-times test-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
 
 # Installs what is missing of the packages in $(1). This and the build take a lock, so that several targets can run at once.
 define install
@@ -100,6 +100,11 @@ interpreters: TARGET := --target conclave
 interpreters: build ## the Python tutorial, SciPy, NetworkX and openai on other interpreters (PYTHONS="3.10 3.14"); needs micromamba
 	@tests/installed/interpreters_test.sh $(BUILD)/conclave $(BUILD)/interpreters $(PYTHONS)
 
+FRAMEWORKS = tests/frameworks/run.sh $(BUILD)/conclave $(BUILD)/frameworks
+frameworks: TARGET := --target conclave
+frameworks: build ## programs for openai, anthropic, LangGraph, the Agents SDK and LiteLLM against the gateway; needs micromamba
+	@$(FRAMEWORKS)
+
 outside: package wheel ## install the packages and the wheel on an empty Debian and use them there (root only)
 	$(call install,debootstrap)
 	@tests/installed/package_test.sh $(BUILD) $(DEBIAN)
@@ -133,8 +138,8 @@ test-slow test-all: MUTANTS := ON
 test-slow: test-packages build ## only the mutants and the slow tests
 	@$(CTEST) -L slow
 
-test-all: test-packages build ## all tests; prints the slowest build steps and tests
-	@status=0; ($(CTEST)) || status=$$?; /usr/bin/python3 tests/times/slowest.py $(BUILD); exit $$status
+test-all: test-packages build ## all tests and `make frameworks`; prints the slowest build steps and tests
+	@status=0; ($(CTEST)) || status=$$?; $(FRAMEWORKS) || status=$$?; /usr/bin/python3 tests/times/slowest.py $(BUILD); exit $$status
 
 test-times: ## label slow tests from the times of the last test runs (tests/times/seconds.txt)
 	@/usr/bin/python3 tests/times/slowest.py $(BUILD) --record

@@ -17,7 +17,7 @@ to traces, metrics, verdicts and a fingerprint.")
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_NAME conclave)
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_SECTION science)
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_CONCLAVE_PACKAGE_RECOMMENDS "python3, libpython3.14 | libpython3.13 | libpython3.12 | libpython3.11 | libpython3.10, zstd")
+set(CPACK_DEBIAN_CONCLAVE_PACKAGE_RECOMMENDS "python3, libpython3.14 | libpython3.13 | libpython3.12 | libpython3.11 | libpython3.10, python3-greenlet, zstd")
 set(CPACK_DEBIAN_CONCLAVE_PACKAGE_SUGGESTS "python3-pandas, python3-matplotlib")
 
 set(CPACK_COMPONENT_CONCLAVE-DEV_DESCRIPTION

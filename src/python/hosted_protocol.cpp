@@ -29,6 +29,8 @@ class HostedProtocol final : public Protocol {
     if (!model_calls_ || !model_calls_->handle(view, input, out))
       instance_.run(context, [&](const Object& self) { handle(self, input, context); });
     if (!model_calls_) return;
+    if (const std::optional<PartialReply> partial = model_calls_->caller().take_partial())
+      instance_.run(context, [&](const Object& self) { ModelCalls::deliver(*partial, self); });
     while (const std::optional<ConversationResult> result = model_calls_->caller().take_result())
       instance_.run(context, [&](const Object& self) {
         progress_.note_step(view);  // a call that exceeds its budget fails in the step that makes it

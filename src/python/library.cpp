@@ -102,12 +102,12 @@ Bytes read_source(const std::string& path, const std::string& name) {
   return {*imported_sources->emplace_back(read_input(path, InputKind::data, name)).text};
 }
 
-ImportedPython load_files(const std::vector<fs::path>& files) {
+ImportedPython load_files(const std::vector<fs::path>& files, bool outside_access) {
   if (files.empty()) {
     Library::deactivate();
     return {};
   }
-  const Library& library = Library::load(files);
+  const Library& library = Library::load(files, outside_access);
   ImportedPython imported{library.hash(), [&library] { return library.inputs(); }, {}};
   for (const DeclaredKind& kind : library.kinds())
     if (!kind.phrase.empty()) imported.phrases[std::string(kind.name)] = kind.phrase;
@@ -178,13 +178,14 @@ bool Component::has_flag(std::string_view flag) const {
   return std::find(flags.begin(), flags.end(), flag) != flags.end();
 }
 
-Library& Library::load(const std::vector<fs::path>& files) {
+Library& Library::load(const std::vector<fs::path>& files, bool outside_access) {
   static const std::string package_hash = start_runtime();
   static auto* const libraries = new std::deque<Library>();  // never destroyed, like the interpreter
   for (Library& known : *libraries)
-    if (known.files_ == files && known.is_current()) return known.activate(), known;
+    if (known.files_ == files && known.outside_access_ == outside_access && known.is_current())
+      return known.activate(), known;
   deactivate();
-  Library& library = libraries->emplace_back(files);
+  Library& library = libraries->emplace_back(files, outside_access);
   // The seed is not known yet: the rest of the scenario can be read only with what the files declare.
   library.used_ = while_importing(0, [&] { library.import(); });
   library.activate();
@@ -215,7 +216,7 @@ bool Library::is_current() const {
 
 void Library::import() {
   std::vector<std::string> paths(files_.begin(), files_.end());
-  described_ = runtime("Library")(paths);
+  described_ = runtime("Library")(paths, outside_access_);
   imported_sources = &sources_;
   const std::shared_ptr<void> reset(nullptr, [](void*) { imported_sources = nullptr; });
   described_["execute"]();

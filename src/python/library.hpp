@@ -59,7 +59,7 @@ class Library {
  public:
   /// Imports the files, or reuses the library that has done so if no source has changed. It becomes the active one.
   /// Throws UserError.
-  static Library& load(const std::vector<std::filesystem::path>& files);
+  static Library& load(const std::vector<std::filesystem::path>& files, bool outside_access);
   /// Withdraws the names of the active library, if there is one.
   static void deactivate();
 
@@ -80,7 +80,8 @@ class Library {
   std::vector<std::filesystem::path> inputs() const;
 
   /// Use load().
-  explicit Library(std::vector<std::filesystem::path> files) : files_(std::move(files)) {}
+  Library(std::vector<std::filesystem::path> files, bool outside_access)
+      : files_(std::move(files)), outside_access_(outside_access) {}
 
  private:
   void import();
@@ -90,6 +91,7 @@ class Library {
   bool is_current() const;
 
   std::vector<std::filesystem::path> files_;
+  bool outside_access_;  ///< during imports
   std::vector<InputFile> sources_;
   std::string hash_;  ///< empty unless the import has succeeded
   Object described_;

@@ -16,8 +16,8 @@ namespace {
 
 PythonLoader python_loader = nullptr;
 
-ImportedPython load_python(const std::vector<std::filesystem::path>& files) {
-  if (python_loader) return python_loader(files);
+ImportedPython load_python(const std::vector<std::filesystem::path>& files, bool outside_access) {
+  if (python_loader) return python_loader(files, outside_access);
   return files.empty() ? ImportedPython() : throw UserError("this program was built without support for Python");
 }
 
@@ -54,7 +54,7 @@ void import_python_files(const std::vector<std::string>& files) {
   paths.reserve(files.size());
   for (const std::string& file : files) paths.push_back(find_python_file({}, Value::scalar(file), diagnostics));
   if (!diagnostics.empty()) throw UserError("--python: " + diagnostics.all().front().message);
-  load_python(paths);
+  load_python(paths, false);
 }
 
 bool read_python(Draft& draft) {
@@ -65,9 +65,11 @@ bool read_python(Draft& draft) {
     params_detail::wrong_type(*written, "a list of files, such as `[my_protocol.py]`", draft.diagnostics);
   for (const Value& name : written ? written->items : std::vector<Value>())
     paths.push_back(find_python_file(draft.files.folder(name.at), name, draft.diagnostics));
+  const Value* access = paths.empty() ? nullptr : draft.document.find("python_outside_access");
+  const bool outside_access = access && ParamType<bool>::read(*access, draft.diagnostics).value_or(false);
   if (draft.diagnostics.count() > errors_before) return false;
   try {
-    ImportedPython imported = load_python(paths);
+    ImportedPython imported = load_python(paths, outside_access);
     draft.scenario.python_hash = std::move(imported.hash);
     draft.scenario.python_inputs = std::move(imported.inputs);
     draft.scenario.phrases = std::move(imported.phrases);

@@ -24,7 +24,7 @@ struct ImportedPython {
 
 /// Declares what the files define, in place of what other files have defined. Without files it does not start Python.
 /// Throws UserError.
-using PythonLoader = ImportedPython (*)(const std::vector<std::filesystem::path>& files);
+using PythonLoader = ImportedPython (*)(const std::vector<std::filesystem::path>& files, bool outside_access);
 bool set_python_loader(PythonLoader loader);
 
 /// For commands that describe components without a scenario. Throws UserError.

@@ -321,6 +321,10 @@ const ParamTable& ScenarioSection::params() {
                "costs or operations of others; by_number (the default): on its number in the run")
           .add("python", &ScenarioSection::python,
                "Python files that define protocols, checkers and other components; relative to the scenario")
+          .add("python_outside_access", &ScenarioSection::python_outside_access,
+               "whether Python modules may use the real network and start programs while they are imported, which "
+               "happens for each run and each explored schedule; false by default")
+          .only_if("python is given")
           .require("platform", &ScenarioSection::platform, "hosts and links; give exactly one of its keys")
           .add("network", &ScenarioSection::network, "network model")
           .add("crypto", &ScenarioSection::crypto, "signature scheme and its simulated cost")

@@ -133,6 +133,7 @@ struct ScenarioSection {
   std::uint64_t seed = 0;
   std::optional<RandomStreams> random_streams;
   std::optional<std::vector<std::string>> python;  ///< imported by read_python()
+  std::optional<bool> python_outside_access;
   PlatformSection platform;
   NetworkSection network;
   CryptoSection crypto;

@@ -6,6 +6,7 @@ from model_support import PRICES, client, model, provider, scenario
 
 LAWS = ("exponential", "pareto", "normal")
 RATES = {"requests": 3, "input_tokens": 2500, "per": "2s"}
+LONG_CONTEXT = {"above": 1100, "input": 6, "output": 20}
 TOKENS = {"requests": 3, "tokens": 3000, "per": "2s"}
 
 
@@ -33,8 +34,10 @@ SCENARIOS = {
         served(), served(limits=RATES), served({"limits": RATES}), served(caller={"timeout": "500ms"}), judged(),
         *(served({key: {"mean": "20ms", "distribution": law} for key in ("first_token", "per_token")}) for law in LAWS),
         served({"cache": {}, "prices": dict(PRICES)}, calls={"cache_context": True}),
+        served({"cache": {}, "prices": {**PRICES, "long_context": LONG_CONTEXT}}, calls={"cache_context": True}),
         served(limits=TOKENS, calls={"max_tokens": 2000}), served({"limits": TOKENS}, calls={"max_tokens": 2000})],
     "server_errors": [{**served(), "faults": [{"behaviour": "server_errors", "agents": "provider", "from": "20ms"}]}],
+    "stalled_replies": [{**served(), "faults": [{"behaviour": "stalled_replies", "agents": "provider", "from": "20ms"}]}],
     "model_client": [
         served(), served(limits=RATES, retry_after=True), served({"errors": "100%"}), served({"accuracy": {"other": "0%"}}),
         *(served(calls={key: {"mean": 600, "distribution": law} for key in ("input_tokens", "output_tokens", "growth")})
@@ -47,7 +50,7 @@ VALUES = {
     "model_provider.spending_limit": [0.01], "model_client.caller.budget": [0.01], "model_client.calls.budget": [0.01],
     "model_client.caller.fallbacks.model": ["large"], "model_provider.models.accuracy": ["0%"],
     "model_provider.models.false_acceptance": ["100%"], "model_provider.models.false_rejection": ["100%"],
-    "model_provider.models.cache.min_tokens": [1100],
+    "model_provider.models.cache.min_tokens": [1100], "stalled_replies.after_tokens": [200],
     "model_client.escalate_to.model": ["other"], "model_client.review.model": ["large"],
 }
 NOT_SHOWN = {"model_provider.models.name": "callers refer to it, so it cannot change alone"}

@@ -368,6 +368,7 @@ OF_COMPONENT = {
     "model_provider": [*models.SCENARIOS["model_provider"], *(models.with_accuracy(CALLING[0], each) for each in ("0%", "100%"))],
     "model_client": models.SCENARIOS["model_client"],
     "server_errors": models.SCENARIOS["server_errors"],
+    "stalled_replies": models.SCENARIOS["stalled_replies"],
     "model_progress": models.SCENARIOS["model_client"],
     "maelstrom": [programs("echo")],
     "operations": [store(LOSS, timeout="20ms")],

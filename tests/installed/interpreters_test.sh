@@ -22,7 +22,7 @@ advised_preload() {
 for version in "$@"; do
   echo "== Python $version"
   prefix=$folder/$version
-  packages=(numpy scipy networkx pandas)
+  packages=(numpy scipy networkx pandas greenlet)
   [ "$version" != "$last" ] || packages+=(aiohttp httpx openai)
   grep -qsxF "${packages[*]}" "$prefix/complete" ||
     micromamba create --quiet --yes --prefix "$prefix" --override-channels --channel conda-forge "python=$version" "${packages[@]}"
@@ -37,6 +37,7 @@ for version in "$@"; do
     "$CONCLAVE_PYTHON" "$project/tests/docs/pages.py" "$CONCLAVE" "$project/docs/python.md"
     "$CONCLAVE" test "$project/scenarios/python" | tail -n 1
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_randomness_test.py"
+    "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_blocking_test.py" Threads
     [ "$version" = "$last" ] || exit 0
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_gateway_test.py" Libraries.test_a_task_of_two_calls_on_one_connection
     "$CONCLAVE_PYTHON" "$project/tests/installed/openai_client_test.py"

@@ -63,8 +63,7 @@ class OpenAi(GatewayTest):
                     completion = await stream.get_final_completion()
                 self.note(completion.choices[0].message.content, completion.usage.total_tokens)
             """, {"script": ["streamed"]})
-        self.assertIn("stream_at_once", [each["kind"] for each in self.simulate()["advisories"]])
-        self.assertEqual(["streamed 1002"], self.texts())
+        self.assertEqual(["streamed 1002"], self.notes())
 
 
 if __name__ == "__main__":

@@ -398,6 +398,8 @@ def model_bidders(size: int, length: int) -> dict:
 CASES["models/calls"] = Case(model_calls, (100, 700))
 add_fault("models/server_errors", "models/calls",
           lambda *_: {"behaviour": "server_errors", "agents": "provider", "probability": "20%"})
+add_fault("models/stalled_replies", "models/calls",
+          lambda *_: {"behaviour": "stalled_replies", "agents": "provider", "probability": "20%", "by": "1s"})
 CASES["models/jobs"] = Case(model_jobs, (40, 240), (15, 2))
 CASES["models/bidders"] = Case(model_bidders, (100, 1000), (8, 8))
 

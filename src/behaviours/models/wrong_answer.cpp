@@ -78,11 +78,14 @@ class WrongAnswer final : public Behaviour {
     if (const auto* call = message.as<ModelCall>(); call && call->last_turn && call->subject.reviewed)
       reviews_[{ends.from, call->id}] = *call->subject.reviewed;
     if (const auto* refusal = message.as<ModelRefusal>()) reviews_.erase({ends.to, refusal->id});
+    if (const auto* chunk = message.as<ModelChunk>()) return alter_chunk(view, ends.to, *chunk);
     const auto* reply = message.as<ModelReply>();
     if (!reply) return nullptr;
     const auto reviewed = reviews_.extract({ends.to, reply->id});
     const bool is_review = !reviewed.empty();
-    if ((!is_review && reply->answer == kNoAnswer) || !acts(view) || !draws().hits(probability_)) return nullptr;
+    const auto stream = streams_.extract({ends.to, reply->id});
+    if ((!is_review && reply->answer == kNoAnswer) || !(stream.empty() ? alters(view) : stream.mapped()))
+      return nullptr;
     ModelReply altered = *reply;
     if (is_review) {
       altered.accepted = !reply->accepted;
@@ -91,6 +94,17 @@ class WrongAnswer final : public Behaviour {
       altered.answer = wrong_answer(view.self, reply->task);
     }
     inject(out, is_review ? "inverted a review" : "replaced an answer", ModelReply::kName);
+    return share(std::move(altered));
+  }
+
+  bool alters(const View& view) { return acts(view) && draws().hits(probability_); }
+
+  RecordPtr alter_chunk(const View& view, AgentId caller, const ModelChunk& chunk) {
+    const auto [stream, is_new] = streams_.try_emplace({caller, chunk.id});
+    if (is_new) stream->second = alters(view);
+    if (!stream->second) return nullptr;
+    ModelChunk altered = chunk;
+    altered.answer = wrong_answer(view.self, chunk.task);
     return share(std::move(altered));
   }
 
@@ -103,6 +117,7 @@ class WrongAnswer final : public Behaviour {
   const Probability probability_;
   const DeliberateAnswer answer_;
   const AnswerKey key_;
+  std::map<std::pair<AgentId, CallId>, bool> streams_;    ///< whether each streamed reply is altered
   std::map<std::pair<AgentId, CallId>, Answer> reviews_;  ///< the answers that await a verdict, by caller and call
 };
 

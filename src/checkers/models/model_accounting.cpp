@@ -3,6 +3,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <vector>
 
 #include "checkers/violation.hpp"
@@ -54,7 +55,7 @@ class ModelAccounting final : public Checker {
 
   /// The margin covers a busy caller and a drifting clock.
   bool is_overdue(AgentId caller, const TrackedCall& call, Time end) const {
-    return end - call.sent_at > 2 * call.timeout + std::chrono::minutes(1) &&
+    return end - std::max(call.sent_at, call.streamed_at) > 2 * call.timeout + std::chrono::minutes(1) &&
            !faults_.was_down(caller, {call.sent_at, end}) && faults_.impairments(caller).empty();
   }
 

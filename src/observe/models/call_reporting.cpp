@@ -13,6 +13,7 @@ const bool registered = add_phrases({
     {"call_ended", "ends its call {id.number} ({result})"},
     {"call_refused", "refuses call {id.number} of {@caller} to {model} ({reason})"},
     {"call_sent", "sends call {id.number} of conversation {conversation} to {model} at {@provider} (retry {retry})"},
+    {"call_streamed", "has the reply to its call {id.number} up to token {generated}"},
     {"conversation_began", "begins conversation {conversation} ({purpose})"},
     {"conversation_ended", "ends conversation {conversation} ({result})"},
     {"conversation_paused", "pauses conversation {conversation} for {~duration} ({reason})"},

@@ -10,9 +10,13 @@ void CallTracker::observe(const Event& event) {
   change_.conversation = nullptr;
   const auto key_of = [](const auto& call) { return Key{index(call.caller), call.id.session, call.id.number}; };
   dispatch<CallSent, CallEnded, CallAdmitted, CallClosed, CallRefused, ConversationBegan, ConversationEnded,
-           ConversationPaused>(
+           ConversationPaused, CallStreamed>(
       *event.record,
       Overload{[&](const CallSent& sent) { on_sent(event, sent); },
+               [&](const CallStreamed& streamed) {
+                 if (TrackedCall* call = calls_.find({index(event.agent), streamed.id.session, streamed.id.number}))
+                   call->streamed_at = event.time;
+               },
                [&](const CallEnded& ended) { on_ended(event, ended); },
                [&](const CallAdmitted& admitted) { at_provider(event, key_of(admitted), Stage::admitted, {}); },
                [&](const CallRefused& refused) { at_provider(event, key_of(refused), Stage::refused, {}); },

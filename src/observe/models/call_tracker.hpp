@@ -39,6 +39,7 @@ struct TrackedCall {
   TrackedConversation* conversation = nullptr;  ///< null if none has begun
   Time sent_at{};
   Duration timeout{};
+  Time streamed_at{};  ///< of its latest chunk
   Money billed{};
   AgentId provider = kNobody;
   std::uint32_t model = 0;    ///< see CallTracker::model_of()

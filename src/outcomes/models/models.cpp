@@ -14,6 +14,7 @@
 #include "observe/work_recorder.hpp"
 #include "outcomes/models/conversation_log.hpp"
 #include "outcomes/models/correctness.hpp"
+#include "outcomes/models/limit_options.hpp"
 #include "outcomes/models/provider_usage.hpp"
 #include "outcomes/models/task_totals.hpp"
 #include "outcomes/values.hpp"
@@ -24,9 +25,9 @@ namespace {
 /// Completes "12 of 100 conversations failed because ...", by CallResult.
 constexpr std::array<std::string_view, kCallResults> kFailureCauses{
     "",
-    "the limit on `requests` refused their last attempt (`retries`, `retry_after`, `pace`)",
-    "the limit on `input_tokens` refused their last attempt (`retries`, `retry_after`, `pace`)",
-    "the limit on `output_tokens` refused their last attempt (`retries`, `retry_after`, `pace`)",
+    "the limit on `requests` refused their last attempt",
+    "the limit on `input_tokens` refused their last attempt",
+    "the limit on `output_tokens` refused their last attempt",
     "the limit on `concurrency` refused their last attempt (`retries`, `outstanding`)",
     "their last attempt met a server error or a restart (`retries`, `fallbacks`)",
     "a call exceeded `context_window`, or a whole period's limit on tokens",
@@ -36,12 +37,12 @@ constexpr std::array<std::string_view, kCallResults> kFailureCauses{
     "the next call would have exceeded a `budget`",
     "their last attempt got no reply within `timeout`",
     "",
-    "the limit on `tokens` refused their last attempt (`retries`, `retry_after`, `pace`)"};
+    "the limit on `tokens` refused their last attempt"};
 
 class ModelsOutcome final : public Outcome {
  public:
   ModelsOutcome(const NoOptions&, const RunFacts& facts)
-      : work_(facts), usage_(facts), conversations_(*work_), correctness_(facts) {}
+      : work_(facts), usage_(facts), conversations_(*work_), correctness_(facts), limit_options_(facts) {}
 
   EventKinds interests() const override { return work_->interests(); }
 
@@ -51,6 +52,7 @@ class ModelsOutcome final : public Outcome {
     usage_.observe(event, work_->tracker());
     conversations_.observe(event);
     correctness_.observe(event);
+    limit_options_.observe(event);
   }
 
   OrderedJson value(const RunEnd&) const override {
@@ -116,8 +118,8 @@ class ModelsOutcome final : public Outcome {
     for (std::size_t i = 0; i < kCallResults; i++) {
       const std::uint64_t failed = conversations_.results()[static_cast<CallResult>(i)];
       if (failed > 0 && !kFailureCauses[i].empty())
-        found.push_back(
-            fmt::format("{} of {} conversations failed because {}", failed, conversations_.begun(), kFailureCauses[i]));
+        found.push_back(fmt::format("{} of {} conversations failed because {}{}", failed, conversations_.begun(),
+                                    kFailureCauses[i], limit_options_.text(static_cast<CallResult>(i))));
     }
     add_open_causes(end, found);
     return found;
@@ -196,6 +198,7 @@ class ModelsOutcome final : public Outcome {
   ProviderUsage usage_;
   ConversationLog conversations_;
   Correctness correctness_;
+  RateLimitOptions limit_options_;
 };
 
 const bool registered = OutcomeCatalog::add<ModelsOutcome>(

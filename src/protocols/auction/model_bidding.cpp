@@ -32,9 +32,8 @@ std::optional<DoneSo> ModelBidding::ability(const AuctionTask& task) const {
   if (!task.calls || !well_formed(*task.calls)) return std::nullopt;
   const ModelOptions& model = *caller_.model();
   const Conversation conversation = conversation_of(*task.calls);
-  const std::uint64_t output_most = conversation.plan.max_tokens.value_or(kCallTokensMax);
   for (const TokenUsage& turn : conversation.turns)
-    if (model.context_window && turn.input + std::min(turn.output, output_most) > *model.context_window)
+    if (model.context_window && CallUsage{turn, {conversation.plan.max_tokens}}.context() > *model.context_window)
       return std::nullopt;
   const Money cost = caller_.estimate(conversation).cost;
   if (task.calls->budget_picos && cost.picos > *task.calls->budget_picos) return std::nullopt;

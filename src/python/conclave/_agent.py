@@ -5,7 +5,7 @@ import functools
 import types
 from typing import TYPE_CHECKING, Any, Callable, Coroutine, Hashable, Mapping, TypeVar
 
-from . import _registry, _warnings
+from . import _registry, _threads, _warnings
 from ._component import (AWAITED, NAMED, NUMBERED, SYNCED, Component, Entry, Hook, Participant, coroutine_methods, hook, is_async,
                          overrides, place_of)
 from ._disk import Disk
@@ -46,18 +46,19 @@ class InvalidSignature(Exception):
         self.sender, self.answer = sender, answer
 
 
-def protocol(name: str, *, family: str = "any", uses_host: bool = False,
-             crash_faults_only: bool = False, persists: bool = False, traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
+def protocol(name: str, *, family: str = "any", uses_host: bool = False, crash_faults_only: bool = False, persists: bool = False,
+             blocking: bool = False, traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
     """Registers a subclass of Agent for use in `stack`. Its docstring is what `conclave explain` prints.
 
     family: enables that family's results and checks.
     uses_host: required for compute() and transfer().
     crash_faults_only: a consensus protocol that assumes no Byzantine replica.
     persists: it stores its state in `self.disk`, and recovers from there.
+    blocking: its handlers may wait in time.sleep(), sockets and locks. A main() without `async` or a gateway implies it.
     traits: its quorum, its leader timeout and the settings that it reads.
     """
     return _registry.component("protocol", Agent, name, family, traits, uses_host=uses_host, crash_faults_only=crash_faults_only,
-                               persists=persists)
+                               persists=persists, blocking=blocking)
 
 
 class Agent(Participant):
@@ -77,7 +78,7 @@ class Agent(Participant):
         return self._conclave_own_disk
 
     async def main(self) -> None:
-        """If overridden, it runs as a task when on_start() has returned."""
+        """If overridden, it runs when on_start() has returned: as a task, or without `async` as a thread."""
 
     def on_message(self, sender: int, message: Any) -> Any:
         """Called for a message that has no handler with @on. What a handler returns is the answer to ask()."""
@@ -155,6 +156,16 @@ class Agent(Participant):
         """Starts a background task. Unlike with asyncio.create_task(), its exception stops the agent at once."""
         return self._conclave_own_loop().create_critical_task(coroutine)
 
+    def block_on(self, coroutine: Coroutine[Any, Any, T]) -> T:
+        """`await` for blocking code, as in `self.block_on(self.ask(...))`."""
+        wait, loop = _threads.Wait("block_on()"), self._conclave_own_loop()
+        if loop.in_task():
+            raise RuntimeError("block_on() would block the loop that must run its argument: a coroutine uses `await`")
+        task: "asyncio.Task[T]" = loop.create_task(coroutine)
+        task.add_done_callback(wait.wake)
+        wait.block(None)
+        return task.result()
+
     def _conclave_timer_fired(self, name: int, number: int) -> Any:
         if name == NUMBERED:
             return self.on_timer(number)
@@ -170,12 +181,16 @@ class Agent(Participant):
 
     @classmethod
     def _entry(cls) -> Entry:
-        if overrides(cls, "main") and not is_async(cls.main):
-            raise TypeError(f"{cls.__name__}.main() must be `async def`; code that awaits nothing can go into on_start()")
-        entry = _AsyncEntry(cls) if coroutine_methods(cls) else _AgentEntry(cls)
+        entry: Entry = (_BlockingEntry if _may_block(cls) else _AsyncEntry if coroutine_methods(cls) else _AgentEntry)(cls)
         if not any(overrides(cls, name) for name in _HANDLERS) and not _registry.handlers_of(cls):
             entry.start = _warn_of_no_handler
         return entry
+
+
+def _may_block(cls: type[Agent]) -> bool:
+    """The clients of a gateway use libraries, and even asynchronous ones block in places."""
+    return not is_async(cls.main) or any("relays_calls" in each.flags or (each.python_class is cls and "blocking" in each.flags)
+                                         for each in _registry.declared if isinstance(each, _registry.Component))
 
 
 class _OpenQuestions:
@@ -315,13 +330,13 @@ class _AsyncEntry(_AgentEntry):
     def __init__(self, cls: type[Agent]) -> None:
         super().__init__(cls, lambda agent, sender, received: agent._conclave_loop.put_in_inbox(sender, received))
         from ._event_loop import AgentLoop
-        self._new_loop = AgentLoop
+        self._new_loop: Callable[[int], AgentLoop] = AgentLoop
         self._has_main = overrides(cls, "main")
-        self.start, self.restart, self.request = _in_loop(self._start), _in_loop(self._restart), _in_loop(cls.on_request)
-        self.timer, self.work = _timer_in_loop, _in_loop(self._work)
-        self.message = _in_loop(cls.on_message) if overrides(cls, "on_message") else _to_inbox
-        self.handlers |= {kind._kind: _to_network for kind in PACKETS}
-        self.handlers = {kind: _in_loop(handler) for kind, handler in self.handlers.items()}
+        self.start, self.restart = self._as_step(self._start), self._as_step(self._restart)
+        self.timer, self.work, self.request = _timer_in_loop, self._as_step(self._work), self._as_step(cls.on_request)
+        self.message = self._as_step(cls.on_message) if overrides(cls, "on_message") else _to_inbox
+        self.handlers = {kind: self._as_step(handler) for kind, handler in self.handlers.items()}
+        self.handlers |= {kind._kind: _in_loop(_to_network) for kind in PACKETS}
         self.close = lambda agent: agent._conclave_loop.shut_down()
 
     def create(self, options: Any, agent: int | None, peers: range) -> Agent:
@@ -335,13 +350,19 @@ class _AsyncEntry(_AgentEntry):
         created: Agent = instance
         return created
 
+    def _as_step(self, handler: Hook) -> Hook:
+        return _in_loop(handler)
+
+    def _main(self, agent: Agent) -> Any:
+        return agent.main()
+
     def _start(self, agent: Agent) -> Any:
         result = agent.on_start()
         if not self._has_main:
             return result
         if isinstance(result, types.CoroutineType):
-            return _main_after(agent._conclave_own_loop().start_handler(result), agent)
-        return agent.main()
+            return _main_after(agent._conclave_own_loop().start_handler(result), agent, self._main)
+        return self._main(agent)
 
     def _restart(self, agent: Agent) -> Any:
         agent._conclave_own_loop().resume_after_crash()
@@ -353,12 +374,34 @@ class _AsyncEntry(_AgentEntry):
         return _work_ended(agent, name, number, completed)
 
 
-async def _main_after(start: "asyncio.Task[Any]", agent: Agent) -> None:
+class _BlockingEntry(_AsyncEntry):
+    """Gives each call of a plain handler a simulated thread."""
+
+    def __init__(self, cls: type[Agent]) -> None:
+        self._handlers_see_loop = bool(coroutine_methods(cls))
+        super().__init__(cls)
+        from ._blocking_loop import BlockingLoop
+        self._new_loop = BlockingLoop
+        own_timer = self._as_step(cls._conclave_timer_fired)
+        loop_timer: Hook = _timer_in_loop
+        self.timer = lambda agent, name, number: (loop_timer if name == AWAITED else own_timer)(agent, name, number)
+
+    def _as_step(self, handler: Hook) -> Hook:
+        def in_thread(agent: Any, *arguments: Any) -> None:
+            agent._conclave_loop.call_in_thread(self._handlers_see_loop, handler, agent, *arguments)
+        return _in_loop(handler) if is_async(handler) else _in_loop(in_thread)
+
+    def _main(self, agent: Any) -> Any:
+        return agent.main() if is_async(agent.main) else agent._conclave_loop.call_in_thread(False, agent.main)
+
+
+async def _main_after(start: "asyncio.Task[Any]", agent: Agent, main: Hook) -> None:
     if not start.done():
         _warnings.delayed_mains[agent.id] = place_of(type(agent).on_start)
         await start
         _warnings.delayed_mains.pop(agent.id, None)
-    await agent.main()
+    if running := main(agent):
+        await running
 
 
 def _timer_in_loop(agent: Any, name: int, number: int) -> None:

@@ -20,6 +20,7 @@ def install() -> None:
     after_import("random", _patch_random)
     after_import("numpy.random", _patch_numpy)
     after_import("uuid", _patch_uuid)
+    after_import("uuid_utils", _patch_uuid_utils)
     after_import("datetime", _patch_datetime)
     after_import("asyncio", _patch_asyncio)
 
@@ -81,6 +82,17 @@ def _patch_uuid(module: Any) -> None:
             return uuid7()
         module.uuid7 = uuid7_without_counter
         module.uuid6 = lambda *arguments, **options: module.UUID(bytes=_random_bytes(16), version=6)
+
+
+def _patch_uuid_utils(module: Any) -> None:
+    """LangChain's identifiers come from this compiled package."""
+    def with_version(version: int, bits: int) -> Any:
+        return module.UUID(int=bits & ~(0xf << 76 | 0x3 << 62) | version << 76 | 0x2 << 62)
+
+    def uuid7(timestamp: int | None = None, nanos: int | None = None, *, nanoseconds: int | None = None) -> Any:
+        moment_ns = (nanoseconds or time.time_ns()) if timestamp is None else timestamp * 10**9 + (nanos or 0)
+        return with_version(7, moment_ns // 10**6 << 80 | int.from_bytes(_random_bytes(10), "big"))
+    module.uuid4, module.uuid7 = lambda: with_version(4, int.from_bytes(_random_bytes(16), "big")), uuid7
 
 
 def _patch_datetime(module: Any) -> None:

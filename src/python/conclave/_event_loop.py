@@ -13,10 +13,11 @@ import weakref
 from typing import TYPE_CHECKING, Any, AsyncGenerator, Callable, Coroutine, Iterable, NoReturn, TypeVar
 
 from ._component import AWAITED, next_number
+from ._executors import Workers, workers_of
 from ._http_clients import Destination
 from ._inbox import Inbox
 from ._native import native
-from ._warnings import Unobserved, is_collecting, lost_exceptions, remark, unanswered_asks, waiting_asks
+from ._warnings import Unobserved, is_collecting, lost_exceptions, remark, unanswered_asks, violation, waiting_asks
 
 T = TypeVar("T")
 CALLBACKS_PER_STEP_MAX = 1 << 22
@@ -127,6 +128,10 @@ _Timer = tuple[int, int, float, Any]
 
 class AgentLoop(_BaseLoop):  # type: ignore[misc]
     slow_callback_duration = 0.1
+    may_block = False
+    threads_made = 0
+    running_task: Callable[[], int | None] | None = None  # of a ModelAgent: the task to which the running code belongs
+    _default_executor: object = None
     # Each future calls it. A built-in function is much faster than a method.
     get_debug: Callable[[], bool] = staticmethod(bool)
 
@@ -149,6 +154,9 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         self._computations: dict[int, _Future] = {}
         self._task_factory: Any = None
         self._exception_handler: Any = None
+        self._run_handle: Callable[[Any], None] = asyncio.Handle._run
+        self._resume: Callable[[Any], None] = resume_directly
+        self.waiting_threads: dict[Any, Any] = {}  # each with the greenlet that waits
         open_loops[self] = None
 
     # Inputs from the simulator.
@@ -165,7 +173,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
                 remaining -= 1
                 handle = ready.popleft()
                 if not handle._cancelled:
-                    handle._run()
+                    self._run_handle(handle)
         finally:
             self._in_step = False
             _set_running_loop(None)
@@ -200,7 +208,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         elif type(target) is _TimerHandle:
             self._ready.append(target)
         else:
-            _resume(target)
+            self._resume(target)
 
     def _run_before_due_timers(self, target: Any) -> None:
         """Each timer has its own step while it concerns only the task that has set it. Before any task can see the effects of
@@ -247,14 +255,14 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         for _ in range(len(self._ready)):
             handle = self._ready.popleft()
             if not handle._cancelled and not self._error:
-                handle._run()
+                self._run_handle(handle)
 
     def put_in_inbox(self, sender: int, message: object) -> None:
         if reader := self.inbox.put(sender, message):
             if self._ready:
                 reader.set_result(None)
             else:
-                _resume(reader)
+                self._resume(reader)
 
     def end_work(self, number: int, completed: bool) -> None:
         _resolve(self._computations.pop(number, None), completed)
@@ -276,6 +284,8 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         """Runs `finally` blocks now, when they can have no effects."""
         self._closed = True
         open_loops.pop(self, None)
+        while self.waiting_threads:
+            next(iter(self.waiting_threads)).end()
         for task in list(self.tasks):
             setattr(task, "_log_destroy_pending", False)
             with contextlib.suppress(Exception):
@@ -288,13 +298,23 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         from ._ports import Ports
         return Ports(self)
 
+    @functools.cached_property
+    def library_state(self) -> "weakref.WeakKeyDictionary[Any, dict[str, Any]]":
+        """This agent's attributes of objects that all agents share, such as a library's connection pool."""
+        return weakref.WeakKeyDictionary()
+
+    def fail(self, error: BaseException) -> None:
+        self._error = self._error or error
+
     def can_act(self) -> bool:
         """False in destructors that must have no effects: after the agent's end, and in a garbage collection."""
         if self._closed or is_collecting():
             return False
         if not self._in_step:
-            raise RuntimeError(f"a future, lock, queue or transport of {native.name(self.agent)} is used by another agent or "
-                               "component, which cannot wake it: create it in the agent's __init__(), and communicate by messages")
+            if not native.in_run():  # another agent ends
+                return False
+            raise violation(f"a future, lock, queue or transport of {native.name(self.agent)} is used by another agent or "
+                            "component, which cannot wake it: create it in the agent's __init__(), and communicate by messages")
         return True
 
     def in_task(self) -> bool:
@@ -349,6 +369,10 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     def start_handler(self, coroutine: Coroutine[Any, Any, object]) -> _Task:
         return self._start_task(_Task(coroutine, loop=self), self._handler_done)
 
+    def adopt_task(self, task: _Task) -> None:
+        """Keeps a task of a private loop alive, and reports its exception."""
+        self._start_task(task, self._task_done)
+
     def _handler_done(self, task: _Task) -> None:
         """A CancelledError is an error, unless this task itself was cancelled."""
         self._critical_task_done(task)
@@ -356,7 +380,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
             try:
                 task.result()
             except asyncio.CancelledError as error:
-                self._error = self._error or error
+                self.fail(error)
 
     def _start_task(self, task: _Task, done: Callable[[Any], None]) -> _Task:
         self.tasks[task] = None
@@ -462,7 +486,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         try:
             self._exception_handler(self, context)
         except Exception as error:
-            self._error = self._error or error
+            self.fail(error)
 
     def default_exception_handler(self, context: dict[str, Any]) -> None:
         error = context.get("exception")
@@ -471,16 +495,22 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         if "future" in context:
             lost_exceptions.append(Unobserved(self.agent, native.true_ns(), error))
         else:
-            self._error = self._error or error
+            self.fail(error)
 
     def run_in_executor(self, executor: object, function: Callable[..., Any], *arguments: Any) -> _Future:
-        """Calls the function in the loop's next iteration."""
+        """Submits the function in the loop's next iteration."""
         future = self.create_future()
-        self.call_soon(_call_inline, future, function, arguments)
+        pool = executor or self._default_executor
+        workers = workers_of(pool) if pool else self._default_workers
+        self.call_soon(workers.submit, functools.partial(_resolve_by_call, future, function, arguments), future)
         return future
 
+    @functools.cached_property
+    def _default_workers(self) -> Workers:
+        return Workers(self)
+
     def set_default_executor(self, executor: object) -> None:
-        pass
+        self._default_executor = executor
 
     async def shutdown_default_executor(self, timeout: float | None = None) -> None:
         pass
@@ -514,7 +544,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     async def create_datagram_endpoint(self, protocol_factory: Callable[[], Any], local_addr: Any = None, remote_addr: Any = None,
                                        **options: Any) -> tuple[Any, Any]:
         _check_socket_options(options)
-        return await self.network.create_datagram_endpoint(protocol_factory, local_addr, remote_addr)
+        return self.network.open_endpoint(protocol_factory, local_addr, remote_addr)
 
     async def getaddrinfo(self, host: Any, port: Any, *, type: int = 0, **options: Any) -> list[tuple[Any, ...]]:
         return self.network.address_info(host, port, type)
@@ -549,24 +579,29 @@ def _callable_or_none(given: Any) -> Any:
     return given
 
 
-def _call_inline(future: _Future, function: Callable[..., Any], arguments: tuple[Any, ...]) -> None:
+def _resolve_by_call(future: _Future, function: Callable[..., Any], arguments: tuple[Any, ...]) -> None:
     if future.cancelled():
         return
     try:
         _resolve(future, function(*arguments))
-    except StopIteration as error:  # a future cannot hold it
-        _fail_watched(future, RuntimeError(f"the function of an executor raised {error!r}"))
     except Exception as error:
-        _fail_watched(future, error)
+        if isinstance(error, StopIteration):  # a future cannot hold it
+            error = RuntimeError(f"the function of an executor raised {error!r}")
+        if not future.done():
+            _fail_watched(future, error)
+        elif isinstance(error, AssertionError):
+            raise
 
 
 def _generator_began(generator: AsyncGenerator[Any, Any]) -> None:
-    if isinstance(loop := asyncio._get_running_loop(), AgentLoop):
+    loop: Any = asyncio._get_running_loop()
+    if hasattr(loop, "generators"):
         loop.generators[generator] = None
 
 
 def _generator_abandoned(generator: AsyncGenerator[Any, Any]) -> None:
-    if isinstance(loop := asyncio._get_running_loop(), AgentLoop) and loop.can_act():
+    loop: Any = asyncio._get_running_loop()
+    if hasattr(loop, "generators") and loop.can_act():
         loop.call_soon(loop.create_task, generator.aclose())
 
 
@@ -590,7 +625,7 @@ def _woken_task(handle: Any) -> Any:
     return None
 
 
-def _resume(future: Any) -> None:
+def resume_directly(future: Any) -> None:
     """Resolves a private future, and continues its task without an iteration of the loop. Requires that nothing is ready."""
     callbacks = future._callbacks
     if not callbacks or len(callbacks) > 1:  # no task drives the coroutine
@@ -604,7 +639,7 @@ def _resume(future: Any) -> None:
 async def sleep(delay: float, result: Any = None) -> Any:
     """Completes after `delay` seconds of simulated time. It equals asyncio's own function, but needs no handle."""
     loop = asyncio._get_running_loop()
-    if type(loop) is not AgentLoop or not delay > 0:
+    if not isinstance(loop, AgentLoop) or not delay > 0:
         return await asyncio.tasks.sleep(delay, result)
     future, number = loop.create_private_future(), loop.new_number()
     loop._arm(number, native.now() + delay, future)

@@ -3,12 +3,11 @@
 import os
 import signal
 import sys
-import time
 from types import FrameType
 from typing import Any, Callable, NoReturn
 
-from . import _open_files
-from ._imports import after_import, is_importing
+from . import _open_files, _outside
+from ._imports import is_importing
 from ._native import native
 
 TICK_SECONDS = 0.25  # of CPU time
@@ -16,14 +15,15 @@ TICKS_UNTIL_INTERRUPT = 2
 TICKS_UNTIL_EXIT = 8
 TICKS_UNTIL_WARNING = 40
 
-_THREADS = "threads are not deterministic: use asyncio tasks"
-_SOCKETS = "sockets are outside the simulation: use asyncio's streams or datagram endpoints, self.send() or self.ask()"
+_SOCKETS = ("real sockets are outside the simulation: a protocol with `blocking=True` or a coroutine can use TCP and UDP over "
+            "IPv4, without TLS, on sockets that it creates during the run")
 _PROCESSES = "other processes are outside the simulation: run a program as an agent instead (docs/programs.md)"
-_BLOCKING = "blocks the simulator while no simulated time passes"
+_NETWORK_EVENTS = {f"socket.{name}" for name in ("bind", "connect", "sendto", "sendmsg", "getaddrinfo", "gethostbyname",
+                                                 "gethostbyaddr", "getnameinfo")}
+_PROCESS_EVENTS = {"subprocess.Popen", "os.system", "os.fork", "os.forkpty", "os.posix_spawn", "os.exec"}
 _REFUSED_EVENTS = {
-    "socket.__new__": _SOCKETS, "socket.getaddrinfo": _SOCKETS, "socket.gethostbyname": _SOCKETS,
-    "subprocess.Popen": _PROCESSES, "os.system": _PROCESSES, "os.fork": _PROCESSES, "os.posix_spawn": _PROCESSES,
-    "builtins.input": f"input() {_BLOCKING}: use an option",
+    "socket.__new__": _SOCKETS, **dict.fromkeys(_NETWORK_EVENTS, _SOCKETS), **dict.fromkeys(_PROCESS_EVENTS, _PROCESSES),
+    "builtins.input": "input() blocks the simulator while no simulated time passes: use an option",
 }
 _DEBUGGER_MODULES = ("bdb", "pdb")
 _exit_process = os._exit
@@ -31,11 +31,7 @@ _exit_process = os._exit
 
 def install() -> None:
     sys.addaudithook(_audit)
-    _refuse(time, "sleep", f"time.sleep() {_BLOCKING}: use `await asyncio.sleep()`, self.set_timer() or self.spend()")
     _refuse(os, "_exit", "os._exit() would end the simulator without a verdict: use self.end_run()")
-    after_import("select", lambda module: _refuse(module, "select", f"select() {_BLOCKING}"))
-    after_import("threading", _guard_threading)
-    after_import("concurrent.futures.thread", _patch_thread_pool)
     setattr(sys.modules["_thread"], "start_new_thread", _refuse_thread)
     signal.signal(signal.SIGVTALRM, _Watchdog().tick)
     signal.siginterrupt(signal.SIGVTALRM, False)
@@ -57,8 +53,16 @@ def _audit(event: str, arguments: tuple[Any, ...]) -> None:
         _open_files.note_open(*arguments)
     elif event in ("sqlite3.connect", "os.scandir"):
         _open_files.note_use(arguments[0])
-    elif event in _REFUSED_EVENTS and _in_simulation() and not (event == "builtins.input" and _in_debugger()):
+    elif event not in _REFUSED_EVENTS or (event == "builtins.input" and _in_debugger()):
+        return
+    elif _in_simulation():
         raise RuntimeError(_REFUSED_EVENTS[event])
+    elif event in _PROCESS_EVENTS:
+        _outside.check_program()
+    elif event == "socket.bind" and arguments[1] == ("::1", 0):  # libraries probe for IPv6 like this
+        raise OSError("the simulated network has no IPv6")
+    elif event in _NETWORK_EVENTS:
+        _outside.require_access(f"{event}()")
 
 
 def _in_debugger() -> bool:
@@ -68,19 +72,9 @@ def _in_debugger() -> bool:
     return frame is not None
 
 
-def _patch_thread_pool(module: Any) -> None:
-    from ._executors import submit_inline
-    module.ThreadPoolExecutor.submit = submit_inline
-
-
 def _refuse_thread(*arguments: object) -> NoReturn:
     """Also during imports: such a thread would run in the middle of agents' steps."""
-    raise RuntimeError(_THREADS)
-
-
-def _guard_threading(module: Any) -> None:
-    module.Thread.start = _refuse_thread
-    _refuse(module.Condition, "wait", f"waiting for a thread {_BLOCKING}: use asyncio.Queue or asyncio.Event")
+    raise RuntimeError("real threads are not deterministic: use threading.Thread, which is simulated")
 
 
 def _refuse(owner: Any, name: str, reason: str) -> None:

@@ -9,16 +9,21 @@ from typing import Any, Callable, Sequence
 from ._native import native
 from ._seeding import ImportScope
 
-_patches: dict[str, Callable[[Any], None]] = {}
+_INSTALLED = tuple(os.path.dirname(file) + os.sep for file in (os.__file__, __file__))
+_patches: dict[str, list[Callable[[Any], object]]] = {}
 # Returns a spec for a module of the user, or None for an installed one.
 UserModules = Callable[[ModuleSpec], ModuleSpec | None]
 
 
-def after_import(name: str, patch: Callable[[Any], None]) -> None:
+def after_import(name: str, patch: Callable[[Any], object]) -> None:
     if name in sys.modules:
         patch(sys.modules[name])
     else:
-        _patches[name] = patch
+        _patches.setdefault(name, []).append(patch)
+
+
+def is_installed(file: str) -> bool:
+    return file.startswith(_INSTALLED) or "/site-packages/" in file or "/dist-packages/" in file
 
 
 def is_importing() -> bool:
@@ -50,7 +55,7 @@ class _InstalledLoader:
     def _execute(self, module: Any) -> None:
         with ImportScope(module.__name__):
             self.original.exec_module(module)
-            if patch := _patches.pop(module.__name__, None):
+            for patch in _patches.pop(module.__name__, ()):
                 patch(module)
 
 

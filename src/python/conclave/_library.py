@@ -8,13 +8,12 @@ import types
 from importlib.machinery import ModuleSpec
 from typing import Any
 
-from . import _open_files, _registry, _seeding, _versions
+from . import _open_files, _outside, _registry, _seeding, _versions
 from ._component import Entry, coroutine_methods, entry_of, reject_generators
-from ._imports import finder
+from ._imports import finder, is_installed
 from ._native import native
 from ._registry import Component, Kind
 
-_INSTALLED = tuple(os.path.dirname(file) + os.sep for file in (os.__file__, __file__))
 _active: "Library | None" = None
 
 
@@ -36,8 +35,8 @@ class _UserModule:
 
 
 class Library:
-    def __init__(self, files: tuple[str, ...]) -> None:
-        self._files = files
+    def __init__(self, files: tuple[str, ...], outside_access: bool) -> None:
+        self._files, self._outside_access = files, outside_access
         self._specs: dict[str, ModuleSpec] = {}
         self._modules: dict[str, types.ModuleType] = {}
         self._folders = list(dict.fromkeys(os.path.dirname(file) for file in files))
@@ -56,7 +55,7 @@ class Library:
             for folder in _active._folders:
                 if folder in sys.path:
                     sys.path.remove(folder)
-        _active = self
+        _active, _outside.allowed = self, self._outside_access
         sys.path[:0] = self._folders
         sys.modules.update(self._modules)
         importlib.invalidate_caches()
@@ -96,7 +95,7 @@ class Library:
     def inputs(self) -> list[bytes]:
         """The user's modules, and the other files that were read and are not installed."""
         modules = [os.path.abspath(spec.origin or "") for spec in self._specs.values()]
-        return [os.fsencode(path) for path in modules + [path for path in _open_files.inputs() if not _is_installed(path)]]
+        return [os.fsencode(path) for path in modules + [path for path in _open_files.inputs() if not is_installed(path)]]
 
     def _unload(self) -> dict[str, types.ModuleType]:
         return {name: sys.modules.pop(name) for name in self._specs if name in sys.modules}
@@ -113,7 +112,7 @@ class Library:
 
     def _spec_of(self, found: ModuleSpec) -> ModuleSpec | None:
         file = found.origin or ""
-        if _is_installed(file) or not file.endswith(".py") or not os.path.isfile(file):
+        if is_installed(file) or not file.endswith(".py") or not os.path.isfile(file):
             return None
         return self._add_spec(found.name, file, found.submodule_search_locations)
 
@@ -125,10 +124,6 @@ class Library:
 
 
 _all_shared: dict[int, Kind | Component] = {id(each): each for each in _registry.declared}
-
-
-def _is_installed(file: str) -> bool:
-    return file.startswith(_INSTALLED) or "/site-packages/" in file or "/dist-packages/" in file
 
 
 def _shared_declarations() -> list[Kind | Component]:

@@ -1,9 +1,9 @@
 """What the transports and connections of one agent share: its address, its tables of ports, and the way to other agents."""
 
-import socket
 from typing import Any
 
-from ._addresses import LOCAL_HOSTS, address_of, agent_at
+from ._addresses import address_of
+from ._host_names import resolve
 from ._native import native
 
 EPHEMERAL_PORTS = range(49152, 65536)
@@ -15,16 +15,14 @@ class Network:
         self.address = address_of(loop.agent)
         self.endpoints: dict[int, Any] = {}  # for datagrams, by port
         self.servers: dict[int, Any] = {}
+        self.sockets: dict[int, Any] = {}  # the states of socket objects, by descriptor
+        self.sockets_made = 0
         self._connections: dict[tuple[int, int], Any] = {}  # by peer and stream
         self._ended: dict[tuple[int, int], int | None] = {}  # the bytes received, or None after a reset
 
     def destination(self, host: Any, port: Any) -> tuple[int, int]:
         """The agent and the port."""
-        name = host.decode() if isinstance(host, bytes) else host
-        agent = self.loop.agent if name in LOCAL_HOSTS else agent_at(name)
-        if agent is None:
-            raise socket.gaierror(socket.EAI_NONAME, f"{host!r} is outside the simulation: expected the name or the address of an "
-                                  f"agent, such as {native.name(0)!r} or {address_of(0)!r}")
+        agent = resolve(host, self.loop.agent)
         if not 0 <= int(port or 0) < EPHEMERAL_PORTS.stop:
             raise OverflowError(f"expected a port from 0 to {EPHEMERAL_PORTS[-1]}, found {port}")
         return agent, int(port or 0)

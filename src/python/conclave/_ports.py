@@ -2,11 +2,11 @@
 
 import asyncio
 import errno
-import socket
 from typing import Any, Callable, Container
 
 from ._addresses import address_of
 from ._connection import os_error
+from ._host_names import address_info
 from ._network import EPHEMERAL_PORTS, Network
 from ._packets import Datagram, StreamAck, StreamData, StreamOpen, StreamProbe, StreamReset
 from ._transports import DatagramTransport, Server, StreamTransport
@@ -17,8 +17,8 @@ ProtocolFactory = Callable[[], Any]
 class Ports(Network):
     _ports_taken = 0
 
-    async def create_datagram_endpoint(self, make_protocol: ProtocolFactory, local: Any, remote: Any) -> tuple[Any, Any]:
-        port = self._bind(local, self.endpoints)
+    def open_endpoint(self, make_protocol: ProtocolFactory, local: Any, remote: Any) -> tuple[Any, Any]:
+        port = self.bind(local, self.endpoints)
         transport = DatagramTransport(self, port, self.destination(*remote[:2]) if remote else None)
         protocol = make_protocol()
         transport.set_protocol(protocol)
@@ -28,18 +28,21 @@ class Ports(Network):
 
     async def create_server(self, make_protocol: ProtocolFactory, host: Any, port: Any, start_serving: bool) -> Server:
         for each in host if isinstance(host, (list, tuple)) and host else [host or None]:
-            bound = self._bind((each, port), self.servers)
-        server = self.servers[bound] = Server(self, bound, make_protocol)
-        if start_serving:
-            await server.start_serving()
+            bound = self.bind((each, port), self.servers)
+        server = self.servers[bound] = Server(self, bound, make_protocol, start_serving)
         return server
 
-    async def create_connection(self, make_protocol: ProtocolFactory, host: Any, port: Any, local: Any) -> tuple[Any, Any]:
+    def open_transport(self, host: Any, port: Any, local: Any) -> Any:
+        """Its future `established` tells the result."""
         peer, port = self.destination(host, port)
-        own_port = self._bind(local, self.servers)
+        own_port = self.bind(local, self.servers)
         transport = self._new_transport(peer, 2 * self.loop.new_number(), own_port, port)
         transport.established = self.loop.create_future()
         transport.connection.open(own_port, port)
+        return transport
+
+    async def create_connection(self, make_protocol: ProtocolFactory, host: Any, port: Any, local: Any) -> tuple[Any, Any]:
+        transport = self.open_transport(host, port, local)
         try:
             await transport.established
         except asyncio.CancelledError:
@@ -53,9 +56,7 @@ class Ports(Network):
 
     def address_info(self, host: Any, port: Any, socket_type: int) -> list[tuple[Any, ...]]:
         agent, port = self.destination(host, port)
-        return [(socket.AF_INET, each, protocol, "", (address_of(agent), port))
-                for each, protocol in ((socket.SOCK_STREAM, socket.IPPROTO_TCP), (socket.SOCK_DGRAM, socket.IPPROTO_UDP))
-                if socket_type in (0, each)]
+        return address_info(address_of(agent), port, socket_type)
 
     def receive(self, sender: int, packet: Any) -> None:
         if isinstance(packet, Datagram):
@@ -70,7 +71,7 @@ class Ports(Network):
         elif not isinstance(packet, (StreamAck, StreamReset)):
             self._answer_without_connection(key, packet)
 
-    def _bind(self, address: Any, taken: Container[int]) -> int:
+    def bind(self, address: Any, taken: Container[int]) -> int:
         agent, wanted = self.destination(*(address or (None, 0))[:2])
         if agent != self.loop.agent:
             raise os_error(errno.EADDRNOTAVAIL)

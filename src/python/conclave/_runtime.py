@@ -8,7 +8,7 @@ import os
 import sys
 from typing import Any, Iterable, Mapping, NamedTuple
 
-from . import _determinism, _guards, _http_clients, _imports, _warnings
+from . import _blocking, _determinism, _guards, _http_clients, _imports, _origins, _warnings
 from ._library import Library
 from ._open_files import save as save_open_files
 from ._read_only import JsonArray, ReadOnlyDict
@@ -28,6 +28,7 @@ def start() -> None:
     sys.meta_path.insert(0, _imports.finder)
     _determinism.install()
     _guards.install()
+    _blocking.install()
     _http_clients.install()
     _warnings.install()
     _guards.start_watchdog()
@@ -40,6 +41,7 @@ def begin_execution() -> None:
         _frozen = True
     unobserved_exceptions()
     _warnings.begin_execution()
+    _origins.changes.clear()
     _guards.start_watchdog()
 
 
@@ -68,6 +70,7 @@ class Description(NamedTuple):
 def describe(error: BaseException) -> Description:
     """The text has the exception in its first line, and then the traceback without the simulator's own frames."""
     import traceback
+    _warnings.lost_exceptions[:] = [each for each in _warnings.lost_exceptions if each.exception is not error]
     described = traceback.TracebackException.from_exception(error)
     _hide_own_frames(described)
     lines = "".join(described.format()).rstrip().splitlines()

@@ -9,6 +9,7 @@ from typing import Any, Callable, NamedTuple
 from ._addresses import address_of
 from ._connection import Connection, os_error
 from ._network import Network
+from ._origins import note_write
 from ._packets import Datagram
 
 Address = tuple[str, int]
@@ -115,6 +116,7 @@ class StreamTransport(_Transport, asyncio.Transport):
         self.established: asyncio.Future[None] | None = None  # of the end that connects
         self.server: Server | None = None
         self._reading = True
+        self._bytes_written = 0
         self._end_read = self._end_written = self._writing_paused = False
         self._low_water, self._high_water = HIGH_WATER_BYTES // 4, HIGH_WATER_BYTES
         self._unread = b""  # of a segment that has not fitted the buffer of a BufferedProtocol
@@ -195,6 +197,9 @@ class StreamTransport(_Transport, asyncio.Transport):
         if self._end_written:
             raise RuntimeError("write() is not possible after write_eof()")
         self.connection.write(content)
+        if running_task := self._network.loop.running_task:
+            note_write(self._network.loop.agent, self.connection.stream, self._bytes_written, running_task())
+        self._bytes_written += len(content)
         if not self._writing_paused and self.get_write_buffer_size() > self._high_water:
             self._writing_paused = True
             self._protocol.pause_writing()
@@ -237,9 +242,9 @@ class StreamTransport(_Transport, asyncio.Transport):
 
 
 class Server(asyncio.AbstractServer):
-    def __init__(self, network: Network, port: int, make_protocol: Callable[[], asyncio.BaseProtocol]) -> None:
+    def __init__(self, network: Network, port: int, make_protocol: Callable[[], asyncio.BaseProtocol], serving: bool) -> None:
         self._network, self._port, self._make_protocol = network, port, make_protocol
-        self._serving = False
+        self._serving = serving
         self._clients: dict[StreamTransport, None] = {}
         self._closed, self._without_clients = asyncio.Event(), asyncio.Event()
         self._without_clients.set()

@@ -3,11 +3,13 @@
 import asyncio
 import collections
 import os
+import traceback
 import types
 from typing import Any, Iterable, Iterator, NamedTuple
 
 from . import _warnings
 from ._event_loop import AgentLoop
+from ._imports import is_installed
 
 STACKS_MAX = 10
 _LIBRARIES = tuple(os.path.dirname(file) + os.sep for file in (__file__, asyncio.__file__))
@@ -25,9 +27,10 @@ def report(loops: Iterable[AgentLoop], names: dict[int, str]) -> Report:
     deadlocked = _agents_in_cycles()
     found: dict[bool, dict[str, list[str]]] = {True: {}, False: {}}  # the agent of each task, by stack
     for loop in sorted((each for each in loops if each.agent in names), key=lambda each: each.agent):
-        stacks = [frames for task in loop.tasks if not _waits_for_tasks(task) and (frames := list(_frames(task.get_coro())))]
+        stacks = [frames for task in loop.tasks
+                  if task.get_loop().is_running() and not _waits_for_tasks(task) and (frames := list(_frames(task.get_coro())))]
         # If any task waits for something else, it may hold the lock, and a message may still release it.
-        locked = all(map(_enters_lock, stacks))
+        locked = not loop.waiting_threads and all(map(_enters_lock, stacks))
         for frames in stacks:
             operation = _operation(frames)
             if operation in _WAITS_FOR_INPUT:
@@ -37,7 +40,17 @@ def report(loops: Iterable[AgentLoop], names: dict[int, str]) -> Report:
             stack = f"in {operation}()" if operation else "for a future"
             stack += f" at {', called from '.join(places)}" if places else ""
             found[certain].setdefault(stack, []).append(names[loop.agent])
+        for stack in _thread_stacks(loop):
+            found[False].setdefault(stack, []).append(names[loop.agent])
     return Report(_lines("deadlock: nothing is scheduled", found[True]), _lines("nothing is scheduled", found[False]))
+
+
+def _thread_stacks(loop: AgentLoop) -> Iterator[str]:
+    """Without the threads that only libraries know, and those that wait for a task or a client."""
+    for thread, stack in loop.waiting_threads.items():
+        places = [_place(frame) for frame, _ in traceback.walk_stack(stack.gr_frame) if not is_installed(frame.f_code.co_filename)]
+        if places and thread.operation not in ("block_on()", "socket.accept()"):
+            yield f"in {thread.operation} at {', called from '.join(places)}"
 
 
 def _lines(heading: str, stacks: dict[str, list[str]]) -> list[str]:

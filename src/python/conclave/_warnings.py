@@ -19,6 +19,7 @@ _noted: dict[str, str] = {}  # the kind of each text
 _remarks: dict[str, str] = {}
 # Installed modules that have drawn random numbers during their import. They are imported only once in a process.
 drawing_modules: set[str] = set()
+import_remarks: dict[str, str] = {}  # they last for the same reason
 # Calls of ask() without a timeout that are waiting, by asker, receiver and number. The text is set if no answer will come.
 waiting_asks: dict[tuple[int, int, int], str | None] = {}
 # Those of them whose question has arrived and has not been answered.
@@ -68,6 +69,14 @@ def begin_execution() -> None:
     delayed_mains.clear()
 
 
+def violation(text: str) -> RuntimeError:
+    """An error that a real deployment would not have. It fails the run even if a library catches it and retries."""
+    error = RuntimeError(text)
+    if native.in_run() and not _collecting:
+        lost_exceptions.append(Unobserved(native.running_agent(), native.true_ns(), error))
+    return error
+
+
 def note(kind: str, text: str) -> None:
     _noted[text] = kind
 
@@ -83,7 +92,7 @@ def run_notes() -> list[list[str]]:
              for place in delayed_mains.values()}
     draws = {f"the installed module `{name}` draws random numbers while it is imported, and they are the same for every seed: "
              "draw them in a function, or install the package with `pip install -e`" for name in drawing_modules}
-    kinds = {text: kind for text, kind in _remarks.items() if text not in _noted}
+    kinds = {text: kind for text, kind in (_remarks | import_remarks).items() if text not in _noted}
     kinds |= dict.fromkeys(mains, "main_not_started") | dict.fromkeys(draws, "random_import")
     return sorted([text, kind] for text, kind in kinds.items())
 

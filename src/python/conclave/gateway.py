@@ -1,33 +1,41 @@
-"""OpenAI's chat-completions API in front of a simulated provider, for client code that uses aiohttp, httpx or `openai`.
+"""The HTTP APIs of OpenAI and Anthropic in front of a simulated provider, for existing clients and frameworks.
 
 Importing this module registers the protocol `chat_gateway`. No request reaches a real service.
 """
 
 import asyncio
 import contextlib
-import hashlib
-import json
 import math
 import re
 import time
 from typing import Any, ClassVar, NamedTuple
 
-from . import _warnings
+from . import _origins, _warnings
 from ._agent import Agent, _AsyncEntry, protocol
-from ._chat_format import (Completion, InvalidRequest, Json, assistant_message, characters_of, failure_response, json_response,
-                           max_tokens_of, parse_request, text_of, tool_characters)
+from ._api_chat import ChatCompletions
+from ._api_dialect import Allowance, Completion, Dialect, EventStream, json_response, retry_headers
+from ._api_embeddings import Embeddings
+from ._api_messages import Messages
+from ._api_prompt import CACHE_STEP_TOKENS, all_prefixes, blocks_of, characters_of, marked_prefixes, text_of
+from ._api_replies import assistant_message, cut_off, fitting_message
+from ._api_request import InvalidRequest, Json, check_request, field, parse_body
+from ._api_responses import Responses
 from ._component import Entry
-from ._http_server import HttpConnection, Request, Response
+from ._http_server import Exchange, HttpConnection
 from ._native import native
 from ._options import option
 from ._traits import Traits
-from .models import TOKENS_MAX, ModelAgent, ModelError, Reply
+from ._types import Duration
+from .models import TOKENS_MAX, ModelAgent, Tokens, _Ended, _failure, _Request
 
 __all__ = ["ChatGateway", "TaskAnswer", "answer_of", "base_url"]
+ANSWER_CHARACTERS = 16  # of the number of a model's answer
+# Anthropic's clients add a `/v1` of their own. Azure's name the model in the path.
+_PATH = re.compile(r"(?:/v1)*(?:/openai(?:/v1|/deployments/(?P<model>[^/]+))?)?(?P<endpoint>.*)", re.DOTALL)
 
 
 def base_url(agent: Agent, task: int | None = None, *, group: str = "gateway", port: int = 80) -> str:
-    """The base URL for this agent's client. Calls through it add to the cost of `task`, which the agent has begun.
+    """The base URL for this agent's client. A call adds to the cost of `task`, or by default of the task that makes it.
 
     The agents of a group take the gateways of `group` in turn.
     """
@@ -52,7 +60,7 @@ class TaskAnswer(NamedTuple):
 
 def answer_of(completion_id: str) -> TaskAnswer:
     """The simulated model's answer in a completion, for ModelAgent.accept()."""
-    parts = re.fullmatch(r"chatcmpl-(\d+)-(\d+)-\d+", completion_id)
+    parts = re.fullmatch(r"(?:chatcmpl-|resp_|msg_)(\d+)-(\d+)-\d+", completion_id)
     if not parts:
         raise ValueError(f"expected the `id` of a gateway's completion, found {completion_id!r}")
     return TaskAnswer(int(parts[1]), int(parts[2]))
@@ -61,7 +69,8 @@ def answer_of(completion_id: str) -> TaskAnswer:
 class _Setup(NamedTuple):
     """What the scenario says, as the simulator lists it."""
     models: tuple[str, ...]  # of the first provider
-    has_model: bool  # the option `caller` names one
+    recorded_models: tuple[str, ...]  # those whose recordings have token counts
+    model: str | None  # of the option `caller`
     has_input_tokens: bool  # in the option `calls`
     has_output_tokens: bool
     has_replies: bool
@@ -69,7 +78,7 @@ class _Setup(NamedTuple):
 
 @protocol("chat_gateway", family="models", traits=Traits(reads=["wall_clock"], idle_when_silent=True))
 class ChatGateway(ModelAgent):
-    """Answers OpenAI's chat-completions API over HTTP, with calls to a simulated provider.
+    """Answers the HTTP APIs of OpenAI and Anthropic with calls to a simulated provider.
 
     A refusal becomes the status 429 with `Retry-After`, and a provider's error the status 500. The gateway does not retry unless
     `caller.retries` is given, so the client's own retries apply. Token counts that `calls` does not give are estimated from the
@@ -78,13 +87,15 @@ class ChatGateway(ModelAgent):
     port: int = option(80, "the port on which it listens", least=1, most=65535)
     script: list[str] = option([], "the replies, by the number of assistant messages in the request; the last one repeats")
     characters_per_token: float = option(4.0, "converts the length of a text to tokens", least=0.01)
+    chunk_interval: Duration = option("100ms", "longest time between the chunks of a stream, unless one token takes longer")
 
     _conclave_relays_calls: ClassVar[bool] = True
 
     def respond(self, request: Json) -> str | Json | None:
         """The scripted reply to a request: a text, or the fields of a message such as `tool_calls`.
 
-        With None, the reply is the recorded one if the provider has `replies`, and else the number of the model's answer.
+        Both have the format of chat completions, whichever API the client uses. With None, the reply is the recorded one if the
+        provider has `replies`, and else a generated one.
         """
         turn = sum(message["role"] == "assistant" for message in request["messages"])
         return self.script[min(turn, len(self.script) - 1)] if self.script else None
@@ -99,86 +110,166 @@ class ChatGateway(ModelAgent):
 
     async def _conclave_listen(self) -> None:
         self._conclave_setup = _Setup(*native.model_setup())
-        await asyncio.get_running_loop().create_server(lambda: HttpConnection(self._conclave_serve, self.spawn), None, self.port)
+        self._conclave_responses: dict[str, list[Json]] = {}
+        await asyncio.get_running_loop().create_server(
+            lambda: HttpConnection(lambda exchange: _Relay(self, exchange).serve(), self.spawn), None, self.port)
 
-    async def _conclave_serve(self, request: Request) -> Response:
+
+class _Relay:
+    """Turns one HTTP request into one call, and its result into the response."""
+
+    def __init__(self, gateway: ChatGateway, exchange: Exchange) -> None:
+        self._gateway, self._exchange, self._setup = gateway, exchange, gateway._conclave_setup
+        self._dialect = Dialect()
+        self._named_task, self._path = _split_path(exchange.request.path)
+        self._message: Json | None = None  # of the reply, if it is known before the call
+        self._streams = False
+        self._stream: EventStream | None = None
+
+    async def serve(self) -> None:
+        self._number = self._gateway._conclave_calls.count + 1
+        self._tool_call_id = f"call_{self._number:08}"
         try:
-            part_of, path = _split_path(request.path)
-            if (request.method, path) == ("GET", "/v1/models"):
-                listed = [{"id": name, "object": "model", "created": 0, "owned_by": "conclave"}
-                          for name in self._conclave_setup.models]
-                return json_response(200, {"object": "list", "data": listed})
-            if (request.method, path) != ("POST", "/v1/chat/completions"):
-                raise InvalidRequest(f"unknown request `{request.method} {path[:80]}`: expected `POST /v1/chat/completions` or "
-                                     "`GET /v1/models`", status=404, code="unknown_url")
-            if (encoding := request.headers.get("content-encoding", "identity")).lower() != "identity":
-                raise InvalidRequest(f"expected a body without compression, found `Content-Encoding: {encoding[:80]}`",
-                                     status=415)
-            return await self._conclave_complete(parse_request(request.body), part_of)
+            routed = self._route()
         except InvalidRequest as error:
             # The client's retries or fallbacks could hide that the scenario does not fit its code.
             _warnings.remark("invalid_api_request", f"a gateway has rejected a request: {error.summary}")
-            return error.response
-        except ModelError as error:
-            return failure_response(error)
+            return self._exchange.respond(json_response(error.status, self._dialect.error_body(error)))
+        if isinstance(routed, dict):
+            return self._exchange.respond(json_response(200, routed))
+        self._call = routed
+        if self._streams:
+            self._gateway._conclave_calls.streams[self._number] = self._send_chunk
+        self._answer(await self._gateway._conclave_exchange(routed))
 
-    async def _conclave_complete(self, request: Json, part_of: tuple[int, int] | None) -> Response:
-        scripted = self.respond(request)
-        message = None if scripted is None else assistant_message(scripted)
-        reply, number = await self._conclave_call_for(request, message, part_of)
-        message = message or assistant_message(reply.text if self._conclave_setup.has_replies else str(reply.answer))
-        if reply.truncated and isinstance(message["content"], str):
-            message["content"] = message["content"][:math.ceil(reply.tokens.output * self.characters_per_token)]
-        completion = Completion(f"chatcmpl-{reply.task}-{reply.answer}-{number}", int(time.time()), reply.model, message,
-                                reply.tokens, reply.truncated)
-        if not request.get("stream"):
-            return completion.response()
-        _warnings.remark("stream_at_once", "a gateway sends all chunks of a streamed reply when the call ends, so the time to "
-                         "the first chunk is that of the whole reply")
-        return completion.streamed_response(bool((request.get("stream_options") or {}).get("include_usage")))
+    # From the request to the call.
 
-    async def _conclave_call_for(self, request: Json, scripted: Json | None, part_of: tuple[int, int] | None) -> tuple[Reply, int]:
-        """The reply, and the number of the call."""
-        setup = self._conclave_setup
-        arguments: dict[str, Any] = {"model": self._conclave_model_for(request), "max_tokens": max_tokens_of(request)}
-        prefixes = [] if setup.has_input_tokens else self._conclave_prefixes(request)
-        if prefixes:
-            arguments["input_tokens"] = prefixes[-1][1]
-        if scripted is not None and not setup.has_output_tokens:
-            arguments["output_tokens"] = self._conclave_tokens(characters_of(scripted))
-        if scripted is None and setup.has_replies:
-            arguments["key"] = self.replay_key(request)
-            if not arguments["key"]:
-                raise InvalidRequest("the key of the recorded reply is empty", "messages", code="reply_not_recorded")
-        task = self._conclave_new_task() if part_of is None else part_of[1]
-        call = self._conclave_request(task, None, 0, arguments)._replace(part_of=part_of, prefixes=prefixes)
-        number = self._conclave_calls.count + 1
-        return (await self._conclave_converse(call)).reply(task), number
+    def _route(self) -> _Request | Json:
+        """The call, or the response if it needs none."""
+        request = self._exchange.request
+        path: Any = _PATH.fullmatch(self._path)
+        if (request.method, path["endpoint"]) == ("GET", "/models"):
+            return {"object": "list", "data": [{"id": name, "object": "model", "created": 0, "owned_by": "conclave"}
+                                               for name in self._setup.models]}
+        dialects = {"/chat/completions": ChatCompletions(), "/responses": Responses(self._gateway._conclave_responses),
+                    "/embeddings": Embeddings(), "/messages": Messages(), "/messages/count_tokens": Messages()}
+        if request.method != "POST" or path["endpoint"] not in dialects:
+            raise InvalidRequest(f"unknown request `{request.method} {self._path[:80]}`: expected `GET /v1/models`, or `POST` to "
+                                 f"one of {', '.join('/v1' + each for each in dialects)}", status=404, code="unknown_url")
+        self._dialect = dialects[path["endpoint"]]
+        if (encoding := request.headers.get("content-encoding", "identity")).lower() != "identity":
+            raise InvalidRequest(f"expected a body without compression, found `Content-Encoding: {encoding[:80]}`", status=415)
+        body = parse_body(request.body)
+        body["model"] = path["model"] or field(body, "model", str)
+        if isinstance(self._dialect, Embeddings):
+            return self._embedding_call(body["model"], self._dialect.read(body))
+        only_counts = path["endpoint"] == "/messages/count_tokens"
+        translated = self._dialect.translate({**body, "max_tokens": 1} if only_counts else body)
+        check_request(translated)
+        if only_counts:
+            return {"input_tokens": self._tokens(sum(len(block.text) for block in blocks_of(translated)))}
+        return self._completion_call(translated)
 
-    def _conclave_model_for(self, request: Json) -> str | None:
-        if self._conclave_setup.has_model:
+    def _embedding_call(self, model: str, inputs: list[str | list[int]]) -> _Request:
+        tokens = sum(self._tokens(len(each)) if isinstance(each, str) else len(each) for each in inputs)
+        call = self._new_call(model=model if model in self._setup.models else self._model_for(model), output_tokens=0,
+                              cached_tokens=0, turns=1, purpose="embedding")
+        return call._replace(input_tokens=tokens, relay=(None, 0))
+
+    def _completion_call(self, request: Json) -> _Request:
+        gateway, key, model = self._gateway, None, self._model_for(request["model"])
+        if (scripted := gateway.respond(request)) is not None:
+            self._message = assistant_message(scripted, self._tool_call_id)
+        elif not self._setup.has_replies:
+            self._message = fitting_message(request, self._tool_call_id)
+        elif not (key := gateway.replay_key(request)):
+            raise InvalidRequest("the key of the recorded reply is empty", "messages", code="reply_not_recorded")
+        blocks = [] if self._setup.has_input_tokens else blocks_of(request)
+        input_tokens = None if self._setup.has_input_tokens else self._tokens(sum(len(block.text) for block in blocks))
+        step = math.ceil(CACHE_STEP_TOKENS * gateway.characters_per_token)
+        read, written = marked_prefixes(blocks) if self._dialect.caches_only_marked else ([], list(all_prefixes(blocks, step)))
+        self._streams = bool(request.get("stream"))
+        call = self._new_call(model=model, key=key, max_tokens=request.get("max_completion_tokens") or request.get("max_tokens"),
+                              input_tokens=input_tokens, output_tokens=self._output_tokens(model, scripted is not None))
+        return call._replace(prefixes=[(hashed, self._tokens(characters)) for hashed, characters in read + written],
+                             relay=(gateway.chunk_interval if self._streams else None, len(read)))
+
+    def _new_call(self, **arguments: Any) -> _Request:
+        part_of = self._named_task or self._writing_task()
+        task = self._gateway._conclave_new_task() if part_of is None else part_of[1]
+        return self._gateway._conclave_request(task, None, 0, arguments)._replace(part_of=part_of)
+
+    def _writing_task(self) -> tuple[int, int] | None:
+        connection = self._exchange.transport.connection
+        task = _origins.task_at(connection.peer, connection.stream ^ 1, self._exchange.offset)
+        if task == _origins.SEVERAL:
+            _warnings.remark("unattributed_calls", "the cost per task lacks calls from code that belongs to no single open task: "
+                             "call begin_task() in the coroutine or thread that does the work, or use base_url(agent, task)")
+        return None if task is None or task == _origins.SEVERAL else (connection.peer, task)
+
+    def _model_for(self, name: str) -> str | None:
+        if self._setup.model is not None:
             return None
-        if request["model"] not in self._conclave_setup.models:
-            raise InvalidRequest(f"the provider has no model `{request['model'][:80]}`: expected one of "
-                                 f"{', '.join(self._conclave_setup.models)}, or the option `caller.model` of the gateway",
+        if name not in self._setup.models:
+            raise InvalidRequest(f"the provider has no model `{ascii(name)[1:-1][:80]}`: expected one of "
+                                 f"{', '.join(self._setup.models)}, or the option `caller.model` of the gateway",
                                  "model", 404, "model_not_found")
-        return str(request["model"])
+        return name
 
-    def _conclave_prefixes(self, request: Json) -> list[tuple[int, int]]:
-        """For each message, a hash and the tokens of the prompt up to its end."""
-        hashed = hashlib.blake2b(json.dumps(request.get("tools"), sort_keys=True).encode(), digest_size=6)
-        characters, prefixes = tool_characters(request), []
-        for message in request["messages"]:
-            hashed.update(json.dumps(message, sort_keys=True).encode())
-            characters += characters_of(message)
-            prefixes.append((int.from_bytes(hashed.digest(), "little") + 1, self._conclave_tokens(characters)))
-        return prefixes
+    def _output_tokens(self, model: str | None, scripted: bool) -> int | None:
+        """None if the scenario has them."""
+        setup = self._setup
+        if setup.has_output_tokens or (not scripted and (setup.has_replies or (model or setup.model) in setup.recorded_models)):
+            return None
+        if not scripted:
+            _warnings.remark("placeholder_tokens", "a gateway counts the output tokens of its short generated replies, so costs "
+                             "and latencies are too low: give it `calls.output_tokens`")
+        return self._tokens(characters_of(self._message) if self._message else ANSWER_CHARACTERS)
 
-    def _conclave_tokens(self, characters: int) -> int:
-        tokens = math.ceil(characters / self.characters_per_token)
+    def _tokens(self, characters: int) -> int:
+        tokens = math.ceil(characters / self._gateway.characters_per_token)
         if tokens > TOKENS_MAX:
             raise InvalidRequest(f"a text exceeds {TOKENS_MAX} tokens", "messages", code="context_length_exceeded")
         return tokens
+
+    # From the result to the response.
+
+    def _answer(self, ended: _Ended) -> None:
+        dialect, exchange = self._dialect, self._exchange
+        if ended.reason != "replied":
+            error = dialect.error_of(_failure(ended, self._call.key), _allowances(ended), self._call.max_tokens or 0)
+            if not self._stream:
+                return exchange.respond(json_response(error.status, dialect.error_body(error), self._headers(ended)))
+            exchange.send_piece(dialect.encode_event(dialect.error_event(error)))
+        elif self._streams:
+            exchange.send_piece(self._open_stream(ended).rest())
+        else:
+            return exchange.respond(json_response(200, dialect.whole(self._completion(ended)), self._headers(ended)))
+        exchange.send_piece(b"")
+
+    def _send_chunk(self, expected: _Ended, generated: int) -> None:
+        self._exchange.send_piece(self._open_stream(expected).up_to(generated))
+
+    def _open_stream(self, expected: _Ended) -> EventStream:
+        if not self._stream:
+            self._stream = EventStream(self._dialect, self._completion(expected))
+            self._exchange.begin_stream({"Content-Type": "text/event-stream", **self._headers(expected)})
+        return self._stream
+
+    def _headers(self, ended: _Ended) -> dict[str, str]:
+        return retry_headers(ended.retry_after) | self._dialect.limit_headers(_allowances(ended))
+
+    def _completion(self, ended: _Ended) -> Completion:
+        tokens, text = Tokens(*ended.tokens), ended.text if self._setup.has_replies else str(ended.answer)
+        message = self._message or assistant_message(text, self._tool_call_id)
+        if ended.truncated:
+            message = cut_off(message, math.ceil(tokens.output * self._gateway.characters_per_token))
+        return Completion(f"{self._call.task}-{ended.answer}-{self._number}", int(time.time()), ended.model, message, tokens,
+                          ended.cache_written, ended.truncated)
+
+
+def _allowances(ended: _Ended) -> list[Allowance]:
+    return [Allowance(*each) for each in ended.allowances]
 
 
 class _GatewayEntry(_AsyncEntry):

@@ -3,14 +3,15 @@
 A `ModelAgent` has the options `caller` and `calls` of `model_client`, and the same retries, fallbacks, budgets and events.
 """
 
-import contextvars
 import functools
 import math
 import operator
-from typing import TYPE_CHECKING, Any, ClassVar, Iterable, NamedTuple, Protocol, Sequence
+from typing import TYPE_CHECKING, Any, Callable, ClassVar, Iterable, NamedTuple, Protocol, Sequence
 
+from . import _threads
 from ._agent import Agent
 from ._native import native
+from ._origins import SEVERAL, begun_task
 from ._records import BuiltIn
 
 if TYPE_CHECKING:
@@ -25,9 +26,6 @@ _AGENT_MAX = 2**31 - 1
 _KEYWORDS = frozenset(("input_tokens", "output_tokens", "cached_tokens", "turns", "growth", "kind", "budget", "context_tokens",
                        "model", "key", "inputs", "sample", "account", "purpose", "max_tokens"))
 _UNNAMED = 2**32  # above every rank, so that tasks without a request have keys of their own
-# The task that the running coroutine or its creator has begun; _SEVERAL if it has begun one while another was open.
-_begun_task: contextvars.ContextVar[int | None] = contextvars.ContextVar("begun_task", default=None)
-_SEVERAL = -1
 
 
 class Tokens(NamedTuple):
@@ -174,6 +172,7 @@ class _Request(NamedTuple):
     part_of: tuple[int, int] | None = None  # the owner and the key of the task that bears the cost
     context: tuple[Any, ...] | None = None  # that of the conversation's last reply
     prefixes: Sequence[tuple[int, int]] = ()  # for the provider's cache: keys and token counts
+    relay: tuple[float | None, int] | None = None  # the interval of chunks, and how many of the first prefixes are only read
 
 
 class _Ended(NamedTuple):
@@ -189,6 +188,8 @@ class _Ended(NamedTuple):
     truncated: bool
     retry_after: float | None
     context: tuple[Any, ...]  # where the last input is cached
+    cache_written: int
+    allowances: Sequence[tuple[str, int, int, int, float]]  # with `relay`
 
     def reply(self, task: int) -> Reply:
         last_input, _, last_output = self.last_turn
@@ -211,6 +212,11 @@ class _Calls:
         self.waiting: dict[int, tuple["asyncio.Future[_Ended]", "Conversation | None"]] = {}
         self.open: dict[int, _OpenTask] = {}  # the tasks that the agent has begun
         self.wholes: dict[int, int] = {}  # the open task of each part
+        self.streams: dict[int, Callable[[_Ended, int], None]] = {}  # each takes the expected end, and the tokens so far
+
+    def running_task(self) -> int | None:
+        task = begun_task.get()
+        return task if task in self.open else SEVERAL if self.open else None
 
     def add_part(self, whole: int | None, part: int) -> None:
         if whole in self.open and part != whole:
@@ -225,6 +231,7 @@ class _Calls:
     def end(self, number: int, picos: int) -> "asyncio.Future[_Ended] | None":
         """Counts the cost of a call, and returns its future if that is still known."""
         future, conversation = self.waiting.pop(number, (None, None))
+        self.streams.pop(number, None)
         self.picos += picos
         if conversation:
             conversation._picos += picos
@@ -259,11 +266,14 @@ class ModelAgent(Agent):
     def begin_task(self, request: int) -> int:
         """Begins the work for a request, and returns its task. It is open until accept(), complete() or abandon().
 
-        The task's cost includes the calls for its parts, and the calls without a task that this coroutine makes or starts.
+        The task's cost includes the calls for its parts, and the calls without a task that this coroutine or thread makes or
+        starts, also through a gateway.
         """
-        task, calls, earlier = self.task_of(request), self._conclave_calls, _begun_task.get()
-        if self._conclave_loop and self._conclave_loop.in_task():  # plain handlers share the agent's context
-            _begun_task.set(_SEVERAL if earlier == _SEVERAL or (earlier != task and earlier in calls.open) else task)
+        task, calls, earlier = self.task_of(request), self._conclave_calls, begun_task.get()
+        if loop := self._conclave_loop:
+            loop.running_task = calls.running_task
+        if loop and (_threads.current or loop.in_task()):  # other handlers share the agent's context
+            begun_task.set(SEVERAL if earlier == SEVERAL or (earlier != task and earlier in calls.open) else task)
         calls.open.setdefault(task, _OpenTask())
         self.emit(ResultWanted(task=task))
         return task
@@ -327,7 +337,7 @@ class ModelAgent(Agent):
 
     def _conclave_new_task(self) -> int:
         task: int = native.model_task_key(_UNNAMED + self.id, self._conclave_calls.count, 0)
-        self._conclave_calls.add_part(_begun_task.get(), task)
+        self._conclave_calls.add_part(begun_task.get(), task)
         return task
 
     def _conclave_request(self, task: int, reviewed: int | None, request: int, arguments: dict[str, Any]) -> _Request:
@@ -336,6 +346,12 @@ class ModelAgent(Agent):
         return made if whole is None else made._replace(part_of=(self.id, whole))
 
     async def _conclave_converse(self, request: _Request, conversation: "Conversation | None" = None) -> _Ended:
+        ended = await self._conclave_exchange(request, conversation)
+        if ended.reason != "replied":
+            raise _failure(ended, request.key)
+        return ended
+
+    async def _conclave_exchange(self, request: _Request, conversation: "Conversation | None" = None) -> _Ended:
         loop, calls = self._conclave_own_loop(), self._conclave_calls
         number = calls.count = calls.count + 1
         native.model_begin(number, request)
@@ -346,8 +362,6 @@ class ModelAgent(Agent):
         finally:
             if number in calls.waiting and loop.can_act():
                 calls.end(number, native.model_cancel(number))
-        if ended.reason != "replied":
-            raise _failure(ended, request.key)
         return ended
 
     def _conclave_sample(self, task: int, is_review: bool) -> int:
@@ -358,7 +372,11 @@ class ModelAgent(Agent):
         own.samples[is_review] += 1
         return own.samples[is_review] - 1
 
-    def _conclave_call_ended(self, number: int, *fields: Any) -> None:
+    def _conclave_call_streamed(self, number: int, fields: Any, generated: int) -> None:
+        if stream := self._conclave_calls.streams.get(number):
+            self._conclave_own_loop().step(stream, _Ended(*fields), generated)
+
+    def _conclave_call_ended(self, number: int, fields: Any) -> None:
         ended = _Ended(*fields)
         future = self._conclave_calls.end(number, ended.picos)
         if future is not None and not future.done():

@@ -30,6 +30,19 @@ Object context_to_python(const CachedContext& context) {
                                to_python(context.tokens)});
 }
 
+/// The fields of a `conclave.models._Ended`.
+Object result_to_python(const ConversationResult& result) {
+  const auto fields = [](const auto&... values) { return to_python(std::vector{Object(to_python(values))...}); };
+  std::vector<Object> allowances;
+  allowances.reserve(result.allowances.size());
+  for (const LimitAllowance& each : result.allowances)
+    allowances.push_back(fields(name(each.kind), each.limit, each.requested, each.remaining, each.reset));
+  return fields(name(result.result), result.answer, result.accepted, result.text, result.model,
+                tokens_to_python(result.tokens), tokens_to_python(result.last_turn), result.cost.picos, result.calls,
+                result.truncated, result.retry_after, context_to_python(result.context), result.cache_written,
+                allowances);
+}
+
 CachedContext context_from_python(const std::vector<Object>& fields) {
   return {fields.at(0).as<std::uint64_t>(), fields.at(1).as<AgentId>(), fields.at(2).as<std::string>(),
           fields.at(3).as<std::uint64_t>()};
@@ -148,6 +161,8 @@ void ModelCalls::begin(const View& view, std::uint64_t key, const Object& reques
     conversation.part_of = {whole->at(0).as<AgentId>(), whole->at(1).as<std::uint64_t>()};
   if (const auto context = call_argument<std::vector<Object>>(request, "context"))
     conversation.context = context_from_python(*context);
+  if (const auto relay = call_argument<std::vector<Object>>(request, "relay"))
+    conversation.relay = {relay->at(0).as<std::optional<Duration>>(), relay->at(1).as<std::uint64_t>()};
   if (conversation.account.key != 0)
     conversation.account_keeper = keepers_.keeper(call_argument<AgentId>(request, "account_keeper"), view.roster);
   check(conversation);
@@ -155,20 +170,25 @@ void ModelCalls::begin(const View& view, std::uint64_t key, const Object& reques
 }
 
 void ModelCalls::deliver(const ConversationResult& result, const Object& agent) {
-  agent["_conclave_call_ended"](result.key, name(result.result), result.answer, result.accepted, result.text,
-                                result.model, tokens_to_python(result.tokens), tokens_to_python(result.last_turn),
-                                result.cost.picos, result.calls, result.truncated, result.retry_after,
-                                context_to_python(result.context));
+  agent["_conclave_call_ended"](result.key, result_to_python(result));
+}
+
+void ModelCalls::deliver(const PartialReply& partial, const Object& agent) {
+  agent["_conclave_call_streamed"](partial.expected.key, result_to_python(partial.expected), partial.generated);
 }
 
 Object ModelCalls::setup() const {
-  std::vector<std::string> models;
+  std::vector<std::string> models, recorded;
   if (first_provider_)
-    for (const ModelOptions& model : first_provider_->models) models.push_back(model.name);
+    for (const ModelOptions& model : first_provider_->models) {
+      models.push_back(model.name);
+      if (model.recording && model.recording.rows->has_tokens) recorded.push_back(model.name);
+    }
   const CallPlan& plan = options_.calls;
-  return to_python(std::vector{
-      to_python(models), to_python(options_.caller.model.has_value()), to_python(plan.input_tokens || plan.recording),
-      to_python(plan.output_tokens || plan.recording), to_python(first_provider_ && first_provider_->replies)});
+  return to_python(std::vector{to_python(models), to_python(recorded), to_python(options_.caller.model),
+                               to_python(plan.input_tokens || plan.recording),
+                               to_python(plan.output_tokens || plan.recording),
+                               to_python(first_provider_ && first_provider_->replies)});
 }
 
 std::optional<RecordedTokens> ModelCalls::request_tokens(std::uint64_t number) const {

@@ -25,6 +25,7 @@ class ModelCalls {
   void begin(const View& view, std::uint64_t key, const Object& request, Outbox& out);
   /// Gives a result to the agent, which continues the task that waits for it.
   static void deliver(const ConversationResult& result, const Object& agent);
+  static void deliver(const PartialReply& partial, const Object& agent);
 
   /// Of a request of the workload; nothing unless it replays token counts.
   std::optional<RecordedTokens> request_tokens(std::uint64_t number) const;

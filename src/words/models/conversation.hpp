@@ -148,6 +148,7 @@ struct Conversation {
   CachedContext context{};              ///< of the earlier conversation that this one continues, for `cache_context`
   std::vector<CachePrefix> prefixes{};  ///< if not empty, they replace those of `cached_tokens` and `cache_context`
   std::uint32_t first_choice = 0;       ///< a result of ModelCaller::add_choice(), instead of the caller's `model`
+  std::optional<RelayTerms> relay{};    ///< for the last turn
 };
 
 struct ConversationResult {
@@ -166,6 +167,7 @@ struct ConversationResult {
   bool truncated = false;                 ///< `max_tokens` has ended the last reply
   std::optional<Duration> retry_after{};  ///< as stated by the refusal that has ended it
   CachedContext context{};                ///< for a conversation that continues this one
+  LimitAllowances allowances{};           ///< of the last call, with Conversation::relay
 
   bool ok() const { return result == CallResult::replied; }
 };

@@ -107,6 +107,18 @@ struct CallSent : RecordOf<CallSent> {
   }
 };
 
+/// The caller has got more of a streamed reply, and its timeout starts again.
+struct CallStreamed : RecordOf<CallStreamed> {
+  static constexpr std::string_view kName = "call_streamed";
+  CallId id{};
+  std::uint64_t generated = 0;
+
+  static void fields(auto& self, auto& field) {
+    field("id", self.id);
+    field("generated", self.generated);
+  }
+};
+
 /// At the caller.
 struct CallEnded : RecordOf<CallEnded> {
   static constexpr std::string_view kName = "call_ended";

@@ -102,14 +102,46 @@ struct CachePrefix {
   }
 };
 
+/// What a caller needs that passes the reply on as a service's API does. Its answers have `allowances`.
+struct RelayTerms {
+  std::optional<Duration> chunk_interval{};  ///< asks for a stream, whose chunks are at most this or one token apart
+  std::uint64_t read_only_prefixes = 0;      ///< the first so many prefixes are not written to the cache
+
+  bool operator==(const RelayTerms&) const = default;
+  static void fields(auto& self, auto& field) {
+    field("chunk_interval", self.chunk_interval);
+    field("read_only_prefixes", self.read_only_prefixes);
+  }
+};
+
+/// The state of one limit after the decision on a call.
+struct LimitAllowance {
+  CallResult kind = CallResult::requests;  ///< a rate limit, or `too_large` for the context window
+  std::uint64_t limit = 0;
+  std::uint64_t requested = 0;  ///< by the call
+  std::uint64_t remaining = 0;
+  Duration reset{};  ///< until it is full again
+
+  static void fields(auto& self, auto& field) {
+    field("kind", self.kind);
+    field("limit", self.limit);
+    field("requested", self.requested);
+    field("remaining", self.remaining);
+    field("reset", self.reset);
+  }
+};
+using LimitAllowances = std::vector<LimitAllowance>;
+
 /// What a call asks for besides its tokens.
 struct CallTerms {
   std::optional<std::uint64_t> max_tokens{};  ///< the provider ends the output there
   std::vector<CachePrefix> prefixes{};        ///< that a model with a `cache` reads or writes
+  std::optional<RelayTerms> relay{};
 
   static void fields(auto& self, auto& field) {
     field("max_tokens", self.max_tokens);
     field("prefixes", self.prefixes);
+    optional_part(field, "relay", self.relay);
   }
 };
 
@@ -137,6 +169,8 @@ struct CallUsage {
     return tokens.input <= kCallTokensMax && tokens.output <= kCallTokensMax && tokens.cached <= tokens.input &&
            terms.cache_written <= tokens.input - tokens.cached && terms.max_tokens.value_or(0) <= kCallTokensMax;
   }
+  /// What the call needs of a context window. A service decides before it knows the output.
+  std::uint64_t context() const { return tokens.input + terms.max_tokens.value_or(tokens.output); }
   bool operator==(const CallUsage&) const = default;
   static void fields(auto& self, auto& field) {
     field("tokens", self.tokens);
@@ -186,6 +220,7 @@ struct ModelReply : RecordOf<ModelReply> {
   bool accepted = false;             ///< by a review
   std::string text{};                ///< of a recorded reply
   std::optional<CallUsage> usage{};  ///< if the call had terms; otherwise it has used the tokens that it named
+  std::optional<LimitAllowances> allowances{};  ///< only with `usage`
 
   Meaning meaning() const { return {MessageRole::reply}; }
   static void fields(auto& self, auto& field) {
@@ -195,6 +230,31 @@ struct ModelReply : RecordOf<ModelReply> {
     field("accepted", self.accepted);
     field("text", self.text);
     optional_part(field, "usage", self.usage);
+    if (self.usage) optional_part(field, "allowances", self.allowances);
+  }
+};
+
+/// A part of a streamed reply. It stands for all earlier parts too, so the loss of one only delays the stream.
+struct ModelChunk : RecordOf<ModelChunk> {
+  static constexpr std::string_view kName = "model_chunk";
+  CallId id{};
+  TaskKey task = 0;
+  std::uint64_t generated = 0;  ///< output tokens so far
+  // As in the reply that will follow.
+  Answer answer = kNoAnswer;
+  std::string text{};
+  CallUsage usage{};
+  LimitAllowances allowances{};
+
+  Meaning meaning() const { return {MessageRole::reply}; }
+  static void fields(auto& self, auto& field) {
+    field("id", self.id);
+    field("task", self.task);
+    field("generated", self.generated);
+    field("answer", self.answer);
+    field("text", self.text);
+    field("usage", self.usage);
+    field("allowances", self.allowances);
   }
 };
 
@@ -204,12 +264,14 @@ struct ModelRefusal : RecordOf<ModelRefusal> {
   CallId id{};
   CallResult reason = CallResult::error;
   std::optional<Duration> retry_after{};
+  std::optional<LimitAllowances> allowances{};
 
   Meaning meaning() const { return {MessageRole::reply}; }
   static void fields(auto& self, auto& field) {
     field("id", self.id);
     field("reason", self.reason);
     field("retry_after", self.retry_after);
+    optional_part(field, "allowances", self.allowances);
   }
 };
 

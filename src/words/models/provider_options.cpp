@@ -31,30 +31,43 @@ Params<Options> rate_params() {
       .only_if(kHasRate);
 }
 
-}  // namespace
-
-const ParamTable& ModelPrices::params() {
+template <class Options>
+Params<Options> price_params() {
   // With kCallTokensMax, the cost of a call then fits into Money.
   const Limits<Factor> limits{.most = Factor::of(50'000)};
-  static const auto table =
-      Params<ModelPrices>()
-          .require("input", &ModelPrices::input, "price of a million input tokens", limits)
-          .add("cached_input", &ModelPrices::cached_input,
-               "price of a million cached input tokens; that of `input` if not given", {.most = limits.most})
-          .add("cache_write", &ModelPrices::cache_write,
-               "price of a million input tokens that are written to the cache; that of `input` if not given",
-               {.most = limits.most})
-          .only_if("cache is given")
-          .require("output", &ModelPrices::output, "price of a million output tokens", limits);
+  return Params<Options>()
+      .require("input", &Options::input, "price of a million input tokens", limits)
+      .add("cached_input", &Options::cached_input,
+           "price of a million cached input tokens; that of `input` if not given", {.most = limits.most})
+      .add("cache_write", &Options::cache_write,
+           "price of a million input tokens that are written to the cache; that of `input` if not given",
+           {.most = limits.most})
+      .only_if("cache is given")
+      .require("output", &Options::output, "price of a million output tokens", limits);
+}
+
+}  // namespace
+
+const ParamTable& PriceTier::params() {
+  static const auto table = price_params<PriceTier>().require(
+      "above", &PriceTier::above, "input tokens, with cached ones, that a call must exceed");
+  return table;
+}
+
+const ParamTable& ModelPrices::params() {
+  static const auto table = price_params<ModelPrices>().add("long_context", &ModelPrices::long_context,
+                                                            "prices of all tokens of a call with a long input");
   return table;
 }
 
 Money ModelPrices::cost(const CallUsage& usage) const {
   const TokenUsage& tokens = usage.tokens;
   const std::uint64_t written = usage.terms.cache_written;
-  return {(tokens.input - tokens.cached - written) * input.millionths +
-          tokens.cached * cached_input.value_or(input).millionths + written * cache_write.value_or(input).millionths +
-          tokens.output * output.millionths};
+  const TokenPrices& of =
+      long_context && tokens.input > long_context->above ? *long_context : static_cast<const TokenPrices&>(*this);
+  return {(tokens.input - tokens.cached - written) * of.input.millionths +
+          tokens.cached * of.cached_input.value_or(of.input).millionths +
+          written * of.cache_write.value_or(of.input).millionths + tokens.output * of.output.millionths};
 }
 
 const ParamTable& CacheOptions::params() {
@@ -114,8 +127,8 @@ const ParamTable& ModelOptions::params() {
                "the provider keeps a prompt cache whose entries are written and expire; without this section, the "
                "tokens that a caller declares as cached always are")
           .add("limits", &ModelOptions::limits, "of this model alone, in addition to the provider's")
-          .add("context_window", &ModelOptions::context_window, "most input and output tokens of one call together",
-               {.least = 1})
+          .add("context_window", &ModelOptions::context_window,
+               "most tokens of one call: its input, plus its `max_tokens` or else its output", {.least = 1})
           .add("errors", &ModelOptions::errors, "share of calls that fail at once with a server error"));
   return table;
 }

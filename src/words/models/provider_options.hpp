@@ -22,11 +22,21 @@ inline constexpr std::string_view kModelProvider = "model_provider";
 inline constexpr std::string_view kModelClient = "model_client";
 
 /// Per million tokens.
-struct ModelPrices {
+struct TokenPrices {
   Factor input{};
   std::optional<Factor> cached_input{};
   std::optional<Factor> cache_write{};
   Factor output{};
+};
+
+/// For all tokens of a call whose input exceeds `above`.
+struct PriceTier : TokenPrices {
+  std::uint64_t above = 0;
+  static const ParamTable& params();
+};
+
+struct ModelPrices : TokenPrices {
+  std::optional<PriceTier> long_context{};
   static const ParamTable& params();
 
   /// Requires valid counts.

@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "core/reporting.hpp"
@@ -38,7 +39,8 @@ class UnusedModelOptions final : public WarningSource {
     if (const auto* sent = event.record->as<CallSent>()) asked_.insert(sent->model);
     if (event.record->as<ReviewGiven>()) any_review_ = true;
     if (const auto* closed = event.record->as<CallClosed>()) {
-      served_.insert(closed->model);
+      std::uint64_t& longest = served_[closed->model];
+      longest = std::max(longest, closed->tokens.input);
       any_cached_ = any_cached_ || closed->tokens.cached > 0;
       any_written_ = any_written_ || closed->usage().terms.cache_written > 0;
     }
@@ -67,6 +69,8 @@ class UnusedModelOptions final : public WarningSource {
           note(".cache", "no call had `cache_context` or `cached_tokens` with at least `min_tokens`");
         if (!any_cached_ && model.prices && model.prices->cached_input)
           note(".prices.cached_input", "no call had cached tokens");
+        if (model.prices && model.prices->long_context && served_.at(model.name) <= model.prices->long_context->above)
+          note(".prices.long_context", "no call had more input tokens than `above`");
       }
     }
     return found;
@@ -74,7 +78,7 @@ class UnusedModelOptions final : public WarningSource {
 
  private:
   std::set<std::string> asked_;
-  std::set<std::string> served_;
+  std::map<std::string, std::uint64_t> served_;  ///< with the longest input
   bool any_review_ = false;
   bool any_cached_ = false;
   bool any_written_ = false;

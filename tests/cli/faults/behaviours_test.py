@@ -124,7 +124,7 @@ STRIKES = {
     **dict.fromkeys(("impersonate", "misreport", "over_claim", "report_twice", "stall"), {"deep", "flat"}),
     **dict.fromkeys(("delegate_in_cycles", "favour", "flip_flop", "hoard"), {"deep"}),  # its agent is a manager there
     "claim_and_idle": {"flat"},  # and does tasks itself here
-    **dict.fromkeys(("server_errors", "wrong_answer"), {"model_voter"}),
+    **dict.fromkeys(("server_errors", "stalled_replies", "wrong_answer"), {"model_voter"}),
 }
 OF_AUCTIONEERS = {"fake_second_price", "selective_deadline"}
 

@@ -147,6 +147,27 @@ class Routing(unittest.TestCase):
         self.assertEqual([0, 0.5, 1.5, 40, 70, 80, 90], [round(call["t"], 3) for call in sent if call["provider"] == 0])
         self.assertEqual([1.5, 10, 20, 30, 40, 50, 60], [round(call["t"], 3) for call in sent if call["provider"] == 1])
 
+    def test_calls_that_wait_for_their_pace_leave_a_provider_when_its_cooldown_begins(self):
+        caller = {"pace": {"requests": 60}, "cooldown": "60s", **ONCE}
+        faults = [server_errors(agents="provider[0]")]
+        keys = outcome(scenario(provider(count=3), client(300, caller={**caller, "balance": "round_robin"}), faults=faults))
+        self.assertEqual(3, keys["tasks"]["failed"])
+        user = client(100, caller={**caller, "fallbacks": [{"provider": "backup"}]})
+        self.assertEqual(2, max(times(scenario(provider(), provider(name="backup"), user, faults=faults), "call_sent")))
+
+    def test_a_cause_names_the_options_that_matter(self):
+        for offer, named in ((provider(limits={"requests": 1}), "(`retries`, `retry_after`, `pace`)"),
+                             (provider(limits={"requests": 1}, count=2), "(`balance`, `backoff`, `retries`, `pace`)"),
+                             (provider(limits={"requests": 1, "count_refused": True}, retry_after=True),
+                              "(`count_refused`, `retries`, `pace`)")):
+            self.assertIn(named, simulate(scenario(offer, client(9, caller={"balance": "round_robin"})))["causes"][0])
+
+    def test_a_long_input_has_its_own_prices_and_must_leave_room_for_max_tokens(self):
+        offer = provider(model(prices={**PRICES, "long_context": {"above": 1000, "input": 6, "output": 30}}, context_window=1501))
+        costs = [outcome(scenario(offer, client(calls={"input_tokens": tokens, "max_tokens": 500})))["cost"]
+                 for tokens in (1000, 1001, 1002)]
+        self.assertEqual([CALL_COST, 0.012006, 0], costs)
+
     def test_the_only_provider_is_not_avoided(self):
         document = scenario(provider(), client(caller={"cooldown": "1h", "retries": 9}), faults=[server_errors(until="5s")])
         self.assertEqual(1, outcome(document)["tasks"]["completed"])

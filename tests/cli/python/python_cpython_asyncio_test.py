@@ -13,8 +13,6 @@ RUNNER = '''
     import unittest.mock
 
     MODULE = importlib.import_module("test.test_asyncio.NAME")
-    # It creates a second, real event loop, whose sockets are refused.
-    EXCLUDED = ["test_ambiguous_loops"]
 
     async def call(function):
         if inspect.isawaitable(result := function()):
@@ -30,8 +28,7 @@ RUNNER = '''
             time.sleep = self.spend
             for suite in unittest.defaultTestLoader.loadTestsFromModule(MODULE):
                 for case in suite:
-                    if case._testMethodName not in EXCLUDED:
-                        await self.run(case)
+                    await self.run(case)
 
         async def run(self, case):
             try:

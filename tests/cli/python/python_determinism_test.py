@@ -106,8 +106,8 @@ class Errors(PythonTest):
     def test_blocking_calls_threads_and_sockets_are_refused(self):
         self.write("late.py", "")
         for call, reason in (("import time; time.sleep(100)", "use `await asyncio.sleep()`"),
-                             ("import threading; threading.Thread(target=print).start()", "threads are not deterministic"),
-                             ("import queue; queue.Queue().get()", "use asyncio.Queue"),
+                             ("import _thread; _thread.start_new_thread(print, ())", "threads are not deterministic"),
+                             ("import queue; queue.Queue().get()", "add `blocking=True`"),
                              ("import socket; socket.socket(socket.AF_UNIX)", "sockets are outside the simulation"),
                              ("await asyncio.open_unix_connection('absent.socket')", "outside the simulation"),
                              ("import subprocess; subprocess.run(['true'])", "other processes"),

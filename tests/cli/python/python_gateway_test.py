@@ -192,7 +192,7 @@ class Replies(GatewayTest):
                          {**QUESTION, "model": "large"}, long, QUESTION):
                 status, answer = await post(self, body)
                 self.note(status, answer["error"]["param"], answer["error"]["code"])
-            paths = "/v1/embeddings", "/agents/3/tasks/1/v1/chat/completions"
+            paths = "/v1/images", "/agents/3/tasks/1/v1/chat/completions"
             statuses = [(await post(self, QUESTION, f"POST {path}"))[0] for path in paths]
             self.note(*statuses, (await post(self, "", "GET /v1/models"))[1]["data"][0]["id"])
             """, model={"context_window": 2000}, provider={"spending_limit": 0.001})

@@ -35,6 +35,7 @@ class CallRouter {
   /// True if successive calls of this choice can go to different agents.
   bool rotates(std::uint32_t number) const { return round_robin_ && choices_[number].group.count > 1; }
 
+  bool is_cooling(AgentId provider, const std::string& model, Time now) const;
   /// True if no agent that the choice can use is outside a cooldown.
   bool avoids(std::uint32_t number, const std::string& model, Time now) const;
   /// The agent for the next call, outside a cooldown if there is one. It is `preferred` if that will do, and is
@@ -46,6 +47,8 @@ class CallRouter {
 
   /// Takes the next free time at which the pace allows a call to this provider. Requires valid counts.
   Time reserve(AgentId provider, const CallUsage& usage, Time now);
+  /// Gives back the times that reserve() has taken from `from` on.
+  void release(AgentId provider, Time from) { free_at_[provider] = from; }
 
  private:
   struct Health {
@@ -53,7 +56,6 @@ class CallRouter {
     Time avoided_until{};
   };
 
-  bool is_cooling(AgentId provider, const std::string& model, Time now) const;
   /// The rank of the first agent from `start` on that is outside a cooldown.
   std::optional<std::uint32_t> first_ready(std::uint32_t number, std::uint32_t start, const std::string& model,
                                            Time now) const;

@@ -25,7 +25,8 @@ struct Choices<ProviderBalance> {
       {ProviderBalance::by_rank, "by_rank"}, {ProviderBalance::round_robin, "round_robin"}};
 };
 
-/// The defaults for retries and the timeout are those of the client library openai-python.
+/// The defaults for retries and the timeout are those of the client library openai-python. Its version 2.29 still has
+/// a `retry_after_cap` of 60 s.
 struct CallerOptions {
   std::string provider = "provider";
   std::optional<std::string> model{};

@@ -45,6 +45,13 @@ std::vector<CachePrefix> cache_prefixes(const Conversation& conversation, std::u
   return prefixes;
 }
 
+void add_turn(ConversationResult& result, const CallUsage& usage) {
+  result.last_turn = usage.tokens;
+  result.tokens += result.last_turn;
+  result.cache_written += usage.terms.cache_written;
+  result.truncated = usage.terms.truncated;
+}
+
 /// Below 2^53, so that readers of JSON keep it exact, and 0 for an agent's usual caller.
 std::uint64_t session_of(const Deployment& deployment, std::uint32_t timer_name) {
   return (deployment.instance + (timer_name ^ ModelCaller::kTimerName)) % (std::uint64_t{1} << 53);
@@ -193,6 +200,10 @@ bool ModelCaller::handle(const View& view, const Input& input, Outbox& out) {
     on_held(view, message->from, *held, out);
     return true;
   }
+  if (const auto* chunk = message->body->as<ModelChunk>(); chunk && chunk->id.session == session_) {
+    if (const auto at = awaiting(message->from, chunk->id); at != open_.end()) on_chunk(view, at, *chunk, out);
+    return true;
+  }
   const auto* reply = message->body->as<ModelReply>();
   const auto* refusal = message->body->as<ModelRefusal>();
   if (!reply && !refusal) return false;
@@ -216,6 +227,10 @@ std::optional<std::uint32_t> ModelCaller::ready_route(const Open& open, std::uin
         !chosen || !router_.avoids(choice_of(open, route), chosen->name, now))
       return route;
   return std::nullopt;
+}
+
+bool ModelCaller::has_better_route(const Open& open, Time now) const {
+  return router_.is_cooling(open.provider, model_of(open, open.route)->name, now) && ready_route(open, open.route, now);
 }
 
 void ModelCaller::begin_attempt(const View& view, OpenMap::iterator at, Outbox& out) {
@@ -258,7 +273,9 @@ ModelCall ModelCaller::call_of(const Open& open) const {
              !(last_turn && recorded_tokens(conversation))) {
     tokens.cached = std::min(tokens.input, std::max(tokens.cached, context.tokens));
   }
-  if (terms.max_tokens || !terms.prefixes.empty()) call.terms = std::move(terms);
+  const bool limited = chosen.limits.has_rate() || router_.choice(choice_of(open, open.route)).offer->limits.has_rate();
+  if (last_turn && (limited || conversation.relay != RelayTerms{})) terms.relay = conversation.relay;
+  if (terms.max_tokens || !terms.prefixes.empty() || terms.relay) call.terms = std::move(terms);
   return call;
 }
 
@@ -290,6 +307,7 @@ void ModelCaller::send_call(const View& view, OpenMap::iterator at, ModelCall ca
   committed_ += open.reserved;
   open.result.calls++;
   open.result.model = call.model;
+  open.result.allowances.clear();
   open.attempt++;
   open.wait = Wait::reply;
   open.call = ++calls_;
@@ -380,10 +398,7 @@ void ModelCaller::on_reply(const View& view, OpenMap::iterator at, const ModelRe
     open.usage = *reply.usage;
     release(open, open.reserved - model_of(open, open.route)->cost(open.usage));
   }
-  result.last_turn = open.usage.tokens;
-  result.tokens += result.last_turn;
-  result.cache_written += open.usage.terms.cache_written;
-  result.truncated = open.usage.terms.truncated;
+  add_turn(result, open.usage);
   result.context.provider = open.provider;
   result.context.model = result.model;
   result.context.tokens = result.last_turn.input;
@@ -391,6 +406,7 @@ void ModelCaller::on_reply(const View& view, OpenMap::iterator at, const ModelRe
     result.answer = reply.answer;
     result.accepted = reply.accepted;
     result.text = reply.text;
+    if (reply.allowances) result.allowances = *reply.allowances;
     return finish(at, CallResult::replied, out);
   }
   open.route = open.retry = open.attempt = 0;
@@ -399,11 +415,30 @@ void ModelCaller::on_reply(const View& view, OpenMap::iterator at, const ModelRe
   pause(view, at, Wait::next_attempt, std::min(tools[open.turn - 1], kLongestDuration), out);
 }
 
+void ModelCaller::on_chunk(const View& view, OpenMap::iterator at, const ModelChunk& chunk, Outbox& out) {
+  Open& open = at->second;
+  if (!open.conversation.relay || chunk.task != open.conversation.task || chunk.generated <= open.streamed ||
+      chunk.generated > chunk.usage.tokens.output || !chunk.usage.valid())
+    return;
+  open.streamed = chunk.generated;
+  out.emit(CallStreamed{.id = chunk.id, .generated = chunk.generated});
+  set_timer(view, at, options_.timeout, out);
+  ConversationResult expected = open.result;
+  add_turn(expected, chunk.usage);
+  expected.answer = chunk.answer;
+  expected.text = chunk.text;
+  expected.allowances = chunk.allowances;
+  partial_ = {std::move(expected), chunk.generated};
+}
+
 void ModelCaller::on_refusal(const View& view, OpenMap::iterator at, const ModelRefusal& refusal, Outbox& out) {
   Open& open = at->second;
   const CallResult reason = is_refusal(refusal.reason) ? refusal.reason : CallResult::error;
   end_call(open, reason, out);
   release(open, open.reserved);
+  if (refusal.allowances) open.result.allowances = *refusal.allowances;
+  if (const auto& window = model_of(open, open.route)->context_window; window && reason == CallResult::too_large)
+    open.result.allowances.push_back({.kind = reason, .limit = *window, .requested = open.usage.context()});
   if (is_transient(reason)) note_failure(view, open, out);
   after_failure(view, at, reason, refusal.retry_after, out);
 }
@@ -412,7 +447,8 @@ void ModelCaller::on_timer(const View& view, OpenMap::iterator at, Outbox& out) 
   switch (at->second.wait) {
     case Wait::next_attempt: return begin_attempt(view, at, out);
     case Wait::budget: return repeat_claim(view, at, out);
-    case Wait::pace: return continue_attempt(view, at, out);
+    case Wait::pace:
+      return has_better_route(at->second, view.now) ? begin_attempt(view, at, out) : continue_attempt(view, at, out);
     case Wait::reply: break;
   }
   abandon_call(at->second, CallResult::timeout, out);
@@ -434,14 +470,31 @@ void ModelCaller::on_restart(const View& view, Outbox& out) {
 }
 
 void ModelCaller::note_failure(const View& view, const Open& open, Outbox& out) {
-  if (router_.note_failure(open.provider, open.result.model, view.now))
-    out.emit(ProviderAvoided{
-        .provider = open.provider, .model = open.result.model, .duration = options_.cooldown.value_or(Duration())});
+  if (!router_.note_failure(open.provider, open.result.model, view.now)) return;
+  out.emit(ProviderAvoided{
+      .provider = open.provider, .model = open.result.model, .duration = options_.cooldown.value_or(Duration())});
+  if (options_.pace.has_rate()) reroute_paced(view, open.provider, out);
+}
+
+// The calls that stay take new times too, in their old order, so that the others leave no gaps.
+void ModelCaller::reroute_paced(const View& view, AgentId provider, Outbox& out) {
+  std::vector<OpenMap::iterator> waiting;
+  for (auto at = open_.begin(); at != open_.end(); ++at)
+    if (at->second.wait == Wait::pace && at->second.provider == provider) waiting.push_back(at);
+  const auto moves = [&](OpenMap::iterator at) { return has_better_route(at->second, view.now); };
+  if (std::ranges::none_of(waiting, moves)) return;
+  std::ranges::sort(waiting, {}, [](OpenMap::iterator at) { return std::pair(at->second.due, at->first); });
+  router_.release(provider, waiting.front()->second.due);
+  for (const OpenMap::iterator at : waiting) {
+    at->second.wait = Wait::next_attempt;
+    moves(at) ? begin_attempt(view, at, out) : continue_attempt(view, at, out);
+  }
 }
 
 void ModelCaller::after_failure(const View& view, OpenMap::iterator at, CallResult why, std::optional<Duration> stated,
                                 Outbox& out) {
   Open& open = at->second;
+  if (open.streamed > 0) return finish(at, why, out);  // another attempt cannot take back what was passed on
   const bool moves_on = ready_route(open, open.route, view.now) > open.route;
   if (is_transient(why) && open.retry < options_.retries && !moves_on) {
     // A stated time says nothing about the next agent of a group.

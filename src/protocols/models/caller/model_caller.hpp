@@ -14,6 +14,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "core/protocol.hpp"
@@ -28,6 +29,12 @@ struct ConversationEstimate {
   TokenUsage tokens{};
   Money cost{};
   Duration duration{};
+};
+
+/// A streamed reply that has not ended.
+struct PartialReply {
+  ConversationResult expected;  ///< if the stream does not fail
+  std::uint64_t generated = 0;  ///< output tokens so far
 };
 
 class ModelCaller {
@@ -51,6 +58,8 @@ class ModelCaller {
   bool handle(const View& view, const Input& input, Outbox& out);
   /// The next conversation that has ended.
   std::optional<ConversationResult> take_result();
+  /// What the latest input has added to a stream.
+  std::optional<PartialReply> take_partial() { return std::exchange(partial_, std::nullopt); }
 
   bool is_open(std::uint64_t key) const { return numbers_.contains(key); }
   std::size_t open() const { return numbers_.size(); }
@@ -79,6 +88,7 @@ class ModelCaller {
     std::uint64_t call = 0;  ///< the number of the call or of the claim that is in flight
     CallUsage usage{};       ///< unless the reply states it
     Money reserved{};
+    std::uint64_t streamed = 0;  ///< output tokens that have arrived
     // With a keeper of its account that is no provider.
     Money claimed{};  ///< the largest claim
     Money held{};
@@ -96,6 +106,8 @@ class ModelCaller {
   std::vector<TokenUsage> turns_of(const Conversation& conversation) const;
   /// The first route from `route` on that is not in a cooldown.
   std::optional<std::uint32_t> ready_route(const Open& open, std::uint32_t route, Time now) const;
+  /// True if the chosen provider is in a cooldown, and another agent or a fallback is not.
+  bool has_better_route(const Open& open, Time now) const;
   ModelCall call_of(const Open& open) const;
   bool has_keeper(const Conversation& conversation) const;
 
@@ -112,10 +124,12 @@ class ModelCaller {
   void release(Open& open, Money amount);
   void on_held(const View& view, AgentId from, const BudgetHeld& held, Outbox& out);
   void on_reply(const View& view, OpenMap::iterator at, const ModelReply& reply, Outbox& out);
+  void on_chunk(const View& view, OpenMap::iterator at, const ModelChunk& chunk, Outbox& out);
   void on_refusal(const View& view, OpenMap::iterator at, const ModelRefusal& refusal, Outbox& out);
   void on_timer(const View& view, OpenMap::iterator at, Outbox& out);
   void on_restart(const View& view, Outbox& out);
   void note_failure(const View& view, const Open& open, Outbox& out);
+  void reroute_paced(const View& view, AgentId provider, Outbox& out);
   void after_failure(const View& view, OpenMap::iterator at, CallResult why, std::optional<Duration> stated,
                      Outbox& out);
   Duration backoff(const Open& open, std::uint64_t number) const;
@@ -138,6 +152,7 @@ class ModelCaller {
   std::map<std::uint64_t, std::uint64_t> numbers_;    ///< of the open conversations, by key
   std::map<std::uint64_t, std::uint64_t> in_flight_;  ///< the conversation of each call
   std::deque<ConversationResult> results_;
+  std::optional<PartialReply> partial_;
 };
 
 }  // namespace conclave

@@ -61,7 +61,9 @@ class ModelProvider final : public Protocol {
     match(
         input, [&](const Start&) { out.emit(ProviderStarted{}); }, [&](const Restarted&) { fail_all_calls(out); },
         [&](const TimerFired& fired) {
-          if (calls_.find({fired.key.id})) complete(take(fired.key.id), out);
+          Call* call = calls_.find({fired.key.id});
+          if (call)
+            fired.key.name == kChunkTimer ? send_chunk(*call, fired.key, out) : complete(take(fired.key.id), out);
         },
         [&](const Message& message) {
           if (message.body->as<ModelCall>())
@@ -72,6 +74,8 @@ class ModelProvider final : public Protocol {
   }
 
  private:
+  static constexpr std::uint32_t kChunkTimer = 1;
+
   struct Model {
     RateLimiter limiter;
     AnswerModel answers;
@@ -87,6 +91,8 @@ class ModelProvider final : public Protocol {
     Money cost{};
     std::optional<CallResult> failure{};  ///< of a recorded call that failed; it is not admitted
     bool abandoned = false;
+    std::optional<LimitAllowances> allowances{};  ///< at its admission
+    std::uint64_t streamed = 0;                   ///< output tokens before that of its next chunk
   };
 
   const ModelOptions& options_of(const Call& call) const {
@@ -94,6 +100,20 @@ class ModelProvider final : public Protocol {
   }
   static std::span<const CachePrefix> prefixes_of(const ModelCall& call) {
     return call.terms ? std::span(call.terms->prefixes) : std::span<const CachePrefix>();
+  }
+  static RelayTerms relay_of(const ModelCall& call) {
+    return call.terms ? call.terms->relay.value_or(RelayTerms{}) : RelayTerms{};
+  }
+  static AnswerQuery question_of(const CallSubject& subject) {
+    return {subject.task, subject.kind, subject.sample, subject.inputs};
+  }
+
+  std::optional<LimitAllowances> allowances_for(const Call& call) const {
+    if (!call.body->terms || !call.body->terms->relay || !call.model || !call.usage.valid()) return std::nullopt;
+    LimitAllowances allowances;
+    limiter_.report(call.usage, allowances);
+    call.model->limiter.report(call.usage, allowances);
+    return allowances;
   }
 
   void on_call(AgentId caller, const std::shared_ptr<const ModelCall>& body, Outbox& out) {
@@ -111,6 +131,9 @@ class ModelProvider final : public Protocol {
     draw_duration(call, *model);
     if (!call.failure) admit(call, out);
     out.set_timer({.id = ++numbered_}, call.duration);
+    call.allowances = allowances_for(call);
+    if (relay_of(*body).chunk_interval && !call.failure && call.first_token < call.duration)
+      out.set_timer({.name = kChunkTimer, .id = numbered_}, call.first_token);
     numbers_.insert({index(caller), body->id.session, body->id.number}, numbered_);
     calls_.insert({numbered_}, std::move(call));
   }
@@ -121,7 +144,7 @@ class ModelProvider final : public Protocol {
     if (!body.replay_key.empty() && !recorded_reply(body)) return CallResult::unknown_key;
     const std::optional<std::uint64_t>& window = options_of(call).context_window;
     if (limiter_.never_admits(call.usage) || call.model->limiter.never_admits(call.usage) ||
-        (window && call.usage.tokens.input + call.usage.tokens.output > *window))
+        (window && call.usage.context() > *window))
       return CallResult::too_large;
     if (committed_ + call.cost > options_.spending_limit.value_or(Money::unlimited()))
       return CallResult::spending_limit;
@@ -178,9 +201,10 @@ class ModelProvider final : public Protocol {
       limiter->charge(call.usage);
       limiter->open_call();
     }
+    const std::span<const CachePrefix> prefixes = prefixes_of(body);
     if (call.model->cache)
-      call.model->cache->store(prefixes_of(body), body.tokens.input, now_,
-                               now_ + std::min(call.first_token, call.duration));
+      call.model->cache->store(prefixes.subspan(std::min(prefixes.size(), relay_of(body).read_only_prefixes)),
+                               body.tokens.input, now_, now_ + std::min(call.first_token, call.duration));
     committed_ += call.cost;
     if (body.account.key != 0) accounts_[{body.account.key}] += call.cost;
     out.emit(CallAdmitted{.caller = call.caller,
@@ -203,8 +227,10 @@ class ModelProvider final : public Protocol {
     const CallId id = call.body->id;
     out.emit(
         CallRefused{.caller = call.caller, .id = id, .model = call.body->model, .reason = std::string(name(reason))});
-    out.send(call.caller,
-             share(ModelRefusal{.id = id, .reason = reason, .retry_after = next ? next->retry_after : std::nullopt}));
+    out.send(call.caller, share(ModelRefusal{.id = id,
+                                             .reason = reason,
+                                             .retry_after = next ? next->retry_after : std::nullopt,
+                                             .allowances = allowances_for(call)}));
   }
 
   void on_cancel(AgentId caller, CallId id, Outbox& out) {
@@ -217,6 +243,27 @@ class ModelProvider final : public Protocol {
     close(take(*number), CallResult::cancelled, false, out);
   }
 
+  /// The tokens are evenly spaced from the first one on, and the reply follows the last at the same distance.
+  void send_chunk(Call& call, TimerKey timer, Outbox& out) const {
+    const ModelCall& body = *call.body;
+    const std::uint64_t output = call.usage.tokens.output;
+    if (call.abandoned || output == 0) return;
+    const std::optional<std::size_t> recorded = recorded_reply(body);
+    out.send(call.caller, share(ModelChunk{.id = body.id,
+                                           .task = body.subject.task,
+                                           .generated = call.streamed + 1,
+                                           .answer = call.model->answers.answer(question_of(body.subject)).answer,
+                                           .text = recorded ? options_.replies.rows->texts[*recorded] : std::string(),
+                                           .usage = call.usage,
+                                           .allowances = call.allowances.value_or(LimitAllowances())}));
+    const Duration per_token =
+        std::max(Duration(1), (call.duration - call.first_token) / static_cast<std::int64_t>(output));
+    const std::int64_t tokens =
+        std::max<std::int64_t>(1, relay_of(body).chunk_interval.value_or(Duration()) / per_token);
+    call.streamed += static_cast<std::uint64_t>(tokens);
+    if (call.streamed < output) out.set_timer(timer, tokens * per_token);
+  }
+
   void complete(const Call& call, Outbox& out) {
     if (call.failure) return refuse(call, *call.failure, out);
     close(call, call.abandoned ? CallResult::cancelled : CallResult::replied, true, out);
@@ -226,7 +273,7 @@ class ModelProvider final : public Protocol {
   void reply(const Call& call, Outbox& out) const {
     const ModelCall& body = *call.body;
     const CallSubject& subject = body.subject;
-    const AnswerQuery question{subject.task, subject.kind, subject.sample, subject.inputs};
+    const AnswerQuery question = question_of(subject);
     ModelReply sent{.id = body.id, .task = subject.task};
     if (body.last_turn && subject.reviewed) {
       ReviewGiven given = call.model->answers.review(question, *subject.reviewed);
@@ -239,6 +286,7 @@ class ModelProvider final : public Protocol {
     }
     if (const auto recorded = recorded_reply(body)) sent.text = options_.replies.rows->texts[*recorded];
     if (body.terms) sent.usage = call.usage;
+    sent.allowances = call.allowances;
     out.send(call.caller, share(std::move(sent)));
   }
 

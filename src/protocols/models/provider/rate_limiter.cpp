@@ -25,6 +25,22 @@ void RateLimiter::advance(Time now) {
   now_ = now;
 }
 
+Duration RateLimiter::time_to_regain(std::size_t limit, Wide amount) const {
+  if (limits_.window == LimitWindow::fixed) return limits_.per - now_.time_since_epoch() % limits_.per;
+  return Duration(static_cast<std::int64_t>((amount + allowed_[limit] - 1) / allowed_[limit]));
+}
+
+void RateLimiter::report(const CallUsage& usage, LimitAllowances& allowances) const {
+  const PerRateLimit<std::uint64_t> amounts = limits_.amounts(usage);
+  for (std::size_t i = 0; i < allowed_.size(); i++)
+    if (allowed_[i] > 0)
+      allowances.push_back({.kind = kRateLimits[i],
+                            .limit = allowed_[i],
+                            .requested = amounts[i],
+                            .remaining = static_cast<std::uint64_t>((scaled(allowed_[i]) - used_[i]) / scaled(1)),
+                            .reset = time_to_regain(i, used_[i])});
+}
+
 std::optional<LimitRefusal> RateLimiter::refusal(const CallUsage& usage) const {
   const PerRateLimit<std::uint64_t> amounts = limits_.amounts(usage);
   std::optional<LimitRefusal> longest;
@@ -32,9 +48,7 @@ std::optional<LimitRefusal> RateLimiter::refusal(const CallUsage& usage) const {
     if (allowed_[i] == 0) continue;
     const Wide wanted = used_[i] + scaled(amounts[i]), capacity = scaled(allowed_[i]);
     if (wanted <= capacity) continue;
-    const Duration wait = limits_.window == LimitWindow::bucket
-                              ? Duration(static_cast<std::int64_t>((wanted - capacity - 1) / allowed_[i] + 1))
-                              : limits_.per - now_.time_since_epoch() % limits_.per;
+    const Duration wait = time_to_regain(i, wanted - capacity);
     if (!longest || wait > longest->retry_after) longest = {kRateLimits[i], wait};
   }
   if (!longest && limits_.concurrency && in_progress_ >= *limits_.concurrency) longest = {CallResult::concurrency};

@@ -28,6 +28,8 @@ class RateLimiter {
   void charge(const CallUsage& usage);
   /// With `count_refused`, takes a request or what is left of one.
   void charge_refusal();
+  /// Appends the state of each rate limit.
+  void report(const CallUsage& usage, LimitAllowances& allowances) const;
   void open_call() { in_progress_++; }
   void close_call() { in_progress_--; }
 
@@ -35,6 +37,9 @@ class RateLimiter {
   __extension__ using Wide = unsigned __int128;
   /// A unit counts as the period in nanoseconds, so that a bucket gains `limit` per nanosecond.
   Wide scaled(std::uint64_t units) const { return Wide{units} * static_cast<std::uint64_t>(limits_.per.count()); }
+
+  /// The time in which a limit regains this scaled amount.
+  Duration time_to_regain(std::size_t limit, Wide amount) const;
 
   ModelLimits limits_;
   PerRateLimit<std::uint64_t> allowed_{};  ///< per period; 0 without a limit

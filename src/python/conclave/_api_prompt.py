@@ -1,0 +1,78 @@
+"""The length of a prompt, and the prefixes of it that a provider can cache."""
+
+import hashlib
+import json
+from typing import Iterator, NamedTuple
+
+from ._api_request import Json, compact
+
+CACHE_STEP_TOKENS = 128
+LOOKBACK_BLOCKS = 20
+MARKER = "cache_control"
+Prefix = tuple[int, int]  # a hash, and the number of characters
+
+
+class Block(NamedTuple):
+    context: object  # distinguishes it besides its text, and takes no tokens
+    text: str
+    marked: bool
+
+
+def _unmarked(item: Json, *without: str) -> Json:
+    return {name: value for name, value in item.items() if name not in (MARKER, *without) and value is not None}
+
+
+def _parts(message: Json) -> list[Json]:
+    content = message.get("content")
+    if isinstance(content, list):
+        return [part for part in content if isinstance(part, dict)]
+    return [] if content is None else [{"text": content}]
+
+
+def _json_blocks(items: list[Json] | None) -> Iterator[Block]:
+    if items:
+        yield Block(None, compact([_unmarked(each) for each in items]), any(each.get(MARKER) for each in items))
+
+
+def _message_blocks(message: Json) -> list[Block]:
+    context = message["role"], message.get("name"), message.get("tool_call_id")
+    blocks = [Block((context, _unmarked(part, "type", "text")), str(part.get("text", "")), bool(part.get(MARKER)))
+              for part in _parts(message)]
+    return _mark_last([*blocks, *_json_blocks(message.get("tool_calls"))], message)
+
+
+def _mark_last(blocks: list[Block], owner: Json) -> list[Block]:
+    return [*blocks[:-1], blocks[-1]._replace(marked=True)] if blocks and owner.get(MARKER) else blocks
+
+
+def blocks_of(request: Json) -> list[Block]:
+    of_messages = (block for message in request["messages"] for block in _message_blocks(message))
+    return _mark_last([*_json_blocks(request.get("tools")), *of_messages], request)
+
+
+def text_of(message: Json) -> str:
+    """The content of a message, without images and other parts that are not text."""
+    return "".join(str(part.get("text", "")) for part in _parts(message))
+
+
+def characters_of(message: Json) -> int:
+    return sum(len(block.text) for block in _message_blocks(message))
+
+
+def all_prefixes(blocks: list[Block], step: int | None = None) -> Iterator[Prefix]:
+    """One ends with each block, and one at each multiple of `step` characters."""
+    hashed, before = hashlib.blake2b(digest_size=6), 0
+    for block in blocks:
+        hashed.update(json.dumps(block.context, sort_keys=True).encode())
+        ends = [*(range(step - before % step, len(block.text), step) if step else ()), len(block.text)]
+        for start, end in zip([0, *ends], ends):
+            hashed.update(block.text[start:end].encode(errors="surrogatepass"))
+            yield int.from_bytes(hashed.digest(), "little") + 1, before + end
+        before += len(block.text)
+
+
+def marked_prefixes(blocks: list[Block]) -> tuple[list[Prefix], list[Prefix]]:
+    """Those that a call only reads, because they end shortly before a marker, and those that it also writes."""
+    prefixes, marked = list(all_prefixes(blocks)), [at for at, block in enumerate(blocks) if block.marked]
+    read = {at for marker in marked for at in range(max(0, marker - LOOKBACK_BLOCKS + 1), marker)}
+    return [prefixes[at] for at in sorted(read)], [prefixes[at] for at in marked]

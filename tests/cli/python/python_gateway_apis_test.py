@@ -1,0 +1,189 @@
+"""The gateway's APIs, streams and rules, and clients that agents share. tests/frameworks has the real frameworks."""
+
+import json
+import textwrap
+import unittest
+
+import jsonschema
+from gateway_support import GatewayTest
+
+CLIENT = """
+    import http.client, time
+
+    CITY = {"type": "object", "properties": {"city": {"type": "string"}}, "required": ["city"]}
+    TOOLS = [{"type": "function", "function": {"name": name, "parameters": CITY}} for name in "fg"]
+    MARK = {"cache_control": {"type": "ephemeral"}}
+
+    def send(path="/v1/chat/completions", **fields):
+        connection = http.client.HTTPConnection("gateway", timeout=30)
+        connection.request("POST", path, json.dumps({**QUESTION, **fields}), {"Connection": "close"})
+        return connection.getresponse()
+
+    def post(*path, **fields):
+        return json.load(send(*path, **fields))
+
+    def message(**fields):
+        return post(**fields)["choices"][0]["message"]
+
+    def events(*path, **fields):
+        began = time.monotonic()
+        return [(round(time.monotonic() - began, 1), json.loads(line[5:])) for line in send(*path, stream=True, **fields)
+                if line.startswith(b"data: {")]
+    """
+
+
+class ApiTest(GatewayTest):
+    def values(self, body, **settings):
+        """What the body yields."""
+        main = "def main(self):\n    self.note(json.dumps(list(self.body())))\ndef body(self):\n"
+        self.client(CLIENT, main + textwrap.indent(textwrap.dedent(body), "    "), **settings)
+        return json.loads(*self.notes())
+
+
+class SharedClients(GatewayTest):
+    def test_each_agent_has_its_own_connections_and_each_task_its_own_cost(self):
+        self.client("""
+            import functools, aiohttp, httpx, requests
+            URL = "http://gateway/v1/chat/completions"
+            SYNC, POOL, session = (httpx.Client(), requests.Session()), httpx.AsyncClient(), functools.cache(aiohttp.ClientSession)
+            """, """
+            async def on_request(self, number, payload_bytes):
+                task = self.begin_task(number)
+                await asyncio.sleep(2.5 * self.id)
+                for _ in range(number):
+                    *_, last = await asyncio.gather(*(asyncio.to_thread(each.post, URL, json=QUESTION) for each in SYNC),
+                                                    POOL.post(URL, json=QUESTION), session().post(URL, json=QUESTION))
+                    completion = await last.json()
+                self.accept(answer_of(completion["id"]))
+            """, requests=2)
+        result = self.simulate("--strict", "--set", "agents.user.count=3", "--set", "agents.user.workload.every=3s")
+        tasks = result["outcome"]["models"]["tasks"]
+        self.assertEqual((6, 0.008, 0.016, 0),
+                         (tasks["completed"], tasks["cost"]["min"], tasks["cost"]["max"], tasks["unattributed_cost"]))
+        self.assertEqual(3 * 4, self.connections())
+
+    def test_a_call_that_belongs_to_no_single_task_is_noted(self):
+        self.client(CLIENT, "def main(self):\n    self.begin_task(1), self.begin_task(2), post()", gateway={})
+        self.assertLessEqual({"unattributed_calls", "placeholder_tokens"}, {each["kind"] for each in self.simulate()["advisories"]})
+
+
+class Streams(ApiTest):
+    TIMES = "yield from sorted({at for at, _ in events()})"
+
+    def test_each_api_streams_at_the_models_rate(self):
+        chat, responses, messages = self.values("""
+            yield events()
+            yield events("/v1/responses", input="hello")
+            yield events("/v1/messages", max_tokens=200)
+            """, gateway={"script": ["abcd" * 100], "caller": {"timeout": "1.5s"}})
+        for events in (chat, responses, messages):
+            self.assertEqual([tenths / 10 for tenths in range(10, 21)], sorted({at for at, _ in events}))
+        pieces = ["abcd", *["abcd" * 10] * 9, "abcd" * 9]
+        self.assertEqual(pieces, [each["choices"][0]["delta"]["content"] for _, each in chat[1:-1]])
+        self.assertEqual(pieces, [each["delta"] for _, each in responses if "delta" in each])
+        self.assertEqual(pieces, [each["delta"]["text"] for _, each in messages[2:-3]])
+        self.assertEqual(["response.completed", "message_stop"], [each[-1][1]["type"] for each in (responses, messages)])
+
+    def test_a_stall(self):
+        stall = {"behaviour": "stalled_replies", "agents": "provider", "after_tokens": 50}
+        gateway = {"calls": {"output_tokens": 100}, "chunk_interval": "400ms", "caller": {"timeout": "20s", "retries": 1}}
+        self.assertEqual([1, 1.4, 11.8, 12], self.values(self.TIMES, gateway=gateway, faults=[{**stall, "by": "10s"}]))
+        (at, last), = self.values("yield events()[-1]", gateway=gateway, faults=[stall])
+        self.assertEqual((21.4, "server_error", 1), (at, last["error"]["type"], len(self.emitted("call_sent"))))
+
+
+class GeneratedReplies(ApiTest):
+    def test_a_tool_loop_ends_in_each_api_and_needs_its_whole_history(self):
+        self.assertEqual(['{"city":"text"}', False, "g", 400, 400, "{\"ci", "message", 400, "end_turn", 400], self.values("""
+            first = message(tools=TOOLS)
+            call, = first["tool_calls"]
+            history = [user("a"), first, {"role": "tool", "tool_call_id": call["id"], "content": "b"}]
+            yield call["function"]["arguments"]
+            yield "tool_calls" in message(tools=TOOLS, messages=history)
+            yield message(tools=TOOLS, messages=history, tool_choice="required")["tool_calls"][0]["function"]["name"]
+            yield from (send(messages=each).status for each in (history[:2], history[::2]))
+            yield message(tools=TOOLS, max_tokens=1)["tool_calls"][0]["function"]["arguments"]
+
+            tools = [{"type": "function", "name": "f", "parameters": CITY}]
+            first = post("/v1/responses", input="a", tools=tools)
+            result = [{"type": "function_call_output", "call_id": first["output"][0]["call_id"], "output": "b"}]
+            yield post("/v1/responses", input=result, tools=tools, previous_response_id=first["id"])["output"][0]["type"]
+            yield send("/v1/responses", input=result).status
+
+            settings = {"tools": [{"name": "f", "input_schema": CITY}], "max_tokens": 200}
+            first = post("/v1/messages", **settings)
+            history = [user("a"), first, user([{"type": "tool_result", "tool_use_id": first["content"][0]["id"]}])]
+            yield post("/v1/messages", messages=history, **settings)["stop_reason"]
+            yield send("/v1/messages", messages=history[::2], **settings).status
+            """))
+
+    def test_a_reply_fits_its_schema(self):
+        node = {"$ref": "#/$defs/node"}
+        properties = {
+            "children": {"type": "array", "items": node}, "next": {"anyOf": [node, {"type": "null"}]},
+            "code": {"type": "string", "pattern": r"^[A-Z]{3}-\d+(x|y)?$", "minLength": 8}, "long": {"minLength": 9},
+            "share": {"type": "number", "exclusiveMinimum": 0, "exclusiveMaximum": 1}, "kind": {"allOf": [{"enum": [7, 8]}]},
+            "debt": {"type": ["integer", "null"], "maximum": -3, "multipleOf": 5},
+            "set": {"type": "array", "items": {"type": "integer", "minimum": 5}, "minItems": 3, "uniqueItems": True}}
+        schema = {**node, "$defs": {"node": {"type": "object", "properties": properties, "required": list(properties)}}}
+        wanted = {"type": "json_schema", "json_schema": {"schema": schema}}
+        jsonschema.validate(json.loads(*self.values(f"yield message(response_format={wanted})['content']")), schema)
+
+    def test_mutated_requests_get_an_answer(self):
+        statuses = self.values("""
+            def mutated(value):
+                if self.random.random() < 0.03:
+                    return self.random.choice([None, 0, -1, 1e99, True, "", "#", "\\ud800", [], [[]], {}, [{}], {"$ref": "#"}])
+                if isinstance(value, dict):
+                    return {name: mutated(each) for name, each in value.items() if self.random.random() > 0.01}
+                return list(map(mutated, value)) if isinstance(value, list) else value
+            form, call = {"type": "json_schema", "schema": CITY}, {"id": "a", "call_id": "a", "name": "f", "arguments": "{}"}
+            requests = {
+                "chat/completions": {"tools": TOOLS, "tool_choice": TOOLS[0], "response_format": {**form, "json_schema": form},
+                                     "messages": [{"role": "assistant", "tool_calls": [{"id": "a", "function": call}]},
+                                                  {"role": "tool", "tool_call_id": "a", "content": [{"text": "b"}]}]},
+                "responses": {"tools": [{"type": "function", "name": "f"}], "text": {"format": form},
+                              "input": [user("a"), {"type": "function_call", **call}, {"type": "function_call_output", **call}]},
+                "messages": {"max_tokens": 1, "system": [{"text": "a", **MARK}], "tools": [{"name": "f", "input_schema": CITY}],
+                             "messages": [{"role": "assistant", "content": [{"type": "tool_use", "input": {}, **call}]},
+                                          user([{"type": "tool_result", "tool_use_id": "a"}])], "tool_choice": {"type": "any"}},
+                "embeddings": {"input": ["a", [1]], "dimensions": 2}}
+            for at, (path, body) in enumerate(list(requests.items()) * 100):
+                fields = {name: mutated(each) for name, each in {"model": "small", **body}.items()}
+                response = send("/v1/" + path, stream=at % 3 == 0, **fields)
+                yield response.read() and response.status
+            """, gateway={"calls": {"output_tokens": 2}})
+        self.assertEqual({200, 400}, set(statuses) - {404})
+
+
+class Rules(ApiTest):
+    def test_embeddings_on_azures_path(self):
+        answer, = self.values('yield post("/openai/deployments/small/embeddings?api-version=1", model=None, input=["abcde", [7]])')
+        self.assertEqual((3, [1536] * 2), (answer["usage"]["total_tokens"], [len(each["embedding"]) for each in answer["data"]]))
+        self.assertAlmostEqual(1, sum(value**2 for value in answer["data"][0]["embedding"]), places=5)
+
+    def test_limits(self):
+        headers, other_headers, rate, window, other_window = self.values("""
+            yield dict(send().headers)
+            yield dict(send("/v1/messages", max_tokens=100).headers)
+            yield from (post(max_tokens=most)["error"] for most in (7000, 7001))
+            yield post("/v1/messages", max_tokens=7001)["error"]
+            """, model={"context_window": 8000, "limits": {"tokens": 6000}}, provider={"limits": {"requests": 10}})
+        self.assertEqual(["10", "9", "6s", "6000", "4900", "11s"], [text for name, text in headers.items() if "ratelimit" in name])
+        self.assertEqual("8", other_headers["anthropic-ratelimit-requests-remaining"])
+        self.assertEqual(("tokens", "rate_limit_exceeded"), (rate["type"], rate["code"]))
+        self.assertIn("This model's maximum context length is 8000 tokens", window["message"])
+        self.assertIn("exceed context limit: 1000 + 7001 > 8000", other_window["message"])
+
+    def test_prefixes_end_inside_messages_or_at_markers(self):
+        self.assertEqual([0, 7 * 128, 0, 0, 0, 0, 2000], self.values("""
+            for question in "ab":
+                yield post(messages=[user("x" * 4000 + question)])["usage"]["prompt_tokens_details"]["cached_tokens"]
+            for letters in ("a", "a", "aB", "aC", "abD"):  # a capital has the marker
+                parts = [{"type": "text", "text": each.lower() * 4000, **(MARK if each.isupper() else {})} for each in letters]
+                yield post("/v1/messages", max_tokens=100, messages=[user(parts)])["usage"]["cache_read_input_tokens"]
+            """, model={"cache": {}}))
+
+
+if __name__ == "__main__":
+    unittest.main()
