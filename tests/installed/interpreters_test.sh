@@ -11,10 +11,10 @@ folder=$(realpath "$2")
 shift 2
 last=${*: -1}
 
-# SciPy may need a newer libstdc++ than the system's. If so, this prints the library that Conclave's error names.
+# SciPy and greenlet may need a newer libstdc++ than the system's. If so, this prints the library that Conclave's error names.
 advised_preload() {
   local said
-  echo "import scipy.stats" >"$folder/imports_scipy.py"
+  echo "import greenlet, scipy.stats" >"$folder/imports_scipy.py"
   said=$("$CONCLAVE" list --python "$folder/imports_scipy.py" 2>&1) && return
   sed -n 's/.*run Conclave with LD_PRELOAD=//p' <<<"$said" | tail -n 1 | grep . || { echo "$said" >&2; return 1; }
 }

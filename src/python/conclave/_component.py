@@ -18,6 +18,10 @@ Hook = Callable[..., Any]
 NUMBERED, NAMED, AWAITED, SYNCED = range(4)
 
 
+class NoOverlay(ValueError, AttributeError):
+    """Libraries that list the members of an object skip those that raise AttributeError."""
+
+
 class Entry:
     """The functions by which the simulator calls the instances of one class. A call is skipped if its function is None."""
     close = start = restart = message = timer = request = work = send = None  # type: Hook | None
@@ -195,7 +199,10 @@ class Participant(Component):
     @functools.cached_property
     def neighbours(self) -> tuple[int, ...]:
         """This agent's neighbours in the `overlay` of its group, in ascending order."""
-        return tuple(native.neighbours(self.id))
+        try:
+            return tuple(native.neighbours(self.id))
+        except ValueError as error:
+            raise NoOverlay(*error.args) from None
 
     def on_start(self) -> Any:
         """Called once, before any other input."""

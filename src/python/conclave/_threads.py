@@ -19,6 +19,7 @@ EXITS_MAX = 100  # that are thrown into a thread at the end of its agent, becaus
 NEEDS_BLOCKING = "add `blocking=True` to @conclave.protocol"
 
 current: "Thread | None" = None
+_greenlet_problem = ""
 _idle_stacks: list[Any] = []
 _unending_stacks: list[Any] = []  # destroying one would run it again
 
@@ -39,9 +40,12 @@ def agent_loop() -> Any:
 
 @functools.cache
 def _greenlet() -> Any:
+    global _greenlet_problem
     try:
         return importlib.import_module("greenlet")
-    except ImportError:
+    except ImportError as error:
+        absent = isinstance(error, ModuleNotFoundError)
+        _greenlet_problem = "install it (Debian: python3-greenlet)" if absent else " ".join(str(error).split())
         return None
 
 
@@ -153,7 +157,7 @@ def _why_not_waiting() -> str:
     if not native.in_run() or is_collecting():
         return "cannot wait during an import or in a finaliser: call it in a handler"
     if current:
-        return "needs the package greenlet to wait in simulated time: install it for this interpreter (Debian: python3-greenlet)"
+        return f"needs the package greenlet to wait in simulated time: {_greenlet_problem}"
     if getattr(agent_loop(), "may_block", False):
         return "cannot wait in __init__() or in a callback of a transport: call it in on_start(), main() or another handler"
     return f"would block the simulator: {NEEDS_BLOCKING}, or use `await asyncio.sleep()`, asyncio.to_thread() or self.set_timer()"

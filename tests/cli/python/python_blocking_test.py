@@ -148,10 +148,11 @@ class Sockets(BlockingTest):
 
     def test_host_names_need_no_event_loop(self):
         self.define("""
-            import platform, socket
+            import inspect, platform, socket
             AT_IMPORT = socket.getfqdn()
             class Mine(Base):
                 def on_start(self):
+                    inspect.getmembers(self)  # as mail servers do with their handlers
                     self.note(AT_IMPORT, platform.node(), socket.getfqdn(), socket.gethostbyname(socket.gethostname()),
                               socket.gethostbyaddr("peer[2]"), socket.getnameinfo((self.address_of(0), 25), 0))
             """)
