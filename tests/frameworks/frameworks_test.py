@@ -104,8 +104,8 @@ class Example(GatewayTest):
         shutil.copytree(PROJECT / "docs/examples/rate_limit", self.folder, dirs_exist_ok=True)
         self.expect(OK, self.conclave("sweep", "run", "sweep.yaml", "--jobs", 1))
         rows = list(csv.DictReader(self.conclave("sweep", "export", "sweep.yaml", "--wide").stdout.splitlines()))
-        self.assertEqual([True, True, False, False], [float(row["failed"]) == 0 for row in rows])
-        columns = ("agents.user.count", "completed", "failed", "cost")
+        self.assertEqual([True, True, False, False], [float(row["failed [1]"]) == 0 for row in rows])
+        columns = ("agents.user.count", "completed [1]", "failed [1]", "cost [1]")
         table = "".join("| " + " | ".join(f"{float(row[each]):g}" for each in columns) + " |\n" for row in rows)
         self.assertTrue(table in (PROJECT / "docs/existing-code.md").read_text(), table)
 

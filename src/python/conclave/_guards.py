@@ -7,7 +7,7 @@ from types import FrameType
 from typing import Any, Callable, NoReturn
 
 from . import _open_files, _outside
-from ._imports import is_importing
+from ._imports import after_import, is_importing
 from ._native import native
 
 TICK_SECONDS = 0.25  # of CPU time
@@ -32,6 +32,7 @@ _exit_process = os._exit
 def install() -> None:
     sys.addaudithook(_audit)
     _refuse(os, "_exit", "os._exit() would end the simulator without a verdict: use self.end_run()")
+    after_import("socket", _guard_real_sockets)
     setattr(sys.modules["_thread"], "start_new_thread", _refuse_thread)
     signal.signal(signal.SIGVTALRM, _Watchdog().tick)
     signal.siginterrupt(signal.SIGVTALRM, False)
@@ -63,6 +64,17 @@ def _audit(event: str, arguments: tuple[Any, ...]) -> None:
         raise OSError("the simulated network has no IPv6")
     elif event in _NETWORK_EVENTS:
         _outside.require_access(f"{event}()")
+
+
+def _guard_real_sockets(module: Any) -> None:
+    """Python would ask the real resolver about a host before it raises the audit event."""
+    def guarded(name: str) -> Callable[..., Any]:
+        def method(*arguments: Any) -> Any:
+            _audit(f"socket.{name.removesuffix('_ex')}", arguments)
+            return getattr(module.SocketType, name)(*arguments)
+        return method
+    for name in ("bind", "connect", "connect_ex", "sendto", "sendmsg"):
+        setattr(module.socket, name, guarded(name))
 
 
 def _in_debugger() -> bool:

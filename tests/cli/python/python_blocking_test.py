@@ -168,7 +168,8 @@ class Outside(BlockingTest):
         self.connect = f"socket.create_connection({self.mock.getsockname()}).close()\n"
 
     def test_nothing_reaches_the_mock(self):
-        for before in (self.connect, "import subprocess\nsubprocess.run(['true'])\n"):
+        unread_address = "socket.socket().connect(None)\n"  # reading one could ask the real resolver
+        for before in (self.connect, unread_address, "import subprocess\nsubprocess.run(['true'])\n"):
             self.main("pass", before)
             self.assertIn("would leave the simulation while `mine` is imported", self.rejection())
         self.main("pass", f"try:\n    {self.connect}except OSError:\n    pass\n")
