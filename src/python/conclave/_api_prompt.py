@@ -1,11 +1,13 @@
 """The length of a prompt, and the prefixes of it that a provider can cache."""
 
+import collections
 import hashlib
 import json
 from typing import Iterator, NamedTuple
 
 from ._api_request import Json, compact
 
+BILLED_REPLIES_MAX = 100_000  # of one gateway
 CACHE_STEP_TOKENS = 128
 LOOKBACK_BLOCKS = 20
 MARKER = "cache_control"
@@ -45,8 +47,35 @@ def _mark_last(blocks: list[Block], owner: Json) -> list[Block]:
     return [*blocks[:-1], blocks[-1]._replace(marked=True)] if blocks and owner.get(MARKER) else blocks
 
 
-def blocks_of(request: Json) -> list[Block]:
-    of_messages = (block for message in request["messages"] for block in _message_blocks(message))
+class BilledReplies:
+    """A short placeholder that returns in a history stands for the reply that was billed."""
+
+    def __init__(self) -> None:
+        self._characters: collections.OrderedDict[object, int] = collections.OrderedDict()
+
+    def add(self, message: Json, place: object, characters: int) -> None:
+        """`place` tells equal replies apart. At an unknown place, the latest of them counts."""
+        for key in (_identity(message), place), _identity(message):
+            self._characters[key] = characters
+            self._characters.move_to_end(key)
+        while len(self._characters) > 2 * BILLED_REPLIES_MAX:
+            self._characters.popitem(last=False)
+
+    def blocks_of(self, message: Json, place: object) -> list[Block]:
+        blocks = _message_blocks(message)
+        if message["role"] == "assistant" and blocks:
+            billed = self._characters.get((_identity(message), place)) or self._characters.get(_identity(message), 0)
+            blocks[0] = blocks[0]._replace(text=blocks[0].text + " " * (billed - characters_of(message)))
+        return blocks
+
+
+def _identity(message: Json) -> tuple[str, ...]:
+    return (text_of(message), *(str(call.get("id")) for call in message.get("tool_calls") or ()))
+
+
+def blocks_of(request: Json, billed: BilledReplies, task: object) -> list[Block]:
+    """The place of a reply is its task and its position in the history."""
+    of_messages = (block for at, message in enumerate(request["messages"]) for block in billed.blocks_of(message, (task, at)))
     return _mark_last([*_json_blocks(request.get("tools")), *of_messages], request)
 
 

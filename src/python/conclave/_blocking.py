@@ -19,6 +19,7 @@ def install() -> None:
     after_import("threading", lambda module: _own("_threading").install())
     after_import("queue", lambda module: setattr(module, "SimpleQueue", module._PySimpleQueue))
     after_import("concurrent.futures.thread", lambda module: _own("_executors").patch_thread_pool(module.ThreadPoolExecutor))
+    after_import("multiprocessing.pool", lambda module: _own("_executors").patch_multiprocessing_pool(module))
     after_import("select", lambda module: _own("_select").install())
     after_import("selectors", _patch_selectors)
     after_import("socket", _patch_socket)

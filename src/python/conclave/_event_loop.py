@@ -157,6 +157,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         self._run_handle: Callable[[Any], None] = asyncio.Handle._run
         self._resume: Callable[[Any], None] = resume_directly
         self.waiting_threads: dict[Any, Any] = {}  # each with the greenlet that waits
+        self.started_threads: dict[Any, None] = {}  # the instances of threading.Thread that are alive
         open_loops[self] = None
 
     # Inputs from the simulator.

@@ -115,3 +115,16 @@ def patch_thread_pool(cls: Any) -> None:
         construct(pool, DEFAULT_WORKERS if max_workers is None else max_workers, *arguments, **options)
         pool._conclave_most = max_workers
     cls.__init__, cls.submit, cls.shutdown = initialise, _submit, _shutdown
+
+
+def patch_multiprocessing_pool(module: Any) -> None:
+    """Its ThreadPool wakes a helper thread through a real pipe, which a queue replaces."""
+    wait = module.Pool._wait_for_updates
+
+    def initialise(pool: Any, processes: int | None = None, initializer: Any = None, initargs: Any = ()) -> None:
+        module.Pool.__init__(pool, DEFAULT_WORKERS if processes is None else processes, initializer, initargs, context=module.queue)
+
+    def wait_for_updates(sentinels: Any, notifier: Any, timeout: float | None = None) -> Any:
+        return notifier.get() if isinstance(notifier, module.queue.SimpleQueue) else wait(sentinels, notifier, timeout)
+    module.ThreadPool.__init__, module.ThreadPool._get_sentinels = initialise, staticmethod(list)
+    module.Pool._wait_for_updates = staticmethod(wait_for_updates)

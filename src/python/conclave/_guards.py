@@ -15,8 +15,8 @@ TICKS_UNTIL_INTERRUPT = 2
 TICKS_UNTIL_EXIT = 8
 TICKS_UNTIL_WARNING = 40
 
-_SOCKETS = ("real sockets are outside the simulation: a protocol with `blocking=True` or a coroutine can use TCP and UDP over "
-            "IPv4, without TLS, on sockets that it creates during the run")
+_SOCKETS = ("real sockets are outside the simulation, and so are TLS, Unix sockets and socketpair(); TCP and UDP sockets are "
+            "simulated if a protocol that may block (`blocking=True`) or has coroutines creates them during the run")
 _PROCESSES = "other processes are outside the simulation: run a program as an agent instead (docs/programs.md)"
 _NETWORK_EVENTS = {f"socket.{name}" for name in ("bind", "connect", "sendto", "sendmsg", "getaddrinfo", "gethostbyname",
                                                  "gethostbyaddr", "getnameinfo")}

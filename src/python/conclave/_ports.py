@@ -16,6 +16,7 @@ ProtocolFactory = Callable[[], Any]
 
 class Ports(Network):
     _ports_taken = 0
+    on_refusal: Callable[[int], None] | None = None  # takes a port without a server
 
     def open_endpoint(self, make_protocol: ProtocolFactory, local: Any, remote: Any) -> tuple[Any, Any]:
         port = self.bind(local, self.endpoints)
@@ -96,6 +97,8 @@ class Ports(Network):
             server.accept(self._new_transport(client, request.stream, request.port, request.source_port))
         else:
             self._ended[client, request.stream] = None  # a duplicate must not open what the client has given up
+            if self.on_refusal:
+                self.on_refusal(request.port)
 
     def _answer_without_connection(self, key: tuple[int, int], packet: Any) -> None:
         """An end that has closed still lets its peer close in order. New data resets the peer."""

@@ -41,7 +41,7 @@ def begin_execution() -> None:
         _frozen = True
     unobserved_exceptions()
     _warnings.begin_execution()
-    _origins.changes.clear()
+    _origins.begin_execution()
     _guards.start_watchdog()
 
 

@@ -90,9 +90,11 @@ def _start(described: Any) -> None:
         except Exception as error:
             loop.fail(error)
         finally:
+            del loop.started_threads[described]
             described._conclave_ended.set()
     thread = _threads.Thread(loop, described)
     _mark_started(thread)
+    loop.started_threads[described] = None
     thread.run(run)
 
 
@@ -107,9 +109,14 @@ def _is_alive(described: Any) -> bool:
     return bool(not ended.is_set() if ended else described._started.is_set())
 
 
+def _enumerate() -> list[Any]:
+    """The caller, and the threads that its agent has started and that have not ended."""
+    return list({_current_thread(): None, **getattr(_threads.agent_loop(), "started_threads", {})})
+
+
 def install() -> None:
     vars(threading).update(Lock=Lock, _allocate_lock=Lock, _CRLock=None, _time=time.monotonic, get_ident=_get_ident,
-                           current_thread=_current_thread)
+                           current_thread=_current_thread, enumerate=_enumerate, active_count=lambda: len(_enumerate()))
     for name, method in (("start", _start), ("join", _join), ("is_alive", _is_alive)):
         setattr(threading.Thread, name, method)
     setattr(threading, "local", importlib.import_module("_threading_local").local)  # this version uses current_thread()

@@ -14,6 +14,7 @@ from ._imports import is_installed
 STACKS_MAX = 10
 _LIBRARIES = tuple(os.path.dirname(file) + os.sep for file in (__file__, asyncio.__file__))
 _WAITS_FOR_INPUT = ("Agent.receive", "Server.serve_forever")
+_SERVING = ("block_on()", "socket.accept()")
 _WAITS_FOR_HOLDER = ("Lock.acquire", "Semaphore.acquire")
 
 
@@ -46,10 +47,10 @@ def report(loops: Iterable[AgentLoop], names: dict[int, str]) -> Report:
 
 
 def _thread_stacks(loop: AgentLoop) -> Iterator[str]:
-    """Without the threads that only libraries know, and those that wait for a task or a client."""
+    """Without daemons, the threads that only libraries know, and those that wait for a task or a client."""
     for thread, stack in loop.waiting_threads.items():
         places = [_place(frame) for frame, _ in traceback.walk_stack(stack.gr_frame) if not is_installed(frame.f_code.co_filename)]
-        if places and thread.operation not in ("block_on()", "socket.accept()"):
+        if places and not getattr(thread.described, "daemon", False) and thread.operation not in _SERVING:
             yield f"in {thread.operation} at {', called from '.join(places)}"
 
 

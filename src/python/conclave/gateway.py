@@ -16,7 +16,7 @@ from ._api_chat import ChatCompletions
 from ._api_dialect import Allowance, Completion, Dialect, EventStream, json_response, retry_headers
 from ._api_embeddings import Embeddings
 from ._api_messages import Messages
-from ._api_prompt import CACHE_STEP_TOKENS, all_prefixes, blocks_of, characters_of, marked_prefixes, text_of
+from ._api_prompt import CACHE_STEP_TOKENS, BilledReplies, all_prefixes, blocks_of, characters_of, marked_prefixes, text_of
 from ._api_replies import assistant_message, cut_off, fitting_message
 from ._api_request import InvalidRequest, Json, check_request, field, parse_body
 from ._api_responses import Responses
@@ -111,6 +111,9 @@ class ChatGateway(ModelAgent):
     async def _conclave_listen(self) -> None:
         self._conclave_setup = _Setup(*native.model_setup())
         self._conclave_responses: dict[str, list[Json]] = {}
+        self._conclave_billed = BilledReplies()
+        self._conclave_own_loop().network.on_refusal = lambda port: _warnings.remark(
+            "invalid_api_request", f"a gateway has refused a connection to port {port}: it serves `http://` on port {self.port}")
         await asyncio.get_running_loop().create_server(
             lambda: HttpConnection(lambda exchange: _Relay(self, exchange).serve(), self.spawn), None, self.port)
 
@@ -121,7 +124,9 @@ class _Relay:
     def __init__(self, gateway: ChatGateway, exchange: Exchange) -> None:
         self._gateway, self._exchange, self._setup = gateway, exchange, gateway._conclave_setup
         self._dialect = Dialect()
-        self._named_task, self._path = _split_path(exchange.request.path)
+        named_task, self._path = _split_path(exchange.request.path)
+        self._task = named_task or self._writing_task()
+        self._position: int | None = None  # of the reply in its history
         self._message: Json | None = None  # of the reply, if it is known before the call
         self._streams = False
         self._stream: EventStream | None = None
@@ -167,7 +172,8 @@ class _Relay:
         translated = self._dialect.translate({**body, "max_tokens": 1} if only_counts else body)
         check_request(translated)
         if only_counts:
-            return {"input_tokens": self._tokens(sum(len(block.text) for block in blocks_of(translated)))}
+            blocks = blocks_of(translated, self._gateway._conclave_billed, self._task)
+            return {"input_tokens": self._tokens(sum(len(block.text) for block in blocks))}
         return self._completion_call(translated)
 
     def _embedding_call(self, model: str, inputs: list[str | list[int]]) -> _Request:
@@ -184,28 +190,26 @@ class _Relay:
             self._message = fitting_message(request, self._tool_call_id)
         elif not (key := gateway.replay_key(request)):
             raise InvalidRequest("the key of the recorded reply is empty", "messages", code="reply_not_recorded")
-        blocks = [] if self._setup.has_input_tokens else blocks_of(request)
+        blocks = [] if self._setup.has_input_tokens else blocks_of(request, gateway._conclave_billed, self._task)
         input_tokens = None if self._setup.has_input_tokens else self._tokens(sum(len(block.text) for block in blocks))
         step = math.ceil(CACHE_STEP_TOKENS * gateway.characters_per_token)
         read, written = marked_prefixes(blocks) if self._dialect.caches_only_marked else ([], list(all_prefixes(blocks, step)))
-        self._streams = bool(request.get("stream"))
+        self._streams, self._position = bool(request.get("stream")), len(request["messages"])
         call = self._new_call(model=model, key=key, max_tokens=request.get("max_completion_tokens") or request.get("max_tokens"),
                               input_tokens=input_tokens, output_tokens=self._output_tokens(model, scripted is not None))
         return call._replace(prefixes=[(hashed, self._tokens(characters)) for hashed, characters in read + written],
                              relay=(gateway.chunk_interval if self._streams else None, len(read)))
 
     def _new_call(self, **arguments: Any) -> _Request:
-        part_of = self._named_task or self._writing_task()
-        task = self._gateway._conclave_new_task() if part_of is None else part_of[1]
-        return self._gateway._conclave_request(task, None, 0, arguments)._replace(part_of=part_of)
+        if self._task is None:
+            _origins.note_agent(self._exchange.transport.connection.peer, _origins.callers_without_task)
+        task = self._gateway._conclave_new_task() if self._task is None else self._task[1]
+        return self._gateway._conclave_request(task, None, 0, arguments)._replace(part_of=self._task)
 
     def _writing_task(self) -> tuple[int, int] | None:
         connection = self._exchange.transport.connection
         task = _origins.task_at(connection.peer, connection.stream ^ 1, self._exchange.offset)
-        if task == _origins.SEVERAL:
-            _warnings.remark("unattributed_calls", "the cost per task lacks calls from code that belongs to no single open task: "
-                             "call begin_task() in the coroutine or thread that does the work, or use base_url(agent, task)")
-        return None if task is None or task == _origins.SEVERAL else (connection.peer, task)
+        return None if task is None else (connection.peer, task)
 
     def _model_for(self, name: str) -> str | None:
         if self._setup.model is not None:
@@ -262,8 +266,11 @@ class _Relay:
     def _completion(self, ended: _Ended) -> Completion:
         tokens, text = Tokens(*ended.tokens), ended.text if self._setup.has_replies else str(ended.answer)
         message = self._message or assistant_message(text, self._tool_call_id)
+        characters = math.ceil(tokens.output * self._gateway.characters_per_token)
         if ended.truncated:
-            message = cut_off(message, math.ceil(tokens.output * self._gateway.characters_per_token))
+            message = cut_off(message, characters)
+        if characters - characters_of(message) >= self._gateway.characters_per_token:
+            self._gateway._conclave_billed.add(message, (self._task, self._position), characters)
         return Completion(f"{self._call.task}-{ended.answer}-{self._number}", int(time.time()), ended.model, message, tokens,
                           ended.cache_written, ended.truncated)
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Callable, ClassVar, Iterable, NamedTuple,
 from . import _threads
 from ._agent import Agent
 from ._native import native
-from ._origins import SEVERAL, begun_task
+from ._origins import SEVERAL, begun_task, note_agent, task_owners
 from ._records import BuiltIn
 
 if TYPE_CHECKING:
@@ -216,7 +216,7 @@ class _Calls:
 
     def running_task(self) -> int | None:
         task = begun_task.get()
-        return task if task in self.open else SEVERAL if self.open else None
+        return task if task in self.open else None
 
     def add_part(self, whole: int | None, part: int) -> None:
         if whole in self.open and part != whole:
@@ -272,6 +272,7 @@ class ModelAgent(Agent):
         task, calls, earlier = self.task_of(request), self._conclave_calls, begun_task.get()
         if loop := self._conclave_loop:
             loop.running_task = calls.running_task
+            note_agent(self.id, task_owners)
         if loop and (_threads.current or loop.in_task()):  # other handlers share the agent's context
             begun_task.set(SEVERAL if earlier == SEVERAL or (earlier != task and earlier in calls.open) else task)
         calls.open.setdefault(task, _OpenTask())

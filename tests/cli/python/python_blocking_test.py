@@ -44,6 +44,17 @@ class Threads(BlockingTest):
         self.assertEqual(["0.5 True [(0, 1.0), (1, 2.0), (2, 3.0)] False 4.0", "[5.0, 6.0, 7.0]", "8.0"], self.notes("--twice"))
         self.assertRegex((self.folder / "run/verdict.json").read_text(), r"waits in a lock, queue or event of threads at mine.py")
 
+    def test_the_list_of_threads_and_the_pool_of_multiprocessing(self):
+        self.main("""
+            threading.Timer(1.5, int).start()
+            while threading.active_count() > 1:
+                time.sleep(1)
+            with multiprocessing.pool.ThreadPool(2) as pool:
+                pool.map(time.sleep, [1, 1, 1])
+            self.note(self.now)
+            """, "import multiprocessing.pool\n")
+        self.assertEqual(["4.0"] * 3, self.notes())
+
     def test_private_loops_run_beside_the_agents_own(self):
         self.define(IMPORTS + in_main("""
             async def inner(seconds):

@@ -63,7 +63,7 @@ class SharedClients(GatewayTest):
         self.assertEqual(3 * 4, self.connections())
 
     def test_a_call_that_belongs_to_no_single_task_is_noted(self):
-        self.client(CLIENT, "def main(self):\n    self.begin_task(1), self.begin_task(2), post()", gateway={})
+        self.client(CLIENT, "def main(self):\n    post(), self.begin_task(1)", gateway={})
         self.assertLessEqual({"unattributed_calls", "placeholder_tokens"}, {each["kind"] for each in self.simulate()["advisories"]})
 
 
@@ -116,6 +116,17 @@ class GeneratedReplies(ApiTest):
             yield post("/v1/messages", messages=history, **settings)["stop_reason"]
             yield send("/v1/messages", messages=history[::2], **settings).status
             """))
+
+    def test_a_reply_returns_in_the_history_with_its_billed_length(self):
+        self.assertEqual([1, 102, 153], self.values("""
+            history = [user("four")]
+            for most in (None, 50, None):
+                completion = post(messages=history, max_tokens=most)
+                history += [completion["choices"][0]["message"], user("four")]
+                yield completion["usage"]["prompt_tokens"]
+            http.client.socket.socket().connect_ex(("gateway", 443))
+            """))
+        self.assertIn("refused a connection to port 443", (self.folder / "run/verdict.json").read_text())
 
     def test_a_reply_fits_its_schema(self):
         node = {"$ref": "#/$defs/node"}

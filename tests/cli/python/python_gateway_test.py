@@ -144,6 +144,7 @@ class Replies(GatewayTest):
                 _, completion = await post(self, {"model": "small", "messages": messages, "max_tokens": most})
                 choice, = completion["choices"]
                 messages.append(choice["message"])
+                messages += [{"role": "tool", "tool_call_id": call["id"]} for call in messages[-1].get("tool_calls", ())]
                 self.note(choice["finish_reason"], choice["message"]["content"], completion["usage"]["completion_tokens"])
             """, gateway={"script": [json.dumps(tool), "twelve chars"]})
         self.assertEqual(["tool_calls None 18", "stop twelve chars 3", "length twelve c 2"], notes)

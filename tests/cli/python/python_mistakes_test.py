@@ -127,10 +127,6 @@ class Warnings(PythonTest):
 
 
 class Loading(PythonTest):
-    def test_main_must_be_async(self):
-        self.define("class Mine(Base):\n    def main(self): pass")
-        self.assertIn("Mine.main() must be `async def`", self.rejection())
-
     def test_a_traceback_keeps_its_lines(self):
         self.define("x = (")
         self.assertRegex(self.rejection(), r'File "mine.py", line \d+\n +x = \(\n')
