@@ -64,7 +64,7 @@ class BilledReplies:
     def blocks_of(self, message: Json, place: object) -> list[Block]:
         blocks = _message_blocks(message)
         if message["role"] == "assistant" and blocks:
-            billed = self._characters.get((_identity(message), place)) or self._characters.get(_identity(message), 0)
+            billed = self._characters.get((_identity(message), place), 0) or self._characters.get(_identity(message), 0)
             blocks[0] = blocks[0]._replace(text=blocks[0].text + " " * (billed - characters_of(message)))
         return blocks
 
