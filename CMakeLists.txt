@@ -23,6 +23,7 @@ pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
 pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
 pkg_check_modules(ZLIB REQUIRED IMPORTED_TARGET zlib)
+pkg_check_modules(DUKTAPE REQUIRED IMPORTED_TARGET duktape)
 pkg_check_modules(LEMON REQUIRED IMPORTED_TARGET lemon)
 find_package(Eigen3 REQUIRED)
 find_package(fmt REQUIRED)
@@ -124,7 +125,7 @@ set_source_files_properties(src/explorer/exploration.cpp PROPERTIES SKIP_UNITY_B
                             COMPILE_DEFINITIONS CONCLAVE_VERSION="${PROJECT_VERSION}")
 conclave_part(explorer "${SOURCES}" Boost::headers)  # its precompiled header was made with their flags
 file(GLOB SOURCES CONFIGURE_DEPENDS src/report/*.cpp)
-conclave_part(report "${SOURCES}" Boost::headers)  # its precompiled header was made with their flags
+conclave_part(report "${SOURCES}" Boost::headers PkgConfig::DUKTAPE)  # its precompiled header was made with their flags
 file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/python/*.cpp)
 conclave_part(python "${SOURCES}" Eigen3::Eigen ${CMAKE_DL_LIBS})  # it needs neither the headers nor the library of Python
 

@@ -29,7 +29,7 @@ SCHEMA = 1
 # Factors to the unit in which results hold such a quantity: ns, bytes, bits per second, flops, a share of 1.
 UNITS = {"ns": 1, "us": 1e3, "ms": 1e6, "s": 1e9, "min": 6e10, "h": 3.6e12, "B": 1, "kB": 1e3, "KiB": 2**10, "MB": 1e6,
          "MiB": 2**20, "GB": 1e9, "GiB": 2**30, "bps": 1, "kbps": 1e3, "Mbps": 1e6, "Gbps": 1e9, "Tbps": 1e12, "f": 1,
-         "kf": 1e3, "Mf": 1e6, "Gf": 1e9, "Tf": 1e12, "%": 0.01}
+         "kf": 1e3, "Mf": 1e6, "Gf": 1e9, "Tf": 1e12, "%": 0.01, "/s": 1, "/min": 1 / 60, "/h": 1 / 3600}
 
 # Two-sided 95 % quantiles of Student's t for 1 to 30 degrees of freedom (any textbook); beyond, by Cornish and Fisher.
 T95 = [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228, 2.201, 2.179, 2.160, 2.145, 2.131, 2.120,
@@ -38,7 +38,7 @@ T95 = [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228, 2.
 
 def number(text):
     """A parameter's value as a number in the units of results; a text that is none stays as it is."""
-    match = re.fullmatch(r'"?([0-9]+(?:\.[0-9]+)?) ?([A-Za-z%]*)"?', text)  # earlier versions stored the quotes
+    match = re.fullmatch(r'"?([0-9]+(?:\.[0-9]+)?) ?(/?[A-Za-z%]*)"?', text)  # earlier versions stored the quotes
     if not match or (match[2] and match[2] not in UNITS):
         return text
     value = float(match[1])

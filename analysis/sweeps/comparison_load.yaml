@@ -2,23 +2,23 @@
 # The warm-up is 30 s, because near saturation the backlog of TCP's first slow start drains slowly.
 title: Byzantine consensus protocols under load
 scenario: comparison.scenario.yaml
+designs:
+  PBFT: { agents.replica.stack: [pbft], agents.replica.pbft.view_timeout: 2s }
+  HotStuff: { agents.replica.stack: [hotstuff], agents.replica.hotstuff.timeout: 2s }
+  Tendermint: { agents.replica.stack: [tendermint], agents.replica.tendermint.timeout: 2s }
+  Simplex: { agents.replica.stack: [simplex], agents.replica.simplex.timeout: 2s }
+  Mysticeti: { agents.replica.stack: [mysticeti], agents.replica.mysticeti.timeout: 2s }
+set: { agents.client.consensus_client.retry: 1min, agents.client.workload.duration: 55s, stop_at: 55s, over_time.after: 30s }
 parameters:
-  - variants:
-      - { agents.replica.stack: [[pbft]], agents.replica.pbft.view_timeout: 2s,
-          agents.client.workload.every: [2s, 1s, 500ms, 320ms, 200ms, 160ms, 125ms, 80ms] }
-      - { agents.replica.stack: [[tendermint]], agents.replica.tendermint.timeout: 2s,
-          agents.client.workload.every: [2s, 1s, 500ms, 320ms, 200ms, 160ms, 125ms, 80ms] }
-      - { agents.replica.stack: [[hotstuff]], agents.replica.hotstuff.timeout: 2s,
-          agents.client.workload.every: [2s, 1s, 500ms, 320ms, 200ms, 160ms, 125ms, 80ms] }
-      - { agents.replica.stack: [[simplex]], agents.replica.simplex.timeout: 2s,
-          agents.client.workload.every: [2s, 1s, 500ms, 320ms, 200ms, 160ms, 125ms, 80ms] }
-      - { agents.replica.stack: [[mysticeti]], agents.replica.mysticeti.timeout: 2s,
-          agents.client.workload.every: [2s, 500ms, 125ms, 50ms, 31250us, 25ms, 20ms, 15625us, 12500us] }
-  - grid: { agents.client.consensus_client.retry: 1min, agents.client.workload.duration: 55s, stop_at: 55s,
-            over_time.after: 30s }
+  - grid: { agents.client.workload.rate: [5, 10, 20, 31.25, 50, 62.5, 80, 125, 200, 320, 400, 500, 640, 800] }
+exclude:
+  - { design: [PBFT, HotStuff, Tendermint, Simplex], agents.client.workload.rate: 200..800 }
+  - { design: Mysticeti, agents.client.workload.rate: [10, 31.25, 50, 62.5, 125] }
 repetitions: 3
 metrics:
-  offered: over_time.requests.begun
-  completed: over_time.requests.done
-  throughput: { path: over_time.requests.done_per_s, unit: 1/s }
-  median: over_time.requests.latency_ns.p50
+  median: performance.latency_ns.p50
+  throughput: performance.completed_per_s
+labels: { rate: offered load, median: median latency }
+figures:
+  - x: { of: rate, unit: requests/s, log: true }
+    y: [{ of: median, log: true }, { of: throughput, unit: requests/s, log: true }]

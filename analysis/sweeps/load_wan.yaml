@@ -1,14 +1,19 @@
 # Latency against throughput. The 5 clients together offer from 50 to 1,250 requests per second.
 title: latency against throughput of consensus on a WAN
 scenario: load.scenario.yaml
+designs:
+  PBFT: { agents.replica.stack: [pbft] }
+  HotStuff: { agents.replica.stack: [hotstuff] }
+  Tendermint: { agents.replica.stack: [tendermint] }
+  Raft: { agents.replica.stack: [raft] }
 parameters:
-  - grid:
-      agents.replica.stack: [[pbft], [hotstuff], [tendermint], [raft]]
-      agents.client.workload.every: [100ms, 40ms, 20ms, 12.5ms, 10ms, 8ms, 6.25ms, 5.5ms, 5ms, 4ms]
+  - grid: { agents.client.workload.rate: [50/s, 125/s, 250/s, 400/s, 500/s, 625/s, 800/s, 900/s, 1000/s, 1250/s] }
 repetitions: 5
 metrics:
-  offered: over_time.requests.begun
-  completed: over_time.requests.done
-  throughput: { path: over_time.requests.done_per_s, unit: 1/s }
-  median: over_time.requests.latency_ns.p50
-  tail: over_time.requests.latency_ns.p99
+  throughput: performance.completed_per_s
+  median: performance.latency_ns.p50
+  tail: performance.latency_ns.p99
+labels: { rate: offered load, median: median latency, tail: 99th percentile of latency }
+figures:
+  - x: { of: throughput, unit: requests/s }
+    y: [{ of: median, unit: ms, log: true }, { of: tail, unit: ms, log: true }]

@@ -5,7 +5,6 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <functional>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <set>
@@ -13,18 +12,19 @@
 #include "cli/commands.hpp"
 #include "cli/component_text.hpp"
 #include "cli/families.hpp"
+#include "cli/metric_text.hpp"
 #include "cli/reference.hpp"
 #include "cli/style.hpp"
 #include "core/component.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
-#include "core/result_units.hpp"
+#include "core/metric_catalogue.hpp"
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
 #include "scenario/python_files.hpp"
 #include "scenario/sections.hpp"
 #include "sweep/blocks.hpp"
-#include "trace/metric_info.hpp"
+#include "sweep/presentation.hpp"
 #include "words/delivery/contracts.hpp"
 
 namespace conclave {
@@ -94,24 +94,8 @@ std::vector<SectionInfo> known_sections() {
                  &sweep_params()});
   for (const Param& param : sweep_params().params())
     if (param.section) all.push_back({param.name, "in a sweep file, " + param.meaning, param.section});
+  all.push_back({"axis", "in a sweep file, the `x` or a `y` of a figure", &AxisSection::params()});
   return all;
-}
-
-std::vector<MetricInfo> explained_metrics() {
-  std::vector<MetricInfo> all = all_metrics();
-  all.insert(all.end(), disk_metrics().begin(), disk_metrics().end());
-  all.insert(all.end(), tcp_metrics().begin(), tcp_metrics().end());
-  return all;
-}
-
-/// What is said of a metric, by its path or the last part of that.
-void explain_metrics(const std::string& name, const std::function<void(const std::string&)>& title) {
-  for (const MetricInfo& metric : explained_metrics()) {
-    const bool meant = metric.path == name || metric.path.ends_with("." + name);
-    if (!meant && name != kMetrics) continue;
-    if (name != kMetrics) title("metric of a run");
-    fmt::print("  {:<42} {:<4} {}\n", metric.path, unit_of_path(metric.path), metric.meaning);
-  }
 }
 
 /// Prints everything that has this name; false if nothing has.
@@ -131,12 +115,6 @@ bool explain_name(const std::string& name) {
     title(fmt::format("{} ({}): {}", component.kind, component.family, component.summary));
     print_component(component, style);
   }
-  if (name == kMetrics) title("metrics of a run, for use in sweeps and `expect`");
-  explain_metrics(name, title);
-  if (name == kMetrics)
-    fmt::print("\n{}\n", paragraph("The results of each family are available as `outcome.FAMILY…`. `conclave run FILE "
-                                   "--seeds 2` prints the values that vary between seeds. A function reduces a list to "
-                                   "one number, for example `p99(outcome.consensus.rounds[].latency_ns)`."));
   for (const BlockKind& kind : block_kinds()) {
     if (kind.name != name) continue;
     title(fmt::format("design of a sweep: {}", kind.points));
@@ -153,13 +131,17 @@ bool explain_name(const std::string& name) {
       print_param(param, style);
     }
   }
+  if (const std::string text = name == kMetrics ? metric_overview() : metrics_named(name, !found); !text.empty()) {
+    title(name == kMetrics ? "metrics of a run, for use in sweeps and `expect`" : "metric of a run");
+    fmt::print("{}", text);
+  }
   return found;
 }
 
 std::vector<std::string> all_names() {
   std::set<std::string> names{kContracts, kMetrics};
   for (std::string& family : family_names()) names.insert(std::move(family));
-  for (const MetricInfo& metric : explained_metrics()) names.insert(metric.path);
+  for (const MetricInfo& metric : all_metrics()) names.insert(metric.path);
   for (const BlockKind& kind : block_kinds()) names.emplace(kind.name);
   for (const ComponentInfo& component : all_components()) names.emplace(component.name);
   for (const SectionInfo& section : known_sections()) {

@@ -11,10 +11,12 @@
 #include "cli/commands.hpp"
 #include "cli/run_sources.hpp"
 #include "cli/sweep/sweep.hpp"
+#include "core/join_text.hpp"
 #include "core/units.hpp"
 #include "process/scratch.hpp"
 #include "process/shell_word.hpp"
 #include "report/report_page.hpp"
+#include "report/sweep_report.hpp"
 #include "run/output_guard.hpp"
 #include "scenario/file_kind.hpp"
 
@@ -28,6 +30,8 @@ struct ReportCommand {
   RunSourceOptions runs;
   std::vector<std::string> more;  ///< sweeps after the second
   std::string output = "report.html";
+  std::string database;
+  std::string figure;
   std::string from;
   std::string until;
   CauseRunsOption cause_runs;
@@ -74,37 +78,51 @@ std::vector<SweepSource> sweeps_named(const ReportCommand& command) {
   const auto sweep = std::find_if(names.begin(), names.end(), names_sweep);
   if (sweep == names.end() && names.size() > 2)
     throw UserError(fmt::format("a report compares two runs at most, and {} are named", names.size()));
+  if (!command.database.empty() && (sweep == names.end() || names.size() > 1))
+    throw UserError("--db goes with one sweep file");
+  if (sweep == names.end() && !command.figure.empty())
+    throw UserError(fmt::format("--figure applies to sweeps, and {} is not one", runs.first));
   if (sweep == names.end()) return {};
   if (const auto other = std::find_if_not(names.begin(), names.end(), names_sweep); other != names.end())
     throw UserError(
         fmt::format("a report shows either runs or sweeps, and {} is a sweep but {} is not", *sweep, *other));
   if (!runs.set.empty() || !runs.set_second.empty() || runs.seed)
     throw UserError(fmt::format("--set, --set-b and --seed apply to scenarios, and {} is a sweep", runs.first));
-  if (is_drawing(command))
-    throw UserError(fmt::format("only a run can be drawn as SVG, and {} is a sweep; name an HTML file", runs.first));
+  if (frame_of(command))
+    throw UserError(fmt::format("--from and --until apply to runs, and {} is a sweep", runs.first));
+  if (!command.figure.empty() && !is_drawing(command) && command.output != "-")
+    throw UserError("--figure draws SVG, and a page has all figures; use -o FILE.svg");
   std::vector<SweepSource> sweeps;
   sweeps.reserve(names.size());
-  for (const std::string& name : names) sweeps.push_back(open_source(name, ""));
+  for (const std::string& name : names) sweeps.push_back(open_source(name, command.database));
   return sweeps;
 }
 
-void check_report_target(const ReportCommand& command, const std::vector<SweepSource>& sweeps,
-                         const std::vector<RunSource>& sources) {
-  const bool to_file = command.output != "-";
+/// Also checks that the output is none of their files.
+std::vector<StoredSweep> stored_sweeps(const ReportCommand& command, const std::vector<SweepSource>& sweeps) {
+  std::vector<StoredSweep> stored;
   for (const SweepSource& sweep : sweeps) {
     const Store store(sweep.database, Store::Access::read);
-    const SweepPlan plan = sweep.plan(store);  // rejects the results of another version of the sweep file
-    if (to_file) check_sweep_output(command.output, sweep, store, plan, "-o");
+    stored.push_back({sweep.database, sweep.plan(store)});  // rejects the results of another version of the sweep file
+    if (command.output != "-") check_sweep_output(command.output, sweep, store, stored.back().plan, "-o");
   }
-  if (!sweeps.empty() || !to_file) return;
-  for (const RunSource& source : sources) check_output_of({source.path}, source.overrides, command.output, "-o");
+  return stored;
 }
 
-void write_sweeps(const std::vector<SweepSource>& sweeps, Output& out) {
-  std::vector<fs::path> databases;
-  databases.reserve(sweeps.size());
-  for (const SweepSource& sweep : sweeps) databases.push_back(sweep.database);
-  write_page(report_of_sweeps(databases), out);
+void write_sweeps(const ReportCommand& command, const std::vector<StoredSweep>& sweeps, Output& out) {
+  if (!is_drawing(command) && command.figure.empty()) return write_page(report_of_sweeps(sweeps), out);
+  const std::vector<std::string> names = figure_names(sweeps);
+  const std::string wanted = command.figure.empty() ? fs::path(command.output).stem().string() : command.figure;
+  const auto found = std::ranges::find(names, wanted);
+  if (found == names.end() && !command.figure.empty())
+    throw UserError(fmt::format("the sweep has no figure `{}`\n      = {}", wanted,
+                                names.empty() ? "declare it under `figures`" : suggestion(wanted, names)));
+  if (found == names.end() && names.size() > 1)
+    fmt::print(stderr, "conclave: note: this is the first figure; --figure selects among {}\n", join_text(names, ", "));
+  const SweepDrawing drawing = figure_of_sweeps(sweeps, found == names.end() ? 0 : found - names.begin());
+  for (const std::string& omission : drawing.omissions) fmt::print(stderr, "conclave: note: {}\n", omission);
+  out.write(drawing.svg + "\n");
+  out.close();
 }
 
 void write_runs(const ReportCommand& command, const std::vector<RunSource>& sources, Output& out) {
@@ -140,12 +158,14 @@ int execute(const ReportCommand& command) {
   const std::vector<SweepSource> sweeps = sweeps_named(command);
   const std::vector<RunSource> sources = command.runs.sources();
   const bool to_file = command.output != "-";
-  check_report_target(command, sweeps, sources);
+  const std::vector<StoredSweep> stored = stored_sweeps(command, sweeps);
+  if (sweeps.empty() && to_file)
+    for (const RunSource& source : sources) check_output_of({source.path}, source.overrides, command.output, "-o");
   const bool repeats = sweeps.empty() && !frame_of(command) && !std::ranges::all_of(sources, &RunSource::is_folder);
   if (command.cause_runs.given() && !repeats)
     fmt::print(stderr, "conclave: warning: --cause-runs has no effect, because no scenario is run and explained\n");
   Output out = to_file ? Output(command.output) : Output::to_standard_output();
-  sweeps.empty() ? write_runs(command, sources, out) : write_sweeps(sweeps, out);
+  sweeps.empty() ? write_runs(command, sources, out) : write_sweeps(command, stored, out);
   const fs::path extension = fs::path(command.output).extension();
   if (to_file && !is_drawing(command) && !extension.empty() && extension != ".html" && extension != ".htm")
     fmt::print(stderr, "conclave: warning: {} holds HTML, whatever its extension; use -o FILE.html or -o FILE.svg\n",
@@ -174,12 +194,18 @@ void add_report(const Command& app) {
       .option("-o,--output,--out", command->output,
               "the file to write: HTML, or SVG if it ends in .svg; `-` is standard output (default: report.html)")
       .of("FILE");
+  report
+      .option("--figure", command->figure,
+              "the sweep's figure to draw as SVG (default: the one named as FILE, or the first)")
+      .of("NAME");
+  report.option("--db", command->database, "the sweep file's database (default: results/NAME.sqlite)");
   report.option("--from", command->from, "draw every message sent from this time on, as in 80ms, as SVG").of("TIME");
   report.option("--until", command->until, "draw every message sent up to this time, as SVG").of("TIME");
   command->runs.declare(report);
   command->cause_runs.declare(report);
   report.examples(R"(conclave report results/pbft_4-7                      explain a finished run
 conclave report results/loss.sqlite -o loss.html      plot a sweep
+conclave report loss.yaml -o loss.svg                 draw its figure
 conclave report pbft.sqlite raft.sqlite               plot two sweeps together
 conclave report scenarios/byzantine/two_faced_f_plus_1.yaml -o why.svg)");
   report.runs([command] { return execute(*command); });

@@ -2,7 +2,9 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <charconv>
+#include <utility>
 
 #include "core/units.hpp"
 
@@ -46,6 +48,21 @@ std::optional<Quantity> read(std::string_view text, Quantity::Kind kind) {
   return Quantity{kind, steps_of(value)};
 }
 
+/// The units of a rate, and how many of each an hour has.
+constexpr std::pair<std::string_view, std::uint64_t> kRateUnits[] = {{"/s", 3600}, {"/min", 60}, {"/h", 1}};
+
+std::optional<Quantity> read_rate(std::string_view text) {
+  for (const auto& [unit, per_hour] : kRateUnits)
+    if (Factor number; text.ends_with(unit) && !parse(text.substr(0, text.size() - unit.size()), number))
+      return Quantity{Quantity::Kind::rate, number.millionths * per_hour};
+  return std::nullopt;
+}
+
+std::string text_of_rate(std::uint64_t steps) {
+  const auto* unit = std::ranges::find_if(kRateUnits, [&](const auto& each) { return steps % each.second == 0; });
+  return fmt::format("{}{}", text(Factor{steps / unit->second}), unit->first);
+}
+
 /// Without the zeros at the end of its decimals.
 std::string trimmed(std::string decimal) {
   decimal.erase(decimal.find_last_not_of('0') + 1);
@@ -60,6 +77,7 @@ double Quantity::number() const {
   switch (kind) {
     case Quantity::Kind::number: return value / static_cast<double>(Factor::kOne);
     case Quantity::Kind::probability: return value / kProbabilitySteps;
+    case Quantity::Kind::rate: return value / static_cast<double>(Factor::kOne * kRateUnits[0].second);
     default: return value;
   }
 }
@@ -71,6 +89,7 @@ std::optional<Quantity> parse_quantity(std::string_view text) {
   if (auto size = read<ByteCount>(text, Quantity::Kind::size)) return size;
   if (auto bandwidth = read<Bandwidth>(text, Quantity::Kind::bandwidth)) return bandwidth;
   if (auto speed = read<ComputeSpeed>(text, Quantity::Kind::speed)) return speed;
+  if (auto rate = read_rate(text)) return rate;
   return read<Probability>(text, Quantity::Kind::probability);
 }
 
@@ -82,6 +101,7 @@ std::string text(const Quantity& quantity) {
     case Quantity::Kind::size: return text(ByteCount{quantity.steps});
     case Quantity::Kind::bandwidth: return text(Bandwidth{quantity.steps});
     case Quantity::Kind::speed: return text(ComputeSpeed{quantity.steps});
+    case Quantity::Kind::rate: return text_of_rate(quantity.steps);
     case Quantity::Kind::probability: break;
   }
   constexpr std::uint64_t kPercent = 1'000'000;

@@ -14,6 +14,12 @@ void ResultDetail::cover(std::string_view path) {
     const std::string_view before = path.substr(0, open);
     covered_.emplace(before.substr(before.find_last_of(".(") + 1));
   }
+  const std::string_view last = path.substr(std::min(path.rfind('.'), path.size()));
+  covered_.emplace(last.substr(0, last.find(')')));  // with its dot, which tells it from a list
+}
+
+bool ResultDetail::asks_for(std::string_view key) const {
+  return covered_.contains("." + std::string(key));
 }
 
 std::size_t ResultDetail::entries_most(std::string_view key, std::size_t usual) const {

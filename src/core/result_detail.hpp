@@ -24,6 +24,8 @@ class ResultDetail {
   /// Makes the lists complete that a path into the results names, as `rounds` in
   /// `p99(outcome.consensus.rounds[].view)`.
   void cover(std::string_view path);
+  /// Whether a path that was covered ends in this key.
+  bool asks_for(std::string_view key) const;
   /// Limits the lists that need not be complete to kShortListEntries.
   void shorten() { short_ = true; }
   /// The most entries that the list with this key may have; `usual` unless it must be complete or short.

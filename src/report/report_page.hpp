@@ -37,7 +37,4 @@ std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>
 /// Of two runs, which need traces: side by side, with the first event that differs. Throws UserError.
 ReportPage report_of_two(const RunResults& a, const RunResults& b);
 
-/// Of the databases of one or more sweeps. Several are told apart by a first parameter, `sweep`. Throws UserError.
-ReportPage report_of_sweeps(const std::vector<std::filesystem::path>& databases);
-
 }  // namespace conclave

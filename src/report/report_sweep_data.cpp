@@ -1,10 +1,8 @@
-// The data of a sweep's report: its points, and the result and the metrics of each run (web/src/sweep.js).
+// The data of a sweep's report: its points, their means, and the result of each run (web/src/sweep.js).
 
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <cmath>
-#include <limits>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <vector>
@@ -13,9 +11,12 @@
 #include "core/json.hpp"
 #include "report/columns.hpp"
 #include "report/report_page.hpp"
+#include "report/sweep_report.hpp"
 #include "run/shown_verdict.hpp"
 #include "sweep/axis.hpp"
 #include "sweep/equal_points.hpp"
+#include "sweep/paths.hpp"
+#include "sweep/point_statistics.hpp"
 #include "sweep/precision_tally.hpp"
 #include "sweep/progress_tally.hpp"
 #include "sweep/store.hpp"
@@ -27,7 +28,7 @@ using Json = nlohmann::ordered_json;
 
 namespace {
 
-/// The runs of a sweep as columns. A metric that a run lacks is NaN.
+/// The runs of a sweep as columns.
 class SweepTable {
  public:
   void add(const RunRecord& run) {
@@ -35,13 +36,6 @@ class SweepTable {
     seeds_ += fmt::format("{} ", run.seed);
     results_.push_back(number_of(result_of(run)));
     failures_ += !run.ok() || run.verdict != "pass";
-    for (const Metric& metric : run.metrics) {
-      const auto [found, added] = columns_.try_emplace({metric.name, metric.unit}, metrics_.size());
-      if (added) metrics_.emplace_back();
-      std::vector<double>& column = metrics_[found->second];
-      column.resize(points_.size() - 1, std::numeric_limits<double>::quiet_NaN());
-      column.push_back(metric.value);
-    }
   }
 
   /// `60 runs at 12 points: 20 failed.`, or `8 of 60 runs are done, at 12 points: all passed so far.`
@@ -62,13 +56,6 @@ class SweepTable {
     packed.add("point", points_);
     packed.add_text("seeds", seeds_);
     packed.add("result", results_);
-    Json metrics = Json::array();
-    for (const auto& [metric, at] : columns_) {
-      metrics_[at].resize(points_.size(), std::numeric_limits<double>::quiet_NaN());
-      packed.add(fmt::format("metric {}", metrics.size()), metrics_[at]);
-      metrics.push_back({{"name", metric.first}, {"unit", metric.second}});
-    }
-    about["metrics"] = std::move(metrics);
     about["results"] = std::move(distinct_results_);
     return packed.pack(std::move(about));
   }
@@ -108,21 +95,29 @@ class SweepTable {
   std::size_t failures_ = 0;
   std::map<std::string, std::size_t> result_numbers_;
   Json distinct_results_ = Json::array();
-  std::map<std::pair<std::string, std::string>, std::size_t> columns_;  ///< by name and unit
-  std::vector<std::vector<double>> metrics_;
 };
+
+Json declared_figures(const SweepPlan& plan) {
+  return plan.presentation.empty() ? Json::array() : parse_json<Json>(plan.presentation).at("figures");
+}
 
 /// The sweeps of one report, with the union of their parameters.
 class SweepPages {
  public:
-  explicit SweepPages(const std::vector<std::filesystem::path>& databases) {
-    for (const std::filesystem::path& database : databases) read(database);
+  explicit SweepPages(const std::vector<StoredSweep>& sweeps) {
+    for (const StoredSweep& sweep : sweeps) read(sweep);
     if (sweeps_.size() > 1) paths_.emplace_back("sweep");
     for (const Part& sweep : sweeps_)
       for (const std::string& path : sweep.plan.paths) add_once(paths_, path);
   }
 
   ReportPage page() {
+    const Json about = data();
+    return {about.at("title"), about.at("sentence"), table_.pack(about)};
+  }
+
+  /// All but the single runs.
+  Json data() {
     std::vector<std::string> titles, scenarios, notes;
     Json points = Json::array();
     RunProgress progress;
@@ -133,6 +128,11 @@ class SweepPages {
         const RunProgress own = sweep.progress.of_point(sweep.plan, points.size() - sweep.first_point);
         progress += own;
         points.push_back({{"values", values_of(sweep, point)}, {"command", reproduce_command(sweep.plan, point)}});
+        const PointCaveats caveats = statistics_.caveats(points.size() - 1);
+        points.back().update({{"saturated", caveats.is_saturated()},
+                              {"saturated_runs", caveats.saturated},
+                              {"failed", caveats.failed},
+                              {"incomplete", caveats.incomplete}});
         if (!own.complete() && !own.unknown)
           points.back()["planned"] = fmt::format("{}{}", own.at_most ? "at most " : "", own.planned);
       }
@@ -144,11 +144,15 @@ class SweepPages {
       for (const std::string& note : sweep.plan.notes) notes.push_back(prefix + note);
     }
     const std::string title = join_text(titles, ", "), sentence = table_.summary(points_, progress);
-    Json about{{"of", "sweep"}, {"title", title}, {"sentence", sentence}, {"paths", paths_}, {"notes", notes}};
+    Json about{{"of", "sweep"}, {"title", title}, {"sentence", sentence}, {"notes", notes}};
     about["runs_done"] = progress.text();
     about["points"] = std::move(points);
     about["scenario"] = join_text(scenarios, ", ");
-    return {title, sentence, table_.pack(std::move(about))};
+    about["parameters"] = parameters();
+    about["metrics"] = metrics();
+    about["has_named_metrics"] = statistics_.has_named_metrics();
+    about["figures"] = figures();
+    return about;
   }
 
  private:
@@ -164,9 +168,62 @@ class SweepPages {
     if (std::find(texts.begin(), texts.end(), text) == texts.end()) texts.push_back(text);
   }
 
-  void read(const std::filesystem::path& database) {
-    const Store store(database, Store::Access::read);
-    Part sweep{database, store.plan(), points_};
+  Json parameters() const {
+    Json list = Json::array();
+    for (const std::string& path : paths_) {
+      const auto names_values = [&](const Part& sweep) {
+        return std::ranges::count(sweep.plan.variants, path, &Variant::parameter) > 0;
+      };
+      list.push_back({{"path", path},
+                      {"name", short_parameter_name(path, paths_)},
+                      {"label", statistics_.label(path, paths_)},
+                      {"named", std::ranges::any_of(sweeps_, names_values)}});
+    }
+    return list;
+  }
+
+  /// An estimate is [values, mean, half-width] in the stored unit.
+  Json metrics() const {
+    Json list = Json::array();
+    for (const MetricSamples* metric : statistics_.metrics(true)) {
+      Json estimates = Json::array();
+      for (std::size_t point = 0; point < points_; point++) {
+        const auto [values, mean, half] = metric->at(point);
+        estimates.push_back(Json::array({values, values > 0 ? Json(mean) : Json(), half ? Json(*half) : Json()}));
+      }
+      const auto [unit, factor] = metric->display_unit();
+      list.push_back({{"name", metric->name},
+                      {"label", metric->label},
+                      {"stored_unit", metric->unit},
+                      {"unit", unit},
+                      {"factor", factor},
+                      {"estimates", std::move(estimates)}});
+    }
+    return list;
+  }
+
+  /// Each gets the `points` that its `where` selects.
+  Json figures() const {
+    Json list = Json::array();
+    for (const Part& declaring : sweeps_) {
+      for (Json& figure : declared_figures(declaring.plan)) {
+        std::string unconditional;
+        const Where where =
+            Where::parse(figure.value("where", ""), declaring.plan.paths, unconditional).value_or(Where());
+        Json& points = figure["points"] = Json::array();
+        for (const Part& sweep : sweeps_)
+          for (std::size_t i = 0; i < sweep.plan.points.size(); i++)
+            if (where.has(sweep.plan.points[i], i)) points.push_back(sweep.first_point + i);
+        list.push_back(std::move(figure));
+      }
+    }
+    return list;
+  }
+
+  void read(const StoredSweep& stored) {
+    const Store store(stored.database, Store::Access::read);
+    Part sweep{stored.database, stored.plan, points_};
+    statistics_.present(sweep.plan);
     PrecisionTally precision;
     store.each_run([&](RunRecord&& run) {
       if (!sweep.plan.includes(run)) return;
@@ -174,6 +231,7 @@ class SweepPages {
       sweep.progress.add(sweep.plan, run);
       run.point += sweep.first_point;
       table_.add(run);
+      statistics_.add(run);
     });
     sweep.precision = precision.points(sweep.plan);
     points_ += sweep.plan.points.size();
@@ -196,7 +254,7 @@ class SweepPages {
     Json values = Json::array();
     for (const std::string& path : paths_) {
       const std::string* value = point.find(path);
-      values.push_back(value ? Json(spelling_of(path, *value)) : Json());
+      values.push_back(value ? Json(shown_value(spelling_of(path, *value))) : Json());
     }
     if (sweeps_.size() > 1) values[0] = label_of(sweep);
     return values;
@@ -206,14 +264,28 @@ class SweepPages {
   std::vector<std::string> paths_;
   std::size_t points_ = 0;
   SweepTable table_;
+  PointStatistics statistics_;
   ValueKeys value_keys_;
   std::map<std::pair<std::string, std::string>, std::string> spellings_;  ///< by path and key
 };
 
 }  // namespace
 
-ReportPage report_of_sweeps(const std::vector<std::filesystem::path>& databases) {
-  return SweepPages(databases).page();
+ReportPage report_of_sweeps(const std::vector<StoredSweep>& sweeps) {
+  return SweepPages(sweeps).page();
+}
+
+std::vector<std::string> figure_names(const std::vector<StoredSweep>& sweeps) {
+  std::vector<std::string> names;
+  for (const StoredSweep& sweep : sweeps)
+    for (const Json& figure : declared_figures(sweep.plan)) names.push_back(figure.at("name"));
+  return names;
+}
+
+SweepDrawing figure_of_sweeps(const std::vector<StoredSweep>& sweeps, std::size_t position) {
+  const Json data = SweepPages(sweeps).data();
+  const Json& figures = data.at("figures");
+  return draw_figure(data, figures.empty() ? Json::object() : figures.at(position));
 }
 
 }  // namespace conclave

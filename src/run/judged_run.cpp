@@ -26,6 +26,7 @@
 #include "run/fault_log.hpp"
 #include "run/idle_declarations.hpp"
 #include "run/long_timers.hpp"
+#include "run/performance.hpp"
 #include "run/settled_end.hpp"
 #include "run/streamed_run.hpp"
 #include "run/trace_recorder.hpp"
@@ -220,6 +221,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   if (std::ranges::any_of(scenario.groups, [](const GroupSection& group) { return group.disk != nullptr; }))
     options.observers.push_back(&disks.emplace());
 
+  PerformanceMeter performance(scenario, detail, options.observers);
   SettledEnd settled(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); });
   IdleDeclarations idle(scenario);
   for (const auto& [name, outcome] : outcomes) idle.add(OutcomeKind::kName, name);
@@ -257,6 +259,8 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   if (scenario.over_time) report.over_time = ledger.series_value(*scenario.over_time);
   if (files.work_table) write_work_table(ledger, roster, *files.work_table);
   summarise_work(ledger, observed, faults, report);
+  for (const auto& [name, outcome] : outcomes) performance.add_cost(name, *outcome, end);
+  performance.conclude(ledger, report);
   add_long_timers(run, ledger, report);
   if (auto note = idle.note(report.result, settled.last_event())) report.notes.push_back(*note);
   if (scenario.strict) report.checks.push_back(strict_check(report));

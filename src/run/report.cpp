@@ -93,6 +93,7 @@ Json verdict_value(const Report& report) {
            {"causes", report.causes},
            {"scenario_hash", report.scenario_hash},
            {"sim_time_s", seconds(report.result.last_event)}};
+  if (!report.performance.is_null()) out["performance"] = report.performance;
   for (const ColumnReading& read : report.scenario.columns_read)
     out["columns_read"].push_back(
         {{"file", read.file}, {"column", read.column}, {"as", read.read_as}, {"unit", read.unit}});

@@ -46,6 +46,7 @@ struct Report {
   nlohmann::ordered_json cause_test{};      ///< of a failed run, see run/cause_tester.hpp; else null
   std::vector<std::string> injected_faults{};  ///< those that triggered, in words
   std::vector<InputCopy> input_copies{};       ///< set by write_results()
+  nlohmann::ordered_json performance{};        ///< see run/performance.hpp; may be null
 
   bool passed() const;
   /// "pass", "fail" or "interrupted".

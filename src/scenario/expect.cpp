@@ -8,6 +8,7 @@
 
 #include "scenario/choices.hpp"
 #include "scenario/include.hpp"
+#include "scenario/known_results.hpp"
 
 namespace conclave {
 
@@ -89,6 +90,9 @@ void check_expect(Draft& draft) {
                             fmt::format("`{}` is not among the checks of this scenario", check.name),
                             suggestion(check.name, names));
   }
+  for (const ExpectedValue& value : expect.values)
+    if (const auto absence = absence_of(look_up_result(value.path), draft.scenario); absence && absence->misspelt)
+      draft.diagnostics.error(place_of(*written.find("values"), value.path), absence->problem, absence->hint);
   if (fails && expect.passes == true)
     draft.diagnostics.error(place_of(written, "verdict"), "`pass` can never match, because a check is expected to fail",
                             "expected `fail`");

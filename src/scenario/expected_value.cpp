@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/component.hpp"
+#include "core/metric_catalogue.hpp"
 #include "core/params.hpp"
 #include "core/result_units.hpp"
 #include "core/units.hpp"
@@ -39,61 +39,33 @@ const ParamTable& tolerant_params() {
 /// What is known of a result before the run.
 class ExpectedPath {
  public:
-  explicit ExpectedPath(std::string_view path) : unit_(unit_of_path(path)) {
-    if (const std::size_t open = path.find('('); open != path.npos && path.ends_with(')')) {
-      function_ = path.substr(0, open);
-      path = path.substr(open + 1, path.size() - open - 2);
-    }
-    if (path.starts_with('.')) path.remove_prefix(1);
-    root_ = path.substr(0, path.find_first_of(".["));
-    last_ = path.substr(path.rfind('.') + 1);
-    const std::string_view rest = path.substr(std::min(root_.size() + 1, path.size()));
-    const ComponentInfo* outcome = find_component(OutcomeKind::kName, rest.substr(0, rest.find('.')));
-    counts_work_ = root_ == "work" && rest.find('.') != rest.npos;
-    free_ = root_ == "outcome" ? !outcome || !outcome->source.empty() : !is_figure();
-    if (holds_text()) {
-      free_ = true;
-      unit_ = "1";
-    }
-  }
+  explicit ExpectedPath(std::string_view path)
+      : result_(look_up_result(path)), unit_(result_.shape == Shape::text ? "1" : unit_of_path(path)) {}
 
   const std::string& unit() const { return unit_; }
-  bool counts_work() const { return counts_work_ && function_.empty(); }
+  bool counts_work() const {
+    return result_.is_below("work") && result_.shape == Shape::number && result_.function.empty();
+  }
   /// It can hold any text, as the results of a user's outcome can.
-  bool is_free() const { return free_ && function_.empty(); }
-  bool is_numeric() const { return !is_free() && (!function_.empty() || is_figure() || unit_ != "1"); }
+  bool is_free() const {
+    return result_.function.empty() && (result_.shape == Shape::text || result_.shape == Shape::unknown);
+  }
+  /// The catalogue does not mark all texts of outcomes.
+  bool is_numeric() const {
+    return !is_free() && (!result_.function.empty() || result_.outcome.empty() || unit_ != "1");
+  }
 
   /// False after an error.
   bool check(Location at, Diagnostics& diagnostics) const {
-    const auto known = [&](std::string_view what, const std::string& name, const std::vector<std::string>& names) {
-      if (!contains(names, name))
-        diagnostics.error(at, fmt::format("unknown {} `{}`", what, name), suggestion(name, names));
-      return contains(names, name);
-    };
-    const auto percent = function_.starts_with('p') ? parse_quantity(function_.substr(1)) : std::nullopt;
-    const bool percentile = percent && percent->kind == Quantity::Kind::integer && percent->steps - 1 < 100;
-    return (function_.empty() || percentile ||
-            known("function", function_, {"count", "max", "mean", "median", "min", "p99", "sum"})) &&
-           (!counts_work_ || known("count of work", last_, {"offered", "completed", "failed", "open"})) &&
-           known("result", root_, {"work",         "work_timing",   "outcome",       "metrics",
-                                   "over_time",    "sim_time_s",    "settled_at_ns", "verdict",
-                                   "checks",       "warnings",      "notes",         "advisories",
-                                   "causes",       "cause_test",    "fingerprint",   "decisions_fingerprint",
-                                   "scenario",     "scenario_hash", "title",         "seed",
-                                   "version",      "executor",      "network",       "simgrid",
-                                   "columns_read", "inputs",        "trace_omitted", "drawn",
-                                   "wall_time_s",  "results"});
+    if (!result_.problem.empty()) diagnostics.error(at, result_.problem, result_.hint);
+    return result_.problem.empty();
   }
 
  private:
-  bool holds_text() const {
-    return contains({"host", "link", "busiest", "bottleneck", "definition", "same_as", "quantiles_within"}, last_);
-  }
-  bool is_figure() const { return contains({"work", "work_timing", "metrics", "over_time", "sim_time_s"}, root_); }
+  using Shape = ResultLookup::Shape;
 
-  std::string unit_, function_, root_, last_;
-  bool counts_work_ = false;
-  bool free_ = false;
+  ResultLookup result_;
+  std::string unit_;
 };
 
 std::optional<ExpectedRange> exact_number(std::string_view text, const ExpectedPath& path) {

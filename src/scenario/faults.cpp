@@ -11,6 +11,7 @@
 #include "scenario/component_hint.hpp"
 #include "scenario/disk_settings.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/fault_count.hpp"
 #include "scenario/fault_period.hpp"
 #include "scenario/leader_partition.hpp"
 #include "scenario/leaders.hpp"
@@ -220,7 +221,7 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
     return;
   }
   Value keys, options;
-  split(entry, FaultSection::params().names(), keys, options);
+  split(entry, keys_without_count(FaultSection::params()), keys, options);
   const std::size_t errors_before = draft.diagnostics.count();
   FaultSection section;
   FaultSection::params().read(keys, &section, draft.diagnostics);
@@ -282,10 +283,12 @@ bool stays_honest(const BehaviourCatalog::Chosen& behaviour, const Group& group)
 
 void read_faults(Draft& draft) {
   Claims claims;
+  VictimSampler victims(draft);
   Value all_resolved = Value::list();
   for (std::size_t position = 0; position < draft.section.faults.written.items.size(); position++) {
     const Value& written = draft.section.faults.written.items[position];
     std::optional<Value> fault = with_stake_selections(with_declared_period(written, draft.diagnostics), draft);
+    if (fault) fault = victims.with_victims(*fault);
     if (fault) fault = with_isolated_leader(*fault, draft);
     if (!fault) continue;
     for (const Value& entry : spread_over_leaders(*fault, position, draft))

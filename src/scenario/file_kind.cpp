@@ -13,13 +13,21 @@ namespace {
 constexpr std::size_t kSignatureBytes = 80;
 
 bool is_sweep_text(const std::string& text) {
-  if (text.find("scenario") == std::string::npos) return false;
+  if (text.find("scenario") == std::string::npos && text.find("designs") == std::string::npos) return false;
   Diagnostics ignored;
   const std::optional<Value> document = parse_yaml(text, ignored);
-  return document && document->is_map() && document->find("scenario") && !document->find("agents");
+  return document && document->is_map() && (document->find("scenario") || document->find("designs")) &&
+         !document->find("agents");
 }
 
 }  // namespace
+
+bool holds_its_scenario(const std::filesystem::path& sweep) {
+  Diagnostics ignored;
+  const std::optional<Value> document = parse_yaml(*read_input(sweep, InputKind::yaml).text, ignored);
+  const Value* scenario = document ? document->find("scenario") : nullptr;
+  return scenario && scenario->is_map();
+}
 
 FileKind file_kind(const std::filesystem::path& file) {
   std::error_code failed;

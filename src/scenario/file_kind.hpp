@@ -15,4 +15,7 @@ enum class FileKind {
 /// Does not throw, and reads at most kScenarioBytesMax bytes.
 FileKind file_kind(const std::filesystem::path& file);
 
+/// Whether a sweep file has a whole scenario under `scenario`, so that it can also be run as one. Throws InputError.
+bool holds_its_scenario(const std::filesystem::path& sweep);
+
 }  // namespace conclave

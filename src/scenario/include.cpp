@@ -120,8 +120,16 @@ Value with_included(const Value& document, OtherFiles& files, Diagnostics& diagn
   return Includer(files, diagnostics).whole(document);
 }
 
+std::optional<Value> parse_scenario(std::string_view text, Diagnostics& diagnostics) {
+  std::optional<Value> document = parse_yaml(text, diagnostics);
+  const Value* inner =
+      document && document->is_map() && !document->find("agents") ? document->find("scenario") : nullptr;
+  if (inner && inner->is_map()) return *inner;
+  return document;
+}
+
 std::optional<Value> read_document(std::string_view text, const std::filesystem::path& file, Diagnostics& diagnostics) {
-  const std::optional<Value> document = parse_yaml(text, diagnostics);
+  const std::optional<Value> document = parse_scenario(text, diagnostics);
   if (!document) return std::nullopt;
   const InputRecord read_once;
   OtherFiles files(file.parent_path());

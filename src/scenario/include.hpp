@@ -15,6 +15,9 @@ namespace conclave {
 /// list, a group's stack and the kind of a platform are taken as a whole. What is wrong is reported.
 Value with_included(const Value& document, OtherFiles& files, Diagnostics& diagnostics);
 
+/// Parses the text of a scenario. Of a sweep file that holds its scenario under the key `scenario`, returns that part.
+std::optional<Value> parse_scenario(std::string_view text, Diagnostics& diagnostics);
+
 /// The document in a scenario's text with all that it includes, or nothing after reporting what is wrong: for those who
 /// need not load the scenario.
 std::optional<Value> read_document(std::string_view text, const std::filesystem::path& file, Diagnostics& diagnostics);

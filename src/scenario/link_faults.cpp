@@ -8,6 +8,7 @@
 
 #include "core/link_rule.hpp"
 #include "scenario/component_hint.hpp"
+#include "scenario/fault_count.hpp"
 #include "scenario/selection.hpp"
 
 namespace conclave {
@@ -142,7 +143,7 @@ void note_endless_stall(const LinkFault& fault, std::string_view name, Draft& dr
 
 std::optional<Value> read_link_fault(const Value& entry, Draft& draft) {
   Value keys, options;
-  split(entry, LinkFaultSection::params().names(), keys, options);
+  split(entry, keys_without_count(LinkFaultSection::params()), keys, options);
   LinkFaultSection section;
   const std::size_t errors_before = draft.diagnostics.count();
   LinkFaultSection::params().read(keys, &section, draft.diagnostics);

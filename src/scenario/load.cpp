@@ -10,6 +10,7 @@
 #include "scenario/gossip_stacks.hpp"
 #include "scenario/include.hpp"
 #include "scenario/input_files.hpp"
+#include "scenario/known_results.hpp"
 #include "scenario/overlay_section.hpp"
 #include "scenario/override.hpp"
 #include "scenario/python_files.hpp"
@@ -77,6 +78,7 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
   check_times(draft);
   read_checks(draft);
   add_exception_check(draft);
+  check_measure(draft);
   check_expect(draft);
   if (draft.roster_complete)
     for (const auto& check : draft.checks_of_components) check();
@@ -115,7 +117,7 @@ Loaded load_scenario(const std::filesystem::path& file, const Overrides& overrid
 }
 
 ScenarioText::ScenarioText(std::string text, std::filesystem::path file)
-    : text_(std::move(text)), file_(std::move(file)), document_(parse_yaml(text_, diagnostics_)) {}
+    : text_(std::move(text)), file_(std::move(file)), document_(parse_scenario(text_, diagnostics_)) {}
 
 Loaded ScenarioText::load(const Overrides& overrides) const {
   std::vector<FileReading> readings;

@@ -150,6 +150,8 @@ struct WorkloadSection {
   std::optional<std::vector<RateStep>> profile;
   std::shared_ptr<const SizeSection> sizes;
   std::shared_ptr<const ReplaySection> replay;
+  struct RateKey {};
+  [[no_unique_address]] RateKey rate{};  ///< holds nothing, because the loader converts the key to `every`
   static const ParamTable& params();
 };
 

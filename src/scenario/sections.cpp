@@ -215,6 +215,9 @@ constexpr std::string_view kPartOfMeaning =
     "entries with the same text are one fault, which has triggered if any of them has; a run's `scenario.yaml` has it "
     "for each agent of `[leader]`";
 
+constexpr std::string_view kAgentCountMeaning =
+    "affect only this many of `agents`, sampled by the seed: a number, or a share that is rounded down";
+
 const ParamTable& FaultSection::params() {
   static const auto table =
       Params<FaultSection>()
@@ -225,6 +228,7 @@ const ParamTable& FaultSection::params() {
               "affected agents: `replica`, `replica[3]`, `replica[0..2]`, or a list of these; `replica[leader]` is the "
               "leader at the time `at` or `from`, or of the views in `when`, which also allows `replica[next_leader]`; "
               "`replica[stake < 1/3]` selects by stake")
+          .add("count", &FaultSection::count, kAgentCountMeaning)
           .add(kPartOfKey, &FaultSection::part_of, kPartOfMeaning);
   return table;
 }
@@ -238,6 +242,7 @@ const ParamTable& LinkFaultSection::params() {
                "`replica[leader]` if `when` names the views or a partition has a start time; without `agents`, "
                "`between`, `senders` and `receivers`, "
                "all links are affected")
+          .add("count", &LinkFaultSection::count, kAgentCountMeaning)
           .add("between", &LinkFaultSection::between,
                "affect messages between agents in different entries of this list, in both directions; `replica[rest]` "
                "stands for the members that no other entry names")
@@ -351,6 +356,9 @@ const ParamTable& ScenarioSection::params() {
           .add("strict", &ScenarioSection::strict, "fail the run if it has any warning, such as for unfinished work")
           .add("over_time", &ScenarioSection::over_time,
                "time series to record: work started, completed and open per interval, and its latency")
+          .add("measure", &ScenarioSection::measure,
+               "the kind of work that the results under `performance` describe, such as `jobs`; needed if workloads "
+               "offer several kinds")
           .add("checks", &ScenarioSection::checks, "checkers to run; write `name: {…}` to set options")
           .add("expect", &ScenarioSection::expect,
                "results that `conclave test` requires; `conclave run` uses it only to accept vacuous checks that are "

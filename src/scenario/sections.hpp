@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/params.hpp"
+#include "scenario/fault_count.hpp"
 #include "scenario/platform_graph.hpp"
 #include "scenario/scenario.hpp"
 #include "scenario/stake_share.hpp"
@@ -32,6 +33,7 @@ struct Selection {
 struct FaultSection {
   std::string behaviour;
   Selection agents;
+  std::optional<AgentCount> count;
   std::optional<std::string> part_of;
   static const ParamTable& params();
 };
@@ -53,6 +55,7 @@ struct LinkFaultSection {
   Duration from{};
   std::optional<Duration> until;
   Probability probability = Probability::of(1);
+  std::optional<AgentCount> count;
   std::optional<std::string> part_of;
   static const ParamTable& params();
 };
@@ -148,6 +151,7 @@ struct ScenarioSection {
   std::optional<bool> stop_early;
   std::optional<ResultsSection> results;
   std::optional<OverTimeSection> over_time;
+  std::optional<std::string> measure;
   OpenList<CheckEntry> checks;
   std::optional<bool> strict;
   std::optional<ExpectSection> expect;

@@ -12,6 +12,7 @@
 #include "core/join_text.hpp"
 #include "core/stake.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/fault_count.hpp"
 #include "scenario/import/stake_table.hpp"
 #include "scenario/stake_selection.hpp"
 
@@ -237,7 +238,8 @@ void pin_stake(Value& document, const Scenario& scenario) {
   for (std::size_t i = 0; i < groups.items.size() && i < scenario.groups.size(); i++)
     if (const auto& stake = scenario.groups[i].stake; stake && stake->distribution)
       groups.items[i].set("stake", ParamType<std::vector<std::uint64_t>>::write(stake->weights));
-  if (const Value* faults = document.find("faults"); faults && selects_by_stake(*faults))
+  if (const Value* faults = document.find("faults");
+      faults && (selects_by_stake(*faults) || std::ranges::any_of(faults->items, has_agent_count)))
     document.set("faults", *scenario.resolved.find("faults"));
 }
 

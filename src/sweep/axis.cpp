@@ -152,9 +152,14 @@ Quantity AxisRange::at(double share) const {
   const auto low = static_cast<double>(ends.low.steps), high = static_cast<double>(ends.high.steps);
   if (share <= 0) return ends.low;
   if (share >= 1) return ends.high;
-  if (!logarithmic) return {ends.low.kind, static_cast<std::uint64_t>(low + (high - low) * share + 0.5)};
+  // Rates stay multiples of the smallest rate per second, so that they are written in that unit.
+  const std::uint64_t grain = ends.low.kind == Quantity::Kind::rate ? parse_quantity("0.000001/s")->steps : 1;
+  const auto rounded = [&](double steps) {
+    return Quantity{ends.low.kind, static_cast<std::uint64_t>(steps / static_cast<double>(grain) + 0.5) * grain};
+  };
+  if (!logarithmic) return rounded(low + (high - low) * share);
   const double from = natural_log(low), to = natural_log(high);
-  return {ends.low.kind, static_cast<std::uint64_t>(exponential_of(from + (to - from) * share) + 0.5)};
+  return rounded(exponential_of(from + (to - from) * share));
 }
 
 Quantity AxisRange::drawn(double share) const {

@@ -126,6 +126,22 @@ PointSet read_variants(const Value& written, Diagnostics& diagnostics) {
   return set;
 }
 
+PointSet read_named(const Value& written, Diagnostics& diagnostics) {
+  PointSet set{.points = {Point{}}};
+  if (!is_map(written, "`parameter: { name: { path: value } }`", diagnostics)) return {};
+  for (const Value::Entry& entry : written.entries) {
+    add_path(set, entry);
+    std::vector<Point> axis;
+    for (Variant& variant : read_named_values(entry, diagnostics)) {
+      axis.push_back({{{entry.key, variant.value}}});
+      set.variants.push_back(std::move(variant));
+    }
+    if (too_many(set.points.size(), axis.size(), entry.at, diagnostics)) return set;
+    set.points = combine(set.points, axis);
+  }
+  return set;
+}
+
 using Sampler = UnitPoints(std::size_t points, std::size_t dimensions, std::uint64_t seed);
 
 PointSet read_sampler(const Value& written, Sampler* sampler, Diagnostics& diagnostics) {
@@ -185,6 +201,10 @@ const std::vector<ReadBlock>& readers() {
         "[ { PATH: a, PATH: [4, 7] }, { PATH: b, PATH: 1..3 } ]"},
        &read_variants,
        R"({"type":"array","minItems":1,"items":{"type":"object","minProperties":1}})"},
+      {{"named", "a parameter whose values are names, each of which stands for some overrides",
+        "{ leader: { up: {}, crashed: { PATH: VALUE } } }"},
+       &read_named,
+       kAnyMap},
       {{"latin_hypercube", "random points; each range is cut into as many strata as points, with one point in each",
         "{ points: 50, seed: 1, over: { PATH: 1ms..9ms } }"},
        [](const Value& written, Diagnostics& diagnostics) {
@@ -202,7 +222,7 @@ PointSet read_block(const Value& block, Diagnostics& diagnostics) {
   if (!block.is_map() || block.entries.size() != 1) {
     diagnostics.error(block.at, fmt::format("found {}", block.describe()),
                       "expected one of `grid: {…}`, `zip: {…}`, `list: […]`, `variants: […]`, "
-                      "`latin_hypercube: {…}`, `sobol: {…}`");
+                      "`named: {…}`, `latin_hypercube: {…}`, `sobol: {…}`");
     return {};
   }
   const auto& [name, at, written] = block.entries.front();
@@ -219,7 +239,7 @@ PointSet read_block(const Value& block, Diagnostics& diagnostics) {
 /// is a list, such as a stack, is named by `[a, b]`, by `[[a, b], [c]]`, or by `c` if that is its only entry.
 bool matches(const std::string& value, const Value& written) {
   const std::string text = parameter_text(written);
-  if (text == value) return true;
+  if (text == value || shown_value(text) == value) return true;
   const bool is_list = value.starts_with('[');
   if (written.is_list())
     return std::any_of(written.items.begin(), written.items.end(),
@@ -270,6 +290,7 @@ PointSet read_blocks(const Value& written, Diagnostics& diagnostics) {
       all.paths.push_back(set.paths[i]);
       all.places.push_back(set.places[i]);
     }
+    all.variants.insert(all.variants.end(), set.variants.begin(), set.variants.end());
     if (too_many(all.points.size(), set.points.size(), block.at, diagnostics)) return {};
     if (!set.points.empty()) all.points = combine(all.points, set.points);  // what is empty has been reported
   }
@@ -298,6 +319,17 @@ void include_points(PointSet& set, const Value& written, Diagnostics& diagnostic
     if (std::find(set.paths.begin(), set.paths.end(), more.paths[i]) != set.paths.end()) continue;
     set.paths.push_back(more.paths[i]);
     set.places.push_back(more.places[i]);
+  }
+  for (Point& point : more.points) {
+    for (auto& [path, value] : point.parameters) {
+      std::vector<std::string> names;
+      for (const Variant& variant : set.variants)
+        if (variant.parameter == path) names.push_back(variant.value);
+      if (names.empty()) continue;
+      value = shown_value(value);
+      if (std::ranges::count(names, value) == 0)
+        diagnostics.error(written.at, fmt::format("unknown {} `{}`", path, value), suggestion(value, names));
+    }
   }
   for (Point& point : more.points) set.points.push_back(std::move(point));
 }

@@ -15,6 +15,7 @@ struct PointSet {
   std::vector<std::string> paths;
   std::vector<Location> places;
   std::vector<Point> points;
+  std::vector<Variant> variants{};
 };
 
 /// A way to choose points.

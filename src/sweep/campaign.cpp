@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/quantity.hpp"
+#include "core/wording.hpp"
 #include "engine/platform/platform.hpp"
 #include "scenario/include.hpp"
 #include "sweep/axis.hpp"
@@ -28,18 +29,27 @@ Location place_of_parameter(const Sweep& sweep, const std::string& path) {
 /// Errors that a parameter has caused are reported at its place in the sweep file, others where they are.
 std::string errors_at_point(const Campaign& campaign, const Point& point, const Loaded& loaded) {
   const Sweep& sweep = campaign.sweep;
-  const std::vector<std::string> applied = campaign.plan.settings(point), own = point.settings();
+  const std::vector<std::string> applied = campaign.plan.settings(point);
+  std::map<std::string, Location> places;
+  for (const Point::Parameter& parameter : point.parameters)
+    places[parameter.path + "=" + parameter.value] = place_of_parameter(sweep, parameter.path);
+  std::string names;
+  for (const Variant& variant : sweep.variants) {
+    if (!variant.applies_to(point)) continue;
+    names += fmt::format("{} `{}`: ", variant.parameter, variant.value);
+    const std::vector<std::string> settings = variant.settings_at(point);
+    for (std::size_t i = 0; i < settings.size(); i++) places[settings[i]] = variant.places[i];
+  }
   std::string text;
   bool all_placed = !loaded.found.empty();
   for (const Diagnostic& problem : loaded.found) {
     const bool of_setting = problem.at.line == 0 && problem.at.column >= 1 && problem.at.column <= applied.size();
-    const auto setting = of_setting ? std::find(own.begin(), own.end(), applied[problem.at.column - 1]) : own.end();
-    all_placed = all_placed && setting != own.end();
-    if (setting == own.end()) continue;
-    const Location at =
-        place_of_parameter(sweep, point.parameters[static_cast<std::size_t>(setting - own.begin())].path);
-    text +=
-        fmt::format("{}:{}:{}: error: `{}`: {}\n", sweep.file.string(), at.line, at.column, *setting, problem.message);
+    const auto place = of_setting ? places.find(applied[problem.at.column - 1]) : places.end();
+    all_placed = all_placed && place != places.end();
+    if (place == places.end()) continue;
+    const auto& [setting, at] = *place;
+    text += fmt::format("{}:{}:{}: error: {}`{}`: {}\n", sweep.file.string(), at.line, at.column, names, setting,
+                        problem.message);
     if (!problem.hint.empty()) text += fmt::format("      = {}\n", problem.hint);
   }
   if (all_placed) return text;
@@ -67,7 +77,7 @@ std::string duplicate_parameter_error(const Sweep& sweep, const Point& point, co
 /// file. An invalid point of the second kind becomes a run that is refused.
 class PointSurvey {
  public:
-  explicit PointSurvey(Campaign& campaign) : campaign_(campaign) {}
+  explicit PointSurvey(Campaign& campaign) : campaign_(campaign), metrics_(campaign.sweep.metrics) {}
 
   /// Returns the errors, if any. Throws InputError.
   std::string run() {
@@ -84,8 +94,10 @@ class PointSurvey {
       if (std::string error = duplicate_parameter_error(campaign_.sweep, points[i], *loaded.scenario); !error.empty())
         return error;
       record_files(*loaded.scenario);
+      metrics_.add(*loaded.scenario);
       pairing_.add(points[i], loaded.scenario->roster);
     }
+    campaign_.metric_errors = metrics_.errors();
     if (!pairing_.note().empty()) campaign_.plan.notes.push_back(pairing_.note());
     return {};
   }
@@ -94,6 +106,8 @@ class PointSurvey {
   bool has_new_paths(const Point& point) {
     std::set<std::string> paths;
     for (const Point::Parameter& parameter : point.parameters) paths.insert(parameter.path);
+    for (const Variant& variant : campaign_.sweep.variants)
+      if (variant.applies_to(point)) paths.insert(variant.parameter + "=" + variant.value);
     return path_sets_.insert(std::move(paths)).second;
   }
 
@@ -120,17 +134,24 @@ class PointSurvey {
   std::set<std::pair<std::string, std::string>> values_;
   std::set<std::string> texts_;
   PairingCheck pairing_;
+  MetricCheck metrics_;
 };
 
-/// Reads the files that a parameter `scenario` names. Returns the error, if any. Throws InputError.
+/// Reads the files that a parameter `scenario` or a variant names. Returns the error, if any. Throws InputError.
 std::string read_further_scenarios(Campaign& campaign) {
   std::set<std::string> names;
   for (const Point& point : campaign.sweep.points) {
-    const std::string* name = point.find(kScenarioPath);
+    std::string parameter(kScenarioPath);
+    const std::string* name = point.find(parameter);
+    for (const Variant& variant : campaign.sweep.variants) {
+      if (name || variant.scenario.empty() || !variant.applies_to(point)) continue;
+      parameter = variant.parameter;
+      name = &variant.scenario;
+    }
     if (!name || !names.insert(*name).second) continue;
     const std::string file = campaign.plan.scenario_of(point);
     if (std::error_code failed; !std::filesystem::is_regular_file(file, failed)) {
-      const Location at = place_of_parameter(campaign.sweep, std::string(kScenarioPath));
+      const Location at = place_of_parameter(campaign.sweep, parameter);
       return fmt::format("{}:{}:{}: error: the scenario {} is no file\n", campaign.sweep.file.string(), at.line,
                          at.column, file);
     }
@@ -161,7 +182,9 @@ std::string load_scenario_of(Campaign& campaign) {
       .repetitions = sweep.repetitions_max(),
       .until = sweep.until,
       .repetitions_least = sweep.repetitions,
-      .folder = sweep.file.parent_path().string()};
+      .folder = sweep.file.parent_path().string(),
+      .variants = sweep.variants,
+      .presentation = sweep.presentation};
   const std::size_t files_of_document = campaign.inputs->files().size();
   if (std::string error = read_further_scenarios(campaign); !error.empty()) return error;
   if (std::string errors = PointSurvey(campaign).run(); !errors.empty()) return errors;
@@ -202,7 +225,7 @@ std::optional<double> Campaign::stop_value(const RunRecord& run) const {
   return std::nullopt;
 }
 
-LoadedCampaign load_campaign(const std::filesystem::path& file) {
+LoadedCampaign load_campaign(const std::filesystem::path& file, SweepUse use) {
   Campaign campaign;
   LoadedSweep loaded = load_sweep(file);
   if (!loaded.sweep) return {.messages = loaded.errors};
@@ -212,10 +235,34 @@ LoadedCampaign load_campaign(const std::filesystem::path& file) {
   } catch (const InputError& error) {
     return {.messages = fmt::format("{}: error: {}\n", file.string(), error.what())};
   }
+  if (use == SweepUse::run && !campaign.metric_errors.empty())
+    return {.messages = campaign.metric_errors.text(file.string(), loaded.source)};
   std::string warnings;
   for (const std::string& warning : campaign.sweep.warnings)
     warnings += fmt::format("{}: warning: {}\n", file.string(), warning);
   return {std::move(campaign), std::move(warnings)};
+}
+
+std::string errors_of_points(const Campaign& campaign, const Where& where) {
+  constexpr std::size_t kErrorsShown = 5;
+  const Sweep& sweep = campaign.sweep;
+  std::set<std::string> shown;
+  std::string text;
+  std::size_t invalid = 0, selected = 0;
+  for (std::size_t i = 0; i < sweep.points.size(); i++) {
+    if (!where.has(sweep.points[i], i)) continue;
+    selected++;
+    const Loaded loaded = campaign.load(i, 0);
+    if (loaded.scenario) continue;
+    invalid++;
+    const std::string errors = errors_at_point(campaign, sweep.points[i], loaded);
+    if (shown.size() < kErrorsShown && shown.insert(errors).second) text += errors;
+  }
+  if (invalid == 0) return {};
+  return text + fmt::format(
+                    "{}: error: the scenario is invalid at {} of {}\n      = correct or `exclude` them; `sweep run` "
+                    "stores their runs as refused\n",
+                    sweep.file.string(), invalid, counted(selected, "point"));
 }
 
 std::string plan_difference(const Campaign& campaign, const SweepPlan& stored) {

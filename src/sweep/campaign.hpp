@@ -12,6 +12,7 @@
 #include "scenario/scenario_text.hpp"
 #include "sweep/design.hpp"
 #include "sweep/plan.hpp"
+#include "sweep/where.hpp"
 
 namespace conclave {
 
@@ -26,6 +27,7 @@ struct Campaign {
   std::map<std::string, std::string> option_files;  ///< hashes by option_file_key()
   std::string declared_inputs;                      ///< names and hashes of the sweep's `inputs`
   std::set<std::string> python_hashes;              ///< Scenario::python_hash of the points
+  Diagnostics metric_errors;                        ///< they prevent runs, but not the reading of stored ones
 
   std::uint64_t seed(std::size_t point, std::uint32_t repetition) const { return plan.first_seed(point) + repetition; }
   /// The scenario of one run.
@@ -42,8 +44,14 @@ struct LoadedCampaign {
   std::string messages;  ///< lines for the user: warnings, or errors if there is no campaign
 };
 
+/// What a command does with a sweep.
+enum class SweepUse : std::uint8_t { read, run };
+
 /// Loads the sweep, and its scenario at enough points to find every invalid path and every input file.
-LoadedCampaign load_campaign(const std::filesystem::path& file);
+LoadedCampaign load_campaign(const std::filesystem::path& file, SweepUse use = SweepUse::read);
+
+/// Loads the scenario at each selected point. Returns the errors, if any.
+std::string errors_of_points(const Campaign& campaign, const Where& where);
 
 /// How a stored plan differs from the campaign's, for example "other points"; empty if it does not. The program and the
 /// number of repetitions are not compared.

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "core/join_text.hpp"
-#include "core/result_units.hpp"
 #include "scenario/file_kind.hpp"
 #include "scenario/input_files.hpp"
 #include "scenario/shipped.hpp"
@@ -14,22 +13,26 @@
 #include "sweep/blocks.hpp"
 #include "sweep/derived.hpp"
 #include "sweep/equal_points.hpp"
+#include "sweep/presentation.hpp"
 
 namespace conclave {
 
 namespace {
 
 /// Parts that are read by their own rules.
-enum class Part { scenarios, settings, blocks, points, metrics };
+enum class Part { scenarios, designs, settings, blocks, points, metrics, labels };
 template <Part kPart>
 struct Written {
-  Value value = kPart == Part::settings ? Value::map() : Value::list();
+  Value value = kPart == Part::settings || kPart == Part::labels     ? Value::map()
+                : kPart == Part::scenarios || kPart == Part::designs ? Value()
+                                                                     : Value::list();
 };
 
 /// The keys of the file.
 struct SweepSection {
   std::string title;
   Written<Part::scenarios> scenario;
+  Written<Part::designs> designs;
   Written<Part::settings> set;
   Written<Part::blocks> parameters;
   Written<Part::points> exclude;
@@ -40,6 +43,8 @@ struct SweepSection {
   std::uint32_t repetitions = 1;
   std::optional<StopRule> until;
   Written<Part::metrics> metrics;
+  Written<Part::labels> labels;
+  std::vector<FigureSection> figures;
   Duration time_limit = std::chrono::minutes(10);
   std::optional<ByteCount> memory_limit;
 };
@@ -50,7 +55,9 @@ template <Part kPart>
 struct ParamType<Written<kPart>> {
   static std::string name() {
     switch (kPart) {
-      case Part::scenarios: return "file, or list of files";
+      case Part::scenarios: return "file, list of files, or scenario";
+      case Part::designs: return "map of `name: file` or `name: { path: value }`";
+      case Part::labels: return "map of `name: text`";
       case Part::settings: return "map of `path: value`";
       case Part::blocks: return "list of blocks";
       case Part::points: return "list of points";
@@ -61,7 +68,9 @@ struct ParamType<Written<kPart>> {
   static std::string schema() {
     switch (kPart) {
       case Part::scenarios:
-        return R"({"anyOf":[{"type":"string"},{"type":"array","minItems":1,"items":{"type":"string"}}]})";
+        return R"({"anyOf":[{"type":["string","object"]},{"type":"array","minItems":1,"items":{"type":"string"}}]})";
+      case Part::designs: return R"({"type":"object","additionalProperties":{"type":["string","object","null"]}})";
+      case Part::labels: return R"({"type":"object","additionalProperties":{"type":"string"}})";
       case Part::settings: return R"({"type":"object"})";
       case Part::blocks: return blocks_schema();
       case Part::points: return R"({"type":"array","items":{"type":"object","minProperties":1}})";
@@ -95,11 +104,16 @@ const ParamTable& sweep_params() {
   static const auto table =
       Params<SweepSection>()
           .add("title", &SweepSection::title, "title of the sweep; the default is the file's name")
-          .require("scenario", &SweepSection::scenario,
-                   "the scenario file, relative to the sweep file; a list of files becomes the parameter `scenario`")
+          .add("scenario", &SweepSection::scenario,
+               "the scenario, or its file relative to the sweep file; a list of files becomes the parameter "
+               "`scenario`; required unless every design names a file")
+          .add("designs", &SweepSection::designs,
+               "the alternatives to compare, which become the parameter `design`: each is a scenario file, or "
+               "overrides in which `$name` stands for the parameter `name`")
           .add("set", &SweepSection::set, "overrides for all points, as with `conclave run --set`")
           .add("parameters", &SweepSection::parameters,
-               "blocks of points (grid, zip, list, variants, latin_hypercube, sobol); the sweep is their Cartesian "
+               "blocks of points (grid, zip, list, variants, named, latin_hypercube, sobol); the sweep is their "
+               "Cartesian "
                "product")
           .add("exclude", &SweepSection::exclude, "points to remove from the blocks; a value can be a list or a range")
           .add("include", &SweepSection::include, "single points to add")
@@ -112,44 +126,23 @@ const ParamTable& sweep_params() {
           .add("repetitions", &SweepSection::repetitions, "runs of each point, with the same seeds at every point",
                {.least = 1, .most = kRepetitionsMax})
           .add("until", &SweepSection::until, "repeat each point until the mean of a metric is precise enough")
-          .add("metrics", &SweepSection::metrics, "results to store for each run; the default is all numbers")
+          .add("metrics", &SweepSection::metrics,
+               "results to store for each run, as paths or arithmetic on paths; the default is all numbers, or with "
+               "`designs` or `figures`: latency, throughput, completed and messages")
+          .add("labels", &SweepSection::labels, "texts for metrics and parameters in tables and figures")
+          .add("figures", &SweepSection::figures, "the figures that `conclave report` draws")
           .add("time_limit", &SweepSection::time_limit, "wall-clock limit of each run", {.least = Duration(1)})
           .add("memory_limit", &SweepSection::memory_limit, "a run that uses more memory is killed");
   return table;
 }
 
 std::string sweep_schema() {
-  return R"({"$schema":"http://json-schema.org/draft-07/schema#","title":"A Conclave sweep",)" +
+  return R"({"$schema":"http://json-schema.org/draft-07/schema#","title":"A Conclave sweep",)"
+         R"("anyOf":[{"required":["scenario"]},{"required":["designs"]}],)" +
          sweep_params().schema().substr(1);
 }
 
 namespace {
-
-void read_metrics(const Value& written, Sweep& sweep, Diagnostics& diagnostics) {
-  if (written.is_list()) {
-    for (const Value& item : written.items) {
-      if (!item.is_scalar()) {
-        diagnostics.error(item.at, fmt::format("found {}", item.describe()), "expected a path into the results");
-        continue;
-      }
-      sweep.metrics.push_back({item.text, item.text, unit_of_path(item.text)});
-    }
-    return;
-  }
-  if (!written.is_map())
-    return diagnostics.error(written.at, fmt::format("found {}", written.describe()),
-                             "expected a list of paths into the results, or `name: path` for each");
-  for (const Value::Entry& entry : written.entries) {
-    const Value* path = entry.value.is_map() ? entry.value.find("path") : &entry.value;
-    const Value* unit = entry.value.is_map() ? entry.value.find("unit") : nullptr;
-    if (!path || !path->is_scalar() || (unit && !unit->is_scalar())) {
-      diagnostics.error(entry.value.at, fmt::format("found {}", entry.value.describe()),
-                        "expected a path into the results, or `{ path: PATH, unit: UNIT }`");
-      continue;
-    }
-    sweep.metrics.push_back({entry.key, path->text, unit ? unit->text : unit_of_path(path->text)});
-  }
-}
 
 void check_until(const Value& document, const Sweep& sweep, Diagnostics& diagnostics) {
   if (!sweep.until) return;
@@ -203,10 +196,21 @@ void choose_seed(const Value& fixed, Sweep& sweep, Diagnostics& diagnostics) {
     sweep.warnings.push_back(fmt::format("the seed {} is not used: every point has a parameter `seed`", *sweep.seed));
 }
 
-/// The file that `scenario` names, or the first of its list. Empty after reporting an error.
-std::string first_scenario(const Value& document, Diagnostics& diagnostics) {
+/// The file that `scenario` names, or the first of its list or of the designs. Empty after reporting an error.
+std::string first_scenario(const Value& document, const Sweep& sweep, Diagnostics& diagnostics) {
   const Value* written = document.find(kScenarioPath);
-  if (!written) return {};  // already reported
+  if (!written) {
+    std::vector<Variant> files = sweep.variants;
+    std::erase_if(files, [](const Variant& variant) { return variant.scenario.empty(); });
+    const auto has_file = [&](const Point& point) {
+      return std::ranges::any_of(files, [&](const Variant& variant) { return variant.applies_to(point); });
+    };
+    if (!files.empty() && std::ranges::all_of(sweep.points, has_file)) return files.front().scenario;
+    diagnostics.error(document.at, "`scenario` is missing",
+                      "name a file here or in every design, or write the scenario under this key");
+    return {};
+  }
+  if (written->is_map()) return sweep.file.filename().string();
   if (written->is_scalar()) return written->text;
   const std::vector<Value>& files = written->items;
   if (!files.empty() && std::all_of(files.begin(), files.end(), [](const Value& file) { return file.is_scalar(); }))
@@ -215,15 +219,17 @@ std::string first_scenario(const Value& document, Diagnostics& diagnostics) {
   return {};
 }
 
-/// A list of scenarios is a grid in front of the other blocks.
+/// The designs and a list of scenarios are blocks in front of the others.
 Value blocks_of(const SweepSection& section) {
   Value blocks = section.parameters.value;
-  const Value& scenarios = section.scenario.value;
-  if (scenarios.items.empty()) return blocks;
-  Value grid = Value::map(scenarios.at), block = Value::map(scenarios.at);
-  grid.set(std::string(kScenarioPath), scenarios);
-  block.set("grid", std::move(grid));
-  blocks.items.insert(blocks.items.begin(), std::move(block));
+  const auto prepend = [&](const char* kind, std::string_view parameter, const Value& values) {
+    Value inner = Value::map(values.at), block = Value::map(values.at);
+    inner.set(std::string(parameter), values);
+    block.set(kind, std::move(inner));
+    blocks.items.insert(blocks.items.begin(), std::move(block));
+  };
+  if (!section.scenario.value.items.empty()) prepend("grid", kScenarioPath, section.scenario.value);
+  if (section.designs.value.kind != Value::Kind::null) prepend("named", kDesignPath, section.designs.value);
   return blocks;
 }
 
@@ -244,14 +250,36 @@ void read_points(const SweepSection& section, Sweep& sweep, Diagnostics& diagnos
     sweep.warnings.push_back(std::move(warning));
   if (set.points.empty() && diagnostics.count() == errors)
     diagnostics.error(section.exclude.value.at, "no points are left");
+  sweep.variants = std::move(set.variants);
   sweep.paths = std::move(set.paths);
   sweep.path_places = std::move(set.places);
   sweep.points = std::move(set.points);
 }
 
+/// A variant must not lose a setting to another parameter, and should use the parameters that its siblings use.
+void check_variants(Sweep& sweep, Diagnostics& diagnostics) {
+  for (const Variant& variant : sweep.variants) {
+    for (std::size_t i = 0; i < sweep.paths.size(); i++) {
+      const std::string& path = sweep.paths[i];
+      const auto sibling_uses = [&](const Variant& other) {
+        return other.parameter == variant.parameter && other.uses(path);
+      };
+      const auto sets = [&](const std::string& setting) { return setting.starts_with(path + "="); };
+      const auto has_both = [&](const Point& point) { return variant.applies_to(point) && point.find(path); };
+      if (variant.uses(path)) continue;
+      if (std::ranges::any_of(sweep.variants, sibling_uses))
+        sweep.warnings.push_back(fmt::format("the {} `{}` does not use `${}`", variant.parameter, variant.value, path));
+      if ((path == kScenarioPath ? !variant.scenario.empty() : std::ranges::any_of(variant.settings, sets)) &&
+          std::ranges::any_of(sweep.points, has_both))
+        diagnostics.error(sweep.path_places[i],
+                          fmt::format("`{}` is set by the {} `{}` already", path, variant.parameter, variant.value));
+    }
+  }
+}
+
 /// A scenario may consist of `include` alone, which lists files there and points in a sweep.
 bool is_scenario_document(const Value& document) {
-  if (!document.is_map() || document.find("scenario")) return false;
+  if (!document.is_map() || document.find("scenario") || document.find("designs")) return false;
   for (const char* key : {"agents", "platform", "faults", "checks", "stop_at"})
     if (document.find(key)) return true;
   const Value* include = document.find("include");
@@ -264,7 +292,6 @@ std::optional<Sweep> read_sweep(const Value& document, const std::filesystem::pa
   Sweep sweep{.file = file,
               .name = file.stem().string(),
               .title = section.title.empty() ? file.stem().string() : section.title,
-              .scenario = or_shipped(file.parent_path(), first_scenario(document, diagnostics)).lexically_normal(),
               .seed = section.seed,
               .repetitions = section.repetitions,
               .until = section.until,
@@ -279,7 +306,12 @@ std::optional<Sweep> read_sweep(const Value& document, const std::filesystem::pa
   }
   read_points(section, sweep, diagnostics);
   choose_seed(section.set.value, sweep, diagnostics);
-  read_metrics(section.metrics.value, sweep, diagnostics);
+  sweep.scenario = or_shipped(file.parent_path(), first_scenario(document, sweep, diagnostics)).lexically_normal();
+  check_variants(sweep, diagnostics);
+  sweep.metrics = read_metrics(section.metrics.value, diagnostics);
+  for (const char* key : {"designs", "figures"})
+    if (document.find(key) && !document.find("metrics")) sweep.metrics = default_metrics(document.find(key)->at);
+  if (diagnostics.empty()) sweep.presentation = read_presentation(document, section.figures, sweep, diagnostics);
   if (diagnostics.empty()) check_until(document, sweep, diagnostics);
   if (!diagnostics.empty()) return std::nullopt;
   return sweep;

@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "core/params.hpp"
+#include "sweep/metric_spec.hpp"
+#include "sweep/variant.hpp"
 
 namespace conclave {
 
@@ -40,13 +42,6 @@ struct Point {
   std::string key() const;
 };
 
-/// A number that is kept of each run.
-struct MetricSpec {
-  std::string name;  ///< in exports
-  std::string path;  ///< within the results, see result_path.hpp
-  std::string unit;
-};
-
 /// Repeat a point until its mean is known well enough.
 struct StopRule {
   std::string metric;                              ///< its name among those kept
@@ -74,6 +69,8 @@ struct Sweep {
   std::optional<ByteCount> memory_limit;  ///< of each run
   std::vector<std::string> inputs{};      ///< further files and folders, relative to the sweep file
   std::vector<std::string> warnings{};
+  std::vector<Variant> variants{};
+  std::string presentation{};  ///< see sweep/presentation.hpp
 
   /// Repetitions of a point at most.
   std::uint32_t repetitions_max() const { return until ? until->max : repetitions; }

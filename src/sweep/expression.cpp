@@ -8,6 +8,8 @@
 
 #include "core/diagnostics.hpp"
 #include "core/join_text.hpp"
+#include "core/metric_catalogue.hpp"
+#include "core/result_units.hpp"
 #include "core/utf8.hpp"
 #include "sweep/paths.hpp"
 
@@ -86,15 +88,60 @@ Operand apply_binary(const std::string& name, Operand a, Operand b) {
   return {a.kind == Quantity::Kind::number ? b.kind : a.kind, value};
 }
 
+/// The exponents of a result's unit. Unlike a parameter, a metric can have any combination.
+struct Dimension {
+  int time = 0;
+  int bytes = 0;
+  bool operator==(const Dimension&) const = default;
+
+  static Dimension of(std::string_view unit) {
+    return {unit == "ns" || unit == "s" ? 1 : unit == "1/s" ? -1 : 0, unit == "B" ? 1 : 0};
+  }
+
+  std::string text() const {
+    std::string above, below;
+    for (const auto& [name, power] : {std::pair("B", bytes), std::pair("s", time)}) {
+      const std::string factor = std::abs(power) > 1 ? fmt::format("{}^{}", name, std::abs(power)) : name;
+      if (power > 0) above += (above.empty() ? "" : " ") + factor;
+      if (power < 0) below += "/" + factor;
+    }
+    return (above.empty() ? "1" : above) + below;
+  }
+};
+
+Dimension apply_unary(const std::string& name, Dimension a) {
+  if (a != Dimension{}) throw ExpressionError(fmt::format("`{}` needs a number without a unit", name));
+  return a;
+}
+
+Dimension apply_binary(const std::string& name, Dimension a, Dimension b) {
+  if (name == "*") return {a.time + b.time, a.bytes + b.bytes};
+  if (name == "/" || (name == "//" && (a == b || b == Dimension{}))) return {a.time - b.time, a.bytes - b.bytes};
+  if (a != b) throw ExpressionError(fmt::format("the units of `{}` do not match: {} and {}", name, a.text(), b.text()));
+  return a;
+}
+
+/// As unit_of_path() names it.
+std::string unit_of_constant(const std::string& text) {
+  const Operand constant = read_operand(text);
+  if (constant.kind == Quantity::Kind::duration) return "ns";
+  if (constant.kind == Quantity::Kind::size) return "B";
+  if (constant.has_unit()) throw ExpressionError(fmt::format("`{}` is no number, duration or size", text));
+  return "1";
+}
+
 }  // namespace
 
 /// Recursive descent: a sum of products of factors.
 class Expression::Parser {
  public:
-  Parser(std::string_view text, const std::vector<std::string>& paths, std::vector<Step>& steps)
+  /// Without `paths`, the operands are results.
+  Parser(std::string_view text, const std::vector<std::string>* paths, std::vector<Step>& steps)
       : rest_(text), paths_(paths), steps_(steps) {}
 
   void parse() {
+    constexpr std::size_t kLengthMax = 1000;
+    if (rest_.size() > kLengthMax) throw ExpressionError(fmt::format("longer than {} characters", kLengthMax));
     sum(0);
     if (!rest_.empty()) fail("an operator");
   }
@@ -138,18 +185,40 @@ class Expression::Parser {
       return;
     }
     const std::string word = take_word();
-    if (word.empty()) fail("a number, a parameter or `(`");
+    if (word.empty()) fail(paths_ ? "a number, a parameter or `(`" : "a number, a path or `(`");
     if (take("(")) return call(word, depth);
     if (is_digit(word.front())) {
       read_operand(word);
       return steps_.push_back({Step::Kind::constant, word});
     }
-    const std::optional<std::string> path = resolve_parameter(word, paths_);
-    if (!path) throw ExpressionError(unknown_parameter(word, paths_));
-    steps_.push_back({Step::Kind::parameter, *path});
+    operand(word);
+  }
+
+  std::optional<std::string> resolve(std::string_view name) const {
+    if (paths_) return resolve_parameter(name, *paths_);
+    return look_up_result(name).problem.empty() ? std::optional(std::string(name)) : std::nullopt;
+  }
+
+  void operand(const std::string& name) {
+    if (const std::optional<std::string> path = resolve(name)) return steps_.push_back({Step::Kind::parameter, *path});
+    if (paths_) throw ExpressionError(unknown_parameter(name, *paths_));
+    const ResultLookup result = look_up_result(name);
+    throw ExpressionError(fmt::format("{}; {}", result.problem, result.hint));
+  }
+
+  /// Takes the rest of an operand such as `max(rounds[].view)`, if that is next.
+  bool take_aggregate(const std::string& function) {
+    if (paths_ || std::ranges::count(kUnaryFunctions, function) > 0) return false;
+    const std::string_view before = rest_;
+    take("");
+    const std::string path = take_word(true);
+    if (take(")")) return operand(fmt::format("{}({})", function, path)), true;
+    rest_ = before;
+    return false;
   }
 
   void call(const std::string& name, int depth) {
+    if (take_aggregate(name)) return;
     const bool binary = std::find(kBinaryFunctions.begin(), kBinaryFunctions.end(), name) != kBinaryFunctions.end();
     if (!binary && std::find(kUnaryFunctions.begin(), kUnaryFunctions.end(), name) == kUnaryFunctions.end())
       throw ExpressionError(fmt::format("unknown function `{}`; expected one of: {}, {}", name,
@@ -162,44 +231,89 @@ class Expression::Parser {
   }
 
   /// Names of groups may contain `-`. It belongs to the word only if that makes the word a parameter.
-  std::string take_word() {
+  std::string take_word(bool whole = false) {
     const auto in_word = [](char c) {
       return is_letter(c) || is_digit(c) || std::string_view("_.[]%-").find(c) != std::string_view::npos;
     };
     std::string_view word(rest_.begin(), std::find_if_not(rest_.begin(), rest_.end(), in_word));
-    while (word.find('-') != std::string_view::npos && !resolve_parameter(word, paths_))
-      word = word.substr(0, word.rfind('-'));
+    while (!whole && word.find('-') != std::string_view::npos && !resolve(word)) word = word.substr(0, word.rfind('-'));
     rest_.remove_prefix(word.size());
     return std::string(word);
   }
 
   std::string_view rest_;
-  const std::vector<std::string>& paths_;
+  const std::vector<std::string>* paths_;
   std::vector<Step>& steps_;
 };
 
 Expression::Expression(std::string_view text, const std::vector<std::string>& paths) {
-  constexpr std::size_t kLengthMax = 1000;
-  if (text.size() > kLengthMax) throw ExpressionError(fmt::format("longer than {} characters", kLengthMax));
-  Parser(text, paths, steps_).parse();
+  Parser(text, &paths, steps_).parse();
 }
 
-std::optional<std::string> Expression::evaluate(const Lookup& lookup) const {
-  std::vector<Operand> stack;
+template <class Entry, class Read>
+std::optional<Entry> Expression::run(const Read& read) const {
+  std::vector<Entry> stack;
   for (const Step& step : steps_) {
     if (step.kind == Step::Kind::unary) {
       stack.back() = apply_unary(step.text, stack.back());
     } else if (step.kind == Step::Kind::binary) {
-      const Operand right = stack.back();
+      const Entry right = stack.back();
       stack.pop_back();
       stack.back() = apply_binary(step.text, stack.back(), right);
     } else {
-      const std::string* text = step.kind == Step::Kind::constant ? &step.text : lookup(step.text);
-      if (!text) return std::nullopt;
-      stack.push_back(read_operand(*text));
+      const std::optional<Entry> operand = read(step.text, step.kind == Step::Kind::constant);
+      if (!operand) return std::nullopt;
+      stack.push_back(*operand);
     }
   }
-  return result_text(stack.back());
+  return stack.back();
+}
+
+std::optional<std::string> Expression::evaluate(const Lookup& lookup) const {
+  const auto result = run<Operand>([&](const std::string& name, bool constant) {
+    const std::string* text = constant ? &name : lookup(name);
+    return text ? std::optional(read_operand(*text)) : std::nullopt;
+  });
+  return result ? std::optional(result_text(*result)) : std::nullopt;
+}
+
+Expression Expression::of_results(std::string_view text) {
+  Expression expression;
+  Parser(text, nullptr, expression.steps_).parse();
+  const auto dimension_of = [&](const std::string& name, bool constant) {
+    if (!constant && unit_of_path(name) == "ns") expression.ticks_per_second_ = 1e9;
+    return Dimension::of(constant ? unit_of_constant(name) : unit_of_path(name));
+  };
+  const Dimension dimension = expression.run<Dimension>(dimension_of).value_or(Dimension{});
+  const bool in_ns = dimension == Dimension::of("ns") && expression.ticks_per_second_ > 1;
+  expression.unit_ = in_ns ? "ns" : dimension.text();
+  for (int i = 0; i < std::abs(dimension.time) && !in_ns; i++)
+    expression.result_factor_ *= dimension.time < 0 ? expression.ticks_per_second_ : 1 / expression.ticks_per_second_;
+  return expression;
+}
+
+std::vector<std::string> Expression::operands() const {
+  std::vector<std::string> paths;
+  for (const Step& step : steps_)
+    if (step.kind == Step::Kind::parameter) paths.push_back(step.text);
+  return paths;
+}
+
+std::optional<double> Expression::number(const std::function<std::optional<double>(const std::string&)>& result) const {
+  const auto in_ticks = [&](const std::string& name, bool constant) -> std::optional<Operand> {
+    const std::optional<double> value = constant ? read_operand(name).value : result(name);
+    if (!value) return std::nullopt;
+    const std::string unit = constant ? unit_of_constant(name) : unit_of_path(name);
+    if (unit == "s") return Operand{.value = *value * ticks_per_second_};
+    return Operand{.value = *value / (unit == "ns" ? 1e9 / ticks_per_second_ : unit == "1/s" ? ticks_per_second_ : 1)};
+  };
+  try {
+    const std::optional<Operand> value = run<Operand>(in_ticks);
+    const double scaled = value ? value->value * result_factor_ : HUGE_VAL;
+    return std::isfinite(scaled) ? std::optional(scaled) : std::nullopt;
+  } catch (const ExpressionError&) {
+    return std::nullopt;  // such as a division by zero
+  }
 }
 
 }  // namespace conclave

@@ -1,4 +1,5 @@
-// Arithmetic on the parameters of a point, with units: `(count - 1) // 3`, `max(4 * latency, 10ms)`.
+// Arithmetic on the parameters of a point, with units: `(count - 1) // 3`, `max(4 * latency, 10ms)`; and on the
+// results of a run: `metrics.bytes_sent / sim_time_s`.
 #pragma once
 
 #include <functional>
@@ -24,11 +25,26 @@ class Expression {
   /// A name in `text` is one of `paths`, or an end of one that no other path shares. Throws ExpressionError.
   Expression(std::string_view text, const std::vector<std::string>& paths);
 
+  /// The operands are paths of results, such as `work.jobs.failed` or `sum(outcome.hierarchy.jobs[].failed)`. Throws
+  /// ExpressionError, also if units do not match.
+  static Expression of_results(std::string_view text);
+
+  std::vector<std::string> operands() const;
+  /// Of an expression of results, such as `ns`, `B/s` or `1`. A time is in `ns` if an operand is, and otherwise in `s`.
+  const std::string& unit() const { return unit_; }
+  /// Of an expression of results. Nothing if an operand is missing, or the result is undefined.
+  std::optional<double> number(const std::function<std::optional<double>(const std::string& path)>& result) const;
+
   /// The result as a scenario would spell it; nothing if a parameter is not set. Throws ExpressionError.
   std::optional<std::string> evaluate(const Lookup& lookup) const;
 
  private:
   class Parser;
+  Expression() = default;
+
+  /// Runs the steps on operands of any type. `read` gives that of a constant or parameter, or nothing.
+  template <class Entry, class Read>
+  std::optional<Entry> run(const Read& read) const;
 
   /// One step of a stack machine.
   struct Step {
@@ -37,6 +53,9 @@ class Expression {
     std::string text;  ///< the constant, the path, or the name of the operator or function
   };
   std::vector<Step> steps_;
+  std::string unit_;
+  double ticks_per_second_ = 1;  ///< of the unit in which times are computed
+  double result_factor_ = 1;
 };
 
 }  // namespace conclave

@@ -21,7 +21,7 @@ std::string hash_of(const std::string& text) {
 std::string content_hash(const Sweep& sweep, const Value& document, const std::string& files) {
   std::string content = write_yaml(document) + "\n" + files;
   for (const std::string& setting : sweep.fixed) content += setting + "\n";
-  return hash_of(content);
+  return hash_of(content + variants_text(sweep.variants));
 }
 
 }  // namespace

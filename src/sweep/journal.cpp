@@ -61,6 +61,8 @@ Json to_json(const SweepPlan& plan) {
   if (plan.revision > 1) head["revision"] = plan.revision;
   if (!plan.folder.empty()) head["folder"] = plan.folder;
   if (!plan.notes.empty()) head["notes"] = plan.notes;
+  if (!plan.variants.empty()) head["variants"] = variants_text(plan.variants);
+  if (!plan.presentation.empty()) head["presentation"] = plan.presentation;
   return head;
 }
 
@@ -78,6 +80,8 @@ SweepPlan plan_of(const Json& line) {
   plan.revision = line.value("revision", 1);
   plan.folder = line.value("folder", "");
   plan.notes = line.value("notes", std::vector<std::string>());
+  plan.variants = variants_of(line.value("variants", ""));
+  plan.presentation = line.value("presentation", "");
   plan.fixed = line.value("set", std::vector<std::string>());
   for (const Json& parameters : line.at("points")) {
     plan.points.emplace_back();

@@ -37,6 +37,7 @@ SweepPlan united(const SweepPlan& earlier, const SweepPlan& later) {
   const std::uint64_t end =
       std::max(earlier.provenance.first_seed + earlier.repetitions, later.provenance.first_seed + later.repetitions);
   plan.title = later.title;
+  plan.presentation = later.presentation;
   plan.until = later.until;
   plan.repetitions_least = later.repetitions_least;
   plan.provenance.first_seed = first;

@@ -42,6 +42,11 @@ std::optional<std::string> resolve_parameter(std::string_view name, const std::v
   return ending.size() == 1 ? std::optional(ending.front()) : std::nullopt;
 }
 
+std::string short_parameter_name(const std::string& path, const std::vector<std::string>& paths) {
+  const std::string last = path.substr(path.rfind('.') + 1);
+  return resolve_parameter(last, paths) == path ? last : path;
+}
+
 std::string unknown_parameter(std::string_view name, const std::vector<std::string>& paths) {
   const std::string hint = suggestion(name, paths);
   return fmt::format("`{}` names no parameter of this sweep, or more than one{}{}", name, hint.empty() ? "" : "; ",

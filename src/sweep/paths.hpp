@@ -11,6 +11,9 @@ namespace conclave {
 /// The path that equals `name`, or else the only one that ends in `.name`.
 std::optional<std::string> resolve_parameter(std::string_view name, const std::vector<std::string>& paths);
 
+/// The last key of a path, or the whole path if another one ends alike.
+std::string short_parameter_name(const std::string& path, const std::vector<std::string>& paths);
+
 /// The error message for a name that resolve_parameter() does not find.
 std::string unknown_parameter(std::string_view name, const std::vector<std::string>& paths);
 

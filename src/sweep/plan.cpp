@@ -29,6 +29,9 @@ std::string set_options(const SweepPlan& plan, const Point& point) {
 }  // namespace
 
 std::string SweepPlan::scenario_of(const Point& point) const {
+  for (const Variant& variant : variants)
+    if (!variant.scenario.empty() && variant.applies_to(point))
+      return or_shipped(folder, variant.scenario).lexically_normal().string();
   const std::string* own = point.find(kScenarioPath);
   if (!own) return provenance.scenario;
   Diagnostics ignored;
@@ -49,8 +52,16 @@ std::optional<std::uint64_t> SweepPlan::repetition_of(std::size_t point, std::ui
 
 std::vector<std::string> SweepPlan::settings(const Point& point) const {
   std::vector<std::string> all = fixed;
-  for (const Point::Parameter& parameter : point.parameters)
-    if (parameter.path != kScenarioPath) all.push_back(fmt::format("{}={}", parameter.path, parameter.value));
+  for (const Variant& variant : variants)
+    if (variant.applies_to(point))
+      for (std::string& setting : variant.settings_at(point)) all.push_back(std::move(setting));
+  for (const Point::Parameter& parameter : point.parameters) {
+    const auto consumes = [&](const Variant& variant) {
+      return variant.parameter == parameter.path || variant.uses(parameter.path);
+    };
+    if (parameter.path != kScenarioPath && std::ranges::none_of(variants, consumes))
+      all.push_back(fmt::format("{}={}", parameter.path, parameter.value));
+  }
   return revision > 1 ? general_to_specific(std::move(all)) : all;
 }
 

@@ -30,6 +30,8 @@ struct SweepPlan {
   int revision = kPlanRevision;
   std::string folder{};              ///< of the sweep file, from which a parameter `scenario` starts
   std::vector<std::string> notes{};  ///< advice about the design as a whole
+  std::vector<Variant> variants{};
+  std::string presentation{};  ///< see sweep/presentation.hpp; earlier versions stored none
 
   /// The scenario file of a point, as the current folder finds it.
   std::string scenario_of(const Point& point) const;
@@ -40,7 +42,7 @@ struct SweepPlan {
   std::optional<std::uint64_t> repetition_of(std::size_t point, std::uint64_t seed) const;
   /// Whether the run is one of the repetitions that the plan asks for.
   bool includes(const RunRecord& run) const { return repetition_of(run.point, run.seed).has_value(); }
-  /// The `path=value` overrides of a point, with those of `set`, in the order in which they apply.
+  /// The `path=value` overrides of a point, with those of `set` and of its variants, in the order in which they apply.
   std::vector<std::string> settings(const Point& point) const;
 };
 

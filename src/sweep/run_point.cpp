@@ -39,6 +39,20 @@ RunReport refusal(const std::string& why) {
   return {.run = {.status = std::string(kRunRefused), .reason = one_line(why)}};
 }
 
+void keep_arithmetic(const MetricSpec& spec, const Expression& expression, const SortedJson& results,
+                     RunReport& report) {
+  std::string hint = "its value is undefined, as after a division by zero";
+  const std::optional<double> value = expression.number([&](const std::string& path) {
+    const std::optional<double> operand = find_number(results, path);
+    if (!operand) hint = fmt::format("`{}` has no value", path);
+    return operand;
+  });
+  if (value)
+    report.run.metrics.push_back({spec.name, spec.unit, *value});
+  else
+    report.missing[spec.name] = hint;
+}
+
 /// The metrics that are kept, and hints for those that are not there.
 void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& results, RunReport& report) {
   std::vector<Metric>& metrics = report.run.metrics;
@@ -47,13 +61,17 @@ void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& result
       metrics.push_back({path, unit_of_path(path), *find_number(results, path)});
   }
   for (const MetricSpec& spec : specs) {
-    if (const auto value = find_number(results, spec.path)) {
+    if (spec.arithmetic) {
+      keep_arithmetic(spec, *spec.arithmetic, results, report);
+    } else if (const auto value = find_number(results, spec.path)) {
       metrics.push_back({spec.name, spec.unit, *value});
     } else if (const auto series = find_series(results, spec.path); !series.empty()) {
       for (std::size_t i = 0; i < series.size(); i++)
         if (series[i]) metrics.push_back({fmt::format("{}[{}]", spec.name, i), spec.unit, *series[i]});
     } else if (const auto found = find_result(results, spec.path); found && found->is_null()) {
       report.missing[spec.name] = fmt::format("`{}` exists, but is null: there was nothing to measure", spec.path);
+    } else if (spec.path.starts_with("performance.")) {
+      report.missing[spec.name] = "the runs have no work, or several kinds; `measure` in the scenario selects one";
     } else {
       report.missing[spec.name] = suggestion(spec.path, number_paths(results));
     }
@@ -118,7 +136,8 @@ RunReport simulate_point(const Campaign& campaign, const Scenario& scenario, con
     const ProgramFiles program_files(scenario);
     const SortedJson results = [&] {  // the programs and their working folders end with the run
       ResultDetail detail;
-      for (const MetricSpec& metric : campaign.sweep.metrics) detail.cover(metric.path);
+      for (const MetricSpec& metric : campaign.sweep.metrics)
+        for (const std::string& path : metric.paths()) detail.cover(path);
       Run run(scenario);
       return report_value(judge_run(scenario, run, {}, detail));
     }();

@@ -174,8 +174,11 @@ class SweepRunner {
     schedule_.done(task, campaign_.stop_value(run));
     state_.done++;
     count(run);
-    for (const auto& [name, hint] : missing)
-      if (hints_.try_emplace(name, hint).second && !was_found(name)) callbacks_.metric_missing_so_far(name, hint);
+    hints_.merge(missing);
+    // A metric may belong to some points only, so each must have had its turn.
+    if (tried_.insert(task.point).second && tried_.size() == points_.size())
+      for (const auto& [name, hint] : hints_)
+        if (!was_found(name)) callbacks_.metric_missing_so_far(name, hint);
     if (run.wall_time_s > kStoredEvery.count()) stored_at_ = {};
     batch_.push_back(std::move(run));
   }
@@ -215,6 +218,7 @@ class SweepRunner {
   std::vector<RunRecord> batch_;
   Clock::time_point stored_at_;
   std::map<std::string, std::string> hints_;  ///< for metrics that some run did not have
+  std::set<std::size_t> tried_;               ///< points that had a run in this call
   std::set<std::string> found_;               ///< metrics that some run had
 };
 

@@ -45,6 +45,8 @@ SweepPlan matching_plan(const Campaign& campaign, const Store& store, const std:
                     database.string(), difference, campaign.sweep.file.string(), program_name(),
                     shell_word(campaign.sweep.file.string())));
   stored.repetitions = campaign.plan.repetitions;
+  stored.title = campaign.plan.title;
+  stored.presentation = campaign.plan.presentation;
   return stored;
 }
 

@@ -16,8 +16,8 @@
 
 namespace conclave {
 
-/// The stored plan, with the campaign's number of repetitions. Throws UserError if the database holds something else
-/// than the campaign asks for: another sweep of that name, or an earlier version of this one.
+/// The stored plan, with the campaign's repetitions, title and figures. Throws UserError if the database holds
+/// something else than the campaign asks for: another sweep of that name, or an earlier version of this one.
 SweepPlan matching_plan(const Campaign& campaign, const Store& store, const std::filesystem::path& database);
 
 /// The state of the parts of a submitted sweep.

@@ -510,6 +510,9 @@ void Store::plan(const SweepPlan& plan) {
                                       {"until", text_of(plan.until)},
                                       {"repetitions_least", fmt::format("{}", plan.repetitions_least)},
                                       {"folder", plan.folder},
+                                      {"presented_campaign", from.campaign()},
+                                      {"variants", variants_text(plan.variants)},
+                                      {"presentation", plan.presentation},
                                       {"notes", json_line(Json(plan.notes))},
                                       {"set", json_line(Json(plan.fixed))},
                                       {"paths", json_line(Json(plan.paths))}})
@@ -547,6 +550,10 @@ SweepPlan Store::plan() const {
     if (plan.revision > 2) {  // an earlier version leaves these entries as they are
       plan.folder = parts_->meta("folder");
       plan.notes = parse_json<Json>(parts_->meta("notes")).get<std::vector<std::string>>();
+    }
+    if (parts_->meta("presented_campaign") == parts_->meta("campaign")) {  // likewise
+      plan.variants = variants_of(parts_->meta("variants"));
+      plan.presentation = parts_->meta("presentation");
     }
     if (const std::string repetitions = parts_->meta("repetitions"); !repetitions.empty())
       plan.repetitions = std::stoull(repetitions);

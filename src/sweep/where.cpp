@@ -27,8 +27,12 @@ std::string_view trimmed(std::string_view text) {
 
 std::vector<std::string_view> split_at_and(std::string_view text) {
   std::vector<std::string_view> parts;
-  for (std::size_t end; (end = text.find(" and ")) != std::string_view::npos; text.remove_prefix(end + 5))
+  for (std::size_t end = 0; (end = text.find(" and ", end + 1)) != std::string_view::npos;) {
+    if (std::ranges::count(text.substr(0, end), '"') % 2 == 1) continue;  // within a quoted name
     parts.push_back(text.substr(0, end));
+    text.remove_prefix(end + 5);
+    end = 0;
+  }
   parts.push_back(text);
   return parts;
 }
@@ -165,7 +169,8 @@ std::vector<std::string> Where::absent_values(const std::vector<Point>& points) 
 }
 
 bool Where::holds(const Condition& condition, const std::string& found) {
-  const std::partial_ordering order = compare_values(unquoted_parameter(found), unquoted_parameter(condition.value));
+  const std::partial_ordering order =
+      compare_values(shown_value(unquoted_parameter(found)), shown_value(unquoted_parameter(condition.value)));
   switch (condition.op) {
     case Operator::equal: return std::is_eq(order);
     case Operator::unequal: return std::is_neq(order);

@@ -70,10 +70,22 @@ void add_sweep(const Command& app) {
   add_sweep_cancel(sweep);
 }
 
-std::optional<Campaign> open_campaign(const std::string& file) {
-  LoadedCampaign loaded = load_campaign(file);
+std::optional<Campaign> open_campaign(const std::string& file, SweepUse use) {
+  LoadedCampaign loaded = load_campaign(file, use);
   fmt::print(stderr, "{}", loaded.messages);
   return std::move(loaded.campaign);
+}
+
+std::optional<Campaign> open_campaign(const std::string& file) {
+  std::optional<Campaign> campaign = open_campaign(file, SweepUse::run);
+  if (campaign && !has_valid_points(*campaign, {})) campaign.reset();
+  return campaign;
+}
+
+bool has_valid_points(const Campaign& campaign, const Where& where) {
+  const std::string errors = errors_of_points(campaign, where);
+  fmt::print(stderr, "{}", errors);
+  return errors.empty();
 }
 
 SweepPlan SweepSource::plan(const Store& store) const {
@@ -95,7 +107,7 @@ std::filesystem::path source_database(const std::string& given, const std::strin
 SweepSource open_source(const std::string& given, const std::string& database) {
   SweepSource source{.database = source_database(given, database)};
   if (!is_sweep_file(given)) return source;
-  source.campaign = open_campaign(given);
+  source.campaign = open_campaign(given, SweepUse::read);
   if (!source.campaign)
     throw UserError(
         fmt::format("{} is not a valid sweep; to see stored results, name {}", given, source.database.string()));

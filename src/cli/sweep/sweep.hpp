@@ -25,7 +25,11 @@ void add_sweep_submit(const Command& sweep);
 void add_sweep_cancel(const Command& sweep);
 
 /// Prints the errors or warnings of a sweep file. Returns nothing if it has errors.
+std::optional<Campaign> open_campaign(const std::string& file, SweepUse use);
+/// The same, after validating every point too.
 std::optional<Campaign> open_campaign(const std::string& file);
+/// False after printing the errors of the selected points.
+bool has_valid_points(const Campaign& campaign, const Where& where);
 
 /// The argument of a command that takes either a database or a sweep file.
 struct SweepSource {

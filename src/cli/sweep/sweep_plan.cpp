@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <cstdio>
 #include <nlohmann/json.hpp>
 
 #include "cli/commands.hpp"
@@ -47,10 +48,14 @@ void print_json(const Campaign& campaign, const Where& where) {
 }
 
 int execute(const SweepPlanCommand& command) {
-  const auto campaign = open_campaign(command.file);
+  const auto campaign = open_campaign(command.file, SweepUse::run);
   if (!campaign) return kExitUsage;
   const Where where = points_chosen_by(command.where, campaign->plan);
-  if (command.json) return print_json(*campaign, where), kExitOk;
+  const auto validated = [&] {
+    std::fflush(stdout);
+    return has_valid_points(*campaign, where) ? kExitOk : kExitUsage;
+  };
+  if (command.json) return print_json(*campaign, where), validated();
   const Sweep& sweep = campaign->sweep;
   std::size_t points = 0;
   bool own_seeds = false;
@@ -65,14 +70,15 @@ int execute(const SweepPlanCommand& command) {
              sweep.repetitions_max(),
              own_seeds ? "the point's seed" : fmt::format("seed {}", campaign->plan.provenance.first_seed),
              points * sweep.repetitions_max(), sweep.until ? " at most" : "");
-  return kExitOk;
+  return validated();
 }
 
 }  // namespace
 
 void add_sweep_plan(const Command& sweep) {
   auto command = std::make_shared<SweepPlanCommand>();
-  const Command plan = sweep.add("plan", "validate a sweep and list its points, without running them");
+  const Command plan =
+      sweep.add("plan", "list the points of a sweep and validate them and its metrics, without running");
   plan.option("FILE", command->file, "the sweep file").shipped().required();
   plan.option("--where", command->where, "select points, for example 'count >= 7 and latency = 1ms'");
   plan.flag("--json", command->json, "print one JSON object, with the input files and the campaign's hash");

@@ -9,6 +9,7 @@
 #include "process/interrupt.hpp"
 #include "run/output_guard.hpp"
 #include "sweep/cluster/sweep_shard.hpp"
+#include "sweep/comparison.hpp"
 #include "sweep/runner.hpp"
 
 namespace conclave {
@@ -71,6 +72,8 @@ class SweepConsole {
       fmt::print("interrupted: run it again to go on\n");
       return kExitInterrupted;
     }
+    if (!options.shard)
+      fmt::print("{}", comparison_text(Store(options.database, Store::Access::read), plan_, options.where));
     if (!state.journal.empty()) fmt::print("journal   {}\n", state.journal.string());
     if (!options.shard) fmt::print("database  {}\n", options.database.string());
     if (state.tally.without_results > 0 && !options.retry) fmt::print("`--retry` repeats the runs without results\n");
@@ -107,7 +110,7 @@ class SweepConsole {
 };
 
 int execute(const SweepRunCommand& command) {
-  const auto campaign = open_campaign(command.file);
+  const auto campaign = open_campaign(command.file, SweepUse::run);
   if (!campaign || !is_confirmed(campaign->sweep, command.confirm)) return kExitUsage;
   if (!command.campaign.empty() && command.campaign != campaign->plan.provenance.campaign())
     throw UserError(fmt::format(

@@ -9,6 +9,7 @@
 #include "cli/sweep/sweep.hpp"
 #include "core/json.hpp"
 #include "process/shell_word.hpp"
+#include "sweep/comparison.hpp"
 #include "sweep/status.hpp"
 
 namespace conclave {
@@ -118,12 +119,19 @@ int execute(const SweepStatusCommand& command) {
     const Where where = chosen_by(command.where, plan);
     if (const auto status = status_of_submission(*source.campaign, source.database, *submission, where)) {
       print_status(*status, plan, command);
+      if (std::error_code failed; command.json || !std::filesystem::exists(source.database, failed)) return kExitOk;
+      const Store merged(source.database, Store::Access::read);
+      if (merged.has_plan() && merged.plan().provenance.campaign() == plan.provenance.campaign() &&
+          plan_difference(*source.campaign, merged.plan()).empty())
+        fmt::print("{}", comparison_text(merged, plan, where));
       return kExitOk;
     }
   }
   const Store store(source.database, Store::Access::read);
   const SweepPlan plan = source.plan(store);
-  print_status(status_of_database(store, plan, chosen_by(command.where, plan, &store)), plan, command);
+  const Where where = chosen_by(command.where, plan, &store);
+  print_status(status_of_database(store, plan, where), plan, command);
+  if (!command.json) fmt::print("{}", comparison_text(store, plan, where));
   return kExitOk;
 }
 
@@ -131,7 +139,7 @@ int execute(const SweepStatusCommand& command) {
 
 void add_sweep_status(const Command& sweep) {
   auto command = std::make_shared<SweepStatusCommand>();
-  const Command status = sweep.add("status", "show the progress, failed checks and warnings of a sweep");
+  const Command status = sweep.add("status", "show the progress, failed checks, warnings and means of a sweep");
   status.option("DB", command->source, "a database, or a sweep file").shipped().required();
   status.option("--db", command->database, "the sweep file's database (default: results/NAME.sqlite)");
   status.option("--where", command->where, "select runs, for example 'count >= 7 and status = ok'");

@@ -25,7 +25,7 @@ struct SweepCancelCommand {
 };
 
 int execute(const SweepSubmitCommand& command) {
-  const auto campaign = open_campaign(command.file);
+  const auto campaign = open_campaign(command.file, SweepUse::run);
   if (!campaign || !is_confirmed(campaign->sweep, command.options.confirm)) return kExitUsage;
   SubmitOptions options = command.options;
   options.database =

@@ -7,6 +7,7 @@
 #include <numeric>
 #include <utility>
 
+#include "core/quantity.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/workload/rate_profile.hpp"
 #include "scenario/workload/replayed_requests.hpp"
@@ -56,6 +57,30 @@ void check_generated(const WorkloadSection& workload, const Value& written, Diag
     diagnostics.error(place_of(written, "phase"), "Poisson arrivals have no phase",
                       "remove `phase`, or set `arrivals: periodic`");
   if (workload.profile) check_profile(*workload.profile, place_of(written, "profile"), diagnostics);
+}
+
+/// Nothing unless it is a positive rate.
+std::optional<double> requests_per_second(const Value& written) {
+  auto rate = parse_quantity(written.text + "/s");
+  if (!rate) rate = parse_quantity(written.text);
+  return rate && rate->kind == Quantity::Kind::rate && rate->steps > 0 ? std::optional(rate->number()) : std::nullopt;
+}
+
+/// Sets `every` from `rate`. An override or an including file may replace one of the two keys by the other.
+void convert_rate(WorkloadSection& workload, const Value& written, std::uint32_t agents, Diagnostics& diagnostics) {
+  const Value *rate = written.find("rate"), *every = written.find("every");
+  const std::optional<double> per_second = rate ? requests_per_second(*rate) : std::nullopt;
+  if (!per_second) return;
+  const auto source = [](Location at) { return std::pair(at.line / OtherFiles::kLinesMax, at.line ? 0 : at.column); };
+  if (every && source(every->at) == source(rate->at))
+    return diagnostics.error(rate->at, "`rate` and `every` both give the load", "remove one of them");
+  const auto precedence = [&](const Value* key) { return std::pair(source(key->at).second, key); };
+  if (every && precedence(every) > precedence(rate)) return;
+  const double interval_ns = std::round(agents * 1e9 / *per_second);
+  if (interval_ns < 1 || interval_ns > static_cast<double>(kLongestDuration.count()))
+    return diagnostics.error(rate->at, fmt::format("the rate `{}` is out of range", rate->text),
+                             fmt::format("expected intervals from 1ns to {} for each agent", text(kLongestDuration)));
+  workload.every = Duration(static_cast<std::int64_t>(interval_ns));
 }
 
 /// Sets `requests` for a workload without a table.
@@ -127,7 +152,7 @@ bool read_replay_file(ReplaySection& replay, Location at, const GroupSection& gr
 void complete_replay(GroupSection& group, const Value& written, Draft& draft) {
   WorkloadSection& workload = *group.workload;
   const std::uint32_t agents = group.count;
-  for (const std::string_view key : {"every", "arrivals", "phase", "burst", "profile"})
+  for (const std::string_view key : {"every", "rate", "arrivals", "phase", "burst", "profile"})
     if (written.find(key))
       draft.diagnostics.error(place_of(written, key), fmt::format("`{}` has no effect with `replay`", key),
                               "remove it; `replay.speed` changes the rate");
@@ -151,6 +176,20 @@ void complete_replay(GroupSection& group, const Value& written, Draft& draft) {
 }
 
 }  // namespace
+
+template <>
+struct ParamType<WorkloadSection::RateKey> {
+  static std::string name() { return "rate"; }
+  static std::string schema() {
+    return R"({"anyOf":[{"type":"number"},{"type":"string","pattern":"^[0-9]+(\\.[0-9]+)?(/s|/min|/h)?$"}]})";
+  }
+  static std::optional<WorkloadSection::RateKey> read(const Value& value, Diagnostics& diagnostics) {
+    if (!requests_per_second(value))
+      params_detail::wrong_type(value, "a rate above 0, such as `200/s`, `30/min` or `5/h`", diagnostics);
+    return std::nullopt;
+  }
+  static Value write(WorkloadSection::RateKey) { return {}; }
+};
 
 template <>
 struct Choices<ArrivalPattern> {
@@ -316,6 +355,9 @@ const ParamTable& WorkloadSection::params() {
                {.least = Duration(1)})
           .add("every", &WorkloadSection::every, "mean interval between the requests of one agent",
                {.least = Duration(1)})
+          .add("rate", &WorkloadSection::rate,
+               "offered load of the whole group instead of `every`, such as `200/s` or `30/min`; a plain number is per "
+               "second")
           .add("start", &WorkloadSection::start, "time at which the workload begins")
           .add("payload", &WorkloadSection::payload, "payload size of each request; the mean if `sizes` is given",
                {.most = kPayloadMax})
@@ -352,6 +394,7 @@ void complete_workload(const Value& entry, GroupSection& group, Draft& draft) {
     if (workload.replay) complete_replay(group, *written, draft);
     return;
   }
+  convert_rate(workload, *written, group.count, draft.diagnostics);
   check_generated(workload, *written, draft.diagnostics);
   if (draft.diagnostics.empty()) count_generated(workload, *written, group.count, draft);
 }

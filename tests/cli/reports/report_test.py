@@ -128,6 +128,17 @@ class Run(Pages):
             self.assertLessEqual(phone.run(widths), 0)
 
 
+class BestPicture(Pages):
+    def test_of_a_hierarchy_is_its_tree(self):
+        self.open(self.report("scenarios/hierarchy/tree.yaml"))
+        self.assertEqual("Hierarchy", self.text("h2"))
+        self.assertLess(self.browser.run("document.querySelector('.picture.tree').getBoundingClientRect().top"), 500)
+
+    def test_of_consensus_is_a_few_requests(self):
+        self.open(self.report(self.write("a.yaml", SMALL.replace("requests: 3, every: 100ms", "requests: 30, every: 10ms"))))
+        self.assertRegex(self.text("[role=status]"), r"to 26\.\d+ ms")
+
+
 class Sweep(Pages):
     SWEEP = """\
 scenario: a.yaml
@@ -247,7 +258,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         lefts = self.browser.run("[...document.querySelectorAll('.y-axis text')].map(text => text.getBBox().x)")
         self.assertGreaterEqual(len(lefts), 3)
         self.assertGreaterEqual(min(lefts), 20)  # right of the axis title
-        bars = re.findall(r"M([\d.-]+) ([\d.-]+)V([\d.-]+)", self.saved("figure button"))
+        bars = re.findall(r"M([\d.-]+) ([\d.-]+)V([\d.-]+)", self.browser.run("document.querySelector('figure svg').outerHTML"))
         left, right, top, bottom = self.frame()
         self.assertEqual(2, len(bars))
         for x, low, high in (map(float, bar) for bar in bars):
@@ -282,7 +293,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
             lengths = [abs(place[axis] - (left, bottom)[axis]) for place in places]
             for value, length in zip(values, lengths):
                 self.assertAlmostEqual(value / max(values), length / max(lengths), places=2)
-        drawing = ElementTree.fromstring(self.saved("figure button"))
+        drawing = ElementTree.fromstring(self.browser.run("document.querySelector('figure svg').outerHTML"))
         rings = [path.get("d") for path in drawing.iter() if path.get("class") == "saturated"]
         self.assertEqual([line[0] for line in self.places()],
                          [tuple(map(float, re.fullmatch(r"M(\S+) ([\d.]+)m[^M]*", ring).groups())) for ring in rings])
@@ -328,6 +339,13 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.assertEqual([("0 of 20", "0 of 0"), ("20", f"{values} of 20")],
                          [(row["runs"], row["runs with latency"]) for row in self.rows("points")])
         self.assertRegex(self.text("figure + p"), f"mean of {values} values.*1 point without a value")
+
+    def test_a_declared_figure_is_the_one_of_the_command_line(self):
+        self.open_sweep(self.LATENCY + "designs: { <b>ü</b>: {}, other: { agents.replica.count: 5 } }\n"
+                        "figures: [{ y: { of: =latency, unit: s, log: true } }]\n")
+        self.expect(OK, self.conclave("report", "sweep.yaml", "-o", "figure.svg"))
+        self.assertEqual((self.folder / "figure.svg").read_text(), self.saved("figure button"))
+        self.assertIn("<b>ü</b>", self.browser.run("document.querySelector('.legend').textContent"))
 
     def test_csv_has_no_formula(self):
         self.open_sweep(self.LATENCY)

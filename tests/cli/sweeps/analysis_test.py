@@ -10,7 +10,6 @@ from sweep_support import SWEEP, Sweeps
 
 sys.path.insert(0, str(PROJECT / "analysis"))
 import conclave_results as conclave
-import figure_style as style
 
 JITTER = "faults: [ { link: jitter, distribution: exponential, mean: 2ms } ]\n"
 
@@ -54,17 +53,6 @@ class Sweep(Sweeps):
         frame = conclave.load_sweep(self.folder / "run#2?%41/loss.sqlite")
         self.assertEqual({("progress", "")}, set(zip(frame["failed_checks"], frame["warnings"])))
         self.assertFalse((self.folder / "run").exists())
-
-    def test_can_be_drawn(self):
-        means = conclave.mean_ci(self.frame, ["count", "latency"], "metrics.latency_ns.p50")
-        for name in ("one.svg", "two.svg"):
-            figure, axes = style.pyplot.subplots()
-            style.lines(axes, means, "latency", "count", {4: "four replicas", 7: "seven"})
-            style.legend_above(figure, axes)
-            style.save(figure, self.folder / name)
-        picture = (self.folder / "one.svg").read_text()
-        self.assertIn("four replicas", picture)
-        self.assertEqual(picture, (self.folder / "two.svg").read_text(), "equal figures are not equal files")
 
     def test_keeps_metrics_apart_from_what_is_called_like_them(self):
         self.write("sweep.yaml", SWEEP + "metrics: { latency: metrics.latency_ns.p50, seed: metrics.messages_sent }\n")
@@ -119,10 +107,10 @@ class Figures(Sweeps):
     """What `make figures` runs: it takes minutes, so here only whether it can begin."""
 
     def test_have_valid_sweeps(self):
-        scripts = {path.stem.removeprefix("figure_") for path in (PROJECT / "analysis").glob("figure_*.py")} - {"style"}
-        self.assertIn("consensus", scripts)
-        sweeps = [path for path in (PROJECT / "analysis/sweeps").glob("*.yaml") if ".scenario" not in path.name]
-        self.assertLessEqual(scripts, {path.stem.split("_")[0] for path in sweeps}, "a figure without a sweep")
+        sweeps = [path for path in PROJECT.glob("analysis/s*/*.yaml") if ".scenario" not in path.name]
+        figures = {path.stem for path in PROJECT.glob("docs/figures/*.svg")}
+        self.assertIn("crashed_workers", figures)
+        self.assertLessEqual(figures, {path.stem for path in sweeps}, "a figure without a sweep")
         for sweep in sweeps:
             with self.subTest(sweep.name):
                 self.expect(OK, self.conclave("sweep", "plan", sweep))

@@ -110,5 +110,30 @@ class ReleasedWithStopRule(Sweeps):
         self.assertIn(warning, conclave.load_sweep(self.folder / "results/included.sqlite")["warnings"][0])
 
 
+class ReleasedHalfDone(Sweeps):
+    """`released_sweeps_0fb810b1/`: the database has the second point, and the journal the first. `exported.csv` is its export."""
+
+    def setUp(self):
+        super().setUp()
+        shutil.copytree(pathlib.Path(__file__).parent / "released_sweeps_0fb810b1", self.folder, dirs_exist_ok=True)
+
+    def test_opens_whole_and_unchanged(self):
+        before = (self.folder / "results/loss.sqlite").read_bytes()
+        for source in ("loss.yaml", "results/loss.sqlite"):
+            self.assertEqual((self.folder / "exported.csv").read_text(), self.export(source))
+            self.expect(OK, self.conclave("report", source, "-o", "loss.svg"))
+            self.assertIn("sent: 110.5 ± 57.2, from 2 values", (self.folder / "loss.svg").read_text())
+        self.assertRegex(self.conclave("sweep", "status", "loss.yaml").stdout, r"– M +110 ± 57 FI")
+        self.assertEqual(before, (self.folder / "results/loss.sqlite").read_bytes())
+
+    def test_resumes_from_its_journal_and_with_this_program(self):
+        self.assertFalse(self.status("loss.yaml")["complete"])
+        self.expect(OK, self.conclave("sweep", "merge", "results/loss.sqlite", "loss.shard-1-of-2.journal"))
+        self.assertTrue(self.status("loss.yaml")["complete"])
+        for done in (4, 0):  # the runs of another program are kept, but not reused
+            self.assertIn(f"{done} runs done", self.expect(OK, self.conclave("sweep", "run", "loss.yaml")).stdout)
+        self.assertEqual(4, self.status("loss.yaml")["other_runs"])
+
+
 if __name__ == "__main__":
     unittest.main()

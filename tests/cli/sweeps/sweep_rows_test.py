@@ -109,7 +109,7 @@ class Failures(RaftSweeps):
             self.assertIn("refused: agents.replica.count=0", said)
         self.run_sweep("--where", "count = 3", "--retry")
         self.assertEqual({"ok": 1, "refused": 1}, self.status()["by_status"])  # --retry forgets nothing outside --where
-        self.write("sweep.yaml", "scenario: raft.yaml\nmetrics: { sent: metrics.mesages_sent }\n")
+        self.write("sweep.yaml", "scenario: raft.yaml\nmetrics: { sent: metrics.messages_by_kind.none }\n")
         for _ in range(2):
             self.assertIn("error: no run has the metric `sent`", self.run_sweep(code=CHECK_FAILED).stderr)
 

@@ -221,10 +221,11 @@ metrics:
         self.assertEqual({"1"}, {row["value"] for row in rows if row["metric"] == "decided"})
 
     def test_says_when_no_run_has_a_metric(self):
-        self.write("sweep.yaml", SWEEP + "metrics: { sent: metrics.mesages_sent }\n")
+        self.write("sweep.yaml", SWEEP + "metrics: { sent: metrics.messages_by_kind.comit }\n")
         result = self.run_sweep(code=CHECK_FAILED)
-        self.assertEqual(["conclave: warning: no run has the metric `sent` so far; did you mean `metrics.messages_sent`?",
-                          "conclave: error: no run has the metric `sent`; did you mean `metrics.messages_sent`?"],
+        hint = "did you mean `metrics.messages_by_kind.commit`?"
+        self.assertEqual(["conclave: warning: no run has the metric `sent` so far; " + hint,
+                          "conclave: error: no run has the metric `sent`; " + hint],
                          result.stderr.splitlines())
 
     def test_stops_when_the_mean_is_known(self):

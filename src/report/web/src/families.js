@@ -252,9 +252,15 @@ function otherWork(work, faults) {
   return plots.length > 0 && section("Work over time", h("div", { class: "figures" }, plots));
 }
 
-/** `work` is the data of the work ledger by kind, or null if the run folder has no work_units.csv. */
+/** The families whose pictures say more than the space-time diagram. */
+const LEADING = ["hierarchy"];
+
+/**
+ * The sections with which a page is `leading`, and the `others`. `work` is the data of the work ledger by kind, or null if the
+ * run folder has no work_units.csv.
+ */
 export function families(outcomes, trace, faults, work) {
-  const sections = Object.entries(outcomes).map(([family, outcome]) =>
+  const sections = (lead) => Object.entries(outcomes).filter(([family]) => LEADING.includes(family) === lead).map(([family, outcome]) =>
     VIEWS[family] ? VIEWS[family](outcome, trace, faults, work) : section(`Outcome: ${family}`, facts(outcome)));
-  return [...sections, otherWork(work, faults)];
+  return { leading: sections(true), others: [...sections(false), otherWork(work, faults)] };
 }

@@ -105,6 +105,19 @@ function noReturn(lost) {
     lost.compare && [h("p", {}, "Compare this run with the closest passing run:"), commandLine(lost.compare)]);
 }
 
+/** The period [from, until] of the first few requests, as many as leave room to see their phases; null without any. */
+function firstRequests(work) {
+  const [REQUESTS_MAX, LATENCIES_MAX] = [3, 8];
+  const all = (work?.latencies ?? []).map(([ended, latency]) => ({ from: ended - latency, until: ended, latency }));
+  if (!all.length) return null;
+  // The very first ones may wait for an election.
+  const median = all.map(({ latency }) => latency).sort((a, b) => a - b)[(all.length - 1) >> 1];
+  const usual = all.filter(({ latency }) => latency <= 2 * median).sort((a, b) => a.from - b.from).slice(0, REQUESTS_MAX);
+  const { from } = usual[0];
+  const until = Math.max(...usual.map((request) => request.until).filter((end) => end - from <= LATENCIES_MAX * median));
+  return until > from ? [Math.max(from - median / 10, 0), until + median / 4] : null;
+}
+
 export function runReport(about) {
   const { verdict, story } = about;
   const failed = verdict.verdict === "fail";
@@ -115,7 +128,7 @@ export function runReport(about) {
   let details;
   if (trace) {
     details = new Details(trace);
-    view = new SpaceTime(trace, legendOf(story.picture), (row) => pick(row));
+    view = new SpaceTime(trace, legendOf(story.picture), (row) => pick(row), failed ? null : firstRequests(about.work_plots?.requests ?? about.work_plots?.transactions));
     pick = (row) => {
       view.select(row);
       details.show(row, pick);
@@ -133,6 +146,7 @@ export function runReport(about) {
     pick(row);
     view.canvas.scrollIntoView({ block: "center" });
   };
+  const { leading, others } = families(about.outcome, trace, faults, about.work_plots);
   return [
     h("p", { class: "title" }, verdict.title),
     h("h1", {}, h("span", { class: `verdict ${verdict.verdict === "pass" ? "good" : "bad"}` }, WORDS[verdict.verdict] || verdict.verdict), " ", story.sentence),
@@ -140,9 +154,11 @@ export function runReport(about) {
     verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${warning}`)),
     (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${note}`)),
     !failed && possibleCauses(verdict),
+    !failed && leading,
     story.stuck && stuckWork(story.stuck),
     causes(story, verdict.verdict === "pass", goTo),
     about.lost && noReturn(about.lost),
+    failed && leading,
     trace && faultTimeline(about.faults, trace),
     workSection(verdict),
     section("Reproduce this run", commandLine(about.command),
@@ -150,7 +166,7 @@ export function runReport(about) {
     checksOf(verdict.checks),
     trace ? h("div", {}, view.view(about.rows.share), details.element)
       : h("p", { class: "note" }, "This run was recorded without a trace, so the report has no space-time diagram. To get one, run the command above with --trace."),
-    families(about.outcome, trace, faults, about.work_plots),
+    others,
     trace && (about.rows.share > 1
       ? h("p", { class: "note" }, "There is no latency breakdown, because it needs every message of the trace.")
       : latencyBreakdown(trace, about.outcome)),

@@ -15,12 +15,12 @@ const DROPPED = KINDS.indexOf("dropped");
 const cross = (x, y) => `M${x} ${y}m-4 -4l8 8m0 -8l-8 8`;
 
 export class SpaceTime {
-  /** `legend` lists the message kinds whose colours another diagram has fixed. `picked` is called with a selected row. */
-  constructor(trace, legend, picked) {
+  /** `legend` lists the message kinds whose colours another diagram has fixed. `picked` is called with a selected row.
+   * It opens on the period `opening`, or without one on all activity. */
+  constructor(trace, legend, picked, opening) {
     this.trace = trace;
     this.picked = picked;
-    this.from = 0;
-    this.until = Math.max(Math.min(trace.activeUntil, 1.05 * trace.lastArrival), 1);
+    [this.from, this.until] = opening ?? [0, Math.max(Math.min(trace.activeUntil, 1.05 * trace.lastArrival), 1)];
     this.selected = null;
     this.canvas = h("canvas", {
       tabindex: 0,

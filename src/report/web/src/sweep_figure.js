@@ -1,82 +1,39 @@
-// The figure of a sweep with its controls: a metric against a parameter or another metric.
-import { h, section } from "./dom.js";
+// The figures of a sweep's page: the declared ones, and one with controls for any metric against a parameter or another metric.
+import { h, section, svg } from "./dom.js";
 import { figure } from "./figure.js";
-import { estimateText } from "./statistics.js";
-import { firstPlot, linesAlong, parameterAxis, suitsLogarithm } from "./sweep_lines.js";
-import { PAGE_COLOURS, PRINT_COLOURS, STYLES_MAX, sweepPlot } from "./sweep_plot.js";
-import { count } from "./units.js";
+import { suitsLogarithm } from "./figure/axes.js";
+import { firstPlot, linesOf } from "./figure/lines.js";
+import { markup } from "./figure/markup.js";
+import { PAGE_COLOURS, PRINT_COLOURS, plot } from "./figure/plot.js";
+import { LINES_MAX, choicesOf, viewOf } from "./figure/view.js";
 
 const LINES_AT_FIRST = 7; // one for each colour
 const DRAG_LEAST = 0.02; // of the width, for a zoom
+const SIZE_WITH_CONTROLS = { width: 640, height: 300 };
+const PIXELS_PER_UNIT = 1.35;
 
-const counted = (number, noun) => `${count(number)} ${noun}${number === 1 ? "" : "s"}`;
-const isMetric = (axis) => !axis.labels;
+const isMetric = (axis) => !axis.isParameter;
+const elementOf = (tree) => (typeof tree === "string" ? tree : svg(tree.name, tree.attributes, tree.children.map(elementOf)));
+const titleOf = ({ x, ys }) => `${ys.map((y) => y.label).join(", ")} against ${x.label}`;
 
-/** What the figure shows in one state of the controls. */
-function viewOf(sweep, { x, y, along, logX, logY, range, hidden }) {
-  const { lines, tied } = linesAlong(sweep, along);
-  const metrics = [...new Set([x, y])].filter(isMetric);
-  const chosen = lines.filter((line) => line.style < STYLES_MAX && !hidden.has(line.style));
-  const known = (point) => x.estimates[point].mean !== null && y.estimates[point].mean !== null;
-  const positive = (point) => (!logX || x.estimates[point].mean > 0) && (!logY || y.estimates[point].mean > 0);
-  const inRange = (point) => !range || (x.estimates[point].mean >= range[0] && x.estimates[point].mean <= range[1]);
-  const drawn = (point) => known(point) && positive(point) && inRange(point);
-  const describe = (point) => [
-    sweep.names.map((name, i) => `${name} ${sweep.textOf(point, i)}`).join(", "),
-    ...metrics.map(({ title, estimates }) =>
-      `${title}: ${estimateText(estimates[point])}, from ${counted(estimates[point].size, "value")}`),
-  ].join("\n");
-  const pointOf = (point) =>
-    ({ x: x.estimates[point], y: y.estimates[point], saturated: sweep.isSaturated(point), describe: () => describe(point) });
-  const all = chosen.flatMap((line) => line.points);
-  return {
-    lines,
-    chosen,
-    tied,
-    metrics,
-    points: all.filter(drawn),
-    withoutValue: all.filter((point) => !known(point)).length,
-    notPositive: all.filter((point) => known(point) && !positive(point)).length,
-    plot: {
-      x: { title: x.title, labels: x.labels, log: logX, range },
-      y: { title: y.title, log: logY },
-      lines: chosen.map((line) => ({ ...line, points: line.points.filter(drawn).map(pointOf) })),
-    },
-  };
-}
-
-/** What the means rest on, and what the plot leaves out. */
-function captionOf(sweep, view, { along, range }) {
-  let [least, most] = [Infinity, 0];
-  for (const { estimates } of view.metrics)
-    for (const point of view.points) [least, most] = [Math.min(least, estimates[point].size), Math.max(most, estimates[point].size)];
-  const values = `${least < most ? `${count(least)} to ` : ""}${counted(most, "value")}`;
-  return [
-    most > 0 && `Each point is the mean of ${values}${most > 1 ? ", with its 95% confidence interval" : ""}.`,
-    "Failed runs count if they have the metric.",
-    view.points.some(sweep.isSaturated) &&
-      "At a saturated point the backlog kept growing in at least half of the runs, so its latency depends on their length.",
-    view.tied.length > 0 && `Along with ${along.name}, the points differ in ${view.tied.join(", ")}.`,
-    view.withoutValue > 0 && `Not drawn: ${counted(view.withoutValue, "point")} without a value.`,
-    view.notPositive > 0 && `Not drawn on a logarithmic axis: ${counted(view.notPositive, "point")} at or below zero.`,
-    view.chosen.length < view.lines.length &&
-      `The plot shows ${view.chosen.length} of ${count(view.lines.length)} lines; the CSV file has all.`,
-    range ? "Zoomed; double-click to see all points." : "Drag across the plot to zoom.",
-  ].filter(Boolean).join(" ");
-}
-
-/** The CSV file has a row for each point of the sweep, line by line. */
-function rowsOf(sweep, { lines, metrics }) {
+/** The CSV file has a row for each point, line by line, also of the lines that are not drawn. */
+function rowsOf({ parameters, points }, { lines, x, ys }) {
+  const metrics = isMetric(x) && ys.every((y) => y.title !== x.title) ? [x, ...ys] : ys;
   const titles = ({ title }) => [title, `${title}, half-width of the 95% confidence interval`, `${title}, number of values`];
-  return [[...sweep.names, ...metrics.flatMap(titles), "saturated runs"], ...lines.flatMap((line) => line.points).map((point) => [
-    ...sweep.names.map((_, i) => sweep.textOf(point, i)),
-    ...metrics.flatMap(({ estimates }) => [estimates[point].mean, estimates[point].half, estimates[point].size]),
-    sweep.saturatedRuns[point]])];
+  return [[...parameters.map(({ name }) => name), ...metrics.flatMap(titles), "saturated runs"],
+    ...lines.flatMap((line) => line.points).map((point) => [
+      ...parameters.map(({ texts }) => texts[point]),
+      ...metrics.flatMap(({ estimates }) => [estimates[point].mean, estimates[point].half, estimates[point].size]),
+      points[point].saturated_runs])];
 }
+
+const savedFigure = (sweep, view, picture) =>
+  figure(titleOf(view), { drawing: () => `${markup(plot(view, PRINT_COLOURS).tree)}\n`, rows: () => rowsOf(sweep, view) }, picture);
 
 /** `zoom` gets the range of x values that the pointer was dragged across, or null after a double click. */
-function zoomablePlot(plot, description, zoom) {
-  const { element, valueAt } = sweepPlot(plot, PAGE_COLOURS);
+function zoomablePlot(view, description, zoom) {
+  const { tree, valueAt } = plot(view, PAGE_COLOURS, SIZE_WITH_CONTROLS);
+  const element = elementOf(tree);
   const fractionOf = ({ clientX }) => {
     const box = element.getBoundingClientRect();
     return (clientX - box.left) / box.width;
@@ -102,7 +59,7 @@ function zoomablePlot(plot, description, zoom) {
 class SweepFigure {
   constructor(sweep) {
     this.sweep = sweep;
-    this.parameters = sweep.names.map((_, i) => parameterAxis(sweep, i));
+    this.parameters = sweep.parameters;
     this.state = {};
     this.holder = h("div", {});
     this.holder.style.maxWidth = "860px";
@@ -137,19 +94,19 @@ class SweepFigure {
   choose({ x, y, along = x && !isMetric(x) ? x : this.state.along }) {
     if (along !== this.state.along) this.listLines(along);
     this.change({
-      along, range: null, ...(x && { x, logX: suitsLogarithm(x) }), ...(y && { y, logY: suitsLogarithm(y) }) });
+      along, range: null, ...(x && { x, logX: suitsLogarithm(x, this.sweep.all) }), ...(y && { y, logY: suitsLogarithm(y, this.sweep.all) }) });
   }
 
   listLines(along) {
-    const lines = linesAlong(this.sweep, along).lines.slice(0, STYLES_MAX);
-    const hidden = (this.state.hidden = new Set(lines.slice(LINES_AT_FIRST).map((line) => line.style)));
+    const lines = linesOf(this.sweep, { points: this.sweep.all, along }).lines.slice(0, LINES_MAX);
+    const hidden = (this.state.hidden = new Set(lines.slice(LINES_AT_FIRST).map((line) => line.number)));
     const show = (line, shown) => {
-      if (shown) hidden.delete(line.style);
-      else hidden.add(line.style);
+      if (shown) hidden.delete(line.number);
+      else hidden.add(line.number);
       this.change({});
     };
     this.switches.replaceChildren(...(lines.length > 1 ? lines : []).map((line) => h("label", {},
-      h("input", { type: "checkbox", checked: !hidden.has(line.style), onchange: (event) => show(line, event.target.checked) }),
+      h("input", { type: "checkbox", checked: !hidden.has(line.number), onchange: (event) => show(line, event.target.checked) }),
       ` ${line.name}`)));
   }
 
@@ -160,14 +117,27 @@ class SweepFigure {
     for (const name of ["logX", "logY"]) controls[name].checked = state[name];
     controls.logX.disabled = !state.x.numeric;
     this.alongLabel.hidden = !isMetric(state.x);
-    const view = viewOf(sweep, state);
-    const title = `${state.y.name} against ${state.x.name}`;
-    const drawing = () => new XMLSerializer().serializeToString(sweepPlot(view.plot, PRINT_COLOURS).element);
+    const [min, max] = state.range ?? [];
+    const view = viewOf(sweep, {
+      points: sweep.all, along: state.along, hidden: [...state.hidden],
+      x: { ...state.x, log: state.logX, min, max }, ys: [{ ...state.y, log: state.logY }] });
     this.holder.replaceChildren(
-      figure(title, { drawing, rows: () => rowsOf(sweep, view) },
-        zoomablePlot(view.plot, `${title}. The CSV file has the values.`, (range) => this.change({ range }))),
-      h("p", { class: "quiet", role: "status" }, captionOf(sweep, view, state)));
+      savedFigure(sweep, view, zoomablePlot(view, `${titleOf(view)}. The CSV file has the values.`, (range) => this.change({ range }))),
+      h("p", { class: "quiet", role: "status" }, view.caption,
+        state.range ? " Zoomed; double-click to see all points." : " Drag across the plot to zoom."));
   }
+}
+
+/** An entry of `figures`, as `conclave report -o FILE.svg` draws it. */
+export function declaredFigure(sweep, declared) {
+  const choices = choicesOf(sweep, declared);
+  if (choices.problem) return h("p", { class: "note" }, `Not drawn: ${choices.problem}.`);
+  const view = viewOf(sweep, choices);
+  const { tree, width } = plot(view, PAGE_COLOURS);
+  const picture = h("div", { class: "picture", role: "img", "aria-label": `${titleOf(view)}. The CSV file has the values.` }, elementOf(tree));
+  const holder = h("div", {}, savedFigure(sweep, view, picture), h("p", { class: "quiet" }, view.caption));
+  holder.style.maxWidth = `${Math.max(width * PIXELS_PER_UNIT, SIZE_WITH_CONTROLS.width)}px`;
+  return holder;
 }
 
 /** Requires a metric and a parameter. */

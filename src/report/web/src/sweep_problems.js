@@ -6,7 +6,7 @@ import { table } from "./table.js";
 const LABELS_MAX = 20;
 
 /** Why a run failed: [cause, detail] for each failed check, or for its status if it has no results. */
-export function failuresOf(result) {
+function failuresOf(result) {
   if (result.status !== "ok") return [[result.status, result.reason]];
   if (result.verdict === "pass") return [];
   return result.failed_checks.length ? result.failed_checks : [["a check (its name was not recorded)", ""]];

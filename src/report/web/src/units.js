@@ -14,7 +14,7 @@ export function duration(ns, digits = 4) {
 /** A moment, exact enough to tell it from its neighbours. */
 export const moment = (ns) => (ns < 1e9 ? `${(ns / 1e6).toFixed(3)} ms` : `${(ns / 1e9).toFixed(6)} s`);
 
-export const count = (value) => value.toLocaleString("en").replaceAll(",", " ");
+export const count = (value) => String(Number(value.toFixed(3))).replace(/\d(?=(\d{3})+(\.|$))/g, (digit) => digit + " ");
 
 /** Steps for an axis: about `wanted` of them, at round numbers. */
 export function ticks(from, until, wanted) {
@@ -35,30 +35,26 @@ export function rounded(value, digits) {
 /** The label of a tick, without the noise of floating-point arithmetic. */
 export const tickLabel = (value) => (Math.abs(value) >= 1e4 ? count(value) : trimmed(value, 10));
 
-const SCALES = [
-  { ns: 1, "µs": 1e3, ms: 1e6, s: 1e9 },
-  { B: 1, kB: 1e3, MB: 1e6, GB: 1e9 },
-];
-
-/** The unit in which values up to `largest` are easiest to read, and its size in `unit`. A count has no name. */
-export function displayUnit(unit, largest) {
-  const scale = SCALES.find((sizes) => Object.keys(sizes).includes(unit));
-  if (!scale || !(largest > 0)) return { name: unit === "1" ? "" : unit, factor: 1 };
-  const names = Object.keys(scale);
-  const name = names.filter((one) => scale[one] <= largest * scale[unit]).pop() ?? names[0];
-  return { name, factor: scale[name] / scale[unit] };
-}
-
-const UNITS = new Map(Object.entries({
+const UNITS = {
   "": 1, "%": 0.01,
   ns: 1, us: 1e3, ms: 1e6, s: 1e9, min: 60e9, h: 3600e9,
   B: 1, kB: 1e3, MB: 1e6, GB: 1e9, KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30,
   bps: 1, kbps: 1e3, Mbps: 1e6, Gbps: 1e9, Tbps: 1e12,
   f: 1, kf: 1e3, Mf: 1e6, Gf: 1e9, Tf: 1e12,
-}));
+  "/s": 1, "/min": 1 / 60, "/h": 1 / 3600,
+};
 
-/** The value of a quantity as a scenario writes it, in its smallest unit; null for other text. */
-export function quantity(text) {
-  const [, number, unit] = String(text).match(/^([+-]?\d*\.?\d+(?:e[+-]?\d+)?)\s*([a-zA-Z%]*)$/) || [];
-  return number !== undefined && UNITS.has(unit) ? Number(number) * UNITS.get(unit) : null;
+/** A quantity as a scenario writes it: its `value` in the base unit, and the `unit` and its `factor`. Null for other text. */
+export function parseQuantity(text) {
+  const [, above, below] = String(text).match(/^(\d+)\/([1-9]\d*)$/) || [];
+  if (below) return { value: above / below, unit: "%", factor: UNITS["%"] };
+  const [, number, unit] = String(text).match(/^([+-]?\d*\.?\d+(?:e[+-]?\d+)?)\s*(\/?[a-zA-Z%]*)$/) || [];
+  return typeof UNITS[unit] === "number" ? { value: Number(number) * UNITS[unit], unit, factor: UNITS[unit] } : null;
 }
+
+export const quantity = (text) => parseQuantity(text)?.value ?? null;
+
+export const counted = (number, noun) => `${count(number)} ${noun}${number === 1 ? "" : "s"}`;
+
+/** `4.029 ± 0.12` */
+export const estimateText = ({ mean, half }) => (mean === null ? "–" : rounded(mean, 4) + (half ? ` ± ${rounded(half, 3)}` : ""));

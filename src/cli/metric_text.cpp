@@ -1,0 +1,65 @@
+#include "cli/metric_text.hpp"
+
+#include <fmt/core.h>
+
+#include <vector>
+
+#include "cli/component_text.hpp"
+#include "core/join_text.hpp"
+#include "core/metric_catalogue.hpp"
+#include "core/result_units.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A meaning that several paths share stands beside the first.
+template <class Selects>
+std::string metric_lines(const Selects& selects) {
+  std::string text;
+  std::string_view meaning;
+  for (const MetricInfo& metric : all_metrics()) {
+    if (!selects(metric)) continue;
+    text += fmt::format("  {:<42} {:<4} {}", metric.path, metric.text ? "" : unit_of_path(metric.path),
+                        metric.meaning == meaning ? "" : metric.meaning);
+    text.erase(text.find_last_not_of(' ') + 1) += '\n';
+    meaning = metric.meaning;
+  }
+  return text;
+}
+
+}  // namespace
+
+std::string metric_overview() {
+  std::vector<std::string> outcomes, kinds;
+  for (const OutcomeKeys& each : declared_outcomes()) {
+    outcomes.emplace_back(each.outcome);
+    kinds.insert(kinds.end(), each.work.begin(), each.work.end());
+  }
+  return fmt::format(
+      "{}\n{}\n\n{}\n",
+      metric_lines([](const MetricInfo& metric) { return !metric.text && !metric.path.starts_with("outcome."); }),
+      paragraph(fmt::format("KIND is a kind of work: {}, or one of your own.", join_text(kinds, ", "))),
+      paragraph(
+          fmt::format("`conclave explain outcome.NAME` lists the results of a family: {}. A function reduces a list to "
+                      "one number, for example `p99(outcome.consensus.rounds[].latency_ns)`.",
+                      join_text(outcomes, ", "))));
+}
+
+std::string metrics_named(const std::string& name, bool widely) {
+  const ResultLookup result = look_up_result(name);
+  if (result.problem.empty() && widely)
+    return metric_lines([&](const MetricInfo& metric) {
+      return (metric.path + ".").starts_with(result.pattern + ".") || metric.path.starts_with(result.pattern + "[");
+    });
+  return metric_lines([&](const MetricInfo& metric) {
+    if (metric.path.starts_with(name + ".") || metric.path.starts_with("performance." + name + "_")) return true;
+    if (!widely)
+      return metric.path.starts_with("metrics.") && metric.path.find('[') == std::string::npos &&
+             metric.path.ends_with("." + name);
+    return (metric.path + ".").find("." + name + ".") != std::string::npos ||
+           fmt::format(" {} ", metric.meaning).find(" " + name + " ") != std::string::npos;
+  });
+}
+
+}  // namespace conclave

@@ -1,0 +1,65 @@
+// Every path in the results of a run, so that `expect` and sweeps can be checked before a run, and `explain` can list
+// them.
+#pragma once
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace conclave {
+
+/// Keys of one object, with their meaning. `keys` is a list such as `total by_kind{NAME} rounds[]{view}`:
+///
+///   a{b c}   an object, or with `a[]` a list of objects
+///   a$       a text
+///   a{...}   anything below `a`
+///   NAME     in capitals: any name; KIND is a kind of work
+struct ResultKeys {
+  std::string keys;
+  std::string_view meaning;
+};
+
+/// `key{count min mean p50 …}`, for a DurationSummary.
+std::string summary_keys(std::string_view key);
+
+struct OutcomeKeys {
+  std::string_view outcome;
+  std::vector<std::string> work;  ///< the kinds that it reports in `work`
+  std::vector<ResultKeys> (*keys)();
+  std::vector<std::string> auxiliary_work{};
+  std::string_view cost{};  ///< the key of the money that the run has spent, if it has one
+};
+
+/// To be called before main(). An outcome that declares nothing can have any keys.
+bool declare_outcome_keys(std::vector<OutcomeKeys> outcomes);
+std::span<const OutcomeKeys> declared_outcomes();
+
+/// The keys that belong to no family, those of `performance` first.
+std::vector<ResultKeys> common_result_keys();
+
+struct MetricInfo {
+  std::string path;
+  std::string_view meaning;
+  bool text = false;
+};
+/// In the order of their declaration.
+std::vector<MetricInfo> all_metrics();
+
+/// What the catalogue knows of a path as trace/result_path.hpp reads it.
+struct ResultLookup {
+  enum class Shape { number, text, container, unknown };
+
+  std::string problem;  ///< empty if a run can have the path
+  std::string hint;
+  Shape shape = Shape::unknown;
+  std::string function;  ///< such as `mean`
+  std::string pattern;   ///< the path as all_metrics() spells it
+  std::string kind;      ///< of work, if the path names one
+  std::string outcome;   ///< likewise
+
+  bool is_below(std::string_view prefix) const;
+};
+ResultLookup look_up_result(std::string_view path);
+
+}  // namespace conclave

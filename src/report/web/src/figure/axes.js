@@ -1,0 +1,64 @@
+// The parameters and metrics of a sweep as axes. Each has an estimate { mean, half, size } for every point.
+import { parseQuantity } from "../units.js";
+
+const UNSET = "not set";
+const LOGARITHMIC_RATIO_LEAST = 50; // of the largest value to the smallest
+
+/** The items with equal keys as lists, in the order in which the keys first appear. */
+export function grouped(items, keyOf) {
+  const [byKey, groups] = [{}, []];
+  for (const item of items) {
+    const key = `=${keyOf(item)}`;
+    if (!byKey[key]) groups.push((byKey[key] = []));
+    byKey[key].push(item);
+  }
+  return groups;
+}
+
+/** The axis with another `label`, or another `unit` and its `factor`. `stored` has [size, mean, half] in the base unit. */
+export function shownAs(axis, changes) {
+  const shown = { ...axis, ...changes };
+  const scaled = (value) => (value === null ? null : value / shown.factor);
+  return {
+    ...shown,
+    title: shown.unit ? `${shown.label} [${shown.unit}]` : shown.label,
+    estimates: shown.stored.map(([size, mean, half]) => ({ size, mean: scaled(mean), half: scaled(half) })),
+  };
+}
+
+/** Values that are not all quantities are categories, in the order of the sweep. `ranks` has their position by point. */
+function parameterAxis(parameter, texts) {
+  const groups = grouped(texts.map((_, point) => point), (point) => texts[point]);
+  const values = groups.map(([point]) => texts[point]);
+  const ranks = texts.map(() => 0);
+  groups.forEach((points, rank) => points.forEach((point) => (ranks[point] = rank)));
+  const quantities = values.map(parseQuantity);
+  const numeric = quantities.every(Boolean);
+  const { unit, factor } = numeric ? quantities[quantities.length >> 1] : { unit: "", factor: 1 };
+  return shownAs({
+    ...parameter, isParameter: true, numeric, varies: values.length > 1, texts, values, ranks, factor,
+    unit: (unit || (/workload\.rate$/.test(parameter.path) ? "/s" : "")).replace(/^\//, "1/").replace(/^us$/, "µs"),
+    stored: ranks.map((rank) => [1, numeric ? quantities[rank].value : rank, null]),
+  });
+}
+
+function metricAxis(metric) {
+  const means = metric.estimates.map(([, mean]) => mean).filter((mean) => mean !== null);
+  return shownAs({ ...metric, numeric: true, varies: means.some((mean) => mean !== means[0]), stored: metric.estimates });
+}
+
+/** Of the data of report_sweep_data.cpp. */
+export const axesOf = ({ points, parameters, metrics, has_named_metrics: hasNamedMetrics }) => ({
+  points,
+  hasNamedMetrics,
+  all: points.map((_, point) => point),
+  parameters: parameters.map((parameter, i) => parameterAxis(parameter, points.map(({ values }) => values[i] ?? UNSET))),
+  metrics: metrics.map(metricAxis),
+});
+
+export function suitsLogarithm({ numeric, estimates, min }, points) {
+  let [low, high] = [Infinity, 0];
+  for (const { mean } of points.map((point) => estimates[point]))
+    if (mean !== null) [low, high] = [Math.min(low, mean), Math.max(high, mean)];
+  return numeric && min !== 0 && low > 0 && high >= LOGARITHMIC_RATIO_LEAST * low;
+}

@@ -1,0 +1,193 @@
+// Draws means with confidence bars as SVG, for the page and for a paper. The points of a line can be in any order
+// along the x axis, because throughput falls again beyond saturation.
+import { node } from "./markup.js";
+import { scaleOf, tenths } from "./scale.js";
+
+// A unit is 2/3 pt, so the text has 8 pt. One panel is 240 pt wide, as a paper's column, and a row of panels 504 pt.
+const POINTS_PER_UNIT = 2 / 3;
+const [COLUMN_WIDTH, PAGE_WIDTH] = [360, 756];
+const ROW = 15; // of text
+const CAP = 3; // half the width of the ends of a confidence bar
+const TITLED_POINTS_MAX = 300; // of a line; more get no tooltips
+
+/** Paths around the origin. Markers and dashes tell lines apart in greyscale. */
+const MARKERS = [
+  "m-3.3 0a3.3 3.3 0 1 0 6.6 0a3.3 3.3 0 1 0-6.6 0z", "m-2.9-2.9h5.8v5.8h-5.8z", "m0-4.2l3.9 6.8h-7.8z", "m0-4.2l4.2 4.2-4.2 4.2-4.2-4.2z",
+  "m0 4.2l3.9-6.8h-7.8z", "m-1.4-4h2.8v2.6h2.6v2.8h-2.6v2.6h-2.8v-2.6h-2.6v-2.8h2.6z", "m4.2 0l-6.8 3.9v-7.8z", "m-4.2 0l6.8 3.9v-7.8z"];
+const DASHES = ["none", "6 2.5", "1.5 2", "7 2 1.5 2", "3.5 3.5", "11 2.5", "6 2 1.5 2 1.5 2", "1.5 4.5", "11 2 4 2"];
+/** Signs around the marker of a point: its property, the legend's text and the path. */
+const SIGNS = [
+  ["saturated", "saturated", "m-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0z"],
+  ["failed", "failed runs", "m-7-7l14 14m0-14l-14 14"]];
+
+export const PAGE_COLOURS = {
+  paper: "var(--paper)", ink: "var(--ink)", grid: "var(--line)", lines: [1, 2, 3, 4, 5, 6, 7].map((i) => `var(--c${i})`) };
+export const PRINT_COLOURS = {
+  paper: "#fff", ink: "#000", grid: "#e2e2e2", lines: ["#0072b2", "#c25400", "#008a65", "#b35c90", "#a87400", "#2a93cc", "#555"] };
+
+const largest = (numbers) => numbers.reduce((a, b) => Math.max(a, b), 0);
+const text = (x, y, words, more) => node("text", { x: tenths(x), y: tenths(y), ...more }, words);
+const textRows = (x, y, rows) => rows.map((row, i) => text(x, y + i * ROW, row, { "text-anchor": "middle" }));
+
+/** An upper estimate, because no font is at hand. */
+function widthOf(words) {
+  const occurrences = (pattern) => (words.match(pattern) ?? []).length;
+  return 7.2 * words.length - 3 * occurrences(/[ijltfr.,:;()[\] -]/g) + 2 * occurrences(/[A-Zmw%]/g) + 5 * occurrences(/[\u2e80-\ud7ff]/g);
+}
+
+/** Breaks a text into rows, after spaces or else within a path. */
+function wrapped(words, width) {
+  const rows = [];
+  const pieces = (words.match(/\S+\s*/g) ?? []).flatMap((word) => (widthOf(word) > width ? word.match(/[^._/]*[._/]|[^._/]+/g) : [word]));
+  for (const piece of pieces) {
+    if (rows.length > 0 && widthOf(rows[rows.length - 1] + piece.trim()) <= width) rows[rows.length - 1] += piece;
+    else rows.push(piece);
+  }
+  return rows.map((row) => row.trim());
+}
+
+/** The marks of the x axis whose labels do not overlap, as [value, rows]. */
+function spacedMarks(axis, across) {
+  const marks = across.marks.map(([value, label]) => [value, axis.numeric ? [label] : wrapped(label, across.step - 4)]);
+  const half = ([, rows]) => largest(rows.map(widthOf)) / 2 + (axis.numeric ? 2 : -3);
+  const fit = (some) => some.every((mark, i) => i === 0 || across.at(mark[0]) - half(mark) >= across.at(some[i - 1][0]) + half(some[i - 1]));
+  if (!axis.numeric && !fit(marks)) return { marks: across.marks.map(([value, label]) => [value, wrapped(label, 140)]), upright: true };
+  let stride = 1;
+  const thinned = () => marks.filter((_, i) => i % stride === 0);
+  while (!fit(thinned())) stride++;
+  return { marks: thinned(), upright: false };
+}
+
+/** The confidence bars of a point at `px`, `py`. An end that lies outside the plot has no cap. */
+function barsOf({ x, y }, [px, py], across, up) {
+  const ends = ({ mean, half }) => (half > 0 ? [mean - half, mean + half] : []);
+  const [xs, ys] = [ends(x), ends(y)];
+  return [
+    ys.length ? `M${px} ${up.at(ys[0])}V${up.at(ys[1])}` : "",
+    xs.length ? `M${across.at(xs[0])} ${py}H${across.at(xs[1])}` : "",
+    ...ys.filter(up.contains).map((end) => `M${px} ${up.at(end)}m${-CAP} 0h${2 * CAP}`),
+    ...xs.filter(across.contains).map((end) => `M${across.at(end)} ${py}m0 ${-CAP}v${2 * CAP}`),
+  ].join("");
+}
+
+function styleOf({ style, dash }, colours, numeric) {
+  const stroke = colours.lines[style % colours.lines.length];
+  return {
+    stroke,
+    // Categories are not joined, so the marker has to show what the dash would.
+    marker: MARKERS[(numeric ? style : dash) % MARKERS.length],
+    pen: { fill: "none", stroke, "stroke-width": 1.4, "stroke-dasharray": DASHES[dash % DASHES.length] },
+  };
+}
+
+function lineOf(line, { across, up, numeric, shift }, colours) {
+  const { stroke, marker, pen } = styleOf(line, colours, numeric);
+  const coordinates = ({ x, y }) => [tenths(across.at(x.mean) + shift), up.at(y.mean)];
+  const place = (point) => coordinates(point).join(" ");
+  return node("g", { class: "line" },
+    numeric && node("polyline", { points: line.points.map(place).join(" "), ...pen }),
+    node("path", { class: "bars", d: line.points.map((point) => barsOf(point, coordinates(point), across, up)).join(""), fill: "none", stroke }),
+    SIGNS.map(([property, , shape]) => {
+      const d = line.points.filter((point) => point[property]).map((point) => `M${place(point)}${shape}`).join("");
+      return d && node("path", { class: property, d, fill: "none", stroke: colours.ink, "stroke-width": 0.7 });
+    }),
+    line.points.map((point) =>
+      node("path", { class: "point", d: `M${place(point)}${marker}`, stroke, fill: point.incomplete ? colours.paper : stroke },
+        line.points.length <= TITLED_POINTS_MAX && node("title", {}, point.describe()))));
+}
+
+/** The entries flow in centred rows below `top`. */
+function legendOf({ chosen, drawn, x: { numeric } }, top, width, colours) {
+  const sign = (shape) => (at) => node("path", { d: `M${at}${shape}`, stroke: colours.ink, "stroke-width": 0.7, fill: "none" });
+  const entries = [
+    ...chosen.filter((line) => line.name).map((line) => {
+      const { stroke, marker, pen } = styleOf(line, colours, numeric);
+      return [line.name, numeric ? 34 : 14, (at) =>
+        [numeric && node("path", { d: `M${at}m-17 0h34`, ...pen }), node("path", { d: `M${at}${marker}`, stroke, fill: stroke })]];
+    }),
+    ...[...SIGNS, ["incomplete", "hollow: work left undone", MARKERS[0]]]
+      .filter(([property]) => drawn.some((point) => point[property])).map(([, name, shape]) => [name, 14, sign(shape)]),
+  ];
+  const rows = [];
+  for (const [name, size, symbol] of entries) {
+    const words = wrapped(name, width - size - 18);
+    const room = size + 18 + largest(words.map(widthOf));
+    if (!rows.length || rows[rows.length - 1].width + room > width) rows.push({ width: 0, entries: [] });
+    const row = rows[rows.length - 1];
+    row.entries.push({ at: row.width, size, symbol, words });
+    row.width += room;
+  }
+  let bottom = top;
+  const elements = rows.map((row) => {
+    const [left, y] = [(width - row.width) / 2 + 8, bottom + ROW];
+    bottom += ROW * largest(row.entries.map(({ words }) => words.length)) + 3;
+    return row.entries.map(({ at, size, symbol, words }) =>
+      [symbol(`${tenths(left + at + size / 2)} ${y - 4}`), words.map((part, i) => text(left + at + size + 5, y + i * ROW, part))]);
+  });
+  return { element: node("g", { class: "legend" }, elements), bottom };
+}
+
+/** All panels have the same frame and x axis, and those of one metric the same y axis. */
+function layoutOf({ x, ys, panels, drawn }, width, height) {
+  const top = 8 + ROW * largest(panels.map(({ title }) => wrapped(title ?? "", width - 70).length));
+  const bottom = top + height;
+  const pointsOf = (y) => panels.filter((panel) => panel.y === y).flatMap((panel) => panel.lines).flatMap((line) => line.points);
+  const verticals = ys.map((y) => {
+    const up = scaleOf(y, pointsOf(y).map((point) => point.y), bottom, top);
+    const title = wrapped(y.title, height + 16);
+    return { up, title, margin: ROW * title.length + largest(up.marks.map(([, label]) => widthOf(label))) + 14 };
+  });
+  const [left, right] = [Math.ceil(largest(verticals.map(({ margin }) => margin))), width - 14];
+  const across = scaleOf(x, drawn.map((point) => point.x), left, right);
+  const { marks, upright } = spacedMarks(x, across);
+  const below = bottom + 18 + Math.ceil(largest(marks.map(([, rows]) => (upright ? largest(rows.map(widthOf)) + 4 : ROW * rows.length))));
+  const title = wrapped(x.title, right - left + 24);
+  return { width, top, bottom, left, right, verticals, across, marks, upright, below, title, height: below + ROW * title.length - 6 };
+}
+
+function panelOf({ x: { numeric }, ys }, panel, layout, colours) {
+  const { top, bottom, left, right, across } = layout;
+  const { up, title, margin } = layout.verticals[ys.indexOf(panel.y)];
+  const rule = (x1, y1, x2, y2) => node("line", { x1, y1, x2, y2, stroke: colours.grid });
+  const turned = (x, y, content) => node("g", { transform: `translate(${tenths(x)} ${tenths(y)}) rotate(-90)` }, content);
+  const gap = numeric ? 0 : Math.min(12, (0.8 * across.step) / panel.lines.length);
+  return [
+    textRows((left + right) / 2, ROW + 1, wrapped(panel.title ?? "", layout.width - 70)),
+    node("g", { class: "x-axis" }, layout.marks.map(([value, rows]) => {
+      const [at, border] = [across.at(value), across.at(numeric ? value : value + 0.5)];
+      return [rule(border, top, border, bottom + 4), !layout.upright ? textRows(at, bottom + 16, rows)
+        : turned(at + 11 - (ROW * rows.length) / 2, bottom + 6, rows.map((row, i) => text(0, i * ROW, row, { "text-anchor": "end" })))];
+    })),
+    node("g", { class: "y-axis", "text-anchor": "end" }, up.marks.map(([value, label]) =>
+      [rule(left - 4, up.at(value), right, up.at(value)), text(left - 6, up.at(value) + 4, label)])),
+    node("rect", { class: "frame", x: left, y: top, width: right - left, height: bottom - top, fill: "none", stroke: colours.ink, "stroke-width": 0.7 }),
+    panel.lines.map((line, i) => lineOf(line, { across, up, numeric, shift: gap * (i - (panel.lines.length - 1) / 2) }, colours)),
+    textRows((left + right) / 2, layout.below, layout.title),
+    turned(left - margin + 14, (top + bottom) / 2, textRows(0, 0, title)),
+  ];
+}
+
+/**
+ * Draws a view of view.js. `size` can replace the `width` of the figure and the `height` of a frame. Returns the `tree`, its
+ * `width`, and for a single panel `valueAt`, which gives the x value at a fraction of that width.
+ */
+export function plot(view, colours, size = {}) {
+  const { panels, columns } = view;
+  const width = size.width ?? (columns === 1 ? COLUMN_WIDTH : PAGE_WIDTH);
+  const layout = layoutOf(view, width / columns, size.height ?? (columns > 2 ? 170 : 200));
+  const title = wrapped(view.title ?? "", 0.85 * width);
+  const rowTop = (row) => (title.length ? ROW * title.length + 6 : 0) + row * layout.height;
+  const legend = legendOf(view, rowTop(Math.ceil(panels.length / columns)), width, colours);
+  const height = legend.bottom + 4;
+  const tree = node("svg", {
+    xmlns: "http://www.w3.org/2000/svg", width: `${tenths(width * POINTS_PER_UNIT)}pt`, height: `${tenths(height * POINTS_PER_UNIT)}pt`,
+    viewBox: `0 0 ${width} ${height}`, "font-family": "Helvetica, Arial, sans-serif", "font-size": 12, fill: colours.ink,
+  },
+  node("desc", {}, view.caption),
+  node("rect", { width, height, fill: colours.paper }),
+  title.length > 0 && node("g", { "font-weight": "bold" }, textRows(width / 2, ROW, title)),
+  panels.map((panel, i) => node("g", { class: "panel", transform: `translate(${(i % columns) * layout.width} ${rowTop(Math.floor(i / columns))})` },
+    panelOf(view, panel, layout, colours))),
+  legend.element);
+  return { tree, width, valueAt: (fraction) => layout.across.valueAt(fraction * width) };
+}

@@ -1,0 +1,58 @@
+// The range, the ticks and the coordinates of one axis.
+import { tickLabel, ticks } from "../units.js";
+import { grouped } from "./axes.js";
+
+const TICKED_VALUES_MAX = 8; // of a parameter; with more, the ticks are at round numbers
+const TICK_GAP = 26;
+
+export const tenths = (value) => Math.round(10 * value) / 10;
+
+/** All means and bars with a margin. A linear axis of a metric includes zero. */
+function rangeOf(axis, estimates) {
+  let [low, high] = axis.log || axis.isParameter ? [Infinity, -Infinity] : [0, 0];
+  for (const { mean, half } of estimates) {
+    // On a logarithmic axis a bar that nearly reaches zero would take all the room, so it leaves the plot.
+    low = Math.min(low, axis.log ? Math.max(mean - half, mean / 2) : mean - half);
+    high = Math.max(high, mean + half);
+  }
+  if (low > high) [low, high] = [axis.min ?? axis.max ?? 1, axis.min ?? axis.max ?? 10];
+  if (!axis.numeric) return [axis.min ?? low - 0.5, axis.max ?? high + 0.5];
+  [low, high] = [axis.min ?? low, axis.max ?? Math.max(high, axis.min ?? high)];
+  const factor = low === high ? 2 : (high / low) ** 0.06;
+  const margin = low === high ? Math.abs(low) / 2 || 1 : 0.06 * (high - low);
+  if (axis.log) return [axis.min ?? low / factor, axis.max ?? high * factor];
+  return [axis.min ?? (low === 0 && !axis.isParameter ? 0 : low - margin), axis.max ?? high + margin];
+}
+
+function logarithmicTicks(low, high, wanted) {
+  const [first, last] = [Math.floor(Math.log10(low)), Math.ceil(Math.log10(high))];
+  const decades = Math.log10(high / low);
+  const factors = decades > wanted / 2 ? [1] : decades > wanted / 3 ? [1, 3] : [1, 2, 5];
+  const marks = [];
+  for (let power = first; power <= last; power += Math.ceil(decades / wanted))
+    for (const factor of factors) marks.push(factor * 10 ** power);
+  const inside = marks.filter((mark) => mark >= low && mark <= high);
+  return inside.length >= 3 || decades > 1.5 ? inside : ticks(low, high, 5);
+}
+
+/** Maps the values of an axis to the coordinates from `start` to `end`, and back. `marks` are [value, label]. */
+export function scaleOf(axis, estimates, start, end) {
+  const [low, high] = rangeOf(axis, estimates);
+  const [forth, back] = axis.log ? [Math.log, Math.exp] : [Number, Number];
+  const [from, span] = [forth(low), forth(high) - forth(low)];
+  const at = (value) => tenths(start + ((forth(Math.min(Math.max(value, low), high)) - from) / span) * (end - start));
+  const own = grouped(estimates.map(({ mean }) => mean), String).map(([mean]) => mean).sort((a, b) => a - b);
+  const apart = own.every((value, i) => tickLabel(value).length <= 6 && (i === 0 || at(value) - at(own[i - 1]) >= TICK_GAP / 1.5));
+  const wanted = Math.min(8, Math.abs(end - start) / TICK_GAP);
+  const values = !axis.numeric || (axis.isParameter && own.length <= TICKED_VALUES_MAX && apart) ? own
+    : (axis.log ? logarithmicTicks : ticks)(low, high, wanted);
+  return {
+    contains: (value) => value >= low && value <= high,
+    /** A value outside the range is put on its edge. */
+    at,
+    valueAt: (place) => back(from + ((place - start) / (end - start)) * span),
+    /** The distance between two categories. */
+    step: (end - start) / span,
+    marks: values.map((value) => [value, axis.numeric ? tickLabel(value) : axis.values[value]]),
+  };
+}

@@ -1,0 +1,113 @@
+#include "sweep/point_statistics.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <nlohmann/json.hpp>
+
+#include "core/json.hpp"
+#include "sweep/paths.hpp"
+#include "sweep/stop_rule.hpp"
+#include "sweep/tally.hpp"
+
+namespace conclave {
+
+namespace {
+
+PointEstimate point_estimate(const std::vector<double>& values) {
+  constexpr double kConfidence = 0.95;
+  if (values.size() < 2) return {values.size(), values.empty() ? 0 : values.front()};
+  if (std::ranges::min(values) == std::ranges::max(values))
+    return {values.size(), values.front(), 0.0};  // without rounding noise
+  const MeanEstimate estimate = estimate_mean(values, kConfidence);
+  return {values.size(), estimate.mean, estimate.half_width};
+}
+
+}  // namespace
+
+PointEstimate MetricSamples::at(std::size_t point) const {
+  std::vector<double> values;
+  if (const auto own = samples_.find(point); own != samples_.end())
+    for (const auto& [seed, value] : own->second) values.push_back(value);
+  return point_estimate(values);
+}
+
+PointEstimate MetricSamples::difference(std::size_t point, std::size_t baseline) const {
+  if (!samples_.contains(point) || !samples_.contains(baseline)) return {};
+  const std::map<std::uint64_t, double> others(samples_.at(baseline).begin(), samples_.at(baseline).end());
+  std::vector<double> differences;
+  for (const auto& [seed, value] : samples_.at(point))
+    if (const auto other = others.find(seed); other != others.end()) differences.push_back(value - other->second);
+  return point_estimate(differences);
+}
+
+std::pair<std::string, double> MetricSamples::display_unit() const {
+  using Scale = std::vector<std::pair<std::string, double>>;
+  if (share) return {"%", 0.01};
+  double largest = 0;
+  for (const auto& [point, samples] : samples_) {
+    double sum = 0;
+    for (const auto& [seed, value] : samples) sum += value;
+    largest = std::max(largest, std::abs(sum) / static_cast<double>(samples.size()));
+  }
+  for (const Scale& scale : {Scale{{"ns", 1}, {"µs", 1e3}, {"ms", 1e6}, {"s", 1e9}},
+                             Scale{{"B", 1}, {"kB", 1e3}, {"MB", 1e6}, {"GB", 1e9}}}) {
+    const auto own = std::ranges::find(scale, unit, &Scale::value_type::first);
+    if (own == scale.end() || largest == 0) continue;
+    std::size_t chosen = 0;
+    while (chosen + 1 < scale.size() && scale[chosen + 1].second <= largest * own->second) chosen++;
+    return {scale[chosen].first, scale[chosen].second / own->second};
+  }
+  return {unit == "1" ? "" : unit, 1};
+}
+
+void PointStatistics::present(const SweepPlan& plan) {
+  if (plan.presentation.empty()) return;
+  const auto presentation = parse_json<nlohmann::ordered_json>(plan.presentation);
+  for (const auto& [path, text] : presentation.at("labels").items()) labels_.try_emplace(path, text.get<std::string>());
+  for (const auto& each : presentation.at("metrics")) {
+    MetricSamples& metric = declared_.emplace_back();
+    metric.name = each.at("name");
+    metric.label = each.at("label");
+    metric.share = each.at("share");
+  }
+}
+
+void PointStatistics::add(const RunRecord& run) {
+  for (const Metric& metric : run.metrics) {
+    const auto [entry, added] = metrics_.try_emplace({metric.name, metric.unit});
+    MetricSamples& samples = entry->second;
+    if (added) {
+      samples.name = samples.label = metric.name;
+      if (const auto known = std::ranges::find(declared_, metric.name, &MetricSamples::name); known != declared_.end())
+        samples = *known;
+      samples.unit = metric.unit;
+    }
+    samples.add(run.point, run.seed, metric.value);
+  }
+  caveats_.resize(std::max(caveats_.size(), run.point + 1));
+  PointCaveats& counts = caveats_[run.point];
+  const RunTopics topics(run);
+  counts.runs++;
+  counts.with_results += run.ok();
+  counts.failed += !run.ok() || run.verdict != "pass";
+  counts.saturated += std::ranges::count(topics.notes, "saturated", &AdvisoryTopic::kind) > 0;
+  counts.incomplete += std::ranges::count(topics.warnings, "incomplete_work", &AdvisoryTopic::kind) > 0;
+}
+
+std::vector<const MetricSamples*> PointStatistics::metrics(bool all) const {
+  const auto position = [&](const MetricSamples* metric) {
+    return std::ranges::find(declared_, metric->name, &MetricSamples::name);
+  };
+  std::vector<const MetricSamples*> found;
+  for (const auto& [key, metric] : metrics_)
+    if (all || position(&metric) != declared_.end()) found.push_back(&metric);
+  std::ranges::stable_sort(found, {}, position);
+  return found;
+}
+
+std::string PointStatistics::label(const std::string& path, const std::vector<std::string>& paths) const {
+  const auto found = labels_.find(path);
+  return found == labels_.end() ? short_parameter_name(path, paths) : found->second;
+}
+
+}  // namespace conclave

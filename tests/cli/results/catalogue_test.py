@@ -1,0 +1,56 @@
+"""The metric catalogue knows every path of the results, and `expect` and `explain` use it."""
+
+import json
+import unittest
+from typing import Any, Iterator
+
+import shipped
+from support import OK, SMALL, USAGE, CliTest
+
+
+def paths(value: Any, path: str) -> Iterator[str]:
+    yield path
+    if isinstance(value, dict):
+        for key, inner in value.items():
+            yield from paths(inner, f"{path}.{key}")
+    elif isinstance(value, list):
+        for inner in value:
+            yield from paths(inner, f"{path}[]")
+
+
+class Catalogue(CliTest):
+    def validate(self, code: int, values: dict[str, Any]) -> str:
+        file = self.write("a.yaml", SMALL + "expect: " + json.dumps({"values": values}, indent=1).replace("\n", "\n ") + "\n")
+        return self.expect(code, self.conclave("validate", file)).stderr
+
+    def test_knows_the_results_of_all_shipped_scenarios(self) -> None:
+        """Add a missing key to outcomes/outcome_keys.cpp or core/common_result_keys.cpp."""
+        found = set(paths(self.run_json(self.write("a.yaml", SMALL + "measure: requests\nover_time: { every: 1s }\n")), ""))
+        built_in = {each["name"] for each in json.loads(self.conclave("explain", "--all", "--json").stdout)}
+        for scenario in shipped.SCENARIOS:
+            outcome, metrics = (json.loads((shipped.results(scenario) / "run" / name).read_text())
+                                for name in ("outcome.json", "metrics.json"))
+            outcome = {name: value for name, value in outcome.items() if name in built_in}
+            found.update(paths({**shipped.report(scenario), "outcome": outcome, "metrics": metrics}, ""))
+        self.assertGreater(len(found), 1000)
+        self.validate(OK, {f"count({path[1:]})": 1 for path in sorted(found) if path})
+
+    def test_validate_finds_a_misspelling_at_any_depth(self) -> None:
+        meant = {"work_timing.requests.latncy_ns.p99": "work_timing.requests.latency_ns.p99",
+                 "max(outcome.consensus.rounds[].veiw)": "outcome.consensus.rounds[].view",
+                 "outcome.models.providers.a.models.v4.1.calls.snt": "calls.sent",
+                 "work.request.completed": "requests", "outcome.consensos.highest_view": "consensus"}
+        for wrong, right in meant.items():
+            self.assertIn(f"{right}`?", self.validate(USAGE, {wrong: 1}))
+        self.assertIn("is a list", self.validate(USAGE, {"outcome.consensus.rounds.view": 1}))
+        self.validate(OK, {"work.own_kind.completed": 1, "outcome.models.providers.a.models.v4.1.calls.sent": 1})
+
+    def test_explain_lists_the_shared_metrics_first(self) -> None:
+        self.assertIn("performance.", self.conclave("explain", "metrics").stdout.splitlines()[2])
+        for name, path in (("throughput", "performance.completed_per_s"), ("work_timing", "work_timing.KIND.wait_ns.p99"),
+                           ("work.jobs.failed", "work.KIND.failed"), ("outcome.auction", "outcome.auction.waste.unpaid_ns")):
+            self.assertIn(path, self.expect(OK, self.conclave("explain", name)).stdout)
+
+
+if __name__ == "__main__":
+    unittest.main()
