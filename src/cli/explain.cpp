@@ -115,6 +115,10 @@ bool explain_name(const std::string& name) {
     title(fmt::format("{} ({}): {}", component.kind, component.family, component.summary));
     print_component(component, style);
   }
+  if (name == kMetrics) {
+    title("metrics of a run, for use in sweeps and `expect`");
+    fmt::print("{}", metric_overview());
+  }
   for (const BlockKind& kind : block_kinds()) {
     if (kind.name != name) continue;
     title(fmt::format("design of a sweep: {}", kind.points));
@@ -131,8 +135,8 @@ bool explain_name(const std::string& name) {
       print_param(param, style);
     }
   }
-  if (const std::string text = name == kMetrics ? metric_overview() : metrics_named(name, !found); !text.empty()) {
-    title(name == kMetrics ? "metrics of a run, for use in sweeps and `expect`" : "metric of a run");
+  if (const std::string text = name == kMetrics ? "" : metrics_named(name, !found); !text.empty()) {
+    title("metric of a run");
     fmt::print("{}", text);
   }
   return found;

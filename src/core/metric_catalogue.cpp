@@ -121,12 +121,12 @@ class ResultWalk {
       if (node.name == "KIND") found.kind = path_.substr(at, end - at);
       return into(node, end, found);
     };
-    ResultLookup shortest = until(node.children.empty() ? path_.size() : end_of_key(at));
-    // If the next key is one of the node's own, the name ends before it.
-    if (shortest.problem.empty() || shortest.pattern != node.path_from(found.pattern)) return shortest;
-    for (std::size_t end = end_of_key(end_of_key(at)); end < path_.size(); end = end_of_key(end))
-      if (ResultLookup longer = until(end); longer.problem.empty()) return longer;
-    return shortest;
+    if (node.children.empty()) return until(path_.size());
+    // The name ends before the first key that can follow it.
+    for (std::size_t end = end_of_key(at); end < path_.size(); end = end_of_key(end))
+      if (ResultLookup rest = until(end); rest.problem.empty() || rest.pattern != node.path_from(found.pattern))
+        return rest;
+    return until(end_of_key(at));
   }
 
   std::string hint(const ResultNode& node, std::size_t at, std::string_view key) const {

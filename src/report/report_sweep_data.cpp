@@ -101,10 +101,27 @@ Json declared_figures(const SweepPlan& plan) {
   return plan.presentation.empty() ? Json::array() : parse_json<Json>(plan.presentation).at("figures");
 }
 
+/// A sentence for each metric whose name has another path in a later sweep.
+std::vector<std::string> differing_metrics(const std::vector<StoredSweep>& sweeps) {
+  std::map<std::string, std::string> paths;
+  std::vector<std::string> sentences;
+  for (const StoredSweep& sweep : sweeps) {
+    if (sweep.plan.presentation.empty()) continue;
+    const Json presentation = parse_json<Json>(sweep.plan.presentation);
+    for (const Json& metric : presentation.at("metrics")) {
+      const std::string name = metric.at("name"), path = metric.value("path", "");
+      if (const std::string& first = paths.try_emplace(name, path).first->second; first != path)
+        sentences.push_back(
+            fmt::format("The metric `{}` mixes `{}` with `{}` of {}.", name, first, path, sweep.plan.sweep));
+    }
+  }
+  return sentences;
+}
+
 /// The sweeps of one report, with the union of their parameters.
 class SweepPages {
  public:
-  explicit SweepPages(const std::vector<StoredSweep>& sweeps) {
+  explicit SweepPages(const std::vector<StoredSweep>& sweeps) : notes_(differing_metrics(sweeps)) {
     for (const StoredSweep& sweep : sweeps) read(sweep);
     if (sweeps_.size() > 1) paths_.emplace_back("sweep");
     for (const Part& sweep : sweeps_)
@@ -118,7 +135,7 @@ class SweepPages {
 
   /// All but the single runs.
   Json data() {
-    std::vector<std::string> titles, scenarios, notes;
+    std::vector<std::string> titles, scenarios, notes = notes_;
     Json points = Json::array();
     RunProgress progress;
     for (const Part& sweep : sweeps_) {
@@ -171,13 +188,14 @@ class SweepPages {
   Json parameters() const {
     Json list = Json::array();
     for (const std::string& path : paths_) {
-      const auto names_values = [&](const Part& sweep) {
-        return std::ranges::count(sweep.plan.variants, path, &Variant::parameter) > 0;
-      };
+      std::vector<std::string> names;
+      for (const Part& sweep : sweeps_)
+        for (const Variant& variant : sweep.plan.variants)
+          if (variant.parameter == path) add_once(names, variant.value);
       list.push_back({{"path", path},
                       {"name", short_parameter_name(path, paths_)},
                       {"label", statistics_.label(path, paths_)},
-                      {"named", std::ranges::any_of(sweeps_, names_values)}});
+                      {"names", names}});
     }
     return list;
   }
@@ -260,6 +278,7 @@ class SweepPages {
     return values;
   }
 
+  std::vector<std::string> notes_;
   std::vector<Part> sweeps_;
   std::vector<std::string> paths_;
   std::size_t points_ = 0;
@@ -285,7 +304,9 @@ std::vector<std::string> figure_names(const std::vector<StoredSweep>& sweeps) {
 SweepDrawing figure_of_sweeps(const std::vector<StoredSweep>& sweeps, std::size_t position) {
   const Json data = SweepPages(sweeps).data();
   const Json& figures = data.at("figures");
-  return draw_figure(data, figures.empty() ? Json::object() : figures.at(position));
+  SweepDrawing drawing = draw_figure(data, figures.empty() ? Json::object() : figures.at(position));
+  for (std::string& sentence : differing_metrics(sweeps)) drawing.omissions.push_back(std::move(sentence));
+  return drawing;
 }
 
 }  // namespace conclave

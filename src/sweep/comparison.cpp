@@ -33,8 +33,8 @@ std::string estimate_text(const PointEstimate& estimate, double factor, bool wit
     return value == 0 ? 0 : std::clamp(digits - 1 - static_cast<int>(std::floor(std::log10(std::abs(value)))), 0, 12);
   };
   const int decimals = half > 0 ? std::min(decimals_for(half, 2), decimals_for(std::max(std::abs(mean), half), 4))
-                       : mean == std::round(mean) ? 0
-                                                  : decimals_for(mean, 4);
+                       : std::abs(mean - std::round(mean)) <= 1e-12 * std::abs(mean) ? 0
+                                                                                     : decimals_for(mean, 4);
   std::string text = fmt::format("{}{:.{}f}", with_sign && mean > 0 ? "+" : "", mean, decimals);
   if (estimate.half_width) text += fmt::format(" ± {:.{}f}", half, half > 0 ? decimals : 0);
   return text;
@@ -85,8 +85,10 @@ class SweepComparison {
     std::string out;
     for (const MetricSamples* metric : std::span(metrics).first(std::min(metrics.size(), kComparedMetricsMax)))
       out += table(*metric);
-    out += fmt::format("\nmeans with 95% confidence intervals{}\n",
-                       designs_.size() > 1 ? fmt::format("; differences to {}, paired by seed", designs_.front()) : "");
+    out += fmt::format(
+        "\n{}{}\n",
+        has_intervals_ ? "means with 95% confidence intervals" : "single runs, so raise `repetitions` for intervals",
+        designs_.size() > 1 ? fmt::format("; differences to {}, paired by seed", designs_.front()) : "");
     for (const auto& [mark, meaning] : marks_) out += fmt::format("  {}  {}\n", mark, meaning);
     std::vector<std::string> omitted;
     if (metrics.size() > kComparedMetricsMax)
@@ -139,7 +141,7 @@ class SweepComparison {
     std::string group;
     for (const std::string& path : others_)
       group +=
-          fmt::format("{}{} {}", group.empty() ? "" : ", ", statistics_.label(path, plan_.paths), value(point, path));
+          fmt::format("{}{} = {}", group.empty() ? "" : ", ", statistics_.label(path, plan_.paths), value(point, path));
     const std::string design = value(point, design_), column = value(point, across_);
     if (admits(designs_, design, kComparedRowsMax) && admits(columns_, column, kComparedColumnsMax) &&
         admits(groups_, group, groups_max_))
@@ -153,7 +155,7 @@ class SweepComparison {
       if (applies) marks_[(found += sign).back()] = meaning;
     };
     mark(caveats.failed > 0, 'F', "failed: a run failed a check or has no results");
-    mark(caveats.incomplete > 0, 'I', "incomplete: a run left work undone, which its latency omits");
+    mark(caveats.incomplete > 0, 'I', "incomplete: a run has failed or overdue work, which its latency omits");
     mark(estimate.values < caveats.with_results || !progress_.of_point(plan_, point).complete(), 'M',
          "missing: some runs are not done, or lack the metric");
     mark(caveats.is_saturated(), 'S',
@@ -172,8 +174,14 @@ class SweepComparison {
       const PointEstimate estimate = metric.at(own->second);
       mean = estimate_text(estimate, factor, false) + marks(own->second, estimate);
       present = true;
+      has_intervals_ = has_intervals_ || estimate.half_width;
       if (first == cells_.end() || first == own) continue;
-      difference = estimate_text(metric.difference(own->second, first->second), factor, true);
+      const PointEstimate paired = metric.difference(own->second, first->second);
+      difference = estimate_text(paired, factor, true);
+      if (paired.values < std::max(estimate.values, metric.at(first->second).values)) {
+        difference += " U";
+        marks_['U'] = "unpaired: the difference omits seeds for which only one design has a value";
+      }
       compared = true;
     }
     if (present) rows.push_back(std::move(means));
@@ -198,6 +206,7 @@ class SweepComparison {
   std::string design_, across_;      ///< the parameters of rows and columns; either may be empty
   std::vector<std::string> others_;  ///< each combination of their values is a group of rows
   std::vector<std::string> groups_, designs_, columns_;
+  bool has_intervals_ = false;
   std::size_t groups_max_ = 0;
   std::map<std::array<std::string, 3>, std::size_t> cells_;  ///< the points by group, design and column
   std::map<char, std::string_view> marks_;                   ///< those that were used

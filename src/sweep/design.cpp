@@ -14,6 +14,7 @@
 #include "sweep/derived.hpp"
 #include "sweep/equal_points.hpp"
 #include "sweep/presentation.hpp"
+#include "sweep/variant_checks.hpp"
 
 namespace conclave {
 
@@ -256,27 +257,6 @@ void read_points(const SweepSection& section, Sweep& sweep, Diagnostics& diagnos
   sweep.points = std::move(set.points);
 }
 
-/// A variant must not lose a setting to another parameter, and should use the parameters that its siblings use.
-void check_variants(Sweep& sweep, Diagnostics& diagnostics) {
-  for (const Variant& variant : sweep.variants) {
-    for (std::size_t i = 0; i < sweep.paths.size(); i++) {
-      const std::string& path = sweep.paths[i];
-      const auto sibling_uses = [&](const Variant& other) {
-        return other.parameter == variant.parameter && other.uses(path);
-      };
-      const auto sets = [&](const std::string& setting) { return setting.starts_with(path + "="); };
-      const auto has_both = [&](const Point& point) { return variant.applies_to(point) && point.find(path); };
-      if (variant.uses(path)) continue;
-      if (std::ranges::any_of(sweep.variants, sibling_uses))
-        sweep.warnings.push_back(fmt::format("the {} `{}` does not use `${}`", variant.parameter, variant.value, path));
-      if ((path == kScenarioPath ? !variant.scenario.empty() : std::ranges::any_of(variant.settings, sets)) &&
-          std::ranges::any_of(sweep.points, has_both))
-        diagnostics.error(sweep.path_places[i],
-                          fmt::format("`{}` is set by the {} `{}` already", path, variant.parameter, variant.value));
-    }
-  }
-}
-
 /// A scenario may consist of `include` alone, which lists files there and points in a sweep.
 bool is_scenario_document(const Value& document) {
   if (!document.is_map() || document.find("scenario") || document.find("designs")) return false;
@@ -314,6 +294,7 @@ std::optional<Sweep> read_sweep(const Value& document, const std::filesystem::pa
   if (diagnostics.empty()) sweep.presentation = read_presentation(document, section.figures, sweep, diagnostics);
   if (diagnostics.empty()) check_until(document, sweep, diagnostics);
   if (!diagnostics.empty()) return std::nullopt;
+  sweep.warnings.insert(sweep.warnings.end(), diagnostics.warnings().begin(), diagnostics.warnings().end());
   return sweep;
 }
 

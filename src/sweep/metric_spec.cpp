@@ -3,8 +3,10 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "core/join_text.hpp"
+#include "core/quantity.hpp"
 #include "core/result_units.hpp"
 #include "scenario/known_results.hpp"
 #include "scenario/scenario.hpp"
@@ -81,7 +83,13 @@ std::vector<MetricSpec> read_metrics(const Value& written, Diagnostics& diagnost
       continue;
     }
     metrics.push_back(metric_of(entry.key, *path));
-    if (unit) metrics.back().unit = unit->text;
+    if (!unit) continue;
+    const std::string known = std::exchange(metrics.back().unit, unit->text);
+    if (known != "1" && known != unit->text && parse_quantity("1" + unit->text))
+      diagnostics.warn(
+          fmt::format("the values of `{0}` are in {1}, and `unit: {2}` only renames that; to convert them, use `{3} / "
+                      "1{2}`, or the `unit` of an axis",
+                      entry.key, known, unit->text, path->text));
   }
   return metrics;
 }

@@ -43,18 +43,20 @@ PointEstimate MetricSamples::difference(std::size_t point, std::size_t baseline)
 std::pair<std::string, double> MetricSamples::display_unit() const {
   using Scale = std::vector<std::pair<std::string, double>>;
   if (share) return {"%", 0.01};
-  double largest = 0;
+  std::vector<double> means;
   for (const auto& [point, samples] : samples_) {
     double sum = 0;
     for (const auto& [seed, value] : samples) sum += value;
-    largest = std::max(largest, std::abs(sum) / static_cast<double>(samples.size()));
+    if (sum != 0) means.push_back(std::abs(sum) / static_cast<double>(samples.size()));
   }
+  std::ranges::sort(means);
+  const double typical = means.empty() ? 0 : means[means.size() / 2];
   for (const Scale& scale : {Scale{{"ns", 1}, {"µs", 1e3}, {"ms", 1e6}, {"s", 1e9}},
                              Scale{{"B", 1}, {"kB", 1e3}, {"MB", 1e6}, {"GB", 1e9}}}) {
     const auto own = std::ranges::find(scale, unit, &Scale::value_type::first);
-    if (own == scale.end() || largest == 0) continue;
+    if (own == scale.end() || typical == 0) continue;
     std::size_t chosen = 0;
-    while (chosen + 1 < scale.size() && scale[chosen + 1].second <= largest * own->second) chosen++;
+    while (chosen + 1 < scale.size() && scale[chosen + 1].second <= typical * own->second) chosen++;
     return {scale[chosen].first, scale[chosen].second / own->second};
   }
   return {unit == "1" ? "" : unit, 1};
@@ -107,7 +109,9 @@ std::vector<const MetricSamples*> PointStatistics::metrics(bool all) const {
 
 std::string PointStatistics::label(const std::string& path, const std::vector<std::string>& paths) const {
   const auto found = labels_.find(path);
-  return found == labels_.end() ? short_parameter_name(path, paths) : found->second;
+  if (found != labels_.end()) return found->second;
+  const std::string name = short_parameter_name(path, paths);
+  return std::ranges::count(declared_, name, &MetricSamples::name) > 0 ? path : name;
 }
 
 }  // namespace conclave

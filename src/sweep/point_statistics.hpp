@@ -32,7 +32,7 @@ class MetricSamples {
   PointEstimate at(std::size_t point) const;
   /// The mean difference between runs with the same seed.
   PointEstimate difference(std::size_t point, std::size_t baseline) const;
-  /// The unit that suits the largest mean, and its size in `unit`. That of a count is empty.
+  /// The unit that suits the median of the means, and its size in `unit`. That of a count is empty.
   std::pair<std::string, double> display_unit() const;
 
  private:

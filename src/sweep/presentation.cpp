@@ -93,6 +93,13 @@ std::string base_unit(Quantity::Kind kind) {
   return "1";
 }
 
+/// The short names of the default metrics would be misread.
+std::string default_label(const MetricSpec& metric) {
+  if (metric.name == "latency" && metric.path == "performance.latency_ns.mean") return "mean latency";
+  if (metric.name == "messages" && metric.path == "performance.messages_per_unit") return "messages per unit";
+  return metric.name;
+}
+
 class PresentationReader {
  public:
   using Tree = nlohmann::ordered_json;
@@ -105,10 +112,16 @@ class PresentationReader {
     for (const auto& [name, at, label] : labels.entries)
       if (ParamType<std::string>::read(label, diagnostics_) && !metric(name))
         out["labels"][parameter(name, at, true)] = label.text;
+    for (const auto& [name, at, label] : labels.entries)
+      if (const auto path = resolve_parameter(name, sweep_.paths);
+          path && metric(name) && (*path == name || !out["labels"].contains(*path)))
+        diagnostics_.error(at, fmt::format("`{}` is both a metric and the parameter `{}`", name, *path),
+                           "label the parameter by its whole path, or rename the metric");
     for (const MetricSpec& each : sweep_.metrics) {
       const Value* label = labels.is_map() ? labels.find(each.name) : nullptr;
       out["metrics"].push_back({{"name", each.name},
-                                {"label", label ? label->text : each.name},
+                                {"label", label ? label->text : default_label(each)},
+                                {"path", each.path},
                                 {"share", !each.arithmetic && each.unit == "1" && each.path.ends_with("_share")}});
     }
     return out;

@@ -43,7 +43,7 @@ struct FigureSection {
 
 /// Validates both keys against the sweep's parameters and metrics, and returns them as JSON for the plan:
 ///
-///   metrics   {name, label, share} for each, in the order of the file
+///   metrics   {name, label, path, share} for each, in the order of the file
 ///   labels    by the path of a parameter
 ///   figures   as written, with whole paths; an axis has `metric` or `parameter`, and the `factor` of its `unit`
 std::string read_presentation(const Value& document, const std::vector<FigureSection>& figures, const Sweep& sweep,

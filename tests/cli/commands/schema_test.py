@@ -40,7 +40,7 @@ class Schema(CliTest):
         self.assertEqual({}, {file.name: found for file in files if (found := self.errors(file.read_text()))})
 
     def test_accepts_the_shipped_sweeps(self):
-        files = [file for file in (PROJECT / "analysis/sweeps").glob("*.yaml") if ".scenario" not in file.name]
+        files = [file for file in PROJECT.glob("analysis/s*/*.yaml") if ".scenario" not in file.name]
         self.assertTrue(files)
         self.assertEqual({}, {file.name: found for file in files if (found := self.errors(file.read_text(), "--sweep"))})
 

@@ -130,7 +130,7 @@ class Run(Pages):
 
 class BestPicture(Pages):
     def test_of_a_hierarchy_is_its_tree(self):
-        self.open(self.report("scenarios/hierarchy/tree.yaml"))
+        self.open(self.report("scenarios/hierarchy/deep.yaml"))
         self.assertEqual("Hierarchy", self.text("h2"))
         self.assertLess(self.browser.run("document.querySelector('.picture.tree').getBoundingClientRect().top"), 500)
 

@@ -60,7 +60,8 @@ class Designs(Comparison):
         self.assertEqual({"close", FAR}, {row["design"] for row in self.rows()})
 
     def test_journals_keep_designs_and_figures(self) -> None:
-        self.run_text(DESIGNS + "labels: { jitter: noise }\nset: { stop_at: 2ms, checks: [delivery_integrity] }\n", "--shard=1/1")
+        self.run_text(DESIGNS + "metrics: [performance.completed]\nlabels: { jitter: noise }\n"
+                      "set: { stop_at: 2ms, checks: [delivery_integrity] }\n", "--shard=1/1")
         self.expect(OK, self.conclave("sweep", "merge", "merged.sqlite", "results"))
         said = self.conclave("sweep", "status", "merged.sqlite").stdout
         self.assertIn("conclave run sweep.yaml --seed 0 --set stop_at=2ms", said)
@@ -101,6 +102,14 @@ class Designs(Comparison):
                 self.write("sweep.yaml", f"{DESIGNS}{more}\n")
                 self.assertRegex(self.expect(USAGE, self.conclave("sweep", "plan", "sweep.yaml")).stderr,
                                  rf"(?s)sweep.yaml:\d+:\d+: error.*{re.escape(problem)}")
+
+    def test_plan_warns_of_lost_values_and_renamed_units(self) -> None:
+        whole = DESIGNS.replace("platform.star.latency: 6ms", "agents.a.workload: { requests: 2, every: 2s }")
+        for more, warning in (("set: { agents.a.workload.rate: 4 }", "overrides a value that the design `far"),
+                              ("set: { agents.a.workload.start: 1s }", "^$"),
+                              ("metrics: { end: { path: sim_time_s, unit: ms } }", "only renames")):
+            self.write("sweep.yaml", f"{whole}{more}\n")
+            self.assertRegex(self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml")).stderr, warning)
 
     def test_random_metrics_are_errors_and_never_crashes(self) -> None:
         words = [*"()[].,+-*/ 0é", "[]", "//", "1ms", "max(", "p0(", "floor(", "sim_time_s", "work.", "outcome.", "metrics.hosts"]

@@ -155,7 +155,7 @@ class FurtherMetrics(Designs):
         self.assertIn(": 0 runs done", self.keep(more))
         self.assertIn(": 2 runs done", self.keep(more, "--db", "fresh.sqlite"))
         self.assertEqual(self.export("fresh.sqlite"), self.export())
-        self.assertIn(": 2 runs done", self.keep(["metrics.nothing"], code=CHECK_FAILED))
+        self.assertIn(": 2 runs done", self.keep(["metrics.messages_by_kind.none"], code=CHECK_FAILED))
         self.write("raft.yaml", RAFT.replace("5ms", "6ms"))
         self.assertIn(": 2 runs done", self.keep(["metrics.bytes_sent"]))
 

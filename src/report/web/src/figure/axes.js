@@ -28,15 +28,16 @@ export function shownAs(axis, changes) {
 
 /** Values that are not all quantities are categories, in the order of the sweep. `ranks` has their position by point. */
 function parameterAxis(parameter, texts) {
-  const groups = grouped(texts.map((_, point) => point), (point) => texts[point]);
-  const values = groups.map(([point]) => texts[point]);
-  const ranks = texts.map(() => 0);
-  groups.forEach((points, rank) => points.forEach((point) => (ranks[point] = rank)));
+  const values = grouped(parameter.names.concat(texts), String).map(([text]) => text);
+  const positions = {};
+  values.forEach((text, rank) => (positions[`=${text}`] = rank));
+  const ranks = texts.map((text) => positions[`=${text}`]);
   const quantities = values.map(parseQuantity);
-  const numeric = quantities.every(Boolean);
+  const has = (wanted) => quantities.some((each) => each.unit === wanted && each.value > 0);
+  const numeric = quantities.every(Boolean) && !(has("%") && has("")); // counts and shares have no common scale
   const { unit, factor } = numeric ? quantities[quantities.length >> 1] : { unit: "", factor: 1 };
   return shownAs({
-    ...parameter, isParameter: true, numeric, varies: values.length > 1, texts, values, ranks, factor,
+    ...parameter, isParameter: true, named: parameter.names.length > 0, numeric, varies: values.length > 1, texts, values, ranks, factor,
     unit: (unit || (/workload\.rate$/.test(parameter.path) ? "/s" : "")).replace(/^\//, "1/").replace(/^us$/, "µs"),
     stored: ranks.map((rank) => [1, numeric ? quantities[rank].value : rank, null]),
   });

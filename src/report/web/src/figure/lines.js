@@ -56,5 +56,5 @@ export function firstPlot(sweep, parameters) {
   if (load && latency && throughput) return { y: latency, x: throughput, along: load };
   const category = parameters.find((axis) => axis.varies && !DESIGN_PATHS.includes(axis.path));
   const along = numeric[0] ?? category ?? parameters.find((axis) => axis.varies) ?? parameters[0];
-  return { y: varying[0] ?? sweep.metrics[0], x: along, along };
+  return { y: preferred(varying, /^work_timing.*latency.*p50/) ?? sweep.metrics[0], x: along, along };
 }

@@ -80,20 +80,32 @@ function styleOf({ style, dash }, colours, numeric) {
   };
 }
 
+/** The corners of a line. A point above or below the frame is replaced by the places where its segments cross the frame. */
+function cornersOf(points, across, up) {
+  return points.flatMap(({ x, y }, i) => {
+    const [px, py, beyond] = [across.at(x.mean), up.at(y.mean), up.unclipped(y.mean)];
+    const crossing = (other) => px + ((across.at(other.x.mean) - px) * (py - beyond)) / (up.unclipped(other.y.mean) - beyond);
+    const xs = up.contains(y.mean) ? [px] : [points[i - 1], points[i + 1]].filter((other) => other && up.at(other.y.mean) !== py).map(crossing);
+    return xs.map((corner) => `${tenths(corner)} ${py}`);
+  });
+}
+
 function lineOf(line, { across, up, numeric, shift }, colours) {
   const { stroke, marker, pen } = styleOf(line, colours, numeric);
   const coordinates = ({ x, y }) => [tenths(across.at(x.mean) + shift), up.at(y.mean)];
   const place = (point) => coordinates(point).join(" ");
+  const points = line.points.filter(({ y }) => up.contains(y.mean));
+  const lone = numeric && points.length === 1 && !points[0].incomplete; // it must stand out among the markers of other lines
   return node("g", { class: "line" },
-    numeric && node("polyline", { points: line.points.map(place).join(" "), ...pen }),
-    node("path", { class: "bars", d: line.points.map((point) => barsOf(point, coordinates(point), across, up)).join(""), fill: "none", stroke }),
+    numeric && node("polyline", { points: cornersOf(line.points, across, up).join(" "), ...pen }),
+    node("path", { class: "bars", d: points.map((point) => barsOf(point, coordinates(point), across, up)).join(""), fill: "none", stroke }),
     SIGNS.map(([property, , shape]) => {
-      const d = line.points.filter((point) => point[property]).map((point) => `M${place(point)}${shape}`).join("");
+      const d = points.filter((point) => point[property]).map((point) => `M${place(point)}${shape}`).join("");
       return d && node("path", { class: property, d, fill: "none", stroke: colours.ink, "stroke-width": 0.7 });
     }),
-    line.points.map((point) =>
-      node("path", { class: "point", d: `M${place(point)}${marker}`, stroke, fill: point.incomplete ? colours.paper : stroke },
-        line.points.length <= TITLED_POINTS_MAX && node("title", {}, point.describe()))));
+    points.map((point) =>
+      node("path", { class: "point", d: `M${place(point)}${marker}`, stroke, ...(lone && { "stroke-width": 4 }), fill: point.incomplete ? colours.paper : stroke },
+        points.length <= TITLED_POINTS_MAX && node("title", {}, point.describe()))));
 }
 
 /** The entries flow in centred rows below `top`. */

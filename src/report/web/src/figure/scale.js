@@ -7,7 +7,8 @@ const TICK_GAP = 26;
 
 export const tenths = (value) => Math.round(10 * value) / 10;
 
-/** All means and bars with a margin. A linear axis of a metric includes zero. */
+/** All means and bars with a margin. A linear axis of a metric includes zero. If it is `bounded`, bars alone do not take it
+ * below 0 or above 100%. */
 function rangeOf(axis, estimates) {
   let [low, high] = axis.log || axis.isParameter ? [Infinity, -Infinity] : [0, 0];
   for (const { mean, half } of estimates) {
@@ -15,6 +16,8 @@ function rangeOf(axis, estimates) {
     low = Math.min(low, axis.log ? Math.max(mean - half, mean / 2) : mean - half);
     high = Math.max(high, mean + half);
   }
+  if (axis.bounded && estimates.every(({ mean }) => mean >= 0)) low = Math.max(low, 0);
+  if (axis.bounded && axis.unit === "%" && estimates.every(({ mean }) => mean <= 100)) high = Math.min(high, 100);
   if (low > high) [low, high] = [axis.min ?? axis.max ?? 1, axis.min ?? axis.max ?? 10];
   if (!axis.numeric) return [axis.min ?? low - 0.5, axis.max ?? high + 0.5];
   [low, high] = [axis.min ?? low, axis.max ?? Math.max(high, axis.min ?? high)];
@@ -40,7 +43,8 @@ export function scaleOf(axis, estimates, start, end) {
   const [low, high] = rangeOf(axis, estimates);
   const [forth, back] = axis.log ? [Math.log, Math.exp] : [Number, Number];
   const [from, span] = [forth(low), forth(high) - forth(low)];
-  const at = (value) => tenths(start + ((forth(Math.min(Math.max(value, low), high)) - from) / span) * (end - start));
+  const unclipped = (value) => start + ((forth(value) - from) / span) * (end - start);
+  const at = (value) => tenths(unclipped(Math.min(Math.max(value, low), high)));
   const own = grouped(estimates.map(({ mean }) => mean), String).map(([mean]) => mean).sort((a, b) => a - b);
   const apart = own.every((value, i) => tickLabel(value).length <= 6 && (i === 0 || at(value) - at(own[i - 1]) >= TICK_GAP / 1.5));
   const wanted = Math.min(8, Math.abs(end - start) / TICK_GAP);
@@ -50,6 +54,7 @@ export function scaleOf(axis, estimates, start, end) {
     contains: (value) => value >= low && value <= high,
     /** A value outside the range is put on its edge. */
     at,
+    unclipped,
     valueAt: (place) => back(from + ((place - start) / (end - start)) * span),
     /** The distance between two categories. */
     step: (end - start) / span,

@@ -5,6 +5,7 @@ import { firstPlot, linesOf, valueName } from "./lines.js";
 
 export const LINES_MAX = 28;
 const DEFAULT_METRICS_MAX = 6;
+const OUTSIDE = "outside an axis";
 const PANEL_VALUES_MAX = 16;
 
 /** The choices of viewOf() for an entry of `figures`, with defaults for all that it omits; or else { problem }. */
@@ -19,14 +20,14 @@ export function choicesOf(sweep, figure) {
     axis !== series && axis !== panels && points.some((point) => axis.ranks[point] !== axis.ranks[points[0]]));
   const first = firstPlot(sweep, figure.along ? [parameter(figure.along)] : free.length ? free : sweep.parameters);
   const declared = (axis) => shownAs(source(axis), axis);
-  const scaled = (axis) => ({ ...axis, log: axis.log ?? suitsLogarithm(axis, points) });
+  const scaled = (axis) => ({ ...axis, bounded: true, log: axis.log ?? suitsLogarithm(axis, points) });
   const x = figure.x ? declared(figure.x) : figure.y ? first.along : first.x;
   const defaults = sweep.hasNamedMetrics && (figure.x || x.isParameter)
     ? sweep.metrics.filter(({ name }) => x.isParameter || name !== x.name) : [];
   const ys = figure.y?.map(declared) ?? (defaults.length ? defaults.slice(0, DEFAULT_METRICS_MAX) : [first.y]);
   return {
     points, series, panels, x: scaled(x), ys: ys.map(scaled), along: x.isParameter ? x : first.along,
-    title: figure.title, columns: figure.columns, omittedMetrics: figure.y ? 0 : defaults.length - ys.length,
+    title: figure.title, columns: figure.columns, omittedMetrics: figure.y ? 0 : (sweep.hasNamedMetrics ? defaults : sweep.metrics).length - ys.length,
   };
 }
 
@@ -61,12 +62,12 @@ export function viewOf(sweep, choices) {
   const omission = ({ estimates, log, min, max }, point) => {
     const { mean } = estimates[point];
     if (mean === null) return "without a value";
-    return log && mean <= 0 ? "at or below zero on a logarithmic axis" : (mean < min || mean > max) && "outside an axis";
+    return log && mean <= 0 ? "at or below zero on a logarithmic axis" : (mean < min || mean > max) && OUTSIDE;
   };
   const isDrawn = (point, y) => {
     const reason = omission(x, point) || omission(y, point);
     if (reason) omitted.push(reason);
-    return !reason;
+    return !reason || (reason === OUTSIDE && !omission(x, point)); // its line runs up to the frame
   };
   const plots = ys.flatMap((y) => parts.slice(0, PANEL_VALUES_MAX).map(([first]) => ({
     y,
