@@ -31,5 +31,5 @@ metrics:
   tail: performance.latency_ns.p99
 labels: { median: median latency, tail: 99th percentile of latency }
 figures:
-  - x: fault
-    y: [{ of: median, log: true }, { of: tail, log: true }]
+  - x: { of: fault, label: "" }
+    y: [{ of: median, unit: s, log: true }, { of: tail, log: true }]

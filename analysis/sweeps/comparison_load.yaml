@@ -21,4 +21,4 @@ metrics:
 labels: { rate: offered load, median: median latency }
 figures:
   - x: { of: rate, unit: requests/s, log: true }
-    y: [{ of: median, log: true }, { of: throughput, unit: requests/s, log: true }]
+    y: [{ of: median, unit: s, log: true }, { of: throughput, unit: requests/s, log: true }]

@@ -191,6 +191,14 @@ struct OutcomeFiles {
   Output* outcome;
 };
 
+/// Those of the loader, of derived options and of the engine. Their warnings come first.
+void add_setup_advisories(const Scenario& scenario, const Run& run, Report& report) {
+  report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
+  report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
+  for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
+    report.notes.insert(report.notes.end(), notes->begin(), notes->end());
+}
+
 /// `detail` and `files` are read again after the run, because an observer may give up the work table.
 Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail& detail,
                   const OutcomeFiles& files, bool finds_settled_point) {
@@ -238,10 +246,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   report.detail = detail;
   report.warnings = strikes.missed(report.result);
   report.injected_faults = strikes.injected(report.result);
-  report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
-  report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
-  for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
-    report.notes.insert(report.notes.end(), notes->begin(), notes->end());
+  add_setup_advisories(scenario, run, report);
   add_advisories(strikes.unknown_phases(), report);
   report.checks = checkers.conclude(end);  // first, because users' checkers can cause warnings
   for (const auto& source : sources)

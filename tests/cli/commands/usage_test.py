@@ -113,7 +113,7 @@ class OtherCommands(CliTest):
 
     def test_schema_of_sweeps(self):
         schema = json.loads(self.expect(OK, self.conclave("schema", "--sweep")).stdout)
-        self.assertEqual(["scenario"], schema["required"])
+        self.assertEqual([{"required": ["scenario"]}, {"required": ["designs"]}], schema["anyOf"])
         self.assertIn("latin_hypercube", schema["properties"]["parameters"]["items"]["properties"])
 
     def test_schema_is_json(self):

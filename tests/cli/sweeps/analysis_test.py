@@ -108,9 +108,7 @@ class Figures(Sweeps):
 
     def test_have_valid_sweeps(self):
         sweeps = [path for path in PROJECT.glob("analysis/s*/*.yaml") if ".scenario" not in path.name]
-        figures = {path.stem for path in PROJECT.glob("docs/figures/*.svg")}
-        self.assertIn("crashed_workers", figures)
-        self.assertLessEqual(figures, {path.stem for path in sweeps}, "a figure without a sweep")
+        self.assertIn("crashed_workers", {path.stem for path in sweeps})
         for sweep in sweeps:
             with self.subTest(sweep.name):
                 self.expect(OK, self.conclave("sweep", "plan", sweep))

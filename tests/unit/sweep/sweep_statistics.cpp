@@ -18,7 +18,9 @@ TEST_CASE("the intervals of means and of paired differences cover 95%") {
     for (int i = 0; i < 12; i++) sum += std::ldexp(static_cast<double>(draws.at(counter++)), -64);
     return sum;
   };
-  const auto covers = [](const PointEstimate& estimate, double truth) { return std::abs(estimate.mean - truth) <= estimate.half_width.value_or(0); };
+  const auto covers = [](const PointEstimate& estimate, double truth) {
+    return std::abs(estimate.mean - truth) <= estimate.half_width.value_or(0);
+  };
   for (const std::uint64_t seeds : {3, 5, 20}) {
     int means = 0, differences = 0;
     for (int trial = 0; trial < kTrials; trial++) {
@@ -31,7 +33,8 @@ TEST_CASE("the intervals of means and of paired differences cover 95%") {
       means += covers(samples.at(0), 100);
       differences += covers(samples.difference(1, 0), 2);
     }
-    for (const int covered : {means, differences}) CHECK(std::abs(100.0 * covered / kTrials - 95) < 1.1);  // 3 deviations
+    for (const int covered : {means, differences})
+      CHECK(std::abs(100.0 * covered / kTrials - 95) < 1.1);  // 3 deviations
   }
 }
 
