@@ -13,6 +13,9 @@ namespace conclave {
 
 namespace {
 
+// The chances of `forgery`.
+constexpr Chance kReplacesForgery = 70, kForgesOneView = 50, kForgesToAll = 75, kJoinsForgers = 75, kForgeryRushes = 35;
+
 /// A path passes through at most this many nested records.
 constexpr std::size_t kNestingMax = 3;
 
@@ -102,7 +105,7 @@ std::optional<Schedule> with_forgery(const GeneratorInput& input) {
   Sampler sampler(random);
   Schedule forged = parent;
   // An earlier forgery would fix the choice of the Byzantine agent, and may be what receivers reject.
-  if (sampler.chance(70))
+  if (sampler.chance(kReplacesForgery))
     std::erase_if(forged, [](const Deviation& each) { return each.act == Deviation::Act::alter; });
   AgentSet byzantine = byzantine_agents(forged);
   const InjectionPoint* point = draw_forged_message(execution.injection_points, byzantine, adversary, random);
@@ -113,18 +116,18 @@ std::optional<Schedule> with_forgery(const GeneratorInput& input) {
   const ForgedField& field = sampler.any(fields);
   Deviation alteration{.act = Deviation::Act::alter,
                        .kind = point->kind,
-                       .view = sampler.chance(50) ? point->view : NumberFilter{},
+                       .view = sampler.chance(kForgesOneView) ? point->view : NumberFilter{},
                        .field = FieldPath(field.path),
                        .says = sampler.any(false_words(field.kind))};
-  const AgentSet receivers = sampler.chance(75) ? everybody(roster) : sampler.some(everybody(roster));
+  const AgentSet receivers = sampler.chance(kForgesToAll) ? everybody(roster) : sampler.some(everybody(roster));
   AgentSet forgers = only(point->from);
   byzantine |= forgers;
   for (const AgentId id : adversary.candidates) {
-    if (!adversary.admits(byzantine | only(id)) || !sampler.chance(75)) continue;
+    if (!adversary.admits(byzantine | only(id)) || !sampler.chance(kJoinsForgers)) continue;
     byzantine |= only(id);
     forgers |= only(id);
   }
-  const bool rushes = sampler.chance(35);  // the forgeries arrive before the honest messages of their kind
+  const bool rushes = sampler.chance(kForgeryRushes);  // the forgeries arrive before the honest messages of their kind
   for (const AgentId id : adversary.group.agents) {
     alteration.agent = id;
     alteration.others = receivers & ~only(id);

@@ -12,6 +12,13 @@ namespace conclave {
 
 namespace {
 
+// The chances of `hidden_step`.
+constexpr Chance kReconnects = 70, kWithholdsCause = 35, kForgetfulTwin = 60, kOthersLosePower = 60,
+                 kOthersRestart = 25, kHidesFirstFinal = 40, kHidesDecision = 35, kHidesFinalStep = 35,
+                 kCutBothWays = 50, kCutEnds = 25, kReturnsWhileBusy = 45, kCauseReturns = 50, kTellsLaterViews = 40,
+                 kMissesPhase = 65, kAllOthersRestart = 75, kRestartsSoon = 60, kStallsFirst = 30,
+                 kWholeGroupFails = 50, kStallsFromStart = 50;
+
 /// Of an agent that decides nothing, one of this many steps is hidden.
 constexpr std::size_t kHiddenStepsMax = 12;
 /// An agent that returns sooner has missed little.
@@ -34,11 +41,11 @@ class StepHiding : Sampler {
     step_ = *step;
     others_ = group_ & ~only(step_.agent);
     if (others_ == 0) return std::nullopt;
-    if (chance(70)) reconnect();
+    if (chance(kReconnects)) reconnect();
     cut_off();
-    if (chance(35)) withhold_cause();
-    if (adversary_.byzantine > 0 && byzantine_agents(schedule_) == 0 && chance(60)) add_forgetful_twin();
-    if (chance(adversary_.with_disk != 0 ? 60 : 25)) restart_others();
+    if (chance(kWithholdsCause)) withhold_cause();
+    if (adversary_.byzantine > 0 && byzantine_agents(schedule_) == 0 && chance(kForgetfulTwin)) add_forgetful_twin();
+    if (chance(adversary_.with_disk != 0 ? kOthersLosePower : kOthersRestart)) restart_others();
     return std::move(schedule_);
   }
 
@@ -55,12 +62,12 @@ class StepHiding : Sampler {
     if (steps.empty()) return nullptr;
     const auto is_final = [](const NotableStep* step) { return step->finality != Finality::none; };
     const auto first_final = std::ranges::find_if(steps, is_final);
-    const AgentId chosen = (first_final != steps.end() && chance(40) ? *first_final : any(steps))->agent;
+    const AgentId chosen = (first_final != steps.end() && chance(kHidesFirstFinal) ? *first_final : any(steps))->agent;
     std::erase_if(steps, [chosen](const NotableStep* step) { return step->agent != chosen; });
     const auto decision = std::ranges::find(steps, Finality::decision, &NotableStep::finality);
-    if (decision != steps.end() && chance(35)) return *decision;
+    if (decision != steps.end() && chance(kHidesDecision)) return *decision;
     steps.resize(decision != steps.end() ? decision - steps.begin() + 1 : std::min(steps.size(), kHiddenStepsMax));
-    if (std::ranges::any_of(steps, is_final) && chance(35)) std::erase_if(steps, std::not_fn(is_final));
+    if (std::ranges::any_of(steps, is_final) && chance(kHidesFinalStep)) std::erase_if(steps, std::not_fn(is_final));
     return any(steps);
   }
 
@@ -73,10 +80,10 @@ class StepHiding : Sampler {
   /// From the step on, the agent is not heard. In half of the cases, it also hears nothing.
   void cut_off() {
     Deviation fault{.act = Act::lose, .agent = step_.agent, .others = others_, .at = step_.at};
-    if (chance(50)) fault.act = Act::part;
-    if (chance(25)) fault.until = step_.at + timed_.draw_wait(step_.at);
+    if (chance(kCutBothWays)) fault.act = Act::part;
+    if (chance(kCutEnds)) fault.until = step_.at + timed_.draw_wait(step_.at);
     // An agent notices that it is behind only if it returns while the others still have work.
-    if (const Time busy = any(execution_.moments); busy > step_.at + kBehindHops * hop_ && chance(45))
+    if (const Time busy = any(execution_.moments); busy > step_.at + kBehindHops * hop_ && chance(kReturnsWhileBusy))
       fault.until = busy;
     schedule_.push_back(fault);
   }
@@ -90,7 +97,7 @@ class StepHiding : Sampler {
                          .kind = cause->kind,
                          .view = cause->view,
                          .at = cause->first - std::min(hop_ / 2, cause->first - kStartOfRun),
-                         .until = cause->view.any() || chance(50) ? step_.at : kNever});
+                         .until = cause->view.any() || chance(kCauseReturns) ? step_.at : kNever});
   }
 
   /// The other agents hear the twin of a Byzantine agent, which has missed something that led to the step.
@@ -101,7 +108,7 @@ class StepHiding : Sampler {
     const InjectionPoint* cause = latest_message();
     const NumberFilter view = cause ? cause->view : NumberFilter{};
     Deviation tell{.act = Act::tell, .agent = byzantine, .others = told};
-    if (!view.any() && chance(40)) {
+    if (!view.any() && chance(kTellsLaterViews)) {
       tell.view.number = view.number + 1;
       tell.further_views = Deviation::kAllFurther;
     }
@@ -112,7 +119,7 @@ class StepHiding : Sampler {
           std::ranges::find(phases, point.kind) == phases.end())
         phases.push_back(point.kind);
     Deviation miss{.act = Act::miss, .agent = byzantine, .others = only(step_.agent)};
-    if (!phases.empty() && chance(65))
+    if (!phases.empty() && chance(kMissesPhase))
       miss = {
           .act = Act::miss, .agent = byzantine, .others = group_ & ~only(byzantine), .kind = any(phases), .view = view};
     schedule_.push_back(miss);
@@ -120,19 +127,19 @@ class StepHiding : Sampler {
 
   /// With disks, they lose power instead. If the disks have stalled, that loses every write since then.
   void restart_others() {
-    const AgentSet agents = (chance(75) ? others_ : some(group_)) & ~byzantine_agents(schedule_);
-    const Time at = step_.at + (chance(60) ? hop_ * static_cast<std::int64_t>(1 + random_.below(8))
-                                           : timed_.draw_wait(step_.at) / 2);
+    const AgentSet agents = (chance(kAllOthersRestart) ? others_ : some(group_)) & ~byzantine_agents(schedule_);
+    const Time at = step_.at + (chance(kRestartsSoon) ? hop_ * static_cast<std::int64_t>(1 + random_.below(8))
+                                                      : timed_.draw_wait(step_.at) / 2);
     if ((agents & adversary_.with_disk) == 0) {
       for (const AgentId id : adversary_.group.agents)
         if ((agents & only(id)) != 0) schedule_.push_back({.act = Act::restart, .agent = id, .at = at, .by = hop_});
       return;
     }
-    const bool stalled = chance(30);
-    const AgentSet failing = stalled && chance(50) ? group_ : agents;
+    const bool stalled = chance(kStallsFirst);
+    const AgentSet failing = stalled && chance(kWholeGroupFails) ? group_ : agents;
     schedule_.push_back({.act = Act::power_failure, .others = failing, .nth = {0}, .at = at, .by = hop_});
     if (!stalled) return;
-    const Time begin = chance(50) ? kStartOfRun : std::min(any(execution_.states.steps).at, step_.at);
+    const Time begin = chance(kStallsFromStart) ? kStartOfRun : std::min(any(execution_.states.steps).at, step_.at);
     schedule_.push_back({.act = Act::disk_stall, .others = failing, .at = begin, .by = at - begin + hop_ / 2});
   }
 

@@ -14,6 +14,9 @@ namespace conclave {
 
 namespace {
 
+// The chances of `disk_fault`.
+constexpr Chance kPeersFailToo = 40, kDiskStalls = 20, kKillsProcess = 15, kKeepsNoWrite = 60, kPeerIsBehind = 50;
+
 /// Single deviations try the prefixes of up to this many unsynced writes, and all writes.
 constexpr std::uint64_t kPrefixesMax = 8;
 
@@ -104,21 +107,22 @@ std::optional<Schedule> with_disk_fault(const GeneratorInput& input) {
   const AgentSet peers = disks_of_group(point->agent, roster, adversary) & ~only(point->agent);
   constexpr std::int64_t kHopsDown[] = {1, 3, 30, 300, 3000};
   Deviation failure{.act = Deviation::Act::power_failure, .others = only(point->agent), .at = point->at};
-  if (sampler.chance(40)) failure.others |= sampler.some(peers);
+  if (sampler.chance(kPeersFailToo)) failure.others |= sampler.some(peers);
   failure.by = short_downtime(hop) * kHopsDown[random.below(std::size(kHopsDown))];
-  if (sampler.chance(20)) {  // it keeps a write unsynced while the other agents continue
+  if (sampler.chance(kDiskStalls)) {  // it keeps a write unsynced while the other agents continue
     failure.act = Deviation::Act::disk_stall;
     schedule.push_back(failure);
     return schedule;
   }
-  if (sampler.chance(15)) {
+  if (sampler.chance(kKillsProcess)) {
     failure.act = Deviation::Act::process_kill;
   } else {
-    failure.nth.number = sampler.chance(60) ? 0 : random.below(point->unsynced + 1);
+    failure.nth.number = sampler.chance(kKeepsNoWrite) ? 0 : random.below(point->unsynced + 1);
   }
   schedule.push_back(failure);
   // Forgetting matters if a peer has missed what was forgotten, and asks again. That peer must not catch up first.
-  if (peers == 0 || point->view.any() || schedule.size() >= kDeviationsMax || !sampler.chance(50)) return schedule;
+  if (peers == 0 || point->view.any() || schedule.size() >= kDeviationsMax || !sampler.chance(kPeerIsBehind))
+    return schedule;
   const AgentSet behind = sampler.some(peers);
   for (const AgentId sender : roster.group_of(point->agent).agents)
     if ((peers & ~behind & only(sender)) != 0 && schedule.size() < kDeviationsMax)

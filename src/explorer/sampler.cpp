@@ -13,10 +13,11 @@ AgentId Sampler::member_of(AgentSet among) {
 AgentSet Sampler::some(AgentSet among) {
   if (std::popcount(among) < 2) return among;
   const AgentSet one = only(member_of(among));
+  constexpr Chance kOne = 45, kAllButOne = 20, kAll = 15;
   const std::uint64_t shape = random_.below(100);
-  if (shape < 45) return one;
-  if (shape < 65) return among & ~one;
-  if (shape < 80) return among;
+  if (shape < kOne) return one;
+  if (shape < kOne + kAllButOne) return among & ~one;
+  if (shape < kOne + kAllButOne + kAll) return among;
   return one | (random_.next() & among);
 }
 

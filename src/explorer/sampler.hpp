@@ -9,12 +9,15 @@
 
 namespace conclave {
 
+/// In percent.
+using Chance = std::uint64_t;
+
 class Sampler {
  public:
   /// Borrows the stream.
   explicit Sampler(Random& random) : random_(random) {}
 
-  bool chance(std::uint64_t percent) { return random_.below(100) < percent; }
+  bool chance(Chance percent) { return random_.below(100) < percent; }
   /// Requires an element.
   template <class T>
   const T& any(const std::vector<T>& list) {

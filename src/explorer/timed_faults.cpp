@@ -9,6 +9,30 @@ namespace conclave {
 
 namespace {
 
+// The chances of `noise`.
+constexpr Chance kFromStart = 80, kAddsScattered = 85, kNoiseLasts = 75, kSelective = 35, kSelectiveLoss = 50,
+                 kLoss = 85, kSelectiveReorder = 35, kReorder = 70, kDuplicates = 45, kQuickDuplicates = 50,
+                 kLosesKind = 70, kReordersKind = 40, kScattersOverAgents = 50, kScattersPower = 45,
+                 kScattersRestarts = 35, kScattersIsolation = 40, kScattersCuts = 20;
+// The chances of `fault_sequence`.
+constexpr Chance kSequenceHasNoise = 38, kLongFault = 30, kBackToBack = 60;
+// The chances of `race`.
+constexpr Chance kRaceLoses = 50, kRaceHasStragglers = 30, kSeparatesRivals = 50, kRaceWithoutRestarts = 35,
+                 kRaceLosesPower = 75;
+// The chances of `fault_at_step`.
+constexpr Chance kEditsFault = 15, kEditsLength = 50, kAfterConflict = 35, kAfterLastFault = 55, kDropsLaterFaults = 60,
+                 kEndsEarlierFaults = 40, kAddsNoise = 10, kAddsSecondFault = 25, kAddsSequence = 15,
+                 kAfterSending = 50, kHitsOtherAgent = 20, kBeginsEarlier = 10;
+// The chances of `late_delivery`.
+constexpr Chance kLateAfterConflict = 50, kDelaysWithheld = 60, kLateFromOne = 50, kLateToOne = 50, kLateWithFault = 40;
+// The chances of the shapes of faults.
+constexpr Chance kClientsReachBoth = 30, kPartitionDelays = 15, kMutesToSome = 50, kQuickRestart = 40,
+                 kQuickPowerReturn = 60, kSharedPower = 25, kOnlySentKind = 80, kFromAnySender = 25,
+                 kDuplicatesAtOnce = 40, kOnlyThisStep = 60, kVictimInGroup = 75, kSideHasClients = 50;
+// The chances of the lengths of faults.
+constexpr Chance kFewHops = 10, kUntilHealed = 15, kNearDeadline = 40, kSeveralTimeouts = 30, kAnyLength = 15,
+                 kTimerOfExecution = 25;
+
 /// Long after a deadline is this many times as long as until the deadline.
 constexpr std::int64_t kLongAfter = 4;
 /// Single faults are tried after this many steps.
@@ -126,20 +150,20 @@ Schedule TimedFaults::with_new_seed() {
 }
 
 Time TimedFaults::draw_start() {
-  return steps_.empty() || chance(80) ? kStartOfRun : draw_step(kStartOfRun).at;
+  return steps_.empty() || chance(kFromStart) ? kStartOfRun : draw_step(kStartOfRun).at;
 }
 
 Schedule TimedFaults::draw_noise() {
   Schedule schedule = with_new_seed();
   add_noise(schedule, draw_start());
-  if (chance(85)) add_scattered(schedule);
+  if (chance(kAddsScattered)) add_scattered(schedule);
   return schedule;
 }
 
 Schedule TimedFaults::draw_sequence() {
   Schedule schedule = with_new_seed();
   const Time start = draw_start();
-  if (chance(38)) add_noise(schedule, start);
+  if (chance(kSequenceHasNoise)) add_noise(schedule, start);
   add_sequence(schedule, start);
   return schedule;
 }
@@ -154,7 +178,7 @@ std::optional<Schedule> TimedFaults::draw_race() {
 /// Each kind is left out of some schedules, because one fault can hide the effect of another (Groce et al., "Swarm
 /// Testing", 2012). For the same reason some faults hit one kind of message hard, and let the other kinds through.
 void TimedFaults::add_noise(Schedule& schedule, Time start) {
-  const Time until = chance(75) ? kNever : start + draw_timeout() * 8;
+  const Time until = chance(kNoiseLasts) ? kNever : start + draw_timeout() * 8;
   const auto add_random = [&](Deviation::Act act, std::uint64_t least_percent, Duration by, bool of_one_kind) {
     schedule.push_back({.act = act,
                         .others = everybody(roster_),
@@ -164,14 +188,16 @@ void TimedFaults::add_noise(Schedule& schedule, Time start) {
                         .until = until,
                         .percent = static_cast<std::uint8_t>(least_percent + random_.below(50))});
   };
-  const bool selective = chance(35);
-  if (chance(selective ? 50 : 85)) add_random(Deviation::Act::lose, 10, {}, false);
-  if (chance(selective ? 35 : 70)) add_random(Deviation::Act::reorder, 5, draw_timeout() * 2, false);
-  if (chance(45)) add_random(Deviation::Act::duplicate, 30, chance(50) ? hop_ : draw_timeout(), false);
+  const bool selective = chance(kSelective);
+  if (chance(selective ? kSelectiveLoss : kLoss)) add_random(Deviation::Act::lose, 10, {}, false);
+  if (chance(selective ? kSelectiveReorder : kReorder))
+    add_random(Deviation::Act::reorder, 5, draw_timeout() * 2, false);
+  if (chance(kDuplicates))
+    add_random(Deviation::Act::duplicate, 30, chance(kQuickDuplicates) ? hop_ : draw_timeout(), false);
   if (!selective) return;
-  const bool loses = chance(70);
+  const bool loses = chance(kLosesKind);
   if (loses) add_random(Deviation::Act::lose, 45, {}, true);
-  if (!loses || chance(40)) add_random(Deviation::Act::reorder, 45, draw_timeout() * 2, true);
+  if (!loses || chance(kReordersKind)) add_random(Deviation::Act::reorder, 45, draw_timeout() * 2, true);
 }
 
 /// One agent may be the only link between two rivals, and may restart about once for each message that it gets.
@@ -184,17 +210,18 @@ void TimedFaults::add_races(Schedule& schedule) {
   const Duration spread = std::max(draw_timeout() / 4, hop_);
   const AgentSet all = everybody(roster_);
   schedule.push_back({.act = Act::reorder, .others = all, .by = spread, .percent = percent(60, 100)});
-  if (chance(50)) schedule.push_back({.act = Act::lose, .others = all, .percent = percent(5, 40)});
-  if (chance(30)) schedule.push_back({.act = Act::reorder, .others = all, .by = spread * 8, .percent = percent(5, 40)});
+  if (chance(kRaceLoses)) schedule.push_back({.act = Act::lose, .others = all, .percent = percent(5, 40)});
+  if (chance(kRaceHasStragglers))
+    schedule.push_back({.act = Act::reorder, .others = all, .by = spread * 8, .percent = percent(5, 40)});
   const AgentRange agents = adversary_.group.agents;
   const AgentId middle = agents[random_.below(agents.count)];
-  if (agents.count > 2 && chance(50)) {
+  if (agents.count > 2 && chance(kSeparatesRivals)) {
     AgentId rival = middle;
     while (rival == middle) rival = agents[random_.below(agents.count)];
     schedule.push_back({.act = Act::part, .agent = rival, .others = set_of(agents) & ~only(rival) & ~only(middle)});
   }
-  if (chance(35)) return;
-  const bool power = has(Shape::power) && chance(75);
+  if (chance(kRaceWithoutRestarts)) return;
+  const bool power = has(Shape::power) && chance(kRaceLosesPower);
   for (Time at = draw_step(kStartOfRun).at; schedule.size() < kDeviationsMax;) {
     at += hop_ + draw_between(spread / 4, spread);
     schedule.push_back(
@@ -206,14 +233,16 @@ void TimedFaults::add_races(Schedule& schedule) {
 /// Random faults move the steps of an execution, so these faults begin within a timeout or so of a step, not at it.
 void TimedFaults::add_scattered(Schedule& schedule) {
   constexpr std::int64_t kParts = 100;
-  for (const auto& [shape, percent] :
-       {std::pair(Shape::power, 45u), {Shape::restart, 35u}, {Shape::isolate, 40u}, {Shape::cut, 20u}}) {
+  for (const auto& [shape, percent] : {std::pair(Shape::power, kScattersPower),
+                                       {Shape::restart, kScattersRestarts},
+                                       {Shape::isolate, kScattersIsolation},
+                                       {Shape::cut, kScattersCuts}}) {
     if (std::ranges::find(shapes_, shape) == shapes_.end() || !chance(percent)) continue;
     for (std::uint64_t left = 1 + random_.below(3); left > 0; left--) {
       NotableStep step = steps_.empty() ? NotableStep{} : draw_step(kStartOfRun);
       const Duration span = draw_timeout();
       step.at += span / kParts * static_cast<std::int64_t>(random_.below(kParts));
-      if (steps_.empty() || chance(50)) step.agent = draw_victim();
+      if (steps_.empty() || chance(kScattersOverAgents)) step.agent = draw_victim();
       add_fault(schedule, shape, step, draw_timeout());
     }
   }
@@ -228,41 +257,43 @@ void TimedFaults::add_sequence(Schedule& schedule, Time start) {
     NotableStep step = steps_.empty() ? NotableStep{} : draw_step(kStartOfRun);
     step.at = at;
     step.agent = draw_victim();
-    const Duration length = draw_timeout() * (chance(30) ? 3 : 1);
+    const Duration length = draw_timeout() * (chance(kLongFault) ? 3 : 1);
     add_fault(schedule, palette[random_.below(shapes)], step, length);
-    at += chance(60) ? length : draw_timeout();
+    at += chance(kBackToBack) ? length : draw_timeout();
   }
 }
 
 Schedule TimedFaults::extend(const Schedule& schedule) {
   Schedule varied = schedule;
   const auto one = [&] { return varied.begin() + static_cast<std::ptrdiff_t>(random_.below(varied.size())); };
-  if (!varied.empty() && (steps_.empty() || chance(15))) {
-    chance(50) ? change_length(*one()) : static_cast<void>(varied.erase(one()));
+  if (!varied.empty() && (steps_.empty() || chance(kEditsFault))) {
+    chance(kEditsLength) ? change_length(*one()) : static_cast<void>(varied.erase(one()));
     return varied;
   }
   if (steps_.empty()) return draw_noise();
   Time latest = kStartOfRun;
   for (const Deviation& deviation : varied) latest = std::max(latest, deviation.at);
-  const NotableStep& step = draw_step(chance(35) ? conflict_at_ : chance(55) ? latest : kStartOfRun);
+  const NotableStep& step = draw_step(chance(kAfterConflict)    ? conflict_at_
+                                      : chance(kAfterLastFault) ? latest
+                                                                : kStartOfRun);
   // Later faults were aimed at steps that will not happen now.
-  if (varied.size() >= kDeviationsMax || chance(60))
+  if (varied.size() >= kDeviationsMax || chance(kDropsLaterFaults))
     std::erase_if(varied, [&](const Deviation& deviation) { return deviation.at > step.at; });
-  if (chance(40)) end_faults(varied, step.at);
+  if (chance(kEndsEarlierFaults)) end_faults(varied, step.at);
   if (varied.size() >= kDeviationsMax) varied.erase(one());
-  if (chance(10)) {
+  if (chance(kAddsNoise)) {
     add_noise(varied, step.at);
     return varied;
   }
   add_at(varied, step);
-  if (chance(25)) add_at(varied, step);
-  if (chance(15)) add_sequence(varied, step.at + draw_timeout());
+  if (chance(kAddsSecondFault)) add_at(varied, step);
+  if (chance(kAddsSequence)) add_sequence(varied, step.at + draw_timeout());
   return varied;
 }
 
 std::optional<Schedule> TimedFaults::deliver_late(const Schedule& schedule) {
   if (steps_.empty() || !adversary_.allows(SearchedFault::delays)) return std::nullopt;
-  const NotableStep& later = draw_step(chance(50) ? conflict_at_ : kStartOfRun);
+  const NotableStep& later = draw_step(chance(kLateAfterConflict) ? conflict_at_ : kStartOfRun);
   std::vector<const NotableStep*> earlier;
   for (const NotableStep& step : steps_)
     if (step.sent && step.at + 4 * hop_ < later.at) earlier.push_back(&step);
@@ -271,18 +302,18 @@ std::optional<Schedule> TimedFaults::deliver_late(const Schedule& schedule) {
   const Duration by = later.at - sending.at + hop_ * (static_cast<std::int64_t>(random_.below(6)) - 1) / 2;
   Schedule varied = schedule;
   const auto cause = std::ranges::find_if(varied, [&](const Deviation& each) { return can_withhold(each, sending); });
-  if (cause != varied.end() && chance(60)) {
+  if (cause != varied.end() && chance(kDelaysWithheld)) {
     cause->by = by;
   } else if (varied.size() < kDeviationsMax) {
     varied.push_back({.act = Deviation::Act::delay,
-                      .agent = chance(50) ? sending.agent : kNobody,
-                      .others = chance(50) ? only(later.agent) : everybody(roster_),
+                      .agent = chance(kLateFromOne) ? sending.agent : kNobody,
+                      .others = chance(kLateToOne) ? only(later.agent) : everybody(roster_),
                       .kind = sending.sent,
                       .at = sending.at,
                       .by = by,
                       .until = sending.at + hop_ / 2});
   }
-  if (varied.size() < kDeviationsMax && chance(40)) add_at(varied, later);
+  if (varied.size() < kDeviationsMax && chance(kLateWithFault)) add_at(varied, later);
   return varied;
 }
 
@@ -291,13 +322,13 @@ void TimedFaults::add_at(Schedule& schedule, const NotableStep& step) {
   const Shape shape = draw_shape();
   NotableStep aimed = step;
   const bool of_messages = shape == Shape::drop || shape == Shape::hold || shape == Shape::duplicate;
-  if (shape >= Shape::restart || (!of_messages && chance(50))) aimed.at = after_sending(step.at, hop_);
-  if (!of_messages && chance(20)) {  // another agent, which may be about to receive the step's messages
+  if (shape >= Shape::restart || (!of_messages && chance(kAfterSending))) aimed.at = after_sending(step.at, hop_);
+  if (!of_messages && chance(kHitsOtherAgent)) {  // another agent, which may be about to receive the step's messages
     const AgentRange agents = adversary_.group.agents;
     aimed.agent = agents[random_.below(agents.count)];
   }
   Duration length = draw_wait(aimed.at);
-  if (!of_messages && chance(10)) {  // the step, such as a request, then happens during the fault
+  if (!of_messages && chance(kBeginsEarlier)) {  // the step, such as a request, then happens during the fault
     const Duration earlier = std::min(draw_timeout(), aimed.at - kStartOfRun);
     aimed.at -= earlier;
     length += earlier;
@@ -317,40 +348,45 @@ void TimedFaults::add_fault(Schedule& schedule, Shape shape, const NotableStep& 
     fault.agent = kNobody;
     fault.others = draw_side(step.agent, shape == Shape::split);
     const AgentSet peers = set_of(roster_.group_of(step.agent).agents);
-    if (peers != everybody(roster_) && (peers & ~fault.others) != 0 && chance(30)) {  // clients reach both sides
+    if (peers != everybody(roster_) && (peers & ~fault.others) != 0 &&
+        chance(kClientsReachBoth)) {  // clients reach both sides
       fault.agent = step.agent;
       fault.others &= peers;
     }
-    if (chance(15)) fault.by = length;  // the messages arrive after all, as over a connection that recovers
-  } else if (shape == Shape::cut) {     // the other agents still reach both
+    if (chance(kPartitionDelays))
+      fault.by = length;             // the messages arrive after all, as over a connection that recovers
+  } else if (shape == Shape::cut) {  // the other agents still reach both
     const AgentRange agents = adversary_.group.agents;
     fault.act = Act::part;
     fault.others = only(agents[random_.below(agents.count)]);
     if (fault.others == self) fault.others = some(rest);
   } else if (shape == Shape::mute) {
-    if (chance(50)) fault.others = some(rest);
+    if (chance(kMutesToSome)) fault.others = some(rest);
   } else if (shape == Shape::deafen) {
     fault.agent = kNobody;
     fault.others = self;
   } else if (shape == Shape::restart) {
-    fault = of_agent(Act::restart, chance(40) ? hop_ / 2 : length);
+    fault = of_agent(Act::restart, chance(kQuickRestart) ? hop_ / 2 : length);
   } else if (shape == Shape::pause) {
     fault = of_agent(Act::pause, length);
   } else if (shape == Shape::power) {
-    fault = {
-        .act = Act::power_failure, .others = self, .nth = {0}, .at = step.at, .by = chance(60) ? hop_ / 2 : length};
-    if (chance(25)) fault.others |= some(adversary_.with_disk);
+    fault = {.act = Act::power_failure,
+             .others = self,
+             .nth = {0},
+             .at = step.at,
+             .by = chance(kQuickPowerReturn) ? hop_ / 2 : length};
+    if (chance(kSharedPower)) fault.others |= some(adversary_.with_disk);
   } else {
     fault.others = some(rest);
-    if (chance(80)) fault.kind = step.sent;
-    if (fault.kind && chance(25)) {  // whoever sends such a message
+    if (chance(kOnlySentKind)) fault.kind = step.sent;
+    if (fault.kind && chance(kFromAnySender)) {  // whoever sends such a message
       fault.agent = kNobody;
       fault.others = some(everybody(roster_));
     }
     if (shape != Shape::drop) {
       fault.act = shape == Shape::hold ? Act::delay : Act::duplicate;
-      fault.by = shape == Shape::duplicate && chance(40) ? hop_ : length;
-      fault.until = step.at + (chance(60) ? hop_ / 2 : draw_wait(step.at));
+      fault.by = shape == Shape::duplicate && chance(kDuplicatesAtOnce) ? hop_ : length;
+      fault.until = step.at + (chance(kOnlyThisStep) ? hop_ / 2 : draw_wait(step.at));
     }
   }
   schedule.push_back(fault);
@@ -369,7 +405,7 @@ TimedFaults::Shape TimedFaults::draw_shape() {
 }
 
 AgentId TimedFaults::draw_victim() {
-  const AgentRange agents = chance(75) ? adversary_.group.agents : AgentRange{agent(0), roster_.size()};
+  const AgentRange agents = chance(kVictimInGroup) ? adversary_.group.agents : AgentRange{agent(0), roster_.size()};
   return agents[random_.below(agents.count)];
 }
 
@@ -399,30 +435,30 @@ AgentSet TimedFaults::draw_side(AgentId member, bool with_peers) {
   const AgentSet peers = set_of(roster_.group_of(member).agents), all = everybody(roster_);
   AgentSet side = only(member);
   if (with_peers) side |= random_.next() & peers;
-  if (chance(50)) side |= random_.next() & all & ~peers;
+  if (chance(kSideHasClients)) side |= random_.next() & all & ~peers;
   return side == all ? only(member) : side;
 }
 
 Duration TimedFaults::draw_wait(Time at) {
-  if (chance(10)) return draw_between(hop_, 16 * hop_);
-  if (chance(15)) return std::max(adversary_.heal_at - at, hop_);
-  if (chance(40)) {
+  if (chance(kFewHops)) return draw_between(hop_, 16 * hop_);
+  if (chance(kUntilHealed)) return std::max(adversary_.heal_at - at, hop_);
+  if (chance(kNearDeadline)) {
     const std::vector<Time> deadlines = deadlines_at(timers_, at, 2 * hop_);
     // What the deadline sets off takes a few hops, and a late message can arrive between any two of them.
     const auto half_hops = static_cast<std::int64_t>(random_.below(12)) - 3;
     if (!deadlines.empty()) return deadlines[random_.below(deadlines.size())] - at + hop_ * half_hops / 2;
   }
-  return draw_timeout() * (chance(30) ? kLongAfter : 1);
+  return draw_timeout() * (chance(kSeveralTimeouts) ? kLongAfter : 1);
 }
 
 /// From half a timer to four times as long. Some have any length, because not every time limit is a timer.
 Duration TimedFaults::draw_timeout() {
   const std::vector<Duration>& timeouts = adversary_.timeouts;
   const Duration longest = std::max(adversary_.heal_at - kStartOfRun, hop_);
-  if (timeouts.empty() || chance(15)) return draw_between(hop_, longest);
+  if (timeouts.empty() || chance(kAnyLength)) return draw_between(hop_, longest);
   // The execution can have timers that the survey did not provoke.
-  const Duration drawn = !timers_.empty() && chance(25) ? timers_[random_.below(timers_.size())].length()
-                                                        : timeouts[random_.below(timeouts.size())];
+  const Duration drawn = !timers_.empty() && chance(kTimerOfExecution) ? timers_[random_.below(timers_.size())].length()
+                                                                       : timeouts[random_.below(timeouts.size())];
   const Duration timeout = std::clamp(drawn, hop_, longest);
   return draw_between(timeout / 2, timeout * 4);
 }

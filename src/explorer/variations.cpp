@@ -15,6 +15,18 @@ namespace conclave {
 
 namespace {
 
+// The chances of `link_fault`.
+constexpr Chance kSplitsWithoutView = 10, kSplits = 30, kSplitInView = 80, kSplitLasts = 30, kLosesMessage = 65,
+                 kOfAllSenders = 35, kWithinGroup = 75, kOfOneKind = 80, kOfOneView = 85, kOfOneSlot = 30,
+                 kOfOneOrdinal = 30, kShortDelay = 40, kDuplicatesInstead = 20, kNextView = 70;
+// The chances of `twin_at_message`.
+constexpr Chance kMissesOneSender = 60, kMissesOneKind = 75, kMissesOneSlot = 25, kMissesOneOrdinal = 50,
+                 kTellsOneKind = 50, kTellsOneSlot = 25, kMissesAndTells = 30, kOnlyMisses = 40;
+// The chances of `variation`.
+constexpr Chance kRemovesOne = 20, kOnlyRemoves = 40, kAddsTwo = 25;
+// The chances of `clock_skew`.
+constexpr Chance kReversesOffsets = 50;
+
 /// How late messages come, in half hops: just behind the next, a phase later, or a few phases.
 constexpr std::int64_t kDelays[] = {3, 6, 20};
 
@@ -82,26 +94,27 @@ class MessageFaults : public Sampler {
   Deviation draw_link_fault() {
     const InjectionPoint& point = *draw_injection_point(kNobody);
     const AgentSet group = set_of(roster_.group_of(point.from).agents);
-    if (chance(point.view.any() ? 10 : 30)) {
+    if (chance(point.view.any() ? kSplitsWithoutView : kSplits)) {
       Deviation split{.act = Deviation::Act::part, .others = some(group)};
       if (split.others == everybody(roster_)) split.others &= ~only(point.from);
-      if (chance(80)) split.view = point.view;
-      while (!split.view.any() && split.further_views < 3 && chance(30)) split.further_views++;
+      if (chance(kSplitInView)) split.view = point.view;
+      while (!split.view.any() && split.further_views < 3 && chance(kSplitLasts)) split.further_views++;
       return split;
     }
-    Deviation fault{.act = chance(65) ? Deviation::Act::lose : Deviation::Act::delay, .agent = point.from};
-    if (chance(35)) fault.agent = kNobody;
-    AgentSet among = chance(75) && std::popcount(group) > 1 ? group : everybody(roster_);
+    Deviation fault{.act = chance(kLosesMessage) ? Deviation::Act::lose : Deviation::Act::delay, .agent = point.from};
+    if (chance(kOfAllSenders)) fault.agent = kNobody;
+    AgentSet among = chance(kWithinGroup) && std::popcount(group) > 1 ? group : everybody(roster_);
     if (fault.agent != kNobody) among &= ~only(fault.agent);
     fault.others = some(among);
-    if (point.view.any() || chance(80)) fault.kind = point.kind;
-    if (chance(85)) fault.view = point.view;
-    if (chance(30)) fault.slot = point.slot;
-    if (point.count > 1 && chance(30)) fault.nth.number = 1 + random_.below(point.count);
+    if (point.view.any() || chance(kOfOneKind)) fault.kind = point.kind;
+    if (chance(kOfOneView)) fault.view = point.view;
+    if (chance(kOfOneSlot)) fault.slot = point.slot;
+    if (point.count > 1 && chance(kOfOneOrdinal)) fault.nth.number = 1 + random_.below(point.count);
     if (fault.act == Deviation::Act::lose) return fault;
-    fault.by = chance(40) ? std::max(input_.hop, Duration(1)) * kDelays[random_.below(std::size(kDelays))] / 2
-                          : TimedFaults(input_).draw_wait(point.first);
-    if (input_.adversary.allows(SearchedFault::duplicates) && chance(20)) fault.act = Deviation::Act::duplicate;
+    fault.by = chance(kShortDelay) ? std::max(input_.hop, Duration(1)) * kDelays[random_.below(std::size(kDelays))] / 2
+                                   : TimedFaults(input_).draw_wait(point.first);
+    if (input_.adversary.allows(SearchedFault::duplicates) && chance(kDuplicatesInstead))
+      fault.act = Deviation::Act::duplicate;
     return fault;
   }
 
@@ -116,10 +129,10 @@ class MessageFaults : public Sampler {
     const InjectionPoint& point = *draw_injection_point(kNobody);
     if (point.from == byzantine || point.of_layer) return;
     Deviation miss{.act = Deviation::Act::miss, .agent = byzantine, .view = point.view};
-    miss.others = chance(60) ? only(point.from) : everybody(roster_) & ~only(byzantine);
-    if (point.view.any() || chance(75)) miss.kind = point.kind;
-    if (chance(25)) miss.slot = point.slot;
-    if (point.count > 1 && chance(50)) miss.nth.number = 1 + random_.below(point.count);
+    miss.others = chance(kMissesOneSender) ? only(point.from) : everybody(roster_) & ~only(byzantine);
+    if (point.view.any() || chance(kMissesOneKind)) miss.kind = point.kind;
+    if (chance(kMissesOneSlot)) miss.slot = point.slot;
+    if (point.count > 1 && chance(kMissesOneOrdinal)) miss.nth.number = 1 + random_.below(point.count);
     schedule.push_back(miss);
   }
 
@@ -128,8 +141,8 @@ class MessageFaults : public Sampler {
     if (!point) return std::nullopt;
     Deviation tell{.act = Deviation::Act::tell, .agent = byzantine, .view = point->view};
     tell.others = some(everybody(roster_) & ~only(byzantine));
-    if (point->view.any() || chance(50)) tell.kind = point->kind;
-    if (chance(25)) tell.slot = point->slot;
+    if (point->view.any() || chance(kTellsOneKind)) tell.kind = point->kind;
+    if (chance(kTellsOneSlot)) tell.slot = point->slot;
     return tell;
   }
 
@@ -151,7 +164,7 @@ class MessageFaults : public Sampler {
     };
     const auto early = [this](std::size_t count) {
       std::size_t rank = 0;
-      while (rank + 1 < std::min<std::size_t>(count, kViewsOfInterest) && chance(70)) rank++;
+      while (rank + 1 < std::min<std::size_t>(count, kViewsOfInterest) && chance(kNextView)) rank++;
       return rank;
     };
     narrow([](const InjectionPoint* point) { return point->view.number + 1; }, early);  // those without a view first
@@ -192,11 +205,11 @@ std::vector<Deviation> single_deviations(const Execution& execution, const Roste
 std::optional<Schedule> draw_variation(const GeneratorInput& input) {
   Sampler sampler(input.random);
   Schedule varied = input.parent;
-  const bool removes = !varied.empty() && sampler.chance(20);
+  const bool removes = !varied.empty() && sampler.chance(kRemovesOne);
   if (removes) varied.erase(varied.begin() + static_cast<std::ptrdiff_t>(input.random.below(varied.size())));
-  if (input.execution.injection_points.empty() || (removes && sampler.chance(40))) return varied;
+  if (input.execution.injection_points.empty() || (removes && sampler.chance(kOnlyRemoves))) return varied;
   const Mix mix = input.adversary.byzantine > 0 ? Mix::addition_byzantine : Mix::addition;
-  for (int left = sampler.chance(25) ? 2 : 1; left > 0 && varied.size() < kDeviationsMax; left--)
+  for (int left = sampler.chance(kAddsTwo) ? 2 : 1; left > 0 && varied.size() < kDeviationsMax; left--)
     varied = generate(mix, {varied, input.execution, input.roster, input.adversary, input.hop, input.random}).schedule;
   return varied;
 }
@@ -212,8 +225,8 @@ std::optional<Schedule> with_twin_at_message(const GeneratorInput& input) {
   Schedule schedule = input.parent;
   const AgentId byzantine = faults.draw_byzantine();
   // A new twin needs both: something that it has not heard, and an agent that hears it.
-  const bool both = (byzantine_agents(schedule) & only(byzantine)) == 0 || faults.chance(30);
-  const bool misses = faults.chance(40);
+  const bool both = (byzantine_agents(schedule) & only(byzantine)) == 0 || faults.chance(kMissesAndTells);
+  const bool misses = faults.chance(kOnlyMisses);
   if (both || misses) faults.add_miss(schedule, byzantine);
   if (both || !misses)
     if (const std::optional<Deviation> tell = faults.draw_tell(byzantine)) schedule.push_back(*tell);
@@ -238,7 +251,7 @@ std::optional<Schedule> with_collusion(const GeneratorInput& input) {
 std::optional<Schedule> with_clock_skew(const GeneratorInput& input) {
   Sampler sampler(input.random);
   Deviation skew{.act = Deviation::Act::skew, .others = sampler.some(input.adversary.with_clock)};
-  if (sampler.chance(50)) skew.nth.number = 1;
+  if (sampler.chance(kReversesOffsets)) skew.nth.number = 1;
   Schedule schedule = input.parent;
   schedule.insert(schedule.begin(), skew);
   return schedule;

@@ -12,6 +12,21 @@ namespace conclave {
 
 namespace {
 
+// The chances of `views`.
+constexpr Chance kHasTwin = 60, kAnotherView = 75, kNewIsland = 50, kNewLostPhase = 50, kNewListeners = 50,
+                 kTwinSpeaks = 60, kSilencesClient = 20, kOneHearsClient = 50, kLosesPhase = 40, kPhaseOfAll = 70,
+                 kOneHearsPhase = 50, kPhaseOfOneSlot = 25, kHasIsland = 50, kTwinMissesRequests = 70,
+                 kTwinMissesOneRequest = 60, kTwinMissesView = 30, kTwinMissesPhase = 50, kFallsSilent = 25;
+// The chances of `later_views`.
+constexpr Chance kFallsSilentLater = 40;
+// The chances of `concealment`.
+constexpr Chance kConcealsFirstView = 70, kConcealsBriefly = 75, kNextLeaderIsDeaf = 60, kOneIsDeaf = 85,
+                 kOneIsUnheard = 85, kLosesFirstRequest = 70, kStallsNextView = 60, kAllHonestMiss = 75;
+// The chances of `fork`.
+constexpr Chance kClientsHearTwins = 70, kTwinsMissFirstRequest = 60;
+// The chances of `isolated_leaders`.
+constexpr Chance kOtherIsolationLength = 20;
+
 /// Replicas lead in the order of their ranks, each for some views.
 struct Rotation {
   std::uint64_t views_led = 1;
@@ -44,7 +59,7 @@ class ViewByView : Sampler {
         replicas_(set_of(group_.agents)) {
     for (const InjectionPoint& injection_point : input.execution.injection_points)
       if (!injection_point.of_layer) learn(injection_point);
-    if (adversary_.byzantine > 0 && (twins_ || chance(60))) byzantine_ = any(adversary_.candidates);
+    if (adversary_.byzantine > 0 && (twins_ || chance(kHasTwin))) byzantine_ = any(adversary_.candidates);
   }
 
   Schedule draw() {
@@ -64,7 +79,7 @@ class ViewByView : Sampler {
       if (deviation.byzantine()) byzantine_ = deviation.agent;
     }
     const std::uint64_t end = draw_views(from);
-    if (byzantine_ != kNobody && chance(40)) fall_silent(end);
+    if (byzantine_ != kNobody && chance(kFallsSilentLater)) fall_silent(end);
     silence_client();
     return std::move(schedule_);
   }
@@ -75,29 +90,34 @@ class ViewByView : Sampler {
     using Act = Deviation::Act;
     if (adversary_.byzantine == 0 || group_.agents.count < 3 || slotted_.empty()) return std::nullopt;
     byzantine_ = any(adversary_.candidates);
-    const NumberFilter view{first_view_ + (chance(70) ? 0 : 1 + random_.below(2))}, next{view.number + 1};
+    const NumberFilter view{first_view_ + (chance(kConcealsFirstView) ? 0 : 1 + random_.below(2))},
+        next{view.number + 1};
     const AgentSet honest = replicas_ & ~only(byzantine_);
     AgentSet heard = honest;
     for (const Request& request : requests_) heard |= only(request.from);
     add({.act = Act::miss, .agent = byzantine_, .others = heard, .view = view});
-    add({.act = Act::tell, .agent = byzantine_, .others = honest, .view = view, .further_views = chance(75) ? 1u : 2u});
+    add({.act = Act::tell,
+         .agent = byzantine_,
+         .others = honest,
+         .view = view,
+         .further_views = chance(kConcealsBriefly) ? 1u : 2u});
     // One replica misses the view, mostly the next leader if leaders rotate. Another is left out of the next quorums.
     const AgentId in_turn = group_.agents[next.number % group_.agents.count];
-    const AgentId deaf = in_turn != byzantine_ && chance(60) ? in_turn : member_of(honest);
+    const AgentId deaf = in_turn != byzantine_ && chance(kNextLeaderIsDeaf) ? in_turn : member_of(honest);
     const AgentId unheard = member_of(honest & ~only(deaf));
-    if (chance(85)) add({.act = Act::lose, .others = only(deaf), .view = view});
-    if (chance(85))
+    if (chance(kOneIsDeaf)) add({.act = Act::lose, .others = only(deaf), .view = view});
+    if (chance(kOneIsUnheard))
       add({.act = Act::lose,
            .agent = unheard,
            .others = replicas_ & ~only(unheard),
            .view = next,
            .further_views = random_.below(2)});
-    if (!requests_.empty() && chance(70))  // so that the leaders see the requests in different orders
+    if (!requests_.empty() && chance(kLosesFirstRequest))  // so that the leaders see the requests in different orders
       add({.act = Act::lose, .agent = any(requests_).from, .others = replicas_, .nth = {1}});
-    if (chance(60)) stall(next);
+    if (chance(kStallsNextView)) stall(next);
     // The view's last phases reach only the Byzantine agent, or one replica.
     const std::vector<const RecordType*> phases = slotted(&InjectionPoint::kind);
-    const AgentSet missing = chance(75) ? honest : all_but_one();
+    const AgentSet missing = chance(kAllHonestMiss) ? honest : all_but_one();
     for (std::size_t i = 1 + random_.below(std::max<std::size_t>(phases.size() - 1, 1)); i < phases.size(); i++)
       add({.act = Act::lose, .others = missing, .kind = phases[i], .view = view});
     return std::move(schedule_);
@@ -116,7 +136,7 @@ class ViewByView : Sampler {
     const AgentSet colluders = most_byzantine(adversary_);
     const AgentSet first_side = some(replicas_ & ~colluders);
     AgentSet second_side = replicas_ & ~colluders & ~first_side;
-    if (chance(70))
+    if (chance(kClientsHearTwins))
       for (const Request& request : requests_) second_side |= only(request.from);
     const std::uint64_t shared_views = 1 + random_.below(4);
     const NumberFilter fork{first_view_ + shared_views};
@@ -124,7 +144,7 @@ class ViewByView : Sampler {
     if (!requests_.empty()) {
       const Request& request = any(requests_);
       missed_request = {.act = Deviation::Act::miss, .others = only(request.from), .kind = request.kind};
-      if (chance(60)) missed_request->nth.number = 1;
+      if (chance(kTwinsMissFirstRequest)) missed_request->nth.number = 1;
     }
     for (const AgentId colluder : adversary_.candidates) {
       if ((colluders & only(colluder)) == 0) continue;
@@ -153,7 +173,7 @@ class ViewByView : Sampler {
     std::uint64_t view = first_view_ + random_.below(4);
     std::uint64_t views = 0;
     for (std::uint64_t i = 0; i < islands; i++) {
-      if (i == 0 || chance(20)) views = 1 + random_.below(3);
+      if (i == 0 || chance(kOtherIsolationLength)) views = 1 + random_.below(3);
       const AgentId leader = rotation.leader(view, group_.agents);
       add({.act = Deviation::Act::part, .others = only(leader), .view = {view}, .further_views = views - 1});
       view += views;
@@ -180,18 +200,18 @@ class ViewByView : Sampler {
   /// Some views from this one on; returns the one behind them.
   std::uint64_t draw_views(std::uint64_t first) {
     std::uint64_t views = 1;
-    while (views < kViewsOfInterest && chance(75)) views++;
+    while (views < kViewsOfInterest && chance(kAnotherView)) views++;
     AgentSet island = 0, told = 0;
     std::optional<Deviation> lost;
     for (std::uint64_t view = first; view < first + views; view++) {
-      if (view == first || chance(50)) island = draw_island();
+      if (view == first || chance(kNewIsland)) island = draw_island();
       if (island != 0 && island != replicas_) last_on({.act = Deviation::Act::part, .others = island}, view);
       if (!twins_ && !phases_.empty()) {
-        if (!lost || chance(50)) lost = draw_lost();
+        if (!lost || chance(kNewLostPhase)) lost = draw_lost();
         if (lost) last_on(*lost, view);
       }
       if (byzantine_ == kNobody) continue;
-      if (view == first || chance(50)) told = chance(60) ? some(replicas_ & ~only(byzantine_)) : 0;
+      if (view == first || chance(kNewListeners)) told = chance(kTwinSpeaks) ? some(replicas_ & ~only(byzantine_)) : 0;
       if (told != 0) last_on({.act = Deviation::Act::tell, .agent = byzantine_, .others = told}, view);
     }
     return first + views;
@@ -199,26 +219,26 @@ class ViewByView : Sampler {
 
   /// Now and then, few replicas hear what somebody asks of them.
   void silence_client() {
-    if (requests_.empty() || !chance(20)) return;
+    if (requests_.empty() || !chance(kSilencesClient)) return;
     const Request& request = any(requests_);
     add({.act = Deviation::Act::lose,
          .agent = request.from,
-         .others = chance(50) ? all_but_one() : some(replicas_),
+         .others = chance(kOneHearsClient) ? all_but_one() : some(replicas_),
          .kind = request.kind});
   }
 
   /// A phase that not everybody hears of: a view gets so far and no further.
   std::optional<Deviation> draw_lost() {
-    if (!chance(40)) return std::nullopt;
-    const AgentId from = chance(70) ? kNobody : group_.agents[random_.below(group_.agents.count)];
+    if (!chance(kLosesPhase)) return std::nullopt;
+    const AgentId from = chance(kPhaseOfAll) ? kNobody : group_.agents[random_.below(group_.agents.count)];
     return Deviation{.act = Deviation::Act::lose,
                      .agent = from,
-                     .others = chance(50) ? all_but_one() : some(replicas_),
+                     .others = chance(kOneHearsPhase) ? all_but_one() : some(replicas_),
                      .kind = any(phases_),
-                     .slot = {chance(25) ? 1 + random_.below(2) : NumberFilter::kAny}};
+                     .slot = {chance(kPhaseOfOneSlot) ? 1 + random_.below(2) : NumberFilter::kAny}};
   }
 
-  AgentSet draw_island() { return chance(50) ? some(replicas_) : 0; }
+  AgentSet draw_island() { return chance(kHasIsland) ? some(replicas_) : 0; }
 
   struct Request {
     AgentId from;
@@ -242,23 +262,23 @@ class ViewByView : Sampler {
 
   /// What the twin does not hear, and whether the Byzantine agent falls silent in the end.
   void add_twin_gaps(std::uint64_t end) {
-    if (!requests_.empty() && chance(70)) {
+    if (!requests_.empty() && chance(kTwinMissesRequests)) {
       const Request& request = any(requests_);
       Deviation miss{
           .act = Deviation::Act::miss, .agent = byzantine_, .others = only(request.from), .kind = request.kind};
-      if (request.count > 1 && chance(60)) miss.nth.number = 1 + random_.below(request.count);
+      if (request.count > 1 && chance(kTwinMissesOneRequest)) miss.nth.number = 1 + random_.below(request.count);
       add(miss);
     }
-    if (!phases_.empty() && chance(30)) {
+    if (!phases_.empty() && chance(kTwinMissesView)) {
       const std::uint64_t view = first_view_ + random_.below(end - first_view_);
       Deviation miss{.act = Deviation::Act::miss,
                      .agent = byzantine_,
                      .others = some(replicas_ & ~only(byzantine_)),
                      .view = {view}};
-      if (chance(50)) miss.kind = any(phases_);
+      if (chance(kTwinMissesPhase)) miss.kind = any(phases_);
       add(miss);
     }
-    if (chance(25)) fall_silent(end);
+    if (chance(kFallsSilent)) fall_silent(end);
   }
 
   void fall_silent(std::uint64_t end) {

@@ -11,6 +11,9 @@ namespace conclave {
 
 namespace {
 
+// The chances of a walk.
+constexpr Chance kLosesRepairs = 50, kLosesAllRepairs = 50, kLosesThisRepair = 50;
+
 constexpr std::uint64_t kWalkLengthMax = 6;
 constexpr std::uint64_t kHeldSchedules = 120;
 /// A walk loses at most this many kinds of repair messages.
@@ -85,10 +88,10 @@ void Walks::begin() {
   parent_.clear();
   execution_.reset();
   Sampler sampler(random_);
-  if (adversary_.links != LinkAssumption::lossy || !sampler.chance(50)) return;
-  const bool all = sampler.chance(50);
+  if (adversary_.links != LinkAssumption::lossy || !sampler.chance(kLosesRepairs)) return;
+  const bool all = sampler.chance(kLosesAllRepairs);
   for (const RecordType* kind : repairs_)
-    if (parent_.size() < kLostRepairsMax && (all || sampler.chance(50)))
+    if (parent_.size() < kLostRepairsMax && (all || sampler.chance(kLosesThisRepair)))
       parent_.push_back({.act = Deviation::Act::lose, .others = everybody(roster_), .kind = kind});
 }
 
