@@ -3,20 +3,26 @@
 #include <fmt/core.h>
 
 #include <array>
+#include <bit>
 #include <chrono>
 #include <memory>
 
 #include "cli/commands.hpp"
+#include "cli/failing_scenario.hpp"
 #include "cli/progress.hpp"
 #include "cli/style.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
-#include "explorer/exact_counterexample.hpp"
+#include "core/stake.hpp"
+#include "explorer/counterexample_file.hpp"
 #include "explorer/exploration.hpp"
 #include "explorer/generators.hpp"
 #include "explorer/schedule_runner.hpp"
+#include "explorer/survey.hpp"
 #include "process/interrupt.hpp"
-#include "run/shown_verdict.hpp"
+#include "process/shell_word.hpp"
+#include "run/report.hpp"
+#include "scenario/yaml.hpp"
 
 namespace conclave {
 
@@ -36,6 +42,7 @@ constexpr std::array<std::string_view, kSituations> kGoalLabels{
     "quorums for two values in one slot",
 };
 
+constexpr const char* kLinkAssumptions[] = {"lossy", "reliable", "timely"};
 constexpr unsigned kToleratedByProtocol = ~0u;
 
 struct ExploreCommand : ExplorationOptions {
@@ -46,28 +53,89 @@ struct ExploreCommand : ExplorationOptions {
   bool json = false;
 };
 
+Json fault_model_json(const Adversary& adversary) {
+  Json timers = Json::array();
+  for (const Duration timeout : adversary.timeouts) timers.push_back(seconds(timeout));
+  Json model{{"group", adversary.group.name},
+             {"f", adversary.f ? Json(*adversary.f) : Json()},
+             {"faulty", adversary.faulty},
+             {"links", kLinkAssumptions[static_cast<int>(adversary.links)]},
+             {"disks", std::popcount(adversary.with_disk)},
+             {"heal_at_s", seconds(adversary.heal_at)},
+             {"timers_s", std::move(timers)}};
+  if (adversary.stake)
+    model["stake"] = {{"total", adversary.group.stake->total()},
+                      {"tolerated", adversary.stake->tolerated},
+                      {"faulty", adversary.stake->faulty},
+                      {"byzantine", adversary.stake->byzantine}};
+  return model;
+}
+
+std::string compare_command(const std::string& out) {
+  return fmt::format("{} report {} {}", program_name(), shell_word(out), shell_word(good_file(out)));
+}
+
+Json finding_json(const Finding& found, const std::string& out) {
+  const std::optional<Counterexample>& origin = found.origin;
+  Json json = failure_json(found, out);
+  json.update({{"deviations", found.deviations},
+               {"before_shrinking", origin ? count_faults(origin->schedule) : 0},
+               {"generator", origin && !origin->generator.empty() ? Json(origin->generator) : Json()},
+               {"workload", origin ? kSearchWorkloadNames[index(origin->workload)] : "as_written"},
+               {"confirmed", found.confirmed},
+               {"faults", Json::array()}});
+  for (const Value& fault : faults_in(found.document)) json["faults"].push_back(flow_text(fault));
+  if (!found.reworded.empty()) json["reworded"] = found.reworded;
+  if (found.seed) json["seed"] = *found.seed;
+  if (found.further_searches > 0) json["further_searches"] = found.further_searches;
+  if (!found.exact || !found.exact->no_return) return json;
+  const auto& [at, last_good, good] = *found.exact->no_return;
+  json.update({{"no_return_s", seconds(at)}, {"no_return_ns", nanoseconds(at)}, {"continuations", kContinuations}});
+  json["no_return"] = found.at_no_return;
+  if (last_good)
+    json.update(
+        {{"last_good_s", seconds(*last_good)}, {"good_scenario", good_file(out)}, {"compare", compare_command(out)}});
+  return json;
+}
+
+Json exploration_json(const ExploreCommand& command, const ExplorationResult& result) {
+  const SearchState& state = result.state;
+  Json json{{"file", command.file},
+            {"schedules", state.schedules},
+            {"single", state.single},
+            {"all_single", state.all_single},
+            {"kinds", state.entries.size()},
+            {"liars", result.adversary.byzantine},
+            {"fault_model", fault_model_json(result.adversary)}};
+  for (std::size_t i = 0; i < kSituations; i++)
+    json["situations"][std::string(describe(static_cast<CoverageGoal>(i)))] = state.situations[i];
+  for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
+    json["tried"][std::string(kSearchedFaults[i])] = state.tried[i];
+  for (const auto& [fault, reason] : faults_not_tried(result.adversary, state)) json["not_tried"][fault] = reason;
+  json.update({{"relaxed", result.relaxed}, {"changed", result.changed}, {"search_s", result.search_s}});
+  json.update({{"warnings", result.warnings}, {"interrupted", interrupt_asked.load()}});
+  if (result.found) json["found"] = finding_json(*result.found, command.out);
+  return json;
+}
+
 /// "up to 1 Byzantine in `replica` (f = 2, 1 faulty in the scenario)"
-std::string model_text(const Json& report) {
-  const Json& model = report["fault_model"];
-  std::string text = fmt::format("up to {} Byzantine in `{}`", report["liars"].get<std::uint64_t>(),
-                                 model["group"].get<std::string>());
-  if (model.contains("stake")) {
-    const auto weight = [&](const char* key) { return model["stake"][key].get<std::uint64_t>(); };
-    text += fmt::format(" (stake up to {} of {}{})", weight("byzantine"), weight("total"),
-                        weight("faulty") == 0 ? "" : fmt::format(", {} faulty in the scenario", weight("faulty")));
-  } else if (!model["f"].is_null()) {
-    const auto faulty = model["faulty"].get<std::uint64_t>();
-    text += fmt::format(" (f = {}{})", model["f"].get<std::uint64_t>(),
-                        faulty == 0 ? "" : fmt::format(", {} faulty in the scenario", faulty));
-  }
-  if (model["disks"] != 0) text += fmt::format("; power failures of up to {}", model["disks"].get<std::uint64_t>());
-  return model["links"] == "lossy" ? text : fmt::format("{}; {} links", text, model["links"].get<std::string>());
+std::string model_text(const Adversary& model) {
+  std::string text = fmt::format("up to {} Byzantine in `{}`", model.byzantine, model.group.name);
+  const std::uint64_t faulty = model.stake ? model.stake->faulty : model.faulty;
+  const std::string own = faulty == 0 ? "" : fmt::format(", {} faulty in the scenario", faulty);
+  if (model.stake)
+    text += fmt::format(" (stake up to {} of {}{})", model.stake->byzantine, model.group.stake->total(), own);
+  if (!model.stake && model.f) text += fmt::format(" (f = {}{})", *model.f, own);
+  if (model.with_disk != 0) text += fmt::format("; power failures of up to {}", std::popcount(model.with_disk));
+  if (model.links == LinkAssumption::lossy) return text;
+  return fmt::format("{}; {} links", text, kLinkAssumptions[static_cast<int>(model.links)]);
 }
 
 /// "not tried: restarts, pauses (reliable links); byzantine (--byzantine is 0)"
-std::string not_tried_text(const Json& report) {
+std::string not_tried_text(const ExplorationResult& result) {
   Json by_reason = Json::object();
-  for (const auto& [fault, reason] : report["not_tried"].items()) by_reason[reason.get<std::string>()].push_back(fault);
+  for (const auto& [fault, reason] : faults_not_tried(result.adversary, result.state))
+    by_reason[reason].push_back(fault);
   std::vector<std::string> parts;
   for (const auto& [reason, faults] : by_reason.items())
     parts.push_back(fmt::format("{} ({})", join_text(faults.get<std::vector<std::string>>(), ", "), reason));
@@ -75,70 +143,57 @@ std::string not_tried_text(const Json& report) {
 }
 
 /// "faults until 2 s; timers from 0.05 s to 0.3 s"
-std::string time_text(const Json& model) {
-  const auto timers = model["timers_s"].get<std::vector<double>>();
-  std::string text = fmt::format("faults until {:.4g} s", model["heal_at_s"].get<double>());
-  if (timers.size() == 1) text += fmt::format("; timers of {:.3g} s", timers.front());
-  if (timers.size() > 1) text += fmt::format("; timers from {:.3g} s to {:.3g} s", timers.front(), timers.back());
+std::string time_text(const Adversary& model) {
+  const std::vector<Duration>& timers = model.timeouts;
+  std::string text = fmt::format("faults until {:.4g} s", seconds(model.heal_at));
+  if (timers.size() == 1) text += fmt::format("; timers of {:.3g} s", seconds(timers.front()));
+  if (timers.size() > 1)
+    text += fmt::format("; timers from {:.3g} s to {:.3g} s", seconds(timers.front()), seconds(timers.back()));
   return text;
 }
 
-void print_search(const Json& report) {
-  fmt::print("{} schedules in {:.1f} s: {}{} with one deviation, the others random with up to {}\n",
-             report["schedules"].get<std::uint64_t>(), report["search_s"].get<double>(),
-             report["all_single"] ? "all " : "", report["single"].get<std::uint64_t>(), kDeviationsMax);
-  fmt::print("{} distinct executions; {}\n", report["kinds"].get<std::uint64_t>(), model_text(report));
-  fmt::print("{}\n", time_text(report["fault_model"]));
-  if (!report.contains("found")) fmt::print("{}\n", not_tried_text(report));
-  if (!report.contains("found") && !report["relaxed"].empty())
-    fmt::print("not enforced: {}\n", join_text(report["relaxed"].get<std::vector<std::string>>(), ", "));
-  if (!report["changed"].empty())
-    fmt::print("changed: {}\n", join_text(report["changed"].get<std::vector<std::string>>(), "; "));
-  std::size_t goal = 0;
-  if (!report["fault_model"]["f"].is_null())  // the situations are those of consensus
-    for (const Json& count : report["situations"])
-      fmt::print("  {:>10}  {}\n", count.get<std::uint64_t>(), kGoalLabels.at(goal++));
+void print_search(const ExplorationResult& result) {
+  const auto& [adversary, state, relaxed, changed, search_s, warnings, found] = result;
+  fmt::print("{} schedules in {:.1f} s: {}{} with one deviation, the others random with up to {}\n", state.schedules,
+             search_s, state.all_single ? "all " : "", state.single, kDeviationsMax);
+  fmt::print("{} distinct executions; {}\n{}\n", state.entries.size(), model_text(adversary), time_text(adversary));
+  if (!found) fmt::print("{}\n", not_tried_text(result));
+  if (!found && !relaxed.empty()) fmt::print("not enforced: {}\n", join_text(relaxed, ", "));
+  if (!changed.empty()) fmt::print("changed: {}\n", join_text(changed, "; "));
+  if (adversary.f)  // the situations are those of consensus
+    for (std::size_t i = 0; i < kSituations; i++) fmt::print("  {:>10}  {}\n", state.situations[i], kGoalLabels.at(i));
 }
 
-void print_nothing_found(const Json& report, bool strict, const Style& style) {
-  const bool searched = report["schedules"] != 0;
-  const char* result = searched ? "nothing found within these bounds" : "nothing was searched";
-  if (strict && !report["warnings"].empty())
-    return fmt::print("{} {}; --strict fails on the warnings\n", style.red("✘"), result);
-  fmt::print("{} {}\n", searched ? style.green("✔") : style.red("!"), result);
-}
-
-void print(const Json& report, bool strict) {
-  const Style style(colour_allowed(stdout));
-  const bool as_written = report.contains("found") && report["found"]["workload"] == "as_written";
-  as_written ? fmt::print("the scenario fails as it is written, without a search\n") : print_search(report);
-  for (const Json& warning : report["warnings"])
-    fmt::print("{} warning: {}\n", style.red("!"), warning.get<std::string>());
-  if (!report.contains("found")) return print_nothing_found(report, strict, style);
-  const Json& found = report["found"];
-  if (!as_written && found["deviations"] == 0)
+void print_finding(const Finding& found, const std::string& out) {
+  if (found.origin && found.deviations == 0)
     fmt::print("the search added no fault: the scenario fails by itself with {}\n",
-               found.contains("seed") ? "another seed" : "the requests and times of the search");
-  fmt::print(
-      "\n{} {}: {}\n", style.red("✘"), found["check"].get<std::string>(),
-      shown_verdict(found["check"].get<std::string>(), found.value("reworded", found["detail"].get<std::string>())));
-  for (std::size_t i = 0; i < found["faults"].size(); i++) {
-    fmt::print("    {}\n", found["faults"][i].get<std::string>());
-    if (i < found["causes"].size()) fmt::print("      {}\n", found["causes"][i].get<std::string>());
-  }
-  if (found.contains("seed")) fmt::print("    with seed {}\n", found["seed"].get<std::uint64_t>());
-  if (found.contains("no_return_s"))
-    fmt::print("    point of no return at {:.6f} s: all {} fault-free continuations fail\n",
-               found["no_return_s"].get<double>(), found["continuations"].get<std::uint64_t>());
-  for (const Json& sentence : found.value("no_return", Json::array()))
-    fmt::print("      {}\n", sentence.get<std::string>());
-  fmt::print("    {}\n", robustness_text(found["held"]));
-  if (found.contains("further_searches"))
-    fmt::print("    from a further search, because the first counterexample was long or fragile\n");
-  fmt::print("    reproduce: {}\n", found["repeat"].get<std::string>());
-  if (found.contains("compare"))
-    fmt::print("    a run passes if the faults end at {:.6f} s: {}\n", found["last_good_s"].get<double>(),
-               found["compare"].get<std::string>());
+               found.seed ? "another seed" : "the requests and times of the search");
+  const std::optional<NoReturn> no_return = found.exact ? found.exact->no_return : std::nullopt;
+  std::vector<std::string> remarks;
+  if (found.seed) remarks.push_back(fmt::format("with seed {}", *found.seed));
+  if (no_return)
+    remarks.push_back(fmt::format("point of no return at {:.6f} s: all {} fault-free continuations fail",
+                                  seconds(no_return->at), kContinuations));
+  for (const std::string& sentence : found.at_no_return) remarks.push_back("  " + sentence);
+  if (found.further_searches > 0)
+    remarks.emplace_back("from a further search, because the first counterexample was long or fragile");
+  fmt::print("\n");
+  print_failure(found, remarks, out);
+  if (no_return && no_return->last_good)
+    fmt::print("    a run passes if the faults end at {:.6f} s: {}\n", seconds(*no_return->last_good),
+               compare_command(out));
+}
+
+void print(const ExploreCommand& command, const ExplorationResult& result) {
+  const Style style(colour_allowed(stdout));
+  const bool as_written = result.found && !result.found->origin, searched = result.state.schedules != 0;
+  as_written ? fmt::print("the scenario fails as it is written, without a search\n") : print_search(result);
+  for (const std::string& warning : result.warnings) fmt::print("{} warning: {}\n", style.red("!"), warning);
+  if (result.found) return print_finding(*result.found, command.out);
+  const char* summary = searched ? "nothing found within these bounds" : "nothing was searched";
+  if (command.strict && !result.warnings.empty())
+    return fmt::print("{} {}; --strict fails on the warnings\n", style.red("✘"), summary);
+  fmt::print("{} {}\n", searched ? style.green("✔") : style.red("!"), summary);
 }
 
 int execute(ExploreCommand& command) {
@@ -150,7 +205,7 @@ int execute(ExploreCommand& command) {
   const auto show = [&](std::uint64_t schedules) {
     progress.show([&] { return fmt::format("{} schedules", schedules); });
   };
-  std::optional<Json> report;
+  std::optional<ExplorationResult> report;
   try {
     report = explore(command, {[&] { return progress.seconds(); }, show});
   } catch (const InvalidScenario& error) {
@@ -159,10 +214,10 @@ int execute(ExploreCommand& command) {
   }
   progress.clear();
   if (!report) return kExitInterrupted;
-  command.json ? fmt::print("{}\n", json_line(*report)) : print(*report, command.strict);
-  if (report->contains("found")) return kExitCheckFailed;
-  if (report->at("interrupted")) return kExitInterrupted;
-  return command.strict && !report->at("warnings").empty() ? kExitCheckFailed : kExitOk;
+  command.json ? fmt::print("{}\n", json_line(exploration_json(command, *report))) : print(command, *report);
+  if (report->found) return kExitCheckFailed;
+  if (interrupt_asked) return kExitInterrupted;
+  return command.strict && !report->warnings.empty() ? kExitCheckFailed : kExitOk;
 }
 
 }  // namespace

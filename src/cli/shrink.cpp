@@ -7,18 +7,17 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/commands.hpp"
+#include "cli/failing_scenario.hpp"
 #include "cli/progress.hpp"
 #include "cli/run_sources.hpp"
-#include "cli/style.hpp"
 #include "core/json.hpp"
-#include "explorer/exact_counterexample.hpp"
+#include "explorer/counterexample_file.hpp"
 #include "explorer/failure_shrinker.hpp"
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
 #include "run/given_scenario.hpp"
 #include "run/output_guard.hpp"
 #include "run/report.hpp"
-#include "run/shown_verdict.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -30,32 +29,14 @@ struct ShrinkCommand : ShrinkOptions {
 };
 
 void print(const ShrinkCommand& command, const ShrunkScenario& small) {
-  const std::string reproduce = fmt::format("{} run {}", program_name(), shell_word(command.out));
-  if (command.json) {
-    fmt::print("{}\n", json_line({{"file", command.file},
-                                  {"fails", true},
-                                  {"check", small.check},
-                                  {"detail", small.detail},
-                                  {"faults_before", small.faults_before},
-                                  {"faults", small.faults},
-                                  {"runs", small.runs},
-                                  {"shrunk", small.complete},
-                                  {"causes", small.causes},
-                                  {"held", small.held},
-                                  {"scenario", command.out},
-                                  {"repeat", reproduce}}));
-    return;
-  }
-  fmt::print("{} {}: {}\n", Style(colour_allowed(stdout)).red("✘"), small.check,
-             shown_verdict(small.check, small.reworded.empty() ? small.detail : small.reworded));
-  fmt::print("    faults: {} before, {} after {} runs\n", small.faults_before, small.faults, small.runs);
-  for (std::size_t i = 0; i < small.faults; i++) {
-    fmt::print("    {}\n", flow_text(small.document.find("faults")->items[i]));
-    if (i < small.causes.size()) fmt::print("      {}\n", small.causes[i]);
-  }
-  if (!small.complete) fmt::print("    a limit of time or work ended the shrinking; shrink the result to continue\n");
-  fmt::print("    {}\n", robustness_text(small.held));
-  fmt::print("    reproduce: {}\n", reproduce);
+  const std::size_t before = small.faults_before, faults = faults_in(small.document).size();
+  nlohmann::ordered_json json{
+      {"file", command.file}, {"fails", true}, {"faults_before", before}, {"faults", faults}, {"runs", small.runs}};
+  json.update(failure_json(small, command.out));
+  std::vector<std::string> remarks{fmt::format("faults: {} before, {} after {} runs", before, faults, small.runs)};
+  if (!small.complete)
+    remarks.emplace_back("a limit of time or work ended the shrinking; shrink the result to continue");
+  command.json ? fmt::print("{}\n", json_line(json)) : print_failure(small, remarks, command.out);
 }
 
 int execute(const ShrinkCommand& command) {

@@ -62,6 +62,11 @@ void move_document(Value& document, const Scenario& scenario, const InputRecord&
   }
 }
 
+std::vector<Value> faults_in(const Value& document) {
+  const Value* written = document.find("faults");
+  return written ? written->items : std::vector<Value>();
+}
+
 void expect_failure(Value& document, const std::string& check, const std::string& detail,
                     const std::vector<std::string>& causes) {
   Value checks = Value::map();

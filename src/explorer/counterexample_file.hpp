@@ -19,6 +19,9 @@ Value own_document(const std::filesystem::path& file, const std::vector<std::str
 void move_document(Value& document, const Scenario& scenario, const InputRecord& inputs,
                    const std::filesystem::path& out);
 
+/// The entries of its `faults`.
+std::vector<Value> faults_in(const Value& document);
+
 /// `expect`: this check fails, for that reason. `causes` explain the faults.
 void expect_failure(Value& document, const std::string& check, const std::string& detail,
                     const std::vector<std::string>& causes);

@@ -168,6 +168,10 @@ std::optional<std::uint64_t> seed_of(const Schedule& schedule) {
   return found == schedule.end() ? std::nullopt : std::optional(found->nth.number);
 }
 
+std::size_t count_faults(const Schedule& schedule) {
+  return schedule.size() - (seed_of(schedule) ? 1 : 0);
+}
+
 std::pair<std::string_view, Value> link_rule_of(const Deviation& deviation) {
   Value options = Value::map();
   if (deviation.by == Duration::zero()) return {deviation.percent < 100 ? "loss" : "partition", options};

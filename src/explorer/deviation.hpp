@@ -123,6 +123,8 @@ AgentSet byzantine_agents(const Schedule& schedule);
 
 /// The seed that it gives the run, if any.
 std::optional<std::uint64_t> seed_of(const Schedule& schedule);
+/// Its deviations without a change of the seed.
+std::size_t count_faults(const Schedule& schedule);
 
 /// The name of a link fault's rule, and the rule's options.
 std::pair<std::string_view, Value> link_rule_of(const Deviation& deviation);

@@ -2,9 +2,9 @@
 // Each part runs in a child process, so this process must have no SimGrid engine.
 #pragma once
 
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "explorer/no_return.hpp"
@@ -12,10 +12,13 @@
 
 namespace conclave {
 
+/// How long shrinking, and then the timed runs, may outlast the time limit or an interrupt.
+inline constexpr double kShrinkGraceSeconds = 2, kConfirmGraceSeconds = 5;
+
 struct ExactOptions {
-  bool may_lengthen = true;        ///< see shrink_exactly()
-  const FaultList* own = nullptr;  ///< if set, a complete result gets its point of no return; see there
-  Duration time_limit;             ///< of wall-clock time, after which it returns the best case so far
+  bool may_lengthen = true;            ///< see shrink_exactly()
+  const FaultList* own = nullptr;      ///< if set, a complete result gets its point of no return; see there
+  Duration time_limit = kNoTimeLimit;  ///< of wall-clock time, after which it returns the best case so far
 };
 
 struct ExactCounterexample {
@@ -24,21 +27,35 @@ struct ExactCounterexample {
   Duration stop_at{};          ///< see Judgement
   std::optional<Time> cut_at;  ///< likewise
   bool complete = false;       ///< no limit ended the shrinking
-  std::vector<std::string> causes;
-  std::optional<NoReturn> no_return;
+  bool random = false;         ///< a link fault draws random numbers
+  std::vector<std::string> causes{};
+  std::optional<NoReturn> no_return{};
+  auto members() { return std::tie(failing, detail, stop_at, cut_at, complete, random, causes, no_return); }
 };
 
 /// Returns nothing if the case does not fail without the timed engine, or if a trial crashes.
 std::optional<ExactCounterexample> make_exact(const TrialSubject& subject, const FaultCase& failing,
                                               const ExactOptions& options, const SearchControl& control);
 
-/// Runs the scenario on the timed engine with 2 other seeds, and with 1% more and 1% less latency. Returns
-/// `other_seeds` and `other_latencies`: whether the check failed in both runs, or null if that was not tried. The
-/// latencies of a platform file are not changed. `text` is loaded as if it stood in `file`.
-nlohmann::ordered_json test_robustness(const std::string& text, const std::string& file, const std::string& check,
-                                       Duration time_limit);
+/// Whether the check failed in both runs of each kind; nothing if that was not tried.
+struct Robustness {
+  std::optional<bool> other_seeds, other_latencies;
+};
 
-/// The result of test_robustness() in words.
-std::string robustness_text(const nlohmann::ordered_json& held);
+/// A counterexample as `explore` and `shrink` hand it over.
+struct FailingScenario {
+  Value document;  ///< with an `expect` section that names the failure
+  std::string check;
+  std::string detail;
+  std::string reworded;             ///< see Verdict
+  bool complete = true;             ///< no limit ended the shrinking
+  std::vector<std::string> causes;  ///< by fault, if they were explained
+  Robustness held;
+};
+
+/// Runs the scenario on the timed engine with 2 other seeds, and with 1% more and 1% less latency. The latencies of a
+/// platform file are not changed. The document is loaded as if it stood in `file`.
+Robustness test_robustness(const FailingScenario& failing, const std::string& file, const SearchControl& control,
+                           Duration time_limit = kNoTimeLimit);
 
 }  // namespace conclave

@@ -3,11 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <functional>
-#include <iterator>
 #include <set>
 #include <string>
 #include <utility>
 
+#include "explorer/shrink_scenario.hpp"
+#include "run/minimiser.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -154,7 +155,8 @@ class ExactShrinker {
       : trials_(trials), best_(best), roster_(trials.scenario().roster), may_lengthen_(may_lengthen) {}
 
   bool shrink() {
-    remove_needless(best_);
+    narrow();
+    if (trials_.in_search()) halve_periods();
     tie_crashes();
     pin_kept_writes();
     name_random_faults();
@@ -212,24 +214,38 @@ class ExactShrinker {
     return true;
   }
 
-  /// Delta debugging (Zeller and Hildebrandt, 2002) of all entries but the first `kept`. Later entries go first,
-  /// because their removal changes less of the execution.
+  /// Minimises all entries but the first `kept`.
   void remove_needless(FaultCase& target, std::size_t kept = 0) {
-    const auto remove = [&](std::size_t first, std::size_t count) {
-      const auto begin = target.faults.begin() + static_cast<std::ptrdiff_t>(first);
-      FaultList pins;
-      std::copy_if(begin, begin + static_cast<std::ptrdiff_t>(count), std::back_inserter(pins),
-                   [this](const Value& fault) { return is_pin(fault); });
-      return pins.size() < count && adopt(with_replaced(target.faults, first, count, pins), target);
-    };
-    for (std::size_t length = target.faults.size() - kept; length > 0 && !spent();) {
-      bool removed = false;
-      for (std::size_t end = target.faults.size(); end > kept;) {
-        const std::size_t count = std::min(length, end - kept);
-        end -= count;
-        removed = remove(end, count) || removed;
-      }
-      length = length > 1 ? std::min((length + 1) / 2, target.faults.size() - kept) : removed ? 1 : 0;
+    const FaultList all = target.faults;
+    const auto stays = [&](std::size_t entry) { return entry < kept || is_pin(all[entry]); };
+    Positions removable = all_positions(all.size());
+    std::erase_if(removable, stays);
+    minimise(removable, [&](const Positions& rest) {
+      FaultList faults;
+      for (std::size_t i = 0; i < all.size() && !spent(); i++)
+        if (stays(i) || std::ranges::binary_search(rest, i)) faults.push_back(all[i]);
+      return adopt(std::move(faults), target);
+    });
+  }
+
+  /// Fewer faults, with fewer agents.
+  void narrow() {
+    Value document = Value::map();
+    document.set("faults", Value::list(best_.faults));
+    shrink_document(document, roster_, 1, [this](const std::vector<Value>& one) {
+      return adopt(one.front().find("faults")->items, best_) ? std::optional<std::size_t>(0) : std::nullopt;
+    });
+  }
+
+  /// Of the faults that only time limits.
+  void halve_periods() {
+    for (std::size_t i = 0; i < best_.faults.size(); i++) {
+      const Value fault = best_.faults[i];
+      if (!fault.find("until") && (!fault.find("link") || fault.find("when") || fault.find("kinds"))) continue;
+      const Duration from = duration_at(fault, fault.find("at") ? "at" : "from").value_or(Duration{});
+      Duration length = duration_at(fault, "until").value_or(trials_.scenario().heal_at) - from;
+      do length = std::chrono::floor<std::chrono::milliseconds>(length / 2);
+      while (length > trials_.hop() && adopt(with_duration(i, "until", from + length), best_));
     }
   }
 

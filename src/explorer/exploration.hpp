@@ -3,14 +3,13 @@
 #pragma once
 
 #include <cstdint>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "explorer/adversary.hpp"
-#include "explorer/search_control.hpp"
-#include "explorer/search_scenario.hpp"
+#include "explorer/exact_counterexample.hpp"
+#include "explorer/search_state.hpp"
 
 namespace conclave {
 
@@ -32,8 +31,30 @@ struct ExplorationOptions {
   std::string out = "found.yaml";
 };
 
-/// Returns the object of `conclave explore --json`, or nothing if an interrupt came before there was one. Throws
-/// UserError.
-std::optional<nlohmann::ordered_json> explore(const ExplorationOptions& options, const ExplorationMonitor& monitor);
+struct Finding : FailingScenario {
+  std::optional<Counterexample> origin;      ///< as the search found it; nothing if the scenario fails as written
+  std::optional<ExactCounterexample> exact;  ///< nothing if the faults are still those of `origin`
+  std::size_t deviations = 0;                ///< the faults that the search has added, after shrinking
+  std::optional<std::uint64_t> seed;         ///< unless it is the scenario's
+  bool confirmed = true;                     ///< by a timed run
+  std::vector<std::string> at_no_return;     ///< the events at the point of no return
+  std::optional<Value> good;                 ///< the closest scenario that passes
+  std::uint64_t further_searches = 0;        ///< that it took to replace the first finding
+};
+
+struct ExplorationResult {
+  Adversary adversary;
+  SearchState state;
+  std::vector<std::string> relaxed, changed;  ///< see SearchScenario
+  double search_s = 0;
+  std::vector<std::string> warnings{};
+  std::optional<Finding> found{};
+};
+
+/// The file for Finding::good.
+std::string good_file(const std::string& out);
+
+/// Returns nothing if an interrupt came before the search. Throws UserError.
+std::optional<ExplorationResult> explore(const ExplorationOptions& options, const ExplorationMonitor& monitor);
 
 }  // namespace conclave

@@ -3,11 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
+#include <tuple>
 
-#include "core/json.hpp"
 #include "explorer/counterexample_file.hpp"
-#include "explorer/exact_counterexample.hpp"
 #include "explorer/shrink_scenario.hpp"
 #include "process/jobs.hpp"
 #include "run/judged_run.hpp"
@@ -17,22 +15,14 @@ namespace conclave {
 
 namespace {
 
-using Json = nlohmann::ordered_json;
-
-/// How long the last stages may outlast the time limit of the control.
-constexpr double kLastStagesGraceSeconds = 2;
-
-/// The check and its subject, without the event numbers, which differ from run to run.
-Json reason_of(const Json& check) {
-  Json subject = check.value("subject", Json::object());
-  subject.erase("events");
-  return {{"check", check["name"]}, {"subject", std::move(subject)}};
-}
-
-std::size_t fault_count(const Value& document) {
-  const Value* faults = document.find("faults");
-  return faults ? faults->items.size() : 0;
-}
+/// A failed check, without the numbers of its events, which differ from run to run.
+struct TimedFailure {
+  std::string check, detail, reworded;
+  std::vector<AgentId> agents;
+  std::vector<std::pair<std::string, std::uint64_t>> things;
+  auto members() { return std::tie(check, detail, reworded, agents, things); }
+  auto subject() const { return std::tie(check, agents, things); }
+};
 
 class FailureShrinker {
  public:
@@ -46,98 +36,82 @@ class FailureShrinker {
       document.set("faults", *scenario.resolved.find("faults"));
     }
     move_document(document, scenario, inputs, options_.out);
-    check_ = failing_check(document);
-    if (check_.is_null()) return std::nullopt;
-    reason_ = reason_of(check_);
-    Value small = shrink_document(document, scenario.roster, [this](const auto& all) { return first_that_fails(all); });
-    ShrunkScenario shrunk{std::move(small), check_["name"], check_["detail"], fault_count(document)};
-    shrunk.reworded = check_.value("reworded", "");
+    if (!first_that_fails({document})) return std::nullopt;
+    ShrunkScenario shrunk;
+    shrunk.faults_before = faults_in(document).size();
+    shrunk.document =
+        shrink_document(document, scenario.roster, options_.jobs, [this](const std::vector<Value>& batch) {
+          return control_.should_stop() ? std::nullopt : first_that_fails(batch);
+        });
+    shrunk.check = failure_.check;
     shrunk.complete = !control_.should_stop();
     make_faults_exact(shrunk);
-    shrunk.faults = fault_count(shrunk.document);
-    shrunk.runs = runs_;
-    shrunk.held = test_robustness(write_yaml(shrunk.document), options_.out, shrunk.check, time_left());
+    shrunk.detail = failure_.detail;
+    shrunk.reworded = failure_.reworded;
+    shrunk.runs = control_.schedules();
+    shrunk.held = test_robustness(shrunk, options_.out, control_, options_.time_limit);
     expect_failure(shrunk.document, shrunk.check, shrunk.detail, shrunk.causes);
     return shrunk;
   }
 
  private:
-  Duration time_left() const { return std::min(options_.time_limit, control_.time_left(kLastStagesGraceSeconds)); }
-
   /// Changes nothing unless a timed run confirms the result.
   void make_faults_exact(ShrunkScenario& shrunk) {
     const Loaded loaded = load_scenario_text(write_yaml(shrunk.document), options_.out);
     if (!loaded.scenario || control_.should_stop()) return;
     const Scenario& scenario = *loaded.scenario;
-    const FaultList faults = fault_count(shrunk.document) > 0 ? shrunk.document.find("faults")->items : FaultList();
+    const FaultList faults = faults_in(shrunk.document);
     if (faults.empty() && sampled_clocks(scenario, scenario.seed).empty()) return;
     const auto check = std::ranges::find(scenario.checks, shrunk.check, &CheckerCatalog::Chosen::name);
     if (check == scenario.checks.end()) return;
     const std::optional<ExactCounterexample> exact =
         make_exact({scenario, static_cast<std::uint32_t>(check - scenario.checks.begin())}, {faults, scenario.seed},
-                   {.time_limit = time_left()}, control_);
+                   {.time_limit = options_.time_limit}, control_);
     if (!exact) return;
     Value document = shrunk.document;
     document.set("faults", Value::list(exact->failing.faults));
-    const Json confirmed = failing_check(document);
-    if (confirmed.is_null()) return;
+    if (!first_that_fails({document})) return;
     shrunk.document = std::move(document);
-    shrunk.detail = confirmed["detail"];
-    shrunk.reworded = confirmed.value("reworded", "");
     shrunk.causes = exact->causes;
     shrunk.complete = exact->complete;
   }
 
-  Json failing_check(const Value& document) {
-    const auto run = run_job([&] { return judge(document); }, {.time_limit = options_.time_limit});
-    return run ? failing(*run) : Json();
-  }
-
-  /// Runs in the child process.
-  std::string judge(const Value& document) const {
+  /// Runs in the child process. A vacuous check is chosen only if no other fails.
+  std::optional<TimedFailure> judge(const Value& document) const {
     const Loaded loaded = load_scenario_text(write_yaml(document), options_.out);
-    if (!loaded.scenario) return "[]";
+    if (!loaded.scenario) return std::nullopt;
     Run run(*loaded.scenario);
-    return json_line(report_value(judge_run(*loaded.scenario, run))["checks"]);
-  }
-
-  /// The wanted failed check, as `run --json` has it. Null if there is none or the run gave no result.
-  Json failing(const JobResult& ended) {
-    runs_++;
-    if (ended.timed_out || !ended.crash.empty()) return nullptr;
-    Json vacuous;  // a vacuous check is chosen only if no other fails
-    for (const Json& check : parse_json<Json>(ended.output)) {
-      if (check["verdict"] != "fail") continue;
-      const bool wanted =
-          reason_.is_null() ? options_.check.empty() || check["name"] == options_.check : reason_of(check) == reason_;
-      if (wanted && (check.value("judged", 1) != 0 || !reason_.is_null())) return check;
-      if (wanted && vacuous.is_null()) vacuous = check;
+    std::vector<CheckResult> checks = judge_run(*loaded.scenario, run).checks;
+    std::ranges::stable_partition(checks, [](const CheckResult& check) { return check.verdict.judged != 0; });
+    for (const CheckResult& check : checks) {
+      const Verdict& verdict = check.verdict;
+      if (verdict.holds || (!options_.check.empty() && check.name != options_.check)) continue;
+      const Things& things = verdict.subject.things;
+      TimedFailure failure{
+          check.name, verdict.detail, verdict.reworded, verdict.subject.agents, {things.begin(), things.end()}};
+      if (failure_.check.empty() || failure.subject() == failure_.subject()) return failure;
     }
-    return vacuous;
+    return std::nullopt;
   }
 
-  /// Runs the candidates in parallel batches. The first in their order wins, so the number of jobs changes nothing.
+  /// Runs the candidates in parallel. The first in their order wins, so the number of jobs changes nothing.
   std::optional<std::size_t> first_that_fails(const std::vector<Value>& documents) {
-    control_.show_progress(runs_);
     std::optional<std::size_t> first;
-    for (std::size_t next = 0; next < documents.size() && !first && !control_.should_stop(); next += options_.jobs) {
-      const auto job = [&](std::size_t number) { return judge(documents[next + number]); };
-      const std::size_t batch = std::min<std::size_t>(options_.jobs, documents.size() - next);
-      run_jobs(batch, {options_.jobs, options_.time_limit}, job, [&](JobResult&& ended) {
-        Json check = failing(ended);
-        if (check.is_null() || (first && *first < next + ended.tag)) return;
-        first = next + ended.tag;
-        check_ = std::move(check);
-      });
-    }
+    const auto job = [&](std::size_t number) { return to_transferred(judge(documents[number])); };
+    run_jobs(documents.size(), {options_.jobs, options_.time_limit}, job, [&](JobResult&& ended) {
+      control_.show_progress(++control_.schedules());
+      if (ended.timed_out || !crash_of(ended).empty() || (first && *first < ended.tag)) return;
+      if (auto failure = from_transferred<std::optional<TimedFailure>>(ended.output)) {
+        first = ended.tag;
+        failure_ = std::move(*failure);
+      }
+    });
     return first;
   }
 
   const ShrinkOptions& options_;
   const SearchControl& control_;
-  Json reason_;  ///< null until the original scenario has failed
-  Json check_;   ///< of the last accepted candidate
-  std::uint64_t runs_ = 0;
+  TimedFailure failure_;  ///< of the last accepted candidate; empty until the original scenario has failed
 };
 
 }  // namespace

@@ -3,13 +3,10 @@
 
 #include <chrono>
 #include <cstdint>
-#include <filesystem>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
-#include <vector>
 
-#include "explorer/search_control.hpp"
+#include "explorer/exact_counterexample.hpp"
 #include "scenario/input_files.hpp"
 #include "scenario/load.hpp"
 
@@ -24,17 +21,9 @@ struct ShrinkOptions {
   std::string out = "small.yaml";                 ///< paths in the result are relative to this file
 };
 
-struct ShrunkScenario {
-  Value document;  ///< with an `expect` section that names the failure
-  std::string check;
-  std::string detail;
+struct ShrunkScenario : FailingScenario {
   std::size_t faults_before = 0;
-  std::size_t faults = 0;
   std::uint64_t runs = 0;
-  bool complete = true;  ///< no limit ended the shrinking
-  std::vector<std::string> causes{};
-  nlohmann::ordered_json held{};  ///< see test_robustness()
-  std::string reworded{};         ///< see Verdict
 };
 
 /// `scenario` is the file, loaded with the overrides while `inputs` recorded. The control's progress counts runs. After

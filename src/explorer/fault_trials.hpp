@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <tuple>
 
 #include "explorer/checked_execution.hpp"
 #include "explorer/named_faults.hpp"
@@ -14,6 +15,7 @@ namespace conclave {
 struct FaultCase {
   FaultList faults;
   std::uint64_t seed = 0;
+  auto members() { return std::tie(faults, seed); }
 };
 
 struct TrialSubject {

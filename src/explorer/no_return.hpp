@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <tuple>
 
 #include "explorer/fault_trials.hpp"
 
@@ -15,6 +16,7 @@ struct NoReturn {
   Time at;
   std::optional<Time> last_good;  ///< the point before, unless `at` is the first
   FaultCase good;                 ///< a continuation from there that passes
+  auto members() { return std::tie(at, last_good, good); }
 };
 
 /// The entries of `own` belong to the scenario, and do not end. Returns nothing if some continuation passes even from

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "engine/run.hpp"
@@ -58,6 +59,7 @@ struct Counterexample {
   Duration stop_at{};          ///< likewise
   SearchWorkload workload = SearchWorkload::concurrent;
   std::string generator;  ///< that drew it; empty for a single deviation
+  auto members() { return std::tie(schedule, check, detail, cut_at, stop_at, workload, generator); }
 };
 
 struct Execution : Judgement {

@@ -186,7 +186,7 @@ class Search {
   /// Runs in the process of the job.
   std::string result_of(const SearchJob& job, RunningSchedule& running) const {
     hear_interrupts();
-    return run_search_job(job, context_, state_, corpus_, running).bytes();
+    return to_transferred(run_search_job(job, context_, state_, corpus_, running));
   }
 
   /// Runs the jobs, each in a process of its own. Returns their results in order, up to the first job that found a
@@ -210,10 +210,11 @@ class Search {
       if (workers.idle()) break;
       for (const JobResult& ended : workers.wait()) {
         std::string crash = crash_of(ended);
-        if (crash.empty()) results[ended.tag] = SearchJobResult::from_bytes(ended.output);
+        if (crash.empty()) results[ended.tag] = from_transferred<SearchJobResult>(ended.output);
         if (!stopped_s) crashes[ended.tag] = std::move(crash);
         if (results[ended.tag].failing || !crashes[ended.tag].empty()) jobs = std::min(jobs, ended.tag + 1);
       }
+      control_.show_progress(control_.schedules());
       if (progress.first != control_.schedules()) progress = {control_.schedules(), control_.elapsed_s()};
       if (control_.elapsed_s() - progress.second > kStuckSeconds) {
         result_.crash = {"an execution does not end"};
@@ -240,7 +241,7 @@ class Search {
     for (std::size_t i = 0; i < seen.tried.size(); i++) state_.tried[i] += seen.tried[i];
     for (const auto& [feature, hits] : seen.hits) state_.hits[feature] += hits;
     result_.cut += seen.cut;
-    result_.examined.merge(seen.examined);
+    result_.examined.insert(seen.examined.begin(), seen.examined.end());
     result_.found = std::move(seen.failing);
     for (SearchState::Entry& entry : seen.novel) corpus_.offer(std::move(entry), keeps_kinds(job.method));
   }

@@ -1,12 +1,9 @@
 #include "explorer/search_control.hpp"
 
-#include <algorithm>
-#include <chrono>
 #include <stdexcept>
 #include <utility>
 
 #include "process/interrupt.hpp"
-#include "process/jobs.hpp"
 
 namespace conclave {
 
@@ -18,31 +15,20 @@ SearchControl::SearchControl(const ExplorationMonitor& monitor, std::uint64_t li
     : monitor_(monitor), limit_s_(static_cast<double>(limit_s)) {}
 
 bool SearchControl::should_stop(double grace_s) const {
-  return interrupt_asked || past_limit(grace_s);
+  if (interrupt_asked && *interrupted_s_ == 0) *interrupted_s_ = elapsed_s();
+  const auto is_past = [&](double stop_s) { return stop_s > 0 && elapsed_s() >= stop_s + grace_s; };
+  return is_past(limit_s_) || is_past(*interrupted_s_);
 }
 
-Duration SearchControl::time_left(double grace_s) const {
-  if (limit_s_ == 0) return kNoTimeLimit;
-  const std::chrono::duration<double> left(limit_s_ + grace_s - elapsed_s());
-  return std::max(std::chrono::duration_cast<Duration>(left), Duration(1));
-}
-
-std::optional<std::string> SearchControl::in_child(const Workers::Job& job, double grace_s) const {
-  if (interrupt_asked) return std::nullopt;
-  Workers child(1, kNoTimeLimit);
-  child.start(0, job);
-  std::optional<double> interrupted_s;
-  while (!past_limit(grace_s) && !(interrupted_s && elapsed_s() >= *interrupted_s + grace_s)) {
+std::optional<std::string> SearchControl::output_of(const Workers::Job& job, double grace_s,
+                                                    Duration time_limit) const {
+  Workers child(1, time_limit);
+  for (child.start(0, job); !should_stop(grace_s); monitor_.progress(*schedules_)) {
     for (Workers::Ended& ended : child.wait()) {
-      const std::string crash = crash_of(ended);
-      if (crash.empty()) return std::move(ended.output);
+      if (ended.timed_out) return std::nullopt;
+      if (crash_of(ended).empty()) return std::move(ended.output);
       if (interrupt_asked) return std::nullopt;
-      throw std::runtime_error(crash);
-    }
-    monitor_.progress(*schedules_);
-    if (interrupt_asked && !interrupted_s) {
-      interrupted_s = elapsed_s();
-      child.interrupt();
+      throw std::runtime_error(crash_of(ended));
     }
   }
   return std::nullopt;

@@ -5,11 +5,13 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <stdexcept>
 #include <string>
 
 #include "core/time.hpp"
 #include "explorer/shared_memory.hpp"
-#include "process/workers.hpp"
+#include "explorer/transfer.hpp"
+#include "process/jobs.hpp"
 
 namespace conclave {
 
@@ -27,26 +29,36 @@ class SearchControl {
   SearchControl(const ExplorationMonitor& monitor, std::uint64_t limit_s);
 
   double elapsed_s() const { return monitor_.elapsed_s(); }
-  /// True after an interrupt, and from `grace_s` after the time limit on.
+  /// True from `grace_s` after the time limit or an interrupt on.
   bool should_stop(double grace_s = 0) const;
-  /// Until `grace_s` after the time limit, and at least 1 ns; kNoTimeLimit without one.
-  Duration time_left(double grace_s) const;
   /// 0 for none.
   double limit_s() const { return limit_s_; }
   void show_progress(std::uint64_t count) const { monitor_.progress(count); }
   /// Executed so far, in any process.
   std::atomic<std::uint64_t>& schedules() const { return *schedules_; }
 
-  /// Runs the job in a child process and forwards interrupts to it. Kills it if it outlasts the time limit or an
-  /// interrupt by `grace_s`, and then returns nothing. Throws std::runtime_error if it crashes or throws.
-  std::optional<std::string> in_child(const Workers::Job& job, double grace_s) const;
+  /// Returns the job's result from a child process. Kills that if it outlasts should_stop() or `time_limit`, and then
+  /// returns nothing. Throws std::runtime_error if it crashes or throws.
+  template <class Job, class Result = std::invoke_result_t<Job>>
+  std::optional<Result> in_child(const Job& job, double grace_s, Duration time_limit = kNoTimeLimit) const {
+    const std::optional<std::string> bytes = output_of([&] { return to_transferred(job()); }, grace_s, time_limit);
+    return bytes ? std::optional<Result>(from_transferred<Result>(*bytes)) : std::nullopt;
+  }
+  /// The same for a job that returns an optional value. A crash gives nothing too.
+  template <class Job>
+  std::invoke_result_t<Job> try_in_child(const Job& job, double grace_s, Duration time_limit) const try {
+    return in_child(job, grace_s, time_limit).value_or(std::nullopt);
+  } catch (const std::runtime_error&) {
+    return std::nullopt;
+  }
 
  private:
-  bool past_limit(double grace_s) const { return limit_s_ > 0 && elapsed_s() >= limit_s_ + grace_s; }
+  std::optional<std::string> output_of(const Workers::Job& job, double grace_s, Duration time_limit) const;
 
   const ExplorationMonitor& monitor_;
   const double limit_s_;
   SharedMemory<std::atomic<std::uint64_t>> schedules_;
+  SharedMemory<std::atomic<double>> interrupted_s_;  ///< 0 until a process has noticed an interrupt
 };
 
 }  // namespace conclave

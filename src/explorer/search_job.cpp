@@ -1,8 +1,8 @@
 #include "explorer/search_job.hpp"
 
 #include <algorithm>
-#include <cstring>
-#include <type_traits>
+#include <map>
+#include <set>
 #include <utility>
 
 #include "explorer/generators.hpp"
@@ -14,71 +14,8 @@ namespace conclave {
 
 namespace {
 
-struct ByteWriter {
-  std::string bytes;
-
-  template <class T>
-  void value(const T& item) {
-    static_assert(std::is_trivially_copyable_v<T>);
-    bytes.append(reinterpret_cast<const char*>(&item), sizeof item);
-  }
-  template <class List>
-  void list(const List& items) {
-    value(items.size());
-    for (const auto& item : items) value(item);
-  }
-};
-
-struct ByteReader {
-  const std::string& bytes;
-  std::size_t at = 0;
-
-  template <class T>
-  T take() {
-    T item;
-    value(item);
-    return item;
-  }
-  template <class T>
-  void value(T& item) {
-    std::memcpy(static_cast<void*>(&item), bytes.data() + at, sizeof item);
-    at += sizeof item;
-  }
-  template <class List>
-  void list(List& items) {
-    for (auto left = take<std::size_t>(); left > 0; left--)
-      items.insert(items.end(), take<typename List::value_type>());
-  }
-};
-
-void transfer_counts(auto& result, auto& stream) {
-  stream.value(result.executions);
-  stream.value(result.cut);
-  stream.value(result.singles);
-  stream.value(result.situations);
-  stream.value(result.tried);
-  stream.value(result.stopped);
-  stream.list(result.examined);
-}
-
-void transfer_counterexample(auto& found, auto& stream) {
-  stream.list(found.schedule);
-  stream.value(found.check);
-  stream.list(found.detail);
-  stream.value(found.cut_at);
-  stream.value(found.stop_at);
-  stream.list(found.generator);
-  stream.value(found.workload);
-}
-
-void transfer_entry(auto& entry, auto& stream) {
-  stream.list(entry.schedule);
-  stream.value(entry.kind);
-  stream.value(entry.fitness);
-  stream.value(entry.workload);
-  stream.value(entry.conflict);
-  stream.list(entry.features);
-}
+// The chances of `clock_skew`.
+constexpr Chance kLeavesClocks = 50;
 
 class JobRun {
  public:
@@ -107,6 +44,8 @@ class JobRun {
     } catch (const ExecutionStopped&) {
       result_.stopped = true;
     }
+    result_.examined.assign(examined_.begin(), examined_.end());
+    result_.hits.assign(hits_.begin(), hits_.end());
     return std::move(result_);
   }
 
@@ -167,7 +106,7 @@ class JobRun {
   Generated with_clocks(Generated generated) {
     const Adversary& adversary = context_.adversary;
     const bool skewed = std::ranges::count(generated.schedule, Deviation::Act::skew, &Deviation::act) > 0;
-    if (adversary.with_clock == 0 || skewed || Sampler(clock_draws_).chance(50)) return generated;
+    if (adversary.with_clock == 0 || skewed || Sampler(clock_draws_).chance(kLeavesClocks)) return generated;
     const Execution none;
     const GeneratorInput input{generated.schedule, none, variant_.quick.roster, adversary, runner_.hop(), clock_draws_};
     return {generate(Mix::clocks, input).schedule, generated.generator};
@@ -195,7 +134,7 @@ class JobRun {
       if (const auto fault = fault_of(deviation)) tried[index(*fault)] = true;
     for (std::size_t i = 0; i < tried.size(); i++) result_.tried[i] += tried[i];
     for (std::uint32_t check = 0; check < variant_.quick.checks.size(); check++)
-      if (std::ranges::find(execution.vacuous, check) == execution.vacuous.end()) result_.examined.insert(check);
+      if (std::ranges::find(execution.vacuous, check) == execution.vacuous.end()) examined_.insert(check);
     if (const auto& failure = execution.failure) {
       result_.failing = {std::move(schedule), failure->check, failure->verdict.detail, execution.cut_at,
                          execution.stop_at,   job_.workload,  std::string(generator)};
@@ -207,7 +146,7 @@ class JobRun {
                              .workload = job_.workload,
                              .conflict = execution.states.conflict};
     for (const StateFeature feature : execution.states.features)
-      if (result_.hits[feature]++ == 0 && !state_.hits.contains(feature)) entry.features.push_back(feature);
+      if (hits_[feature]++ == 0 && !state_.hits.contains(feature)) entry.features.push_back(feature);
     const bool new_kind = keeps_kinds(job_.method) && !corpus_.knows(entry.kind) && kinds_.insert(entry.kind).second;
     if (new_kind || !entry.features.empty()) result_.novel.push_back(std::move(entry));
   }
@@ -222,36 +161,12 @@ class JobRun {
   ScheduleRunner runner_;
   Random clock_draws_;
   std::set<std::uint64_t> kinds_;  ///< that this job has found
+  std::set<std::uint32_t> examined_;
+  std::map<StateFeature, std::uint64_t> hits_;
   SearchJobResult result_;
 };
 
 }  // namespace
-
-std::string SearchJobResult::bytes() const {
-  ByteWriter out;
-  transfer_counts(*this, out);
-  out.value(failing.has_value());
-  if (failing) transfer_counterexample(*failing, out);
-  out.value(novel.size());
-  for (const SearchState::Entry& entry : novel) transfer_entry(entry, out);
-  out.value(hits.size());
-  for (const auto& [feature, count] : hits) {
-    out.value(feature);
-    out.value(count);
-  }
-  return std::move(out.bytes);
-}
-
-SearchJobResult SearchJobResult::from_bytes(const std::string& bytes) {
-  ByteReader in{bytes};
-  SearchJobResult result;
-  transfer_counts(result, in);
-  if (in.take<bool>()) transfer_counterexample(result.failing.emplace(), in);
-  result.novel.resize(in.take<std::size_t>());
-  for (SearchState::Entry& entry : result.novel) transfer_entry(entry, in);
-  for (auto left = in.take<std::size_t>(); left > 0; left--) in.value(result.hits[in.take<StateFeature>()]);
-  return result;
-}
 
 SearchJobResult run_search_job(const SearchJob& job, const SearchContext& context, const SearchState& state,
                                const Corpus& corpus, RunningSchedule& running) {

@@ -5,10 +5,8 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
-#include <map>
 #include <optional>
-#include <set>
-#include <string>
+#include <tuple>
 #include <vector>
 
 #include "core/random.hpp"
@@ -42,14 +40,13 @@ struct SearchJobResult {
   std::array<std::uint64_t, kSituations> situations{};
   BySearchedFault<std::uint64_t> tried{};
   bool stopped = false;  ///< before the job was complete
-  std::set<std::uint32_t> examined;
+  std::vector<std::uint32_t> examined;
   std::optional<Counterexample> failing;
   std::vector<SearchState::Entry> novel;
-  std::map<StateFeature, std::uint64_t> hits;
-
-  /// For another process of this program, forked from the same parent.
-  std::string bytes() const;
-  static SearchJobResult from_bytes(const std::string& bytes);
+  std::vector<std::pair<StateFeature, std::uint64_t>> hits;
+  auto members() {
+    return std::tie(executions, cut, singles, situations, tried, stopped, examined, failing, novel, hits);
+  }
 };
 
 /// The schedule that a job is executing. It owns no heap memory, so another process can read it after a crash.

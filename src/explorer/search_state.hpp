@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "explorer/fault_kind.hpp"
@@ -22,6 +23,7 @@ struct SearchState {
     SearchWorkload workload = SearchWorkload::concurrent;
     std::uint32_t conflict = 0;            ///< see ReachedStates
     std::vector<StateFeature> features{};  ///< that it was the first to reach
+    auto members() { return std::tie(schedule, kind, fitness, chosen, workload, conflict, features); }
   };
 
   std::uint64_t schedules = 0;    ///< that were played

@@ -14,7 +14,7 @@ namespace conclave {
 using FirstThatShows = std::function<std::optional<std::size_t>(const std::vector<Value>&)>;
 
 /// Ends with a document from which no fault, no outage, no agent of a fault and no request can be removed. The number
-/// of requests is found by bisection.
-Value shrink_document(Value document, const Roster& roster, const FirstThatShows& first_that_shows);
+/// of requests is found by bisection. Up to `width` documents are tried at once.
+Value shrink_document(Value document, const Roster& roster, std::size_t width, const FirstThatShows& first_that_shows);
 
 }  // namespace conclave

@@ -3,10 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "core/join_text.hpp"
-#include "core/json.hpp"
 #include "observe/fault_timeline.hpp"
 #include "process/interrupt.hpp"
 #include "run/checker_set.hpp"
@@ -18,8 +16,6 @@
 namespace conclave {
 
 namespace {
-
-using Json = nlohmann::ordered_json;
 
 /// How long a survey may outlast the time limit.
 constexpr double kSurveyGraceSeconds = 2;
@@ -39,10 +35,10 @@ class SurveyObserver final : public Observer {
     }
     if (event.kind != EventKind::sent) return void(timeline.observe(event));
     const Meaning meaning = protocol_message(*event.record).meaning();
-    sends = true;
+    survey.sends = true;
     // Acknowledgements come from delivery layers, whatever the protocol inside declares.
-    roles = roles || (meaning.role != MessageRole::none && meaning.role != MessageRole::acknowledgement);
-    views = views || meaning.view;
+    survey.declares_meaning |= meaning.role != MessageRole::none && meaning.role != MessageRole::acknowledgement;
+    survey.has_views |= meaning.view.has_value();
     if (meaning.role != MessageRole::proposal || !meaning.view) return;
     if (!first_view) first_view = meaning.view;
     later_view = later_view || *meaning.view > *first_view;
@@ -54,30 +50,25 @@ class SurveyObserver final : public Observer {
 
   FaultTimeline timeline;
   std::vector<Time> started;  ///< by agent; one whose host is off at time zero starts late or never
-  bool sends = false;
-  bool roles = false;
-  bool views = false;
+  Survey survey;
   std::optional<std::uint64_t> first_view;  ///< with a proposal
   bool later_view = false;
   bool timed_out = false;
 };
 
 /// Runs in a child process.
-std::string observe_baseline(const SearchVariant& searched) {
+Survey observe_baseline(const SearchVariant& searched) {
   const Scenario& scenario = searched.quick;
   const Run run(scenario);
   SurveyObserver observer(scenario.roster);
   const Execution baseline = ScheduleRunner(searched, run, false).observe(observer);
-  AgentSet down = 0;
+  Survey survey = observer.survey;
   for (const AgentId id : AgentRange{agent(0), scenario.roster.size()})
-    if (observer.down_after(id, Time(scenario.heal_at))) down |= only(id);
-  return json_line(Json{{"sends", observer.sends},
-                        {"roles", observer.roles},
-                        {"views", observer.views},
-                        {"rotates", observer.later_view && !observer.timed_out},
-                        {"down", down},
-                        {"fails", baseline.failure.has_value()},
-                        {"vacuous", baseline.vacuous}});
+    if (observer.down_after(id, Time(scenario.heal_at))) survey.hosts_down |= only(id);
+  survey.rotates_views = observer.later_view && !observer.timed_out;
+  survey.fails = baseline.failure.has_value();
+  survey.vacuous = baseline.vacuous;
+  return survey;
 }
 
 class ActivityCounter final : public Observer {
@@ -88,39 +79,34 @@ class ActivityCounter final : public Observer {
 };
 
 /// Runs in a child process.
-std::string judge_written(Scenario scenario, const SearchControl& control) {
+WrittenRun judge_written(Scenario scenario, const SearchControl& control) {
   scenario.crypto.signatures = SignatureScheme::modelled;
   scenario.strict = false;
   Run run(scenario);
   ActivityCounter activity;
   const auto stop = [&](Time) { return activity.count > kExecutionEventsMax || control.should_stop(); };
   const Report report = judge_run(scenario, run, {.observers = {&activity}, .poll = stop});
-  Json result{{"violated", ""}, {"vacuous", Json::array()}, {"warnings", texts_of(scenario.warnings)}};
-  for (const Advisory& warning : run.option_warnings()) result["warnings"].push_back(warning.text);
+  WrittenRun result{{}, {}, texts_of(scenario.warnings)};
+  for (const Advisory& warning : run.option_warnings()) result.warnings.push_back(warning.text);
   const RunEnd& end = report.result.end;
   if (end.interrupted)
-    result["warnings"].push_back(fmt::format("the scenario as written was checked only until {}; use `conclave run`",
-                                             rounded(end.at - kStartOfRun)));
+    result.warnings.push_back(fmt::format("the scenario as written was checked only until {}; use `conclave run`",
+                                          rounded(end.at - kStartOfRun)));
   for (const CheckResult& check : report.checks) {
-    if (check.violated() && (result["violated"].get<std::string>().empty() || check.name == kExceptionCheck))
-      result["violated"] = check.name;
-    if (!check.verdict.holds && !check.violated() && !end.interrupted) result["vacuous"].push_back(check.name);
+    if (check.violated() && (result.violated.empty() || check.name == kExceptionCheck)) result.violated = check.name;
+    if (!check.verdict.holds && !check.violated() && !end.interrupted) result.vacuous.push_back(check.name);
   }
-  return json_line(result);
+  return result;
 }
 
 }  // namespace
 
 std::optional<WrittenRun> run_as_written(const Scenario& scenario, const SearchControl& control) {
-  const auto answer = control.in_child([&] { return judge_written(scenario, control); }, -control.limit_s() / 2);
+  auto answer = control.in_child([&] { return judge_written(scenario, control); }, -control.limit_s() / 2);
   if (interrupt_asked) return std::nullopt;
+  if (answer) return answer;
   WrittenRun written{{}, {}, texts_of(scenario.warnings)};
-  if (answer) {
-    const Json result = parse_json<Json>(*answer);
-    written = {result["violated"], result["vacuous"], result["warnings"]};
-  } else {
-    written.warnings.emplace_back("the scenario as written takes more than half of --seconds, and was not checked");
-  }
+  written.warnings.emplace_back("the scenario as written takes more than half of --seconds, and was not checked");
   return written;
 }
 
@@ -130,10 +116,10 @@ std::optional<Survey> survey_scenario(const SearchVariant& scenario, const Writt
   const auto answer = control.in_child([&] { return observe_baseline(scenario); }, kSurveyGraceSeconds);
   if (interrupt_asked) return std::nullopt;
   if (!answer) throw UserError(file + ": one execution takes longer than --seconds allows for the whole search");
-  const Json seen = parse_json<Json>(*answer);
-  if (seen["sends"] == false) throw UserError(file + ": no agent sends a message, so there is nothing to explore");
-  Survey survey{seen["roles"], seen["views"], seen["rotates"], seen["down"], seen["vacuous"], written.warnings};
-  if (seen["fails"] == true) return survey;  // the search reports that
+  Survey survey = *answer;
+  if (!survey.sends) throw UserError(file + ": no agent sends a message, so there is nothing to explore");
+  survey.warnings = written.warnings;
+  if (survey.fails) return survey;  // the search reports that
   if (survey.vacuous.size() == scenario.quick.checks.size())
     throw UserError(file + ": every check is vacuous without faults, so a search could find nothing");
   // The search shortens the workload, which alone can make a check vacuous. The scenario as it is written decides.

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -18,6 +19,7 @@ struct WrittenRun {
   std::string violated;               ///< the first check that fails, other than as vacuous; empty if none does
   std::vector<std::string> vacuous;   ///< the checks that fail as vacuous
   std::vector<std::string> warnings;  ///< from loading it, and if the run was not complete
+  auto members() { return std::tie(violated, vacuous, warnings); }
 };
 
 /// Stops the run after kExecutionEventsMax messages and timers, or after half of the time limit. Returns nothing after
@@ -25,12 +27,17 @@ struct WrittenRun {
 std::optional<WrittenRun> run_as_written(const Scenario& scenario, const SearchControl& control);
 
 struct Survey {
+  bool sends = false;
+  bool fails = false;
   bool declares_meaning = false;       ///< some message has a role
   bool has_views = false;              ///< some message belongs to a view
   bool rotates_views = false;          ///< views advance without a timeout, so a later view shows no view change
   AgentSet hosts_down = 0;             ///< agents whose hosts are off at some time from `heal_at` on
   std::vector<std::uint32_t> vacuous;  ///< checks that examined nothing, by index
   std::vector<std::string> warnings;   ///< those of the WrittenRun
+  auto members() {
+    return std::tie(sends, fails, declares_meaning, has_views, rotates_views, hosts_down, vacuous, warnings);
+  }
 };
 
 /// Returns nothing after an interrupt. Throws UserError if no agent sends a message, if a check is so vacuous that

@@ -3,11 +3,9 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <set>
 #include <stdexcept>
 
-#include "core/json.hpp"
 #include "explorer/schedule_runner.hpp"
 
 namespace conclave {
@@ -115,25 +113,11 @@ std::optional<TimerSurvey> survey_timers(const SearchVariant& searched, const st
   };
   if (std::ranges::any_of(searched.quick.groups, external)) return TimerSurvey{};
   const SharedMemory<SurveyProgress> progress;
-  const auto measure = [&] {
-    const TimerSurvey survey = measure_timers(searched, group, *progress);
-    nlohmann::ordered_json lengths_ns{survey.heal_at.count()};
-    for (const Duration timeout : survey.timeouts) lengths_ns.push_back(timeout.count());
-    return json_line(lengths_ns);
-  };
-  std::optional<std::string> answer;
   try {
-    answer = control.in_child(measure, kTimerSurveyGraceSeconds);
+    return control.in_child([&] { return measure_timers(searched, group, *progress); }, kTimerSurveyGraceSeconds);
   } catch (const std::runtime_error& error) {
     throw SurveyCrash(error.what(), (*progress).cut_off, (*progress).at);
   }
-  if (!answer) return std::nullopt;
-  TimerSurvey survey;
-  for (const auto& length_ns : parse_json<nlohmann::ordered_json>(*answer))
-    survey.timeouts.emplace_back(length_ns.get<Duration::rep>());
-  survey.heal_at = survey.timeouts.front();
-  survey.timeouts.erase(survey.timeouts.begin());
-  return survey;
 }
 
 }  // namespace conclave

@@ -4,6 +4,7 @@
 #include <optional>
 #include <stdexcept>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "explorer/deviation.hpp"
@@ -15,6 +16,7 @@ namespace conclave {
 struct TimerSurvey {
   std::vector<Duration> timeouts;  ///< the distinct lengths of timers, ascending; without those of a few hops
   Duration heal_at{};              ///< leaves faults the time to outlast the timers repeatedly
+  auto members() { return std::tie(timeouts, heal_at); }
 };
 
 /// An execution of the survey ended the process. what() is the cause.

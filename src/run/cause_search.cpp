@@ -2,7 +2,8 @@
 
 #include <algorithm>
 #include <iterator>
-#include <numeric>
+
+#include "run/minimiser.hpp"
 
 namespace conclave {
 
@@ -14,23 +15,16 @@ FaultSet faults_without(const FaultSet& faults, const FaultSet& removed) {
   return rest;
 }
 
-/// Removes ever smaller blocks while the check still fails, as delta debugging does, but never one of `kept`.
-FaultSet minimal_faults(FaultSet faults, const FaultSet& kept, const FailsWith& fails_with) {
-  FaultSet removable = faults_without(faults, kept);
-  for (std::size_t block = removable.size(); block > 0; block = block == 1 ? 0 : (block + 1) / 2) {
-    for (std::size_t first = 0; first < removable.size();) {
-      const auto begin = removable.begin() + static_cast<std::ptrdiff_t>(first);
-      const auto end = begin + static_cast<std::ptrdiff_t>(std::min(block, removable.size() - first));
-      FaultSet rest = faults_without(faults, {begin, end});
-      if (fails_with(rest).value_or(false)) {
-        faults = std::move(rest);
-        removable.erase(begin, end);
-      } else {
-        first += block;
-      }
-    }
-  }
-  return faults;
+/// Never removes one of `kept`. The first faults are removed first.
+FaultSet minimal_faults(const FaultSet& faults, const FaultSet& kept, const FailsWith& fails_with) {
+  const auto with_kept = [&](const Positions& descending) {
+    FaultSet all;
+    std::merge(kept.begin(), kept.end(), descending.rbegin(), descending.rend(), std::back_inserter(all));
+    return all;
+  };
+  const FaultSet removable = faults_without(faults, kept);
+  return with_kept(minimise({removable.rbegin(), removable.rend()},
+                            [&](const Positions& rest) { return fails_with(with_kept(rest)).value_or(false); }));
 }
 
 }  // namespace
@@ -38,8 +32,7 @@ FaultSet minimal_faults(FaultSet faults, const FaultSet& kept, const FailsWith& 
 FaultRoles find_fault_roles(std::size_t faults, std::size_t runs, const FailsWith& fails_with) {
   FaultRoles roles{.fails_without_faults = fails_with({})};
   if (roles.fails_without_faults != false) return roles;
-  FaultSet all(faults);
-  std::iota(all.begin(), all.end(), std::size_t{0});
+  const FaultSet all = all_positions(faults);
   std::vector<std::optional<bool>> fails_without(faults);
   const auto leave_out_each = [&](const FaultSet& candidates) {
     for (const std::size_t fault : candidates) {

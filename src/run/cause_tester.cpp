@@ -10,6 +10,7 @@
 #include "run/cause_runs.hpp"
 #include "run/cause_summary.hpp"
 #include "run/fault_list.hpp"
+#include "run/minimiser.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -63,8 +64,7 @@ CauseJson answer_cause_request(const CauseJson& request, const std::filesystem::
   const std::optional<Value> resolved = parse_yaml(request.at("scenario").get_ref<const std::string&>(), none);
   if (!resolved) return untested_value("the resolved scenario is too large to load again");
   const auto runs_most = request.at("runs").get<std::uint64_t>();
-  FaultSet all(list_faults(*resolved).size());
-  for (std::size_t i = 0; i < all.size(); i++) all[i] = i;
+  const FaultSet all = all_positions(list_faults(*resolved).size());
   CauseRuns runs(*resolved, file, runs_most, time);
   const RepeatedRun* control = runs.with(all);
   if (!control) return untested_value(runs.problem());

@@ -244,7 +244,7 @@ class Stopping(ExploreTest):
             except OSError:
                 return False
 
-        wait_until(lambda: search.poll() is not None or descendants(search.pid, 3), "a job to start its programs")
+        wait_until(lambda: search.poll() is not None or descendants(search.pid, 2), "a job to start its programs")
         search.send_signal(signal.SIGTERM)
         search.communicate(timeout=STOPS_WITHIN_S)
         self.assertEqual(INTERRUPTED, search.returncode)

@@ -1,0 +1,57 @@
+#include "cli/failing_scenario.hpp"
+
+#include <fmt/core.h>
+
+#include <tuple>
+
+#include "cli/style.hpp"
+#include "core/join_text.hpp"
+#include "explorer/counterexample_file.hpp"
+#include "process/shell_word.hpp"
+#include "run/report.hpp"
+#include "run/shown_verdict.hpp"
+#include "scenario/yaml.hpp"
+
+namespace conclave {
+
+namespace {
+
+std::string robustness_text(const Robustness& held) {
+  std::vector<std::string> fails, passes, untried, parts;
+  for (const auto& [failed, both, one] :
+       {std::tuple(held.other_seeds, "2 other seeds", "another seed"),
+        std::tuple(held.other_latencies, "1% more and less latency", "1% more or less latency")})
+    !failed ? untried.emplace_back(one) : *failed ? fails.emplace_back(both) : passes.emplace_back(one);
+  if (!fails.empty()) parts.push_back("also fails with " + join_text(fails, ", and with "));
+  if (!passes.empty()) parts.push_back("can pass with " + join_text(passes, ", and with "));
+  if (!untried.empty()) parts.push_back("not tried with " + join_text(untried, ", or with "));
+  return join_text(parts, "; ");
+}
+
+}  // namespace
+
+nlohmann::ordered_json failure_json(const FailingScenario& failing, const std::string& out) {
+  const auto held = [](std::optional<bool> failed) { return failed ? nlohmann::ordered_json(*failed) : nullptr; };
+  const auto [seeds, latencies] = failing.held;
+  return {{"check", failing.check},
+          {"detail", failing.detail},
+          {"shrunk", failing.complete},
+          {"causes", failing.causes},
+          {"held", {{"other_seeds", held(seeds)}, {"other_latencies", held(latencies)}}},
+          {"scenario", out},
+          {"repeat", fmt::format("{} run {}", program_name(), shell_word(out))}};
+}
+
+void print_failure(const FailingScenario& failing, const std::vector<std::string>& remarks, const std::string& out) {
+  fmt::print("{} {}: {}\n", Style(colour_allowed(stdout)).red("✘"), failing.check,
+             shown_verdict(failing.check, failing.reworded.empty() ? failing.detail : failing.reworded));
+  const FaultList faults = faults_in(failing.document);
+  for (std::size_t i = 0; i < faults.size(); i++) {
+    fmt::print("    {}\n", flow_text(faults[i]));
+    if (i < failing.causes.size()) fmt::print("      {}\n", failing.causes[i]);
+  }
+  for (const std::string& remark : remarks) fmt::print("    {}\n", remark);
+  fmt::print("    {}\n    reproduce: {} run {}\n", robustness_text(failing.held), program_name(), shell_word(out));
+}
+
+}  // namespace conclave
