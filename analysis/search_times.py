@@ -22,7 +22,7 @@ from typing import Any, TypeVar
 
 PROJECT = pathlib.Path(__file__).resolve().parent.parent
 BUGS = PROJECT / "tests/bugs"
-PARTS = ("published", "compiled", "python", "mutants", "repaired", "robustness", "generators")
+PARTS = ("published", "compiled", "python", "services", "mutants", "repaired", "robustness", "generators")
 SAFETY_CHECKS = ("agreement", "belief", "certificates", "durability", "integrity", "total_order", "validity")
 SLOW_FACTOR = 100
 # The bugs that a few thousand schedules find, for the parts `robustness` and `generators`.
@@ -49,6 +49,15 @@ PLANTED = {
     "planted_raft": ("Raft, C++", 150, "figure_8 longest_log stale_acknowledgement@5 counts_copies@5 restart_clears_vote"),
     "replicated_log": ("Raft, Python", 150, "figure_8 vote_not_stored stale_grant always_truncates commits_unmatched"),
 }
+# The protocols of tests/bugs/services, with their bugs and their options of `explore`.
+SERVICES = {
+    "work_queue": "no_timeout --crashes=worker=1",
+    "register": "waits_for_all local_reads",
+    "retention": "expires",
+    "mail_drop": "stores_again",
+    "ballots": "old_report vote_is_no_promise",
+    "election": "old_vote heartbeat_clears_vote",
+}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -60,10 +69,11 @@ class Case:
     swarm: tuple[str, ...] = ()  # further settings for `swarm`
     slow: tuple[str, ...] = ()  # further settings that multiply its timers
     control: pathlib.Path | None = None  # a program without the bug, which must pass the counterexample
+    options: tuple[str, ...] = ()
 
     def command(self, name: str, *more: str) -> list[str]:
         changes = [f"--set={each}" for each in self.settings + more]
-        return [str(self.program), name, str(self.file), "--json", "--jobs", "1", *changes]
+        return [str(self.program), name, str(self.file), "--json", "--jobs", "1", *changes, *self.options]
 
 
 @dataclasses.dataclass(frozen=True)
@@ -74,6 +84,7 @@ class Result:
     crashed: bool = False
     alarm: bool = False  # the control fails too
     generator: str | None = None
+    faults: int = 0
 
 
 def cpu_s() -> float:
@@ -95,7 +106,7 @@ def explore(case: Case, seed: int, bounds: list[str], more: tuple[str, ...] = ()
         try:
             report = call([*case.command("explore", *more), f"--seed={seed}", *bounds, f"--out={found}"])
             result = Result("found" in report, report["schedules"], cpu_s() - started,
-                            generator=report.get("found", {}).get("generator"))
+                            generator=report.get("found", {}).get("generator"), faults=len(report.get("found", {}).get("faults", [])))
         except RuntimeError as error:  # a mutant that skips a validation may not survive a malformed message
             crash = re.search(r"an execution crashed after (\d+) schedules", str(error))
             if not (crash and case.control and found.exists()):
@@ -187,6 +198,14 @@ def planted(build: pathlib.Path, repaired: bool) -> Iterator[Case]:
                        (f"agents.node.{name}.timeout={SLOW_FACTOR * timeout_ms}ms",))
 
 
+def services(build: pathlib.Path, repaired: bool) -> Iterator[Case]:
+    for name, words in SERVICES.items():
+        options = tuple(word for word in words.split() if word.startswith("--"))
+        for bug in ["none"] if repaired else [word for word in words.split() if word not in options]:
+            yield Case(f"`{name}`" if repaired else f"`{name}`: `{bug}`", build / "tests/bugs/conclave_bugs",
+                       BUGS / f"services/{name}.yaml", (f"agents.node.{name}.bug={bug}",), options=options)
+
+
 def mutants(build: pathlib.Path) -> Iterator[Case]:
     """The mutants of consensus that violate safety, each in the scenario of its card without the faults."""
     for card in sorted((PROJECT / "tests/mutants/consensus").glob("*.cmake")):
@@ -242,7 +261,7 @@ class Benchmark:
         return [first, *(explore(case, seed, self.bounds) for seed in range(2, self.options.seeds + 1) if first.found)]
 
     def swarm(self, case: Case) -> str:
-        return swarm(case, self.options.swarm, self.options.seeds) if self.options.swarm else "–"
+        return swarm(case, self.options.swarm, self.options.seeds) if self.options.swarm and case.swarm else "–"
 
     def row(self, case: Case) -> list[str]:
         results = self.searches_if_found(case)
@@ -251,11 +270,13 @@ class Benchmark:
         title = case.title + (" (crashes)" if any(result.crashed for result in results) else "")
         title += f" ({ALARM})" if any(result.alarm for result in results) else ""
         finders = ", ".join(dict.fromkeys(f"`{result.generator}`" for result in results if result.generator)) or "–"
-        return [title, summary(results), finders, f"{max(result.cpu_s for result in results):.1f} s", *slow, self.swarm(case)]
+        faults = str(max(result.faults for result in results) or "–")
+        longest = f"{max(result.cpu_s for result in results):.1f} s"
+        return [title, summary(results), finders, faults, longest, *slow, self.swarm(case)]
 
     def published(self) -> Iterator[str]:
         cases = self.chosen(published(self.options.build, "original"))
-        yield from table(["bug", "schedules", "found by", "longest time", "`swarm` seeds"], self.each(self.row, cases))
+        yield from table(["bug", "schedules", "found by", "faults", "longest time", "`swarm` seeds"], self.each(self.row, cases))
 
     def compiled(self) -> Iterator[str]:
         return self.planted("C++")
@@ -265,12 +286,16 @@ class Benchmark:
 
     def planted(self, language: str) -> Iterator[str]:
         cases = [case for case in self.chosen(planted(self.options.build, repaired=False)) if language in case.title]
-        titles = ["bug", "schedules", "found by", "longest time", f"timers × {SLOW_FACTOR}", "`swarm` seeds"]
+        titles = ["bug", "schedules", "found by", "faults", "longest time", f"timers × {SLOW_FACTOR}", "`swarm` seeds"]
         yield from table(titles, self.each(self.row, cases))
+
+    def services(self) -> Iterator[str]:
+        rows = self.each(self.row, self.chosen(services(self.options.build, repaired=False)))
+        yield from table(["bug", "schedules", "found by", "faults", "longest time"], (row[:-1] for row in rows))
 
     def mutants(self) -> Iterator[str]:
         rows = self.each(self.row, self.chosen(mutants(self.options.build)))
-        for line in table(["mutant", "schedules", "found by", "longest time", "`swarm` seeds"], rows):
+        for line in table(["mutant", "schedules", "found by", "faults", "longest time", "`swarm` seeds"], rows):
             self.alarms += ALARM in line
             yield line
 
@@ -281,6 +306,7 @@ class Benchmark:
     def repaired(self) -> Iterator[str]:
         build = self.options.build
         cases = self.chosen(published(build, "repaired")) + self.chosen(planted(build, repaired=True))
+        cases += self.chosen(services(build, repaired=True))
         rows = list(self.each(self.repaired_row, cases))
         self.alarms += sum(int(row[-1]) for row in rows)
         yield from table(["repaired protocol", "schedules", "alarms"], iter(rows))

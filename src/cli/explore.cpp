@@ -14,6 +14,7 @@
 #include "core/join_text.hpp"
 #include "core/json.hpp"
 #include "core/stake.hpp"
+#include "core/wording.hpp"
 #include "explorer/counterexample_file.hpp"
 #include "explorer/exploration.hpp"
 #include "explorer/generators.hpp"
@@ -68,6 +69,9 @@ Json fault_model_json(const Adversary& adversary) {
                       {"tolerated", adversary.stake->tolerated},
                       {"faulty", adversary.stake->faulty},
                       {"byzantine", adversary.stake->byzantine}};
+  model["crashes"] = Json::object();
+  for (const CrashBudget& budget : adversary.crashes) model["crashes"][budget.group.name] = budget.members;
+  if (adversary.link_faults_most) model["link_faults_most_s"] = seconds(*adversary.link_faults_most);
   return model;
 }
 
@@ -114,6 +118,8 @@ Json exploration_json(const ExploreCommand& command, const ExplorationResult& re
   for (const auto& [fault, reason] : faults_not_tried(result.adversary, state)) json["not_tried"][fault] = reason;
   json.update({{"relaxed", result.relaxed}, {"changed", result.changed}, {"search_s", result.search_s}});
   json.update({{"warnings", result.warnings}, {"interrupted", interrupt_asked.load()}});
+  json["longest_outage_s"] = seconds(state.longest_outage);
+  json["not_outlasted"] = not_outlasted(result.adversary, state);
   if (result.found) json["found"] = finding_json(*result.found, command.out);
   return json;
 }
@@ -126,6 +132,9 @@ std::string model_text(const Adversary& model) {
   if (model.stake)
     text += fmt::format(" (stake up to {} of {}{})", model.stake->byzantine, model.group.stake->total(), own);
   if (!model.stake && model.f) text += fmt::format(" (f = {}{})", *model.f, own);
+  for (const CrashBudget& budget : model.crashes)
+    text += fmt::format("; up to {} in `{}`", counted(budget.members, "permanent crash", "permanent crashes"),
+                        budget.group.name);
   if (model.with_disk != 0) text += fmt::format("; power failures of up to {}", std::popcount(model.with_disk));
   if (model.links == LinkAssumption::lossy) return text;
   return fmt::format("{}; {} links", text, kLinkAssumptions[static_cast<int>(model.links)]);
@@ -143,9 +152,13 @@ std::string not_tried_text(const ExplorationResult& result) {
 }
 
 /// "faults until 2 s; timers from 0.05 s to 0.3 s"
-std::string time_text(const Adversary& model) {
+std::string time_text(const Adversary& model, Duration longest_outage) {
   const std::vector<Duration>& timers = model.timeouts;
   std::string text = fmt::format("faults until {:.4g} s", seconds(model.heal_at));
+  if (longest_outage > Duration::zero()) text += "; long outages of up to " + rounded(longest_outage);
+  if (model.link_faults_most)
+    text += fmt::format("; link faults of up to {} in all, so that no running agent is suspected",
+                        rounded(*model.link_faults_most));
   if (timers.size() == 1) text += fmt::format("; timers of {:.3g} s", seconds(timers.front()));
   if (timers.size() > 1)
     text += fmt::format("; timers from {:.3g} s to {:.3g} s", seconds(timers.front()), seconds(timers.back()));
@@ -156,8 +169,11 @@ void print_search(const ExplorationResult& result) {
   const auto& [adversary, state, relaxed, changed, search_s, warnings, found] = result;
   fmt::print("{} schedules in {:.1f} s: {}{} with one deviation, the others random with up to {}\n", state.schedules,
              search_s, state.all_single ? "all " : "", state.single, kDeviationsMax);
-  fmt::print("{} distinct executions; {}\n{}\n", state.entries.size(), model_text(adversary), time_text(adversary));
+  fmt::print("{} distinct executions; {}\n{}\n", state.entries.size(), model_text(adversary),
+             time_text(adversary, state.longest_outage));
   if (!found) fmt::print("{}\n", not_tried_text(result));
+  if (const auto durations = not_outlasted(adversary, state); !found && !durations.empty())
+    fmt::print("no fault outlasted: {}\n", join_text(durations, ", "));
   if (!found && !relaxed.empty()) fmt::print("not enforced: {}\n", join_text(relaxed, ", "));
   if (!changed.empty()) fmt::print("changed: {}\n", join_text(changed, "; "));
   if (adversary.f)  // the situations are those of consensus
@@ -241,6 +257,10 @@ void add_explore(const Command& app) {
       .option("--group", command->faults.group,
               "the group to attack (default: the one that runs the protocol, not its clients)")
       .of("NAME");
+  explore
+      .changes("--crashes", command->faults.crashes,
+               "let a group lose up to N members for good (default: f if its protocol declares a quorum, else 0)")
+      .of("GROUP=N");
   explore.option("--seed", command->seed, "seed of the search (default: 1)").between(0, std::uint64_t{1} << 62);
   explore.jobs(command->jobs);
   explore.option("--method", command->method, "use a single search method (default: all)").one_of(kSearchMethods);
@@ -258,6 +278,8 @@ void add_explore(const Command& app) {
   explore.option("--state", command->state, "save progress to FILE, and resume from it if it exists").of("FILE");
   explore.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   explore.option("-o,--out,--output", command->out, "write the counterexample here (default: found.yaml)").of("FILE");
+  explore.flag("--regression", command->regression,
+               "write a scenario that `conclave test` fails until the bug is fixed");
   explore.flag("--strict", command->strict, "fail on any warning, such as for a search that reached no view change");
   explore.flag("--json", command->json, "print one JSON object");
   explore.examples(R"(conclave explore scenarios/consensus/pbft_4.yaml --seconds 10      expect no violation

@@ -32,11 +32,15 @@ std::string robustness_text(const Robustness& held) {
 
 nlohmann::ordered_json failure_json(const FailingScenario& failing, const std::string& out) {
   const auto held = [](std::optional<bool> failed) { return failed ? nlohmann::ordered_json(*failed) : nullptr; };
+  std::vector<std::string> causes;
+  causes.reserve(failing.causes.size());
+  for (const FaultStory& story : failing.causes) causes.push_back(join_text(story, " "));
   const auto [seeds, latencies] = failing.held;
   return {{"check", failing.check},
           {"detail", failing.detail},
           {"shrunk", failing.complete},
-          {"causes", failing.causes},
+          {"causes", causes},
+          {"explanation", failing.causes},
           {"held", {{"other_seeds", held(seeds)}, {"other_latencies", held(latencies)}}},
           {"scenario", out},
           {"repeat", fmt::format("{} run {}", program_name(), shell_word(out))}};
@@ -48,7 +52,7 @@ void print_failure(const FailingScenario& failing, const std::vector<std::string
   const FaultList faults = faults_in(failing.document);
   for (std::size_t i = 0; i < faults.size(); i++) {
     fmt::print("    {}\n", flow_text(faults[i]));
-    if (i < failing.causes.size()) fmt::print("      {}\n", failing.causes[i]);
+    if (i < failing.causes.size()) fmt::print("      {}\n", join_text(failing.causes[i], "\n      "));
   }
   for (const std::string& remark : remarks) fmt::print("    {}\n", remark);
   fmt::print("    {}\n    reproduce: {} run {}\n", robustness_text(failing.held), program_name(), shell_word(out));

@@ -25,6 +25,7 @@ namespace conclave {
 namespace {
 
 struct ShrinkCommand : ShrinkOptions {
+  bool regression = false;
   bool json = false;
 };
 
@@ -69,7 +70,7 @@ int execute(const ShrinkCommand& command) {
     return kExitOk;
   }
   write_file(command.out, fmt::format("# Minimised by `{} shrink {}`.\n{}", program_name(), shell_word(command.file),
-                                      write_yaml(small->document)));
+                                      write_yaml(command.regression ? expect_pass(small->document) : small->document)));
   print(command, *small);
   return kExitCheckFailed;
 }
@@ -89,6 +90,8 @@ void add_shrink(const Command& app) {
   shrink.time_limit(command->time_limit);
   shrink.option("-o,--out,--output", command->out, "write the minimised scenario here (default: small.yaml)")
       .of("FILE");
+  shrink.flag("--regression", command->regression,
+              "write a scenario that `conclave test` fails until the bug is fixed");
   shrink.flag("--json", command->json, "print one JSON object");
   shrink.examples(R"(conclave shrink failing.yaml                 write small.yaml
 conclave shrink FILE --swarm --seed 17       minimise a failing seed of `conclave swarm`)");

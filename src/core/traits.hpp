@@ -78,6 +78,9 @@ struct StackTraits {
   std::string_view needs_reliability{};  ///< the option of a protocol that requires a reliability layer
   /// A layer whose messages hide the fields of those that they carry, as the fragments of an erasure code do.
   bool opaque = false;
+  /// The option of a protocol after which it takes a silent peer for crashed. It is safe only if no running peer is
+  /// suspected, so a search keeps its link faults shorter.
+  std::string_view suspects_after{};
 };
 
 enum class PropertyKind : std::uint8_t {

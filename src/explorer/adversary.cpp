@@ -4,14 +4,17 @@
 
 #include <algorithm>
 #include <bit>
+#include <map>
 #include <numeric>
 #include <string_view>
 #include <tuple>
+#include <utility>
 
 #include "core/group_stake.hpp"
 #include "core/quorum.hpp"
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
+#include "core/wording.hpp"
 
 namespace conclave {
 
@@ -21,12 +24,19 @@ const ComponentInfo& protocol_info(const GroupSection& group) {
   return *find_component(ProtocolKind::kName, group.protocol.name);
 }
 
-std::optional<std::uint32_t> tolerated_by(const GroupSection& group) {
+bool declares_quorum(const GroupSection& group) {
+  return protocol_info(group).traits.replica.quorum != QuorumRule::undeclared;
+}
+
+bool is_consensus(const GroupSection& group) {
+  return protocol_info(group).family == "consensus";
+}
+
+std::uint32_t tolerated_by(const GroupSection& group) {
   const ComponentInfo& protocol = protocol_info(group);
-  if (protocol.family != "consensus") return std::nullopt;
   if (const Value* f = group.protocol.options.find("f"); f && f->is_scalar()) {
     Diagnostics none;  // a protocol may use the name for something else
-    if (const auto configured = ParamType<std::uint32_t>::read(*f, none)) return configured;
+    if (const auto configured = ParamType<std::uint32_t>::read(*f, none)) return *configured;
   }
   return protocol.crash_faults_only ? most_crashed(group.count) : most_faulty(group.count);
 }
@@ -110,17 +120,19 @@ void count_faulty(const Scenario& scenario, AgentSet hosts_down, Adversary& adve
 }
 
 template <class Chosen>
-LinkAssumption links_needed_by(std::string_view kind, const Chosen& chosen) {
+LinkAssumption links_needed_by(std::string_view kind, const Chosen& chosen, const SettingScope* group = nullptr) {
   const Traits& traits = traits_of(kind, chosen.name);
-  return SettingScope(chosen.options).holds(traits.links_if) ? traits.links : LinkAssumption::lossy;
+  return SettingScope(chosen.options, nullptr, group).holds(traits.links_if) ? traits.links : LinkAssumption::lossy;
 }
 
 /// The strongest assumption that a component of the scenario declares.
 LinkAssumption assumed_links(const Scenario& scenario) {
   if (needs_timely_gossip(scenario)) return LinkAssumption::timely;
   LinkAssumption links = needs_reliable_links(scenario) ? LinkAssumption::reliable : LinkAssumption::lossy;
-  for (const GroupSection& group : scenario.groups) {
-    const LinkAssumption needed = links_needed_by(ProtocolKind::kName, group.protocol);
+  for (std::size_t i = 0; i < scenario.groups.size(); i++) {
+    const GroupSection& group = scenario.groups[i];
+    const SettingScope scope(scenario.resolved.find("agents")->items[i]);
+    const LinkAssumption needed = links_needed_by(ProtocolKind::kName, group.protocol, &scope);
     if (needed != LinkAssumption::reliable || group.layers.empty()) links = std::max(links, needed);
   }
   return links;
@@ -132,6 +144,70 @@ AgentSet without_behaviours(const Scenario& scenario) {
   for (const BehaviourFault& fault : scenario.faults)
     for (const AgentId id : fault.agents) agents &= ~only(id);
   return agents;
+}
+
+const GroupSection& named_group(const Scenario& scenario, const std::string& name, std::string_view flag) {
+  std::vector<std::string> names;
+  for (const GroupSection& group : scenario.groups) {
+    if (group.name == name) return group;
+    names.push_back(group.name);
+  }
+  throw UserError(
+      fmt::format("{}: {} has no group `{}`\n      = {}", flag, scenario.file.string(), name, suggestion(name, names)));
+}
+
+/// The values of `--crashes`, by group.
+std::map<std::string, std::uint32_t> stated_crashes(const Scenario& scenario, const AdversaryOptions& options) {
+  std::map<std::string, std::uint32_t> stated;
+  for (const std::string& given : options.crashes) {
+    const std::size_t sign = given.rfind('=');
+    Diagnostics none;
+    const auto count =
+        sign == given.npos ? std::nullopt : ParamType<std::uint32_t>::read(Value::scalar(given.substr(sign + 1)), none);
+    if (!count)
+      throw UserError(fmt::format("--crashes: found `{}`, expected a group and a number, such as `{}=1`", given,
+                                  attacked_group(scenario, "").name));
+    const GroupSection& group = named_group(scenario, given.substr(0, sign), "--crashes");
+    if (*count > group.count)
+      throw UserError(
+          fmt::format("--crashes: found `{}`, but the group has {}", given, counted(group.count, "member")));
+    stated[group.name] = *count;
+  }
+  if (!stated.empty() && options.leaves_out(SearchedFault::permanent_crashes))
+    throw UserError("--crashes and --without permanent_crashes exclude each other");
+  return stated;
+}
+
+std::vector<CrashBudget> crash_budgets(const Scenario& scenario, const AdversaryOptions& options, AgentSet hosts_down) {
+  const std::map<std::string, std::uint32_t> stated = stated_crashes(scenario, options);
+  std::vector<CrashBudget> budgets;
+  for (const GroupSection& section : scenario.groups) {
+    const Group& group = *scenario.roster.find(section.name);
+    CrashBudget budget{group, set_of(group.agents) & without_behaviours(scenario) & ~hosts_down};
+    if (const auto count = stated.find(group.name); count != stated.end()) {
+      budget.members = count->second;
+    } else if (declares_quorum(section)) {
+      Adversary own{.group = group, .heal_at = Time(scenario.heal_at)};
+      count_faulty(scenario, hosts_down, own);
+      const StakeBudget weights = own.stake.value_or(StakeBudget{tolerated_by(section), own.faulty});
+      const std::uint64_t left = weights.tolerated - std::min(weights.tolerated, weights.faulty);
+      budget.weight = left;
+      budget.members = own.stake ? most_within(group, own.candidates, left) : static_cast<std::uint32_t>(left);
+    }
+    budget.members = std::min(budget.members, static_cast<std::uint32_t>(std::popcount(budget.candidates)));
+    if (budget.members > 0) budgets.push_back(std::move(budget));
+  }
+  return budgets;
+}
+
+/// Shortens a link fault, with its delay, to the time that is left, and subtracts it from that.
+bool fit_link_fault(Deviation& fault, Time heal_at, Duration& left) {
+  if (fault.act == Deviation::Act::duplicate) return true;
+  if (left / 2 == Duration::zero()) return false;
+  fault.by = std::min(fault.by, left / 2);
+  fault.until = std::min({fault.until, heal_at, fault.at + left - fault.by});
+  left -= fault.until - fault.at + fault.by;
+  return true;
 }
 
 /// Sets `excluded`, except for the workload.
@@ -152,7 +228,13 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
     if (group.clock) with_clock |= set_of(scenario.roster.find(group.name)->agents);
   exclude({clock_faults}, with_clock == 0, "no group has a `clock`");
   if (adversary.allows(clock_faults)) adversary.with_clock = with_clock;
-  exclude({pauses}, timely, "timely links");
+  exclude({pauses, long_outages}, timely, "timely links");
+  exclude({permanent_crashes}, adversary.crashes.empty(),
+          !options.crashes.empty() ? "--crashes allows none of the agents without a behaviour"
+          : std::ranges::any_of(scenario.groups, declares_quorum)
+              ? "f leaves no room for one; allow them with --crashes GROUP=N"
+              : "no group declares a quorum; allow them with --crashes GROUP=N");
+  if (!adversary.allows(permanent_crashes)) adversary.crashes.clear();
   exclude({duplicates}, scenario.network.tcp(), "TCP discards them");
   exclude({restarts, pauses}, adversary.restartable == 0, "every agent has a behaviour");
   exclude({byzantine}, adversary.byzantine == 0,
@@ -222,6 +304,42 @@ bool Adversary::admits_more(AgentSet agents) const {
                              [&](AgentId id) { return (agents & only(id)) == 0 && admits(agents | only(id)); });
 }
 
+bool Adversary::admits_crashes(AgentSet crashed, AgentSet byzantine_agents) const {
+  AgentSet unexplained = crashed;
+  for (const CrashBudget& budget : crashes) {
+    const auto count = static_cast<std::uint32_t>(std::popcount(crashed & budget.candidates));
+    const std::uint64_t weight =
+        weight_where(budget.group, [&](AgentId id) { return ((crashed | byzantine_agents) & only(id)) != 0; });
+    const bool beside_byzantine = (byzantine_agents & set_of(budget.group.agents)) != 0;
+    if (count <= budget.members && (budget.weight ? weight <= *budget.weight : !beside_byzantine))
+      unexplained &= ~budget.candidates;
+  }
+  return unexplained == 0 && (crashed & byzantine_agents) == 0 && !disconnects(crashed | byzantine_agents);
+}
+
+bool Adversary::disconnects(AgentSet down) const {
+  const auto reached_from = [this](AgentSet reached, AgentSet relaying) {
+    for (AgentSet before = 0; std::exchange(before, reached) != reached;)
+      for (std::uint32_t i = 0; i < relays.size(); i++)
+        if ((reached & relaying & only(agent(i))) != 0) reached |= relays[i];
+    return reached;
+  };
+  const AgentSet sound = restartable & ~down;  // an agent with a behaviour may not relay either
+  for (std::uint32_t i = 0; i < relays.size(); i++) {
+    const AgentSet self = only(agent(i));
+    if (relays[i] != 0 && (self & down) == 0 &&
+        (reached_from(self, ~AgentSet{0}) & ~reached_from(self, sound | self) & ~down) != 0)
+      return true;
+  }
+  return false;
+}
+
+Adversary Adversary::in(const Scenario& variant) const {
+  Adversary same = *this;
+  same.heal_at = Time(variant.heal_at);
+  return same;
+}
+
 bool Adversary::confine_link_fault(Deviation& deviation, Duration hop) const {
   if (deviation.at >= heal_at || deviation.others == 0) return false;
   const bool doubles = deviation.act == Deviation::Act::duplicate;
@@ -245,7 +363,8 @@ bool Adversary::confine_link_fault(Deviation& deviation, Duration hop) const {
 /// A scenario cannot restart or pause an agent twice at the same time.
 bool Adversary::confine_timed_fault(Deviation& deviation, const Schedule& earlier) const {
   if (deviation.at >= heal_at) return false;
-  deviation.by = std::min(deviation.by, heal_at - deviation.at);
+  const bool for_good = deviation.act == Deviation::Act::crash;
+  deviation.by = std::min(for_good ? kLongestDuration : deviation.by, heal_at - deviation.at);
   if (deviation.of_disk()) return (deviation.others &= with_disk) != 0;
   const auto overlaps = [&](const Deviation& other) {
     return other.timed() && other.agent == deviation.agent && other.at <= deviation.at + deviation.by &&
@@ -255,7 +374,8 @@ bool Adversary::confine_timed_fault(Deviation& deviation, const Schedule& earlie
 }
 
 void Adversary::confine(Schedule& schedule, Duration hop) const {
-  AgentSet chosen = 0, colluders = 0;
+  AgentSet chosen = 0, colluders = 0, crashed = 0, down = 0;
+  std::optional<Duration> link_time = link_faults_most;
   Schedule kept;
   for (Deviation deviation : schedule) {
     if (deviation.byzantine()) {
@@ -269,6 +389,16 @@ void Adversary::confine(Schedule& schedule, Duration hop) const {
     }
     if (deviation.timed() && !confine_timed_fault(deviation, kept)) continue;
     if (deviation.of_link() && !confine_link_fault(deviation, hop)) continue;
+    if (deviation.of_link() && link_time && !fit_link_fault(deviation, heal_at, *link_time)) continue;
+    if (deviation.timed() && link_time) {  // peers would suspect the agents behind a relay that is down
+      const AgentSet with = down | (deviation.of_disk() ? deviation.others : only(deviation.agent));
+      if (disconnects(with)) continue;
+      down = with;
+    }
+    if (deviation.act == Deviation::Act::crash) {
+      if (!admits_crashes(crashed | only(deviation.agent), byzantine_agents(schedule))) continue;
+      crashed |= only(deviation.agent);
+    }
     const std::optional<SearchedFault> fault = fault_of(deviation);
     if ((!fault || allows(*fault)) && kept.size() < kDeviationsMax) kept.push_back(deviation);
   }
@@ -279,23 +409,17 @@ const GroupSection& attacked_group(const Scenario& scenario, const std::string& 
   if (name.empty()) {
     return *std::ranges::max_element(scenario.groups, {}, [](const GroupSection& group) {
       const bool serves = !protocol_info(group).traits.client;
-      return std::tuple(serves, !group.workload && tolerated_by(group), !group.workload, group.count);
+      return std::tuple(serves, !group.workload && is_consensus(group), !group.workload, group.count);
     });
   }
-  std::vector<std::string> names;
-  for (const GroupSection& group : scenario.groups) {
-    if (group.name == name) return group;
-    names.push_back(group.name);
-  }
-  throw UserError(
-      fmt::format("--group: {} has no group `{}`\n      = {}", scenario.file.string(), name, suggestion(name, names)));
+  return named_group(scenario, name, "--group");
 }
 
 Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options, AgentSet hosts_down) {
   const GroupSection& group = attacked_group(scenario, options.group);
   Adversary adversary;
   adversary.group = *scenario.roster.find(group.name);
-  adversary.f = tolerated_by(group);
+  if (is_consensus(group)) adversary.f = tolerated_by(group);
   adversary.heal_at = Time(scenario.heal_at);
   adversary.layered = !group.layers.empty();
   adversary.links = options.links.value_or(assumed_links(scenario));
@@ -311,6 +435,7 @@ Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options
   adversary.byzantine = std::min(options.byzantine.value_or(tolerated - std::min(tolerated, adversary.faulty)),
                                  static_cast<std::uint32_t>(adversary.candidates.size()));
   if (adversary.stake) limit_stake(options, adversary);
+  adversary.crashes = crash_budgets(scenario, options, hosts_down);
   exclude_faults(scenario, options, adversary);
   return adversary;
 }

@@ -1,6 +1,7 @@
 // The faults that a search may add to a scenario. A violation under any other faults would not be a bug.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -20,6 +21,7 @@ struct AdversaryOptions {
   std::vector<std::string> without;  ///< names of kSearchedFaults
   std::vector<std::string> without_generators;
 
+  std::vector<std::string> crashes;  ///< each is `GROUP=N`
   bool leaves_out(SearchedFault fault) const;
 };
 
@@ -29,6 +31,25 @@ struct StakeBudget {
   std::uint64_t faulty = 0;
   std::uint64_t byzantine = 0;
 };
+
+/// The members that a group may lose for good.
+struct CrashBudget {
+  Group group;
+  AgentSet candidates = 0;
+  std::uint32_t members = 0;  ///< at most
+  /// Of the crashed and the Byzantine members together; without stake each weighs 1. Nothing if the user gave
+  /// `members`; no member is Byzantine in a schedule with crashes then.
+  std::optional<std::uint64_t> weight;
+};
+
+/// A time in the scenario that ordinary faults seldom or never outlast.
+struct LongDuration {
+  Duration length{};
+  std::string option;  ///< such as `agents.store.store.keep`; empty for a timer
+};
+
+/// Who sends to whom, in the groups whose members relay for each other. Other agents have no neighbours.
+using RelayGraph = std::array<AgentSet, kExploredAgentsMax>;
 
 struct Adversary {
   Group group;                      ///< the agents that run the protocol under test
@@ -49,16 +70,30 @@ struct Adversary {
   BySearchedFault<std::string> excluded;  ///< the reason why a kind is not searched; empty if it is
   std::vector<std::string> without_generators;
 
+  std::vector<CrashBudget> crashes;
+  std::vector<LongDuration> long_durations;  ///< ascending
+  RelayGraph relays{};
+  /// For all link faults of a schedule together, if a protocol must not suspect a running peer.
+  std::optional<Duration> link_faults_most;
+
   bool allows(SearchedFault fault) const { return excluded[index(fault)].empty(); }
   bool is_candidate(AgentId id) const;
   /// True if these agents may all be Byzantine in one schedule. Requires that they are candidates.
   bool admits(AgentSet agents) const;
   /// True if a further candidate may join them.
   bool admits_more(AgentSet agents) const;
+  /// True if these agents may all crash for good, beside those Byzantine ones.
+  bool admits_crashes(AgentSet crashed, AgentSet byzantine_agents) const;
+  /// False if a longer fault could be outside the fault model, although it ends by `heal_at`.
+  bool may_lengthen() const { return links != LinkAssumption::timely && !link_faults_most; }
+  /// The same faults, in a variant with another `heal_at`.
+  Adversary in(const Scenario& variant) const;
   /// Shortens or removes the deviations that are outside the fault model. `hop` is the longest latency.
   void confine(Schedule& schedule, Duration hop) const;
 
  private:
+  /// Whether the other members of a group may lose their connection while these agents are down.
+  bool disconnects(AgentSet down) const;
   bool confine_link_fault(Deviation& deviation, Duration hop) const;
   bool confine_timed_fault(Deviation& deviation, const Schedule& earlier) const;
 };

@@ -91,19 +91,24 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
   bool stopped = false;
   options.poll = [&](Time) {
     stopped = stop();
-    return stopped || ++polls * kEventsPerPoll > kExecutionEventsMax;
+    return stopped || ++polls * kEventsPerPoll > events_most_;
   };
-  const RunEnd end = run_.rehearse(variant_, options);
+  RunEnd end = run_.rehearse(variant_, options);
   if (stopped) throw ExecutionStopped();
   Judgement judgement;
   judgement.stop_at = variant_.stop_at;
   if (end.interrupted) judgement.cut_at = end.at;
+  judgement.events = polls * kEventsPerPoll;
+  end.interrupted = end.interrupted || ends_early_;
   std::vector<CheckResult> results = checkers.conclude(end);
   for (std::uint32_t i = 0; i < results.size(); i++) {
-    if (results[i].vacuity == Vacuity::failed || results[i].vacuity == Vacuity::family_absent)
+    // Faults can leave a history from which nothing follows.
+    const bool undecided = results[i].verdict.kind == "undecided" && failure_is_final(timed_, i);
+    if (undecided || results[i].vacuity == Vacuity::failed || results[i].vacuity == Vacuity::family_absent)
       judgement.vacuous.push_back(i);
     // An exception in a user's module is the cause of whatever else fails.
-    if (results[i].violated() && (wanted ? i == *wanted : !judgement.failure || results[i].name == kExceptionCheck))
+    if (!undecided && results[i].violated() &&
+        (wanted ? i == *wanted : !judgement.failure || results[i].name == kExceptionCheck))
       judgement.failure = Failure{i, std::move(results[i].verdict)};
   }
   return judgement;

@@ -35,6 +35,7 @@ struct Judgement {
   std::vector<std::uint32_t> vacuous;  ///< checks that examined nothing, by index
   Duration stop_at{};                  ///< of the execution that decided
   std::optional<Time> cut_at;          ///< it had kExecutionEventsMax events by then, and was stopped
+  std::uint64_t events = 0;            ///< rounded down to a multiple of kEventsPerPoll
 };
 
 class CheckedExecution {
@@ -48,8 +49,10 @@ class CheckedExecution {
   /// past, and so is the last emitted event. Work that is open then fails its check. Has no effect unless all
   /// components are idle when silent.
   void end_when_quiet(Duration quiet) { quiet_ = quiet; }
-  /// Ends the execution at this time. Only a failure that is final means anything then.
-  void end_at(Duration end) { variant_.stop_at = end; }
+  /// Interrupts the execution at this time, so the checks do not judge liveness.
+  void end_at(Duration end) { variant_.stop_at = end, ends_early_ = true; }
+  void limit_events(std::uint64_t most) { events_most_ = most; }
+
   /// Call it once. Only the check `wanted` can fail, if that is set. Throws ExecutionStopped.
   Judgement run(std::vector<Observer*> observers, const StopCondition& stop,
                 std::optional<std::uint32_t> wanted = std::nullopt);
@@ -60,6 +63,8 @@ class CheckedExecution {
   const Scenario& timed_;
   std::optional<Roster> changing_;
   std::optional<Duration> quiet_;
+  bool ends_early_ = false;
+  std::uint64_t events_most_ = kExecutionEventsMax;
 };
 
 /// False if more time can undo a failure of this check.

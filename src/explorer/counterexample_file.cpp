@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/join_text.hpp"
 #include "core/user_error.hpp"
 #include "scenario/include.hpp"
 #include "scenario/named_file.hpp"
@@ -68,15 +69,26 @@ std::vector<Value> faults_in(const Value& document) {
 }
 
 void expect_failure(Value& document, const std::string& check, const std::string& detail,
-                    const std::vector<std::string>& causes) {
+                    const std::vector<std::vector<std::string>>& causes) {
   Value checks = Value::map();
   checks.set(check, Value::scalar("fail"));
   Value expect = Value::map();
   expect.set("verdict", Value::scalar("fail"));
   expect.set("because", Value::scalar(detail, true));
   expect.set("checks", std::move(checks));
-  if (!causes.empty()) expect.set("causes", ParamType<std::vector<std::string>>::write(causes));
+  Value texts = Value::list();
+  for (const std::vector<std::string>& sentences : causes)
+    texts.items.push_back(Value::scalar(join_text(sentences, " "), true));
+  if (!causes.empty()) expect.set("causes", std::move(texts));
   document.set("expect", std::move(expect));
+}
+
+Value expect_pass(Value document) {
+  Value& expect = *document.find("expect");
+  std::erase_if(expect.entries,
+                [](const Value::Entry& entry) { return entry.key != "verdict" && entry.key != "causes"; });
+  expect.set("verdict", Value::scalar("pass"));
+  return document;
 }
 
 }  // namespace conclave

@@ -22,8 +22,11 @@ void move_document(Value& document, const Scenario& scenario, const InputRecord&
 /// The entries of its `faults`.
 std::vector<Value> faults_in(const Value& document);
 
-/// `expect`: this check fails, for that reason. `causes` explain the faults.
+/// `expect`: this check fails, for that reason. `causes` has the sentences that explain each fault.
 void expect_failure(Value& document, const std::string& check, const std::string& detail,
-                    const std::vector<std::string>& causes);
+                    const std::vector<std::vector<std::string>>& causes);
+
+/// A document with expect_failure() as a regression test: `conclave test` fails it until the bug is fixed.
+Value expect_pass(Value document);
 
 }  // namespace conclave

@@ -15,27 +15,6 @@ namespace conclave {
 
 namespace {
 
-/// `replica[1..3]` and the like; a list if it takes several.
-Value selection(AgentSet agents, const Roster& roster) {
-  std::vector<Value> parts;
-  for (const Group& group : roster.groups()) {
-    for (std::uint32_t first = 0; first < group.agents.count; first++) {
-      const auto in = [&](std::uint32_t rank) {
-        return rank < group.agents.count && (agents & only(group.agents[rank])) != 0;
-      };
-      if (!in(first)) continue;
-      std::uint32_t last = first;
-      while (in(last + 1)) last++;
-      const bool all = first == 0 && last + 1 == group.agents.count;
-      parts.push_back(Value::scalar(all             ? group.name
-                                    : first == last ? fmt::format("{}[{}]", group.name, first)
-                                                    : fmt::format("{}[{}..{}]", group.name, first, last)));
-      first = last;
-    }
-  }
-  return parts.size() == 1 ? parts.front() : Value::list(std::move(parts));
-}
-
 /// Single agents by name, as behaviours want them.
 Value names(AgentSet agents, const Roster& roster) {
   Value list = Value::list();
@@ -67,10 +46,10 @@ Value link_fault(const Deviation& deviation, const Roster& roster) {
   if (deviation.percent < 100) entry.set("probability", Value::scalar(fmt::format("{}%", deviation.percent)));
   if (deviation.act == Deviation::Act::part) {
     const AgentSet rest = far_side(deviation, roster);
-    entry.set("between", Value::list({selection(deviation.others, roster), selection(rest, roster)}));
+    entry.set("between", Value::list({selection_of(deviation.others, roster), selection_of(rest, roster)}));
   } else {
-    if (deviation.agent != kNobody) entry.set("senders", selection(only(deviation.agent), roster));
-    if (deviation.others != everybody(roster)) entry.set("receivers", selection(deviation.others, roster));
+    if (deviation.agent != kNobody) entry.set("senders", selection_of(only(deviation.agent), roster));
+    if (deviation.others != everybody(roster)) entry.set("receivers", selection_of(deviation.others, roster));
   }
   name_messages(deviation, entry);
   if (deviation.at != kStartOfRun) entry.set("from", Value::scalar(text(deviation.at - kStartOfRun)));
@@ -84,6 +63,7 @@ const char* timed_behaviour(Deviation::Act act) {
     case Deviation::Act::process_kill: return "process_kill";
     case Deviation::Act::disk_stall: return "disk_stall";
     case Deviation::Act::pause: return "pause";
+    case Deviation::Act::crash: return "crash";
     default: return "crash_recover";
   }
 }
@@ -91,8 +71,9 @@ const char* timed_behaviour(Deviation::Act act) {
 Value timed_fault(const Deviation& deviation, const Roster& roster) {
   Value entry = Value::map();
   entry.set("behaviour", Value::scalar(timed_behaviour(deviation.act)));
-  entry.set("agents", selection(deviation.of_disk() ? deviation.others : only(deviation.agent), roster));
+  entry.set("agents", selection_of(deviation.of_disk() ? deviation.others : only(deviation.agent), roster));
   entry.set(deviation.act == Deviation::Act::pause ? "from" : "at", Value::scalar(text(deviation.at - kStartOfRun)));
+  if (deviation.act == Deviation::Act::crash) return entry;
   entry.set("until", Value::scalar(text(deviation.at + deviation.by - kStartOfRun)));
   if (deviation.act == Deviation::Act::restart) entry.set("state", Value::scalar("kept"));
   if (deviation.act == Deviation::Act::power_failure)
@@ -103,7 +84,7 @@ Value timed_fault(const Deviation& deviation, const Roster& roster) {
 Value collusion(const Deviation& deviation, const Roster& roster) {
   Value entry = Value::map();
   entry.set("behaviour", Value::scalar("two_faced"));
-  entry.set("agents", selection(only(deviation.agent), roster));
+  entry.set("agents", selection_of(only(deviation.agent), roster));
   entry.set("first_part", Value::scalar(std::to_string(deviation.nth.number)));
   return entry;
 }
@@ -148,6 +129,26 @@ AgentSet set_of(AgentRange agents) {
 
 AgentSet everybody(const Roster& roster) {
   return roster.size() == kExploredAgentsMax ? ~AgentSet{0} : (AgentSet{1} << roster.size()) - 1;
+}
+
+Value selection_of(AgentSet agents, const Roster& roster) {
+  std::vector<Value> parts;
+  for (const Group& group : roster.groups()) {
+    for (std::uint32_t first = 0; first < group.agents.count; first++) {
+      const auto in = [&](std::uint32_t rank) {
+        return rank < group.agents.count && (agents & only(group.agents[rank])) != 0;
+      };
+      if (!in(first)) continue;
+      std::uint32_t last = first;
+      while (in(last + 1)) last++;
+      const bool all = first == 0 && last + 1 == group.agents.count;
+      parts.push_back(Value::scalar(all             ? group.name
+                                    : first == last ? fmt::format("{}[{}]", group.name, first)
+                                                    : fmt::format("{}[{}..{}]", group.name, first, last)));
+      first = last;
+    }
+  }
+  return parts.size() == 1 ? parts.front() : Value::list(std::move(parts));
 }
 
 AgentSet far_side(const Deviation& partition, const Roster& roster) {
@@ -206,7 +207,7 @@ Value as_faults(const Schedule& schedule, const Scenario& scenario, bool layered
     const auto [twin, fresh] = twins.try_emplace(deviation.agent, Value::map());
     if (fresh) {
       twin->second.set("behaviour", Value::scalar("second_self"));
-      twin->second.set("agents", selection(only(deviation.agent), roster));
+      twin->second.set("agents", selection_of(only(deviation.agent), roster));
       if (layered) twin->second.set("wraps", Value::scalar("protocol"));
     }
     const std::string_view key = list_of(deviation.act);

@@ -78,8 +78,9 @@ struct Deviation {
     pause,          ///< the agent handles no input for a time
     reseed,         ///< the run has the seed `nth`
     collude,        ///< the Byzantine agent is `two_faced`, and `nth` honest agents hear its first instance
-    skew,  ///< the clocks of `others` are fast and ahead, and all other clocks slow and behind, each at the bounds of
-           ///< its group; with an `nth`, the offsets are reversed
+    skew,   ///< the clocks of `others` are fast and ahead, and all other clocks slow and behind, each at the bounds of
+            ///< its group; with an `nth`, the offsets are reversed
+    crash,  ///< the agent stops for good
   };
   Act act{};
   AgentId agent = kNobody;           ///< the sender, or kNobody for all; for `part` see far_side()
@@ -103,7 +104,7 @@ struct Deviation {
   bool of_disk() const { return act >= Act::power_failure && act <= Act::disk_stall; }
   bool of_link() const { return act <= Act::part || act == Act::duplicate || act == Act::reorder; }
   /// It affects agents from `at` on for the time `by`, and does not select messages.
-  bool timed() const { return act == Act::restart || act == Act::pause || of_disk(); }
+  bool timed() const { return act == Act::restart || act == Act::pause || act == Act::crash || of_disk(); }
   bool operator==(const Deviation&) const = default;
 };
 
@@ -113,6 +114,8 @@ using Schedule = std::vector<Deviation>;
 inline constexpr std::size_t kDeviationsMax = 12;
 
 AgentSet everybody(const Roster& roster);
+/// `replica[1..3]` and the like; a list if it takes several.
+Value selection_of(AgentSet agents, const Roster& roster);
 
 /// The agents that a `part` separates from its `others`. Without an `agent` these are all the rest. If the agent is
 /// one of the `others`, they are the rest of its group, and otherwise it alone.

@@ -16,21 +16,37 @@ namespace {
 /// How long the child has to return its best case.
 constexpr Duration kExactGrace = std::chrono::seconds(1);
 
+Duration time_when_over(FaultTrials& trials, const FaultCase& failing, const ExecutionLog& log) {
+  Time over(trials.failed_by(failing));
+  for (std::size_t i = 0; i < failing.faults.size(); i++) {
+    const Time begins = first_effect(failing.faults, i, log, trials.scenario().roster);
+    over = std::max(over, end_of_fault(failing.faults[i], begins).value_or(over));
+  }
+  return std::chrono::ceil<std::chrono::milliseconds>(over - kStartOfRun);
+}
+
 /// Runs in the child process.
 std::optional<ExactCounterexample> shrink_and_explain(const TrialSubject& subject, const FaultCase& failing,
                                                       const ExactOptions& options, const SearchControl& control) {
   const double ends_s = control.elapsed_s() + seconds(options.time_limit);
-  FaultTrials trials(subject,
-                     [&] { return control.should_stop(kShrinkGraceSeconds) || control.elapsed_s() >= ends_s; });
+  double grace_s = kShrinkGraceSeconds;
+  FaultTrials trials(subject, [&] { return control.should_stop(grace_s) || control.elapsed_s() >= ends_s; });
   ExactCounterexample exact{failing};
   try {
     if (!trials.establish(failing).failure) return std::nullopt;
-    exact.complete = shrink_exactly(trials, exact.failing, options.may_lengthen);
+    exact.complete = shrink_exactly(trials, exact.failing, options.model);
+  } catch (const ExecutionStopped&) {
+    exact.complete = false;
+  }
+  try {
+    grace_s = kExplainGraceSeconds;
     if (!trials.establish(exact.failing).failure) return std::nullopt;
     const auto log = trials.log(exact.failing);
     for (std::size_t i = 0; i < exact.failing.faults.size(); i++)
       exact.random |= log->effects_of(i) && log->effects_of(i)->random;
     exact.causes = explain_faults(trials, exact.failing);
+    if (trials.in_search() && trials.is_final()) exact.over_at = time_when_over(trials, exact.failing, *log);
+    grace_s = kNoReturnGraceSeconds;
     if (options.own && exact.complete) exact.no_return = point_of_no_return(trials, exact.failing, *options.own);
   } catch (const ExecutionStopped&) {
     if (!trials.judgement().failure) return std::nullopt;
@@ -76,7 +92,7 @@ std::optional<bool> fails_perturbed(const FailingScenario& failing, const std::s
 std::optional<ExactCounterexample> make_exact(const TrialSubject& subject, const FaultCase& failing,
                                               const ExactOptions& options, const SearchControl& control) {
   return control.try_in_child([&] { return shrink_and_explain(subject, failing, options, control); },
-                              kShrinkGraceSeconds + seconds(kExactGrace), options.time_limit + kExactGrace);
+                              kExplainGraceSeconds + seconds(kExactGrace), options.time_limit + kExactGrace);
 }
 
 Robustness test_robustness(const FailingScenario& failing, const std::string& file, const SearchControl& control,

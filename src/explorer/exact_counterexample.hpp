@@ -7,16 +7,19 @@
 #include <tuple>
 #include <vector>
 
+#include "explorer/adversary.hpp"
+#include "explorer/fault_causes.hpp"
 #include "explorer/no_return.hpp"
 #include "explorer/search_control.hpp"
 
 namespace conclave {
 
-/// How long shrinking, and then the timed runs, may outlast the time limit or an interrupt.
-inline constexpr double kShrinkGraceSeconds = 2, kConfirmGraceSeconds = 5;
+/// How long each stage may outlast the time limit or an interrupt.
+inline constexpr double kNoReturnGraceSeconds = 2, kShrinkGraceSeconds = 10, kExplainGraceSeconds = 12,
+                        kConfirmGraceSeconds = 15;
 
 struct ExactOptions {
-  bool may_lengthen = true;            ///< see shrink_exactly()
+  const Adversary* model = nullptr;    ///< see shrink_exactly()
   const FaultList* own = nullptr;      ///< if set, a complete result gets its point of no return; see there
   Duration time_limit = kNoTimeLimit;  ///< of wall-clock time, after which it returns the best case so far
 };
@@ -28,9 +31,10 @@ struct ExactCounterexample {
   std::optional<Time> cut_at;  ///< likewise
   bool complete = false;       ///< no limit ended the shrinking
   bool random = false;         ///< a link fault draws random numbers
-  std::vector<std::string> causes{};
+  std::vector<FaultStory> causes{};
   std::optional<NoReturn> no_return{};
-  auto members() { return std::tie(failing, detail, stop_at, cut_at, complete, random, causes, no_return); }
+  std::optional<Duration> over_at{};  ///< by then a final failure has happened, and the faults that end have ended
+  auto members() { return std::tie(failing, detail, stop_at, cut_at, complete, random, causes, no_return, over_at); }
 };
 
 /// Returns nothing if the case does not fail without the timed engine, or if a trial crashes.
@@ -47,9 +51,9 @@ struct FailingScenario {
   Value document;  ///< with an `expect` section that names the failure
   std::string check;
   std::string detail;
-  std::string reworded;             ///< see Verdict
-  bool complete = true;             ///< no limit ended the shrinking
-  std::vector<std::string> causes;  ///< by fault, if they were explained
+  std::string reworded;            ///< see Verdict
+  bool complete = true;            ///< no limit ended the shrinking
+  std::vector<FaultStory> causes;  ///< by fault, if they were explained
   Robustness held;
 };
 

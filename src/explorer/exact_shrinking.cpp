@@ -7,6 +7,8 @@
 #include <string>
 #include <utility>
 
+#include "explorer/replacements.hpp"
+#include "explorer/schedule_runner.hpp"
 #include "explorer/shrink_scenario.hpp"
 #include "run/minimiser.hpp"
 #include "scenario/yaml.hpp"
@@ -24,8 +26,8 @@ constexpr std::uint64_t kLongListCostMax = 1000;
 constexpr std::size_t kNamedCopiesMax = 4096;
 /// Any other link fault is replaced by single messages if it affects no more.
 constexpr std::size_t kFewCopies = 32;
-/// A replacement may add this many entries even if it is no more robust.
-constexpr std::size_t kAddedEntriesMax = 2;
+/// The cost after which replacements end without a success: for each step that they could save, at most, and in all.
+constexpr std::uint64_t kReplacingCostPerStep = 150, kReplacingPatienceMax = 600, kReplacingCostMax = 2500;
 /// Pairs are removed only from a list of at most this many entries.
 constexpr std::size_t kPairedEntriesMax = 20;
 /// Fewer faults of one link keep the names of their messages.
@@ -151,8 +153,12 @@ class ClockPinner {
 
 class ExactShrinker {
  public:
-  ExactShrinker(FaultTrials& trials, FaultCase& best, bool may_lengthen)
-      : trials_(trials), best_(best), roster_(trials.scenario().roster), may_lengthen_(may_lengthen) {}
+  ExactShrinker(FaultTrials& trials, FaultCase& best, const Adversary* model)
+      : trials_(trials),
+        best_(best),
+        roster_(trials.scenario().roster),
+        model_(model),
+        may_lengthen_(!model || model->may_lengthen()) {}
 
   bool shrink() {
     narrow();
@@ -170,6 +176,12 @@ class ExactShrinker {
     robustness_ = robustness(best_);
     remove_pairs();
     if (may_lengthen_) join_on_links();
+    if (model_ && may_lengthen_ && (trials_.in_search() || trials_.is_final()) && replace_faults()) {
+      halve_periods();
+      tie_crashes();
+      robustness_ = robustness(best_);
+      name_other_faults();
+    }
     simplify();
     strengthen();
     remove_needless(best_);
@@ -204,8 +216,8 @@ class ExactShrinker {
   }
 
   /// Adopts the faults if they fail, and their robustness exceeds the present one by at least `gain`.
-  bool adopt_robust(FaultList faults, int gain) {
-    FaultCase tried{std::move(faults), best_.seed};
+  bool adopt_robust(FaultList faults, int gain) { return adopt_robust(FaultCase{std::move(faults), best_.seed}, gain); }
+  bool adopt_robust(FaultCase tried, int gain) {
     if (robustness_ + gain > kPerturbations || !fails(tried)) return false;
     const int held = robustness(tried);
     if (held < robustness_ + gain) return false;
@@ -292,10 +304,44 @@ class ExactShrinker {
     }
   }
 
+  /// A random walk among failing cases that never adds a fault. It also takes the steps that save none, because a wider
+  /// fault can make another one needless. Returns whether it has found a simpler case.
+  bool replace_faults() {
+    constexpr int kRepeatsMax = 100;
+    Random random(Stream(best_.seed, "replacements"));
+    std::optional<Replacements> current(std::in_place, trials_, best_, *model_, random);
+    const Intricacy before = current->intricacy();
+    Intricacy least = before;
+    const std::uint64_t end = std::min(trials_.cost() + kReplacingCostMax, kShrinkCostMax - kReplacingPatienceMax);
+    const auto patience = [&] {
+      return std::min(end, trials_.cost() + std::min(current->room() * kReplacingCostPerStep, kReplacingPatienceMax));
+    };
+    std::set<std::pair<std::uint64_t, std::string>> seen;
+    for (std::uint64_t limit = patience(), repeats = 0;
+         trials_.cost() < limit && !spent() && repeats++ < kRepeatsMax;) {
+      std::optional<FaultCase> tried = current->propose();
+      if (!tried || !seen.emplace(tried->seed, flow_text(Value::list(tried->faults))).second) continue;
+      repeats = 0;
+      if (!fails(*tried)) continue;
+      remove_needless(*tried);
+      Replacements next(trials_, *tried, *model_, random);
+      const bool simpler = next.intricacy() < least;
+      if (simpler ? !adopt_robust(*tried, next.intricacy().packets < least.packets ? -kPerturbations : 0)
+                  : next.intricacy() > least || next.room() == 0)
+        continue;
+      least = next.intricacy();
+      current.emplace(std::move(next));
+      if (simpler) limit = patience();
+    }
+    return least < before;
+  }
+
+  /// A search keeps one entry for several agents.
   void tie_crashes() {
     const auto log = trials_.log(best_);
     for (std::size_t i = best_.faults.size(); i-- > 0;)
-      if (const std::optional<FaultList> tied = tie_to_steps(best_.faults[i], *log, roster_))
+      if (const std::optional<FaultList> tied = tie_to_steps(best_.faults[i], *log, roster_);
+          tied && (tied->size() == 1 || !trials_.in_search()))
         adopt(with_replaced(best_.faults, i, 1, *tied), best_);
   }
 
@@ -342,6 +388,10 @@ class ExactShrinker {
       if (!best_.faults[i].find("link") || is_named(best_.faults[i])) continue;
       const auto log = trials_.log(best_);
       const std::vector<AffectedCopy> copies = affected_copies(*log, {i});
+      const auto of_stream = [&](const AffectedCopy& copy) {
+        return is_stream_packet(*log->events()[copy.sending].record);
+      };
+      if (std::ranges::any_of(copies, of_stream)) continue;
       if (copies.size() <= kFewCopies && replace_by_named(i, name_messages(*log, roster_, copies, Naming::by_meaning)))
         continue;
       // A range of ordinals is no better than a fault that lasts from the start.
@@ -357,7 +407,8 @@ class ExactShrinker {
     remove_needless(tried, kept);
     const FaultList left = merge_named(with_replaced(tried.faults, 0, kept, {}));
     tried.faults.resize(kept);
-    return adopt_robust(with_replaced(tried.faults, kept, 0, left), left.size() > 1 + kAddedEntriesMax ? 1 : 0);
+    return adopt_robust(with_replaced(tried.faults, kept, 0, left),
+                        left.size() > 1 || std::ranges::any_of(left, has_scattered_ordinals) ? 1 : 0);
   }
 
   FaultList with_duration(std::size_t entry, std::string_view key, Duration value) const {
@@ -379,6 +430,7 @@ class ExactShrinker {
       for (const std::string_view key : kDurationKeys) {
         const std::optional<Duration> value = duration_at(holder_of(best_.faults[i], key), key);
         if (!value || (key == "wait" && adopt_robust(with_duration(i, key, {}), 0))) continue;
+        if (key == "from" && !may_lengthen_) continue;
         for (int digits = 1; digits <= 4 && with_digits(*value, std::max(digits, 2)) != *value; digits++)
           if (adopt_robust(with_duration(i, key, with_digits(*value, digits)), 0)) break;
       }
@@ -417,6 +469,7 @@ class ExactShrinker {
   FaultTrials& trials_;
   FaultCase& best_;
   const Roster& roster_;
+  const Adversary* const model_;
   const bool may_lengthen_;
   bool clocks_pinned_ = false;
   int robustness_ = 0;  ///< of `best_`
@@ -424,8 +477,8 @@ class ExactShrinker {
 
 }  // namespace
 
-bool shrink_exactly(FaultTrials& trials, FaultCase& failing, bool may_lengthen) {
-  return ExactShrinker(trials, failing, may_lengthen).shrink();
+bool shrink_exactly(FaultTrials& trials, FaultCase& failing, const Adversary* model) {
+  return ExactShrinker(trials, failing, model).shrink();
 }
 
 }  // namespace conclave

@@ -2,13 +2,14 @@
 // change a little.
 #pragma once
 
+#include "explorer/adversary.hpp"
 #include "explorer/fault_trials.hpp"
 
 namespace conclave {
 
-/// Requires that `failing` is established in the trials. With `may_lengthen`, delays and downtimes may grow by up to a
-/// hop, and the faults of a link may spread to the messages between them. Returns false if it ended at its limit of
-/// work. If the trials throw, `failing` is the best case so far.
-bool shrink_exactly(FaultTrials& trials, FaultCase& failing, bool may_lengthen);
+/// Requires that `failing` is established in the trials. Faults may grow, and be replaced by others, as far as the
+/// fault model admits; without one they only grow. Returns false if it ended at its limit of work. If the trials throw,
+/// `failing` is the best case so far.
+bool shrink_exactly(FaultTrials& trials, FaultCase& failing, const Adversary* model);
 
 }  // namespace conclave

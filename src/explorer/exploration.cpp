@@ -12,6 +12,7 @@
 #include "explorer/counterexample_file.hpp"
 #include "explorer/failure_shrinker.hpp"
 #include "explorer/finding.hpp"
+#include "explorer/lasting_faults.hpp"
 #include "explorer/survey.hpp"
 #include "explorer/timer_survey.hpp"
 #include "process/interrupt.hpp"
@@ -25,11 +26,16 @@ namespace conclave {
 
 namespace {
 
+/// Link faults last this many times less than the time after which a protocol suspects a peer. The rest is for its
+/// heartbeats, for news to cross the group, and for pauses that the paused agent does not notice.
+constexpr std::int64_t kSuspicionMargin = 4;
+
 SearchName name_of_search(const ExplorationOptions& request, const Scenario& scenario, const Adversary& adversary) {
   const std::string settings = fmt::format(
       "{} {} {} {} {} {}", write_yaml(scenario.resolved), static_cast<int>(adversary.links), request.method,
       adversary.group.name, join_text(adversary.excluded, ","), join_text(adversary.without_generators, ","));
-  return {CONCLAVE_VERSION, adversary.byzantine, request.seed, hash128(settings + scenario.python_hash).text()};
+  return {CONCLAVE_VERSION, adversary.byzantine, request.seed,
+          hash128(settings + join_text(request.faults.crashes, ",") + scenario.python_hash).text()};
 }
 
 /// A state of another version is copied first, because the search will replace it.
@@ -100,7 +106,13 @@ class Exploration {
     // Over timely links no fault outlasts a timer anyway.
     if (planned.links != LinkAssumption::timely) loading.least_heal_at = timers->heal_at;
     loading.paced = !request_.faults.leaves_out(SearchedFault::late_requests);
-    const SearchScenario searched = load_for_search(request_.file, loading);
+    SearchScenario searched = load_for_search(request_.file, loading);
+    const std::vector<LongDuration> durations =
+        long_durations(first.written, searched.concurrent.quick.heal_at, timers->timeouts);
+    const OutagePlan outages = plan_outages(first.written, durations, *timers);
+    loading.long_outage = outages.time;
+    if (outages.excluded.empty() && planned.allows(SearchedFault::long_outages))
+      searched = load_for_search(request_.file, loading);
     const std::optional<Survey> survey = observe(searched.concurrent, *written);
     if (!survey) return std::nullopt;
 
@@ -108,7 +120,13 @@ class Exploration {
     adversary.timeouts = timers->timeouts;
     if (!searched.paced && adversary.allows(SearchedFault::late_requests))
       adversary.excluded[index(SearchedFault::late_requests)] = "no workload has several requests before `heal_at`";
-    return search_and_shrink({searched, adversary, control_}, *survey);
+    adversary.long_durations = durations;
+    if (adversary.allows(SearchedFault::long_outages))
+      adversary.excluded[index(SearchedFault::long_outages)] = outages.excluded;
+    adversary.relays = survey->relays;
+    if (survey->suspects_after && !loading.lossy && adversary.may_lengthen())
+      adversary.link_faults_most = *survey->suspects_after / kSuspicionMargin;
+    return search_and_shrink({searched, adversary, control_}, *survey, outages.events);
   }
 
  private:
@@ -155,12 +173,19 @@ class Exploration {
     return result;
   }
 
-  ExplorationResult search_and_shrink(const SearchContext& context, const Survey& survey) const {
+  ExplorationResult search_and_shrink(const SearchContext& context, const Survey& survey,
+                                      std::uint64_t outage_events) const {
     const auto& [searched, adversary, control] = context;
     const Scenario& scenario = searched.concurrent.quick;
-    SearchOptions options{.has_views = survey.has_views, .seed = request_.seed, .jobs = request_.jobs};
+    SearchOptions options{
+        .has_views = survey.has_views, .seed = request_.seed, .jobs = request_.jobs, .outage_events = outage_events};
     options.method =
         static_cast<SearchMethod>(std::ranges::find(kSearchMethods, request_.method) - kSearchMethods.begin());
+    const SearchedFault needed =
+        options.method == SearchMethod::crashes ? SearchedFault::permanent_crashes : SearchedFault::long_outages;
+    if (has_lasting_faults(options.method) && !adversary.allows(needed))
+      throw UserError(
+          fmt::format("--method {} has nothing to try: {}", request_.method, adversary.excluded[index(needed)]));
     if (request_.schedules > 0) options.schedules = request_.schedules;
     const SearchName name = name_of_search(request_, scenario, adversary);
     const std::optional<SearchState> known = saved_state(request_, name, scenario.roster.size());
@@ -189,7 +214,7 @@ class Exploration {
 
   void publish(const Finding& found, std::vector<std::string>& warnings) const {
     const std::string& out = request_.out;
-    write(out, found.document);
+    write(out, request_.regression ? expect_pass(found.document) : found.document);
     if (found.good) write(good_file(out), *found.good);
     const std::string advice = fmt::format("; continue with `{} shrink {}`", program_name(), shell_word(out));
     if (found.origin && !found.exact)

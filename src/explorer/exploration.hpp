@@ -14,8 +14,8 @@
 namespace conclave {
 
 /// In the order of SearchMethod.
-inline const std::vector<std::string> kSearchMethods{"all",   "single", "varied", "by_view",
-                                                     "twins", "timed",  "random", "walk"};
+inline const std::vector<std::string> kSearchMethods{"all",   "single", "varied", "by_view", "twins",
+                                                     "timed", "random", "walk",   "crashes", "outages"};
 
 struct ExplorationOptions {
   std::string file;
@@ -29,6 +29,7 @@ struct ExplorationOptions {
   std::string state;  ///< the file in which progress is saved, if any
   std::vector<std::string> set;
   std::string out = "found.yaml";
+  bool regression = false;  ///< see expect_pass()
 };
 
 struct Finding : FailingScenario {

@@ -24,6 +24,20 @@ struct TimedFailure {
   auto subject() const { return std::tie(check, agents, things); }
 };
 
+/// Nobody has said which faults the protocol tolerates, so replacements have only the kinds that the scenario has.
+std::optional<Adversary> model_of_own_faults(const Scenario& scenario) {
+  using enum SearchedFault;
+  if (scenario.roster.size() > kExploredAgentsMax) return std::nullopt;
+  Adversary model{.heal_at = Time(scenario.heal_at > Duration::zero() ? scenario.heal_at : scenario.stop_at)};
+  model.excluded.fill("not in the scenario");
+  for (const LinkFault& fault : scenario.link_faults) {
+    const bool loses = traits_of(LinkKind::kName, fault.rule.name).fault.loses_messages;
+    for (const SearchedFault kind : loses ? std::vector{losses, partitions, one_way_partitions} : std::vector{delays})
+      model.excluded[index(kind)].clear();
+  }
+  return model;
+}
+
 class FailureShrinker {
  public:
   FailureShrinker(const ShrinkOptions& options, const SearchControl& control) : options_(options), control_(control) {}
@@ -64,9 +78,10 @@ class FailureShrinker {
     if (faults.empty() && sampled_clocks(scenario, scenario.seed).empty()) return;
     const auto check = std::ranges::find(scenario.checks, shrunk.check, &CheckerCatalog::Chosen::name);
     if (check == scenario.checks.end()) return;
+    const std::optional<Adversary> model = model_of_own_faults(scenario);
     const std::optional<ExactCounterexample> exact =
         make_exact({scenario, static_cast<std::uint32_t>(check - scenario.checks.begin())}, {faults, scenario.seed},
-                   {.time_limit = options_.time_limit}, control_);
+                   {.model = model ? &*model : nullptr, .time_limit = options_.time_limit}, control_);
     if (!exact) return;
     Value document = shrunk.document;
     document.set("faults", Value::list(exact->failing.faults));

@@ -5,12 +5,15 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "core/disk_events.hpp"
 #include "core/fault_events.hpp"
+#include "core/fault_traits.hpp"
 #include "core/join_text.hpp"
 #include "core/utf8.hpp"
+#include "core/wording.hpp"
 #include "explorer/schedule_runner.hpp"
 #include "report/phrases.hpp"
 #include "run/fault_list.hpp"
@@ -41,15 +44,27 @@ bool is_disk_event(const Record& record) {
   return record.as<DiskWritten>() || record.as<DiskSyncStarted>() || record.as<DiskSynced>();
 }
 
+/// Empty if only the behaviour's name says what it does.
+std::string_view noun_of_fault(const std::string& behaviour) {
+  switch (benign_fault(behaviour)) {
+    case BenignFault::stop:
+    case BenignFault::restart: return "Crash";
+    case BenignFault::pause: return "Pause";
+    case BenignFault::storage: return "Disk stall";
+    default: return {};
+  }
+}
+
 class FaultExplainer {
  public:
   FaultExplainer(FaultTrials& trials, const FaultCase& failing)
       : trials_(trials), failing_(failing), roster_(trials.scenario().roster), log_(trials.log(failing)) {}
 
-  std::string explain(std::size_t entry) {
+  FaultStory explain(std::size_t entry) {
     const Time begins = first_effect(failing_.faults, entry, *log_, roster_);
-    std::string text = failing_.faults[entry].find("link") ? of_link(entry) : of_behaviour(entry, begins);
-    if (entry >= kComparedFaultsMax) return text;
+    FaultStory story{failing_.faults[entry].find("link") ? of_link(entry) : of_behaviour(entry, begins)};
+    add_arrival(entry, story);
+    if (entry >= kComparedFaultsMax) return story;
     FaultCase without = failing_;
     if (std::optional<Value> neutral = neutral_fault(without.faults[entry])) {
       without.faults[entry] = std::move(*neutral);
@@ -57,16 +72,9 @@ class FaultExplainer {
       without.faults.erase(without.faults.begin() + static_cast<std::ptrdiff_t>(entry));
     }
     const auto other = trials_.log(without);
-    std::string difference;
-    for (const EventKind kind : {EventKind::emitted, EventKind::sent}) {
-      const std::string caused = only_in(*log_, *other, kind), prevented = only_in(*other, *log_, kind);
-      if (!caused.empty()) difference += fmt::format(" Only with it: {}.", caused);
-      if (!prevented.empty()) difference += fmt::format(" Only without it: {}.", prevented);
-      if (!difference.empty()) break;
-    }
-    const bool repeats = !difference.empty() && difference == std::exchange(last_difference_, difference);
-    text += repeats ? " Without it, the same events change as for the fault before." : difference;
-    return text;
+    add_differences(*log_, *other, true, story);
+    add_differences(*other, *log_, false, story);
+    return story;
   }
 
  private:
@@ -80,49 +88,59 @@ class FaultExplainer {
     return event_words(event.record->type->name, event.record->json(), roster_);
   }
 
-  /// The first events of one kind that `log` has more often than `other`. Agents with the same action are joined.
-  /// The types of records take turns, so that many reordered decisions do not hide one missing answer.
-  std::string only_in(const ExecutionLog& log, const ExecutionLog& other, EventKind kind) const {
-    const auto counts = [kind](const Event& event) {
-      return event.kind == kind && !event.record->as<FaultInjected>() && !is_disk_event(*event.record);
-    };
-    std::map<std::pair<AgentId, std::string>, std::int64_t> left;
-    for (const Event& event : other.events())
-      if (counts(event)) left[{event.agent, action(event)}]++;
-    std::multimap<std::size_t, std::string> turns;
-    std::map<std::string_view, std::size_t> of_type;
-    std::map<std::string, std::set<std::uint32_t>> agents;
-    for (const Event& event : log.events()) {
-      if (!counts(event)) continue;
-      const std::string done = action(event);
-      if (--left[{event.agent, done}] >= 0) continue;
-      if (agents[done].empty()) turns.emplace(of_type[event.record->type->name]++, done);
-      agents[done].insert(index(event.agent));
-    }
-    std::vector<std::string> actions;
-    for (const auto& [turn, done] : turns)
-      actions.push_back(fmt::format("{} {}", agents_text(agents[done], roster_), done));
-    return first_few(std::move(actions), "; ");
+  /// Whether the event is a message or an event of the protocol itself.
+  static bool is_action(const Event& event) {
+    return (event.kind == EventKind::sent || event.kind == EventKind::emitted) && event.record &&
+           !event.record->as<FaultInjected>() && !is_disk_event(*event.record) && !is_stream_packet(*event.record);
   }
 
-  /// What the receiver does with the copy, or with its duplicates.
-  std::string on_arrival(const AffectedCopy& copy) const {
+  /// The first message and the first events that `log` has more often than `other`. Agents with the same action are
+  /// joined. The types of events take turns, so that many reordered decisions do not hide one missing answer.
+  void add_differences(const ExecutionLog& log, const ExecutionLog& other, bool with_fault, FaultStory& story) {
+    std::map<std::pair<AgentId, std::string>, std::int64_t> left;
+    for (const Event& event : other.events())
+      if (is_action(event)) left[{event.agent, action(event)}]++;
+    std::multimap<std::size_t, const Event*> turns;
+    std::map<std::string_view, std::size_t> of_type;
+    std::map<std::string, std::set<std::uint32_t>> agents;
+    std::vector<const Event*> chosen;
+    for (const Event& event : log.events()) {
+      if (!is_action(event)) continue;
+      const std::string done = action(event);
+      if (--left[{event.agent, done}] >= 0 || told_.contains({with_fault, event.agent, done})) continue;
+      if (event.kind == EventKind::sent && chosen.empty()) chosen.push_back(&event);
+      if (event.kind == EventKind::emitted && agents[done].empty())
+        turns.emplace(of_type[event.record->type->name]++, &event);
+      agents[done].insert(index(event.agent));
+    }
+    const std::size_t most = chosen.size() + kClauseItemsMax;
+    for (auto turn = turns.begin(); turn != turns.end() && chosen.size() < most; ++turn) chosen.push_back(turn->second);
+    std::ranges::stable_sort(chosen, {}, &Event::time);
+    for (const Event* event : chosen) {
+      const std::string done = action(*event);
+      for (const std::uint32_t id : agents[done]) told_.emplace(with_fault, agent(id), done);
+      story.push_back(fmt::format("Only {} it: {} {}, {} {}.", with_fault ? "with" : "without",
+                                  agents_text(agents[done], roster_), done, agents[done].size() > 1 ? "from" : "at",
+                                  rounded(event->time - kStartOfRun)));
+    }
+  }
+
+  /// If the entry affects one message: the first things that its receiver does with it, or with its duplicates.
+  void add_arrival(std::size_t entry, FaultStory& story) {
+    const std::vector<AffectedCopy> copies = affected_copies(*log_, {entry});
+    if (copies.empty() || copies.front().sending != copies.back().sending) return;
+    const AffectedCopy& copy = copies.front();
     const std::vector<Event>& events = log_->events();
     const Event& sent = events[copy.sending];
-    std::vector<std::string> actions;
-    Time at{};
-    for (std::size_t i = copy.sending; i < events.size(); i++) {
+    for (std::size_t i = copy.sending; i < events.size() && story.size() <= kClauseItemsMax; i++) {
       const Event& input = events[log_->step_of(i)];
       if (input.kind != EventKind::delivered || input.agent != copy.to || input.peer != sent.agent ||
-          input.message != sent.message || (copy.fate.copies > 0 && input.copy == 0) || !events[i].record ||
-          (events[i].kind != EventKind::sent && events[i].kind != EventKind::emitted))
+          input.message != sent.message || (copy.fate.copies > 0 && input.copy == 0) || !is_action(events[i]))
         continue;
-      if (actions.empty()) at = input.time;
-      add_distinct(actions, action(events[i]));
+      told_.emplace(true, copy.to, action(events[i]));
+      add_distinct(story, fmt::format("On its arrival at {}, {} {}.", rounded(input.time - kStartOfRun),
+                                      roster_.name(copy.to), action(events[i])));
     }
-    if (actions.empty()) return {};
-    return fmt::format(" On its arrival at {}, {} {}.", rounded(at - kStartOfRun), roster_.name(copy.to),
-                       first_few(actions, ", "));
   }
 
   std::string of_link(std::size_t entry) const {
@@ -140,10 +158,12 @@ class FaultExplainer {
       const Event& sent = log_->events()[copy.sending];
       senders.insert(index(sent.agent));
       receivers.insert(index(copy.to));
-      add_distinct(kinds, fmt::format("`{}`", protocol_message(*sent.record).type->name));
+      if (!is_stream_packet(*sent.record))
+        add_distinct(kinds, fmt::format("`{}`", protocol_message(*sent.record).type->name));
     }
-    const std::string what =
-        one ? message_text(*first.record) : fmt::format("{} messages ({})", copies.size(), first_few(kinds, ", "));
+    const std::string what = kinds.empty() ? counted(copies.size(), "packet") + " of the connections"
+                             : one         ? message_text(*first.record)
+                                           : fmt::format("{} messages ({})", copies.size(), first_few(kinds, ", "));
     std::string when = rounded(first.time - kStartOfRun);
     if (last.time != first.time) when += " to " + rounded(last.time - kStartOfRun);
     const bool random = log_->effects_of(entry)->random;
@@ -151,9 +171,8 @@ class FaultExplainer {
                                 : fate.copies > 0 ? "duplicated"
                                 : random          ? "delayed"
                                                   : "delayed by " + rounded(fate.delay);
-    return fmt::format("{} from {} to {}, sent at {}, {} {}.{}", what, agents_text(senders, roster_),
-                       agents_text(receivers, roster_), when, one ? "is" : "are", befalls,
-                       one && !fate.lost ? on_arrival(copies.front()) : "");
+    return fmt::format("{} from {} to {}, sent at {}, {} {}.", what, agents_text(senders, roster_),
+                       agents_text(receivers, roster_), when, one ? "is" : "are", befalls);
   }
 
   std::string of_behaviour(std::size_t entry, Time begins) const {
@@ -161,15 +180,20 @@ class FaultExplainer {
     const std::string& name = fault.find("behaviour")->text;
     std::set<std::uint32_t> agents;
     for (const AgentId id : agents_of_fault(fault, roster_)) agents.insert(index(id));
-    std::string text = fmt::format("`{}` of {}", name, agents.empty() ? "the leader" : agents_text(agents, roster_));
+    const std::string who = agents.empty() ? "the leader" : agents_text(agents, roster_);
+    const std::string_view noun = noun_of_fault(name);
+    std::string text = noun.empty() ? fmt::format("`{}` of {}", name, who) : fmt::format("{} of {}", noun, who);
     if (begins == kNever) return text + " reports no action.";
-    if (!pinned_error(fault)) text += fmt::format(" begins at {}", rounded(begins - kStartOfRun));
+    if (!pinned_error(fault)) text += fmt::format(" at {}", rounded(begins - kStartOfRun));
     if (const auto trigger = trigger_of(fault, *log_, roster_))
       text += ", after it " + action(log_->events()[*trigger]);
-    std::optional<Duration> lasts = duration_at(fault, "lasts");
-    if (const auto until = duration_at(fault, "until")) lasts = Time(*until) - begins;
-    if (lasts > Duration::zero()) text += fmt::format(", and lasts {}", rounded(*lasts));
-    if (fault_class_of(name) == FaultClass::benign && (lasts || fault.find("after"))) return text + ".";
+    const std::optional<Time> end = end_of_fault(fault, begins);
+    if (end && *end > begins)
+      text += fmt::format(
+          "{} {}", benign_fault(name) == BenignFault::restart ? "; it restarts without its timers after" : ", for",
+          rounded(*end - begins));
+    if (!end && benign_fault(name) == BenignFault::stop) return text + "; it never returns.";
+    if (fault_class_of(name) == FaultClass::benign && (end || fault.find("after"))) return text + ".";
     std::vector<std::string> actions;
     for (const Event& event : log_->events()) {
       const auto* injected = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;
@@ -188,14 +212,14 @@ class FaultExplainer {
   const FaultCase& failing_;
   const Roster& roster_;
   const std::unique_ptr<ExecutionLog> log_;
-  std::string last_difference_;
+  std::set<std::tuple<bool, AgentId, std::string>> told_;  ///< with the fault or not, the agent, and its action
 };
 
 }  // namespace
 
-std::vector<std::string> explain_faults(FaultTrials& trials, const FaultCase& failing) {
+std::vector<FaultStory> explain_faults(FaultTrials& trials, const FaultCase& failing) {
   FaultExplainer explainer(trials, failing);
-  std::vector<std::string> causes;
+  std::vector<FaultStory> causes;
   causes.reserve(failing.faults.size());
   for (std::size_t entry = 0; entry < failing.faults.size(); entry++) causes.push_back(explainer.explain(entry));
   return causes;

@@ -8,7 +8,10 @@
 
 namespace conclave {
 
-/// A few sentences for each fault, in the order of the list.
-std::vector<std::string> explain_faults(FaultTrials& trials, const FaultCase& failing);
+/// One sentence for each event: the fault, and then its first consequences.
+using FaultStory = std::vector<std::string>;
+
+/// In the order of the list. No consequence is told twice.
+std::vector<FaultStory> explain_faults(FaultTrials& trials, const FaultCase& failing);
 
 }  // namespace conclave

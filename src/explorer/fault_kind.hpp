@@ -23,10 +23,12 @@ enum class SearchedFault : std::uint8_t {
   byzantine,
   late_requests,  ///< the paced workload
   clock_faults,
+  permanent_crashes,
+  long_outages,  ///< see LongDuration
 };
-inline constexpr std::array<std::string_view, 11> kSearchedFaults{
-    "losses", "delays",      "duplicates", "partitions",    "one_way_partitions", "restarts",
-    "pauses", "disk_faults", "byzantine",  "late_requests", "clock_faults"};
+inline constexpr std::array<std::string_view, 13> kSearchedFaults{
+    "losses",      "delays",    "duplicates",    "partitions",   "one_way_partitions", "restarts",    "pauses",
+    "disk_faults", "byzantine", "late_requests", "clock_faults", "permanent_crashes",  "long_outages"};
 
 /// Indexed by SearchedFault.
 template <class T>

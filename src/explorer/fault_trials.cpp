@@ -1,5 +1,6 @@
 #include "explorer/fault_trials.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/overlay.hpp"
@@ -47,7 +48,16 @@ Judgement FaultTrials::judge(const FaultCase& tried, bool extend, std::optional<
 const Judgement& FaultTrials::establish(const FaultCase& tried) {
   judgement_ = judge(tried, true);
   horizon_.reset();
-  if (!failure_is_final(subject_.scenario, subject_.check)) return judgement_;
+  final_ = failure_is_final(subject_.scenario, subject_.check);
+  const CheckerTraits& traits = traits_of(CheckerKind::kName, subject_.scenario.checks[subject_.check].name).checker;
+  if (!final_ && traits.property == PropertyKind::undeclared && judgement_.failure &&
+      !judgement_.failure->verdict.subject.events.empty()) {
+    // Such a checker can have both kinds of properties. An interrupted execution shows only those of safety.
+    const Judgement interrupted = judge(tried, false, subject_.scenario.stop_at);
+    final_ = interrupted.failure && interrupted.failure->verdict.detail == judgement_.failure->verdict.detail;
+    if (final_) horizon_ = subject_.scenario.stop_at;
+  }
+  if (!final_) return judgement_;
   for (Duration end = subject_.scenario.stop_at / 4; end > kHorizonHopsMin * hop_; end /= 2) {
     if (!is_alike(judge(tried, false, end))) break;
     horizon_ = 2 * end;
@@ -55,15 +65,26 @@ const Judgement& FaultTrials::establish(const FaultCase& tried) {
   return judgement_;
 }
 
+Duration FaultTrials::failed_by(const FaultCase& failing) {
+  constexpr std::int64_t kPrecision = 8;
+  Duration passes{}, failed = horizon_.value_or(subject_.scenario.stop_at);
+  while (failed - passes > std::max<Duration>(failed / kPrecision, std::chrono::milliseconds(2))) {
+    const Duration middle = std::chrono::ceil<std::chrono::milliseconds>((passes + failed) / 2);
+    const Judgement judged = judge(failing, false, middle);
+    (judged.failure && judgement_.failure && judged.failure->same_as(*judgement_.failure) ? failed : passes) = middle;
+  }
+  return failed;
+}
+
 bool FaultTrials::is_alike(const Judgement& judged) const {
   if (!judged.failure || !judgement_.failure) return false;
   // A search has met its subject by chance, and most faults may only serve to reach that one.
-  if (subject_.searched && failure_is_final(subject_.scenario, subject_.check)) return true;
+  if (subject_.searched && final_) return true;
   return judged.failure->same_as(*judgement_.failure);
 }
 
 bool FaultTrials::fails_alike(const FaultCase& tried) {
-  const bool extend = !failure_is_final(subject_.scenario, subject_.check);
+  const bool extend = !final_;
   Judgement judged = judge(tried, extend, horizon_);
   if (!is_alike(judged)) return false;
   judgement_.failure = judged.failure;
@@ -73,14 +94,17 @@ bool FaultTrials::fails_alike(const FaultCase& tried) {
 
 bool FaultTrials::fails(const FaultCase& tried, bool extend) {
   if (horizon_ && judge(tried, false, horizon_).failure) return true;
-  return judge(tried, extend && !failure_is_final(subject_.scenario, subject_.check)).failure.has_value();
+  if (final_ && !failure_is_final(subject_.scenario, subject_.check)) return judge(tried, true).failure.has_value();
+  return judge(tried, extend && !final_).failure.has_value();
 }
 
 std::unique_ptr<ExecutionLog> FaultTrials::log(const FaultCase& tried) {
   auto log = std::make_unique<ExecutionLog>();
   if (std::optional<Scenario> variant = variant_of(tried)) {
     log->attach(*variant);
-    CheckedExecution(run_, *variant, subject_.scenario).run({log.get()}, stop_);
+    CheckedExecution execution(run_, *variant, subject_.scenario);
+    if (horizon_) execution.end_at(*horizon_);
+    execution.run({log.get()}, stop_);
   }
   return log;
 }

@@ -39,8 +39,13 @@ class FaultTrials {
   bool fails_alike(const FaultCase& tried);
   /// Whether the check fails at all. Without `extend`, work that is late counts as failed.
   bool fails(const FaultCase& tried, bool extend = false);
-  /// Empty if the faults are invalid.
+  /// Empty if the faults are invalid. It ends where fails_alike() does.
   std::unique_ptr<ExecutionLog> log(const FaultCase& tried);
+
+  /// The established failure stands, however the execution continues.
+  bool is_final() const { return final_; }
+  /// A time soon after a final failure, by which it has happened.
+  Duration failed_by(const FaultCase& failing);
 
   const Scenario& scenario() const { return subject_.scenario; }
   bool in_search() const { return subject_.searched != nullptr; }
@@ -61,6 +66,7 @@ class FaultTrials {
   std::uint64_t cost_ = 0;
   std::uint64_t cost_per_poll_ = 1;  ///< of the current execution
   Judgement judgement_;
+  bool final_ = false;
   std::optional<Duration> horizon_;  ///< 2 to 4 times as long as the established failure takes, if that is final
 };
 

@@ -25,33 +25,50 @@ constexpr std::uint64_t kFurtherSearchesMax = 3;
 /// Each has this many times the schedules of the first search, within these bounds.
 constexpr std::uint64_t kFurtherSchedulesFactor = 4, kFurtherSchedulesMin = 1000, kFurtherSchedulesMax = 20'000;
 
+/// A counterexample with more faults gets the first further search, and one with more than kDeviationsMax gets all.
+constexpr std::size_t kShortFaults = 4;
+
 struct Confirmation {
   bool fails = false;
-  std::string reworded;
+  std::string detail, reworded;
   std::vector<std::string> at_no_return;
-  auto members() { return std::tie(fails, reworded, at_no_return); }
+  auto members() { return std::tie(fails, detail, reworded, at_no_return); }
 };
 
 /// Runs in a child process, on the timed engine. The trace goes to `folder`.
 Confirmation confirm(const Finding& found, const std::optional<NoReturn>& no_return, const std::string& file,
                      const std::filesystem::path& folder) {
   const Loaded loaded = load_scenario_text(write_yaml(found.document), file);
-  if (!loaded.scenario) throw std::runtime_error(loaded.errors);
+  if (!loaded.scenario) return {};
   Run run(*loaded.scenario);
   const Report report = no_return ? record_run(*loaded.scenario, run, {folder}) : judge_run(*loaded.scenario, run);
   Confirmation result;
   for (const CheckResult& check : report.checks)
-    if (!result.fails && check.name == found.check && !check.verdict.holds) result = {true, check.verdict.reworded};
+    if (!result.fails && check.name == found.check && check.violated())
+      result = {true, check.verdict.detail, check.verdict.reworded};
   if (no_return) result.at_no_return = what_happened(CausalTrace(folder / kTraceFile), nanoseconds(no_return->at));
   return result;
 }
 
-/// Nothing if a timed run passes.
+/// Ends the faults and the requests with the violation. The run then lasts long enough for a repaired protocol to
+/// finish its work: as long again, because timers back off, and some timeouts.
+Value ending_soon(const SearchedDocuments& documents, const Adversary& model, const FaultCase& faults,
+                  Duration over_at) {
+  constexpr std::int64_t kTimeouts = 8;
+  const Scenario& quick = documents.variant.quick;
+  const Duration heal_at = std::min(over_at, quick.heal_at), usual = quick.stop_at - quick.heal_at;
+  const Duration recovery = model.timeouts.empty() ? usual : std::min(usual, kTimeouts * model.timeouts.back());
+  const Duration stop_at = std::chrono::ceil<std::chrono::milliseconds>(2 * over_at + recovery);
+  return documents.of(faults, documents.variant.overrides(heal_at, std::min(stop_at, kLongestDuration)));
+}
+
+/// Nothing if a timed run passes, or the scenario is invalid. Without a document it has the length of the execution.
 std::optional<Finding> confirmed_finding(const SearchedDocuments& documents, const SearchControl& control,
-                                         const std::string& check, const ExactCounterexample& exact) {
+                                         const std::string& check, const ExactCounterexample& exact,
+                                         std::optional<Value> document = std::nullopt) {
   const std::string& out = documents.request.out;
-  Finding found{{documents.of(exact.failing, exact.stop_at, exact.cut_at), check, exact.detail, "", exact.complete,
-                 exact.causes}};
+  Finding found{{document ? std::move(*document) : documents.of(exact.failing, exact.stop_at, exact.cut_at), check,
+                 exact.detail, "", exact.complete, exact.causes}};
   if (exact.failing.seed != documents.variant.quick.seed) found.seed = exact.failing.seed;
   expect_failure(found.document, check, exact.detail, exact.causes);
   Value& expect = *found.document.find("expect");
@@ -66,6 +83,8 @@ std::optional<Finding> confirmed_finding(const SearchedDocuments& documents, con
   found.confirmed = run.has_value();
   if (!run) return found;
   if (!run->fails) return std::nullopt;
+  found.detail = run->detail;
+  expect.set("because", Value::scalar(found.detail, true));
   found.reworded = run->reworded;
   found.at_no_return = run->at_no_return;
   found.held = test_robustness(found, out, control);
@@ -80,9 +99,14 @@ Finding finding_of(const ExplorationOptions& request, const InputRecord& inputs,
   const std::string& check = variant.quick.checks[origin.check].name;
   const FaultList own = documents.case_of({}).faults;
   const FaultCase failing = documents.case_of(origin.schedule, adversary.layered);
-  const auto exact = make_exact({variant.quick, origin.check, &variant}, failing,
-                                {adversary.links != LinkAssumption::timely, &own}, control);
-  std::optional<Finding> found = exact ? confirmed_finding(documents, control, check, *exact) : std::nullopt;
+  const Adversary model = adversary.in(variant.quick);
+  const auto exact = make_exact({variant.quick, origin.check, &variant}, failing, {&model, &own}, control);
+  std::optional<Finding> found;
+  if (exact && exact->over_at && (!exact->cut_at || Time(2 * *exact->over_at) < *exact->cut_at))
+    found = confirmed_finding(documents, control, check, *exact,
+                              ending_soon(documents, model, exact->failing, *exact->over_at));
+  if (found && found->detail != exact->detail && !failure_is_final(variant.quick, origin.check)) found.reset();
+  if (exact && !found) found = confirmed_finding(documents, control, check, *exact);
   if (found) found->exact = exact;
   if (!found)
     found = confirmed_finding(documents, control, check, {failing, origin.detail, origin.stop_at, origin.cut_at});
@@ -102,13 +126,13 @@ Finding finding_of(const ExplorationOptions& request, const InputRecord& inputs,
 struct Weakness {
   bool fragile = false;    ///< it can pass with other latencies
   bool random = false;     ///< it has a random fault, and needs its seed
-  std::size_t excess = 0;  ///< faults beyond those of a schedule
+  std::size_t excess = 0;  ///< faults beyond kShortFaults
   auto operator<=>(const Weakness&) const = default;
 };
 
 Weakness weakness_of(const Finding& found) {
   return {found.held.other_latencies == false, found.held.other_seeds == false && (!found.exact || found.exact->random),
-          std::max(faults_in(found.document).size(), kDeviationsMax) - kDeviationsMax};
+          std::max(faults_in(found.document).size(), kShortFaults) - kShortFaults};
 }
 
 }  // namespace
@@ -129,6 +153,10 @@ Value SearchedDocuments::of(const FaultCase& faults, Duration stop_at, std::opti
     set.push_back(fmt::format("stop_at={}", text(end)));
     set.push_back(fmt::format("heal_at={}", text(std::min(end, variant.quick.heal_at))));
   }
+  return of(faults, set);
+}
+
+Value SearchedDocuments::of(const FaultCase& faults, const std::vector<std::string>& set) const {
   Value document = own_document(request.file, set);
   pin_stake(document, variant.quick);  // the file may get another seed
   document.set("seed", Value::scalar(fmt::format("{}", faults.seed)));
@@ -157,6 +185,7 @@ Finding best_finding(const ExplorationOptions& request, const InputRecord& input
   const std::uint64_t timed = options.method == SearchMethod::all && (weakness.random || weakness.excess > 0) ? 1 : 0;
   for (std::uint64_t further = 1; further <= timed + kFurtherSearchesMax && weakness_of(best) != Weakness();
        further++) {
+    if (further > timed && weakness_of(best) <= Weakness{.excess = kDeviationsMax - kShortFaults}) break;
     SearchOptions again = options;
     again.seed += further - timed;
     if (further == timed) again.method = SearchMethod::timed;

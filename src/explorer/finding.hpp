@@ -19,6 +19,8 @@ struct SearchedDocuments {
   FaultCase case_of(const Schedule& schedule, bool layered = false) const;
   /// For a run of this length. An execution that would not terminate ends at `cut_at`, where the search stopped it.
   Value of(const FaultCase& faults, Duration stop_at, std::optional<Time> cut_at = std::nullopt) const;
+  /// With these overrides of the file.
+  Value of(const FaultCase& faults, const std::vector<std::string>& set) const;
 };
 
 /// `first` is what a search with these options has found in so many schedules. Further searches may replace it.

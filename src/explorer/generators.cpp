@@ -5,6 +5,7 @@
 
 #include "explorer/forgeries.hpp"
 #include "explorer/hidden_steps.hpp"
+#include "explorer/lasting_faults.hpp"
 #include "explorer/power_failures.hpp"
 #include "explorer/sampler.hpp"
 #include "explorer/timed_faults.hpp"
@@ -50,6 +51,8 @@ const std::vector<Generator>& generator_table() {
       {"forgery", with_forgery, {{walk_start, 11}, {walk, 54}, {walk_held, 186}}},
       {"collusion", with_collusion, {{walk_start, 20}}},
       {"clock_skew", with_clock_skew, {{clocks, 100}}},
+      {"permanent_crash", with_permanent_crash, {{crashes, 100}}},
+      {"long_outage", draw_long_outage, {{outages, 100}}},
   };
   return table;
 }

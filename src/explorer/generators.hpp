@@ -37,6 +37,8 @@ enum class Mix : std::uint8_t {
   addition,   ///< one further deviation, for the generator `variation`
   addition_byzantine,
   clocks,
+  crashes,
+  outages,
 };
 
 struct Generated {

@@ -37,6 +37,7 @@ bool suits_a_name(const std::string& value) {
 Moment moment_naming(const Record& record, std::size_t fields_max) {
   const Meaning meaning = record.meaning();
   Moment moment;
+  if (is_stream_packet(record)) return moment;
   std::string phase(meaning.phase);
   std::ranges::replace(phase, '-', '_');
   if (!phase.empty() && record.type->name.find(phase) == std::string_view::npos) moment.phase = meaning.phase;
@@ -130,7 +131,8 @@ std::optional<std::size_t> last_output(const ExecutionLog& log, AgentId id, Time
   const std::vector<Event>& events = log.events();
   std::optional<std::size_t> last;
   for (std::size_t i = 0; i < events.size(); i++) {
-    if (!is_output_of(events[i], id) || events[i].record->as<FaultInjected>()) continue;
+    if (!is_output_of(events[i], id) || events[i].record->as<FaultInjected>() || is_stream_packet(*events[i].record))
+      continue;
     if (events[log.step_of(i)].time >= at) break;
     if (!last || log.step_of(*last) != log.step_of(i) || events[*last].kind != EventKind::sent) last = i;
   }
@@ -218,6 +220,10 @@ FaultList name_messages(const ExecutionLog& log, const Roster& roster, const std
 bool is_named(const Value& fault) {
   const Value* when = fault.find("when");
   return when && when->is_map() && when->find("nth_on_link");
+}
+
+bool has_scattered_ordinals(const Value& fault) {
+  return is_named(fault) && fault.find("when")->find("nth_on_link")->items.size() > 1;
 }
 
 FaultList merge_named(FaultList faults) {
@@ -333,6 +339,12 @@ std::optional<std::size_t> trigger_of(const Value& fault, const ExecutionLog& lo
     if (!step.when || !step.when->nth || step.when->nth->contains(++met)) return i;
   }
   return std::nullopt;
+}
+
+std::optional<Time> end_of_fault(const Value& fault, Time begins) {
+  if (const std::optional<Duration> until = duration_at(fault, "until")) return Time(*until);
+  const std::optional<Duration> lasts = duration_at(fault, "lasts");
+  return lasts && begins != kNever ? std::optional(begins + *lasts) : std::nullopt;
 }
 
 Time first_effect(const FaultList& faults, std::size_t entry, const ExecutionLog& log, const Roster& roster) {

@@ -38,6 +38,8 @@ FaultList name_messages(const ExecutionLog& log, const Roster& roster, const std
 /// Joins named entries that differ only in their ordinals, then only in their receivers, then only in their senders.
 FaultList merge_named(FaultList faults);
 bool is_named(const Value& fault);
+/// Whether it names several ranges of ordinals.
+bool has_scattered_ordinals(const Value& fault);
 
 /// One entry in place of several.
 struct JoinedFaults {
@@ -63,6 +65,8 @@ std::optional<std::size_t> trigger_of(const Value& fault, const ExecutionLog& lo
 /// When the entry at this position first had an effect; kNever if it had none.
 Time first_effect(const FaultList& faults, std::size_t entry, const ExecutionLog& log, const Roster& roster);
 
+/// By its `until` or `lasts`, if it has one. `begins` is its first effect.
+std::optional<Time> end_of_fault(const Value& fault, Time begins);
 /// The agents of a behaviour; empty if only the run determines them.
 std::vector<AgentId> agents_of_fault(const Value& fault, const Roster& roster);
 /// Whether the entry is a behaviour that takes this option.

@@ -191,6 +191,11 @@ const Record& protocol_message(const Record& message) {
   return found.meaning().role == MessageRole::none && message.meaning().role != MessageRole::none ? message : found;
 }
 
+bool is_stream_packet(const Record& message) {
+  const Meaning meaning = protocol_message(message).meaning();
+  return meaning.role == MessageRole::none && meaning.phase == "stream";
+}
+
 std::string_view describe(CoverageGoal situation) {
   return kDescriptions[static_cast<std::size_t>(situation)];
 }
@@ -253,9 +258,9 @@ Execution ScheduleRunner::timers_until(Duration end, AgentSet cut_off, TimerProb
   const CheckerSet checkers(
       scenario_, {variant_.roster, variant_.seed, Time(variant_.heal_at), Time(scenario_.stop_at),
                   variant_.crypto.signatures, run_.estimate()});  // making them begins an execution of Python modules
-  constexpr std::uint32_t kPolls = 2;
   std::uint32_t polls = 0;
-  const RunEnd ended = run_.rehearse(variant_, {.observers = {}, .poll = [&polls](Time) { return ++polls >= kPolls; }});
+  const RunEnd ended = run_.rehearse(
+      variant_, {.observers = {}, .poll = [&polls](Time) { return ++polls * kEventsPerPoll >= kSurveyedEvents; }});
   Execution execution;
   execution.timers = probe.take();
   if (ended.interrupted) execution.cut_at = ended.at;
@@ -321,6 +326,7 @@ LinkFault ScheduleRunner::link_fault(const Deviation& deviation) const {
 
 Execution ScheduleRunner::execute(Observer* observer, std::optional<Duration> quiet) {
   CheckedExecution checked(run_, variant_, scenario_);
+  checked.limit_events(events_most_);
   if (quiet) checked.end_when_quiet(*quiet);
   CoverageObserver coverage(checked.roster(), agents_with_layers(scenario_), agents_with_disks(scenario_));
   StateCoverage states(checked.roster());

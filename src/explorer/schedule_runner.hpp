@@ -35,6 +35,10 @@ struct InjectionPoint {
 /// The innermost record of a message that declares a role, or the innermost one if none does.
 const Record& protocol_message(const Record& message);
 
+/// A message with the phase `stream` and no role carries a piece of a byte stream. Its fields and its position among
+/// the others change with any edit of the code that uses the stream.
+bool is_stream_packet(const Record& message);
+
 /// What an execution came to that is worth knowing.
 enum class CoverageGoal : std::uint8_t {
   view_change,      ///< somebody wished to leave a view
@@ -79,6 +83,9 @@ struct Execution : Judgement {
 /// What can go wrong within a view or a few can go wrong in the first ones: a search looks no further.
 inline constexpr std::uint64_t kViewsOfInterest = 12;
 
+/// Of ScheduleRunner::timers_until().
+inline constexpr std::uint32_t kSurveyedEvents = 2 * kEventsPerPoll;
+
 class ScheduleRunner {
  public:
   /// Borrows all. Requires at most kExploredAgentsMax agents. See as_faults() for `layered`.
@@ -89,6 +96,9 @@ class ScheduleRunner {
   /// From now on, run() skips the quiet end of an execution. `timeouts` are those of the TimerSurvey.
   void end_when_quiet(const std::vector<Duration>& timeouts);
 
+  /// From now on, an execution is cut after this many events, unless it is extended.
+  void limit_events(std::uint64_t most) { events_most_ = most; }
+
   /// One execution without deviations, which is not extended.
   Execution observe(Observer& observer);
   /// A failure counts only if judge_extended() confirms it.
@@ -96,7 +106,7 @@ class ScheduleRunner {
   /// One execution that is not extended, and records the timers.
   Execution run_with_timers(const Schedule& schedule);
   /// The timers of an execution without checks or deviations, in which the agents of `cut_off` hear nothing. It
-  /// ends at `end`, or is cut after a few thousand events. Sets only `timers` and `cut_at`.
+  /// ends at `end`, or is cut after kSurveyedEvents. Sets only `timers` and `cut_at`.
   Execution timers_until(Duration end, AgentSet cut_off, TimerProbe probe);
 
   const Scenario& scenario() const { return scenario_; }
@@ -116,6 +126,7 @@ class ScheduleRunner {
   Scenario variant_;
   Duration hop_{};  ///< the longest latency between two agents
   std::optional<Duration> quiet_;
+  std::uint64_t events_most_ = kExecutionEventsMax;
 };
 
 }  // namespace conclave

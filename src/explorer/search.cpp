@@ -35,6 +35,14 @@ constexpr std::uint64_t kGenerationsPerWalkRound = 4;
 /// A job with the sustained workload has this many times fewer schedules, because they take longer.
 constexpr std::uint64_t kSustainedDivisor = 3;
 
+/// Each generation ends with a job of permanent crashes and one of long outages.
+constexpr std::size_t kLastingJobs = 2;
+/// The events of a job of long outages, and of each of its executions, for each parent that other jobs have. Agents
+/// that retry throughout an outage make it expensive, so only later generations execute those to their end.
+constexpr std::uint64_t kOutageJobEvents = 1u << 15, kOutageEvents = 1u << 12;
+/// In one of so many generations, a single execution may take all the events of its job.
+constexpr std::uint64_t kPatientEvery = 3;
+
 /// Which of each 8 jobs try single deviations, while any remain.
 constexpr std::array kSingleJobs{true, false, false, true, false, false, true, false};
 
@@ -111,7 +119,7 @@ class Search {
     ran_generation_ = true;
     state_.generation++;
     for (const SearchJob& job : jobs)
-      for (const std::size_t parent : job.parents) state_.entries[parent].chosen++;
+      for (const std::size_t parent : job.parents) state_.entries[parent].chosen += !has_lasting_faults(job.method);
     for (std::size_t i = 0; i < results.size() && !result_.found; i++) merge_result(jobs[i], std::move(results[i]));
   }
 
@@ -136,6 +144,8 @@ class Search {
         next_single += job.schedules;
       } else if (chosen == SearchMethod::single) {
         break;
+      } else if (has_lasting_faults(chosen)) {
+        job = lasting_job(chosen, i, parents, job.draws);
       } else if (chosen == SearchMethod::walk) {
         job = walk_job(i, parents, job.draws);
       } else {
@@ -149,11 +159,36 @@ class Search {
       }
       jobs.push_back(std::move(job));
     }
-    if (chosen != SearchMethod::all || state_.generation < kEarlyGenerations) return jobs;
-    const std::size_t rounds = std::min(context_.adversary.byzantine > 0 ? kWalkRoundsMax : 1,
-                                        1 + state_.generation / kGenerationsPerWalkRound);
+    if (chosen != SearchMethod::all) return jobs;
+    const std::size_t rounds = state_.generation < kEarlyGenerations
+                                   ? 0
+                                   : std::min(context_.adversary.byzantine > 0 ? kWalkRoundsMax : 1,
+                                              1 + state_.generation / kGenerationsPerWalkRound);
     for (std::size_t i = 0; i < rounds * kWalkJobs; i++) jobs.push_back(walk_job(i, parents, draws.child(kJobs + i)));
+    for (const auto& [method, fault] : {std::pair(SearchMethod::crashes, SearchedFault::permanent_crashes),
+                                        std::pair(SearchMethod::outages, SearchedFault::long_outages)})
+      if (context_.adversary.allows(fault))
+        jobs.push_back(lasting_job(method, state_.generation, parents, draws.child(jobs.size())));
     return jobs;
+  }
+
+  /// Every other turn has the paced workload, if there is one. Every other pair of turns adds crashes to kept
+  /// schedules.
+  SearchJob lasting_job(SearchMethod method, std::uint64_t turn, std::uint64_t parents, const Stream& draws) const {
+    SearchJob job{.method = method, .schedules = parents * kChildren, .draws = draws};
+    if (method == SearchMethod::crashes) {
+      if (turn % 2 == 1 && context_.scenario.paced) job.workload = SearchWorkload::paced;
+      Random random(draws.child(~std::uint64_t{0}));
+      if (turn / 2 % 2 == 1) job.parents = corpus_.choose_by_feature(job.workload, parents, random);
+      return job;
+    }
+    job.workload =
+        turn % 2 == 1 && context_.scenario.long_paced ? SearchWorkload::long_paced : SearchWorkload::long_concurrent;
+    job.events = parents * kOutageJobEvents;
+    const bool patient = (turn + 1) % kPatientEvery == 0;
+    job.execution_events = std::min(2 * options_.outage_events + parents * (patient ? kOutageJobEvents : kOutageEvents),
+                                    kExecutionEventsMax);
+    return job;
   }
 
   /// The last two jobs of a round have the paced and the sustained workload, if there are such.
@@ -196,7 +231,7 @@ class Search {
     std::vector<SearchJobResult> results(jobs);
     for (SearchJobResult& result : results) result.stopped = true;
     std::vector<std::string> crashes(jobs);
-    const SharedMemory<std::array<RunningSchedule, kJobs + kWalkRoundsMax * kWalkJobs>> running;
+    const SharedMemory<std::array<RunningSchedule, kJobs + kWalkRoundsMax * kWalkJobs + kLastingJobs>> running;
     Workers workers(options_.jobs, kNoTimeLimit);
     std::optional<double> stopped_s;
     std::pair<std::uint64_t, double> progress(control_.schedules(), control_.elapsed_s());  // the latest, and when
@@ -240,6 +275,7 @@ class Search {
     for (std::size_t i = 0; i < kSituations; i++) state_.situations[i] += seen.situations[i];
     for (std::size_t i = 0; i < seen.tried.size(); i++) state_.tried[i] += seen.tried[i];
     for (const auto& [feature, hits] : seen.hits) state_.hits[feature] += hits;
+    state_.longest_outage = std::max(state_.longest_outage, seen.longest_outage);
     result_.cut += seen.cut;
     result_.examined.insert(seen.examined.begin(), seen.examined.end());
     result_.found = std::move(seen.failing);

@@ -26,6 +26,7 @@ struct SearchOptions {
   const SearchState* known = nullptr;  ///< to go on with
   /// Told what another search can go on with.
   std::function<void(const SearchState&)> remember{};
+  std::uint64_t outage_events = 0;  ///< see OutagePlan
 };
 
 /// A process of the search ended abnormally.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "explorer/generators.hpp"
+#include "explorer/lasting_faults.hpp"
 #include "explorer/sampler.hpp"
 #include "explorer/variations.hpp"
 #include "explorer/walk.hpp"
@@ -27,10 +28,12 @@ class JobRun {
         corpus_(corpus),
         running_(running),
         variant_(context.scenario.of(job.workload)),
+        adversary_(context.adversary.in(variant_.quick)),
         run_(variant_.quick),
         runner_(variant_, run_, context.adversary.layered),
         clock_draws_(job.draws.child(kClockDraws)) {
     runner_.end_when_quiet(context.adversary.timeouts);
+    runner_.limit_events(job.execution_events);
     runner_.stop_when([&control = context.control] { return control.should_stop(); });
   }
 
@@ -53,12 +56,13 @@ class JobRun {
   /// Of the job's stream; parents have the numbers from 0 on.
   static constexpr std::uint64_t kClockDraws = std::uint64_t{1} << 32;
 
-  bool done() const { return result_.failing || result_.executions == job_.schedules; }
+  bool done() const {
+    return result_.failing || result_.executions == job_.schedules || (job_.events && events_ >= *job_.events);
+  }
 
   void try_singles() {
     const Execution baseline = runner_.run_with_timers({});
-    const std::vector<Deviation> all =
-        single_deviations(baseline, variant_.quick.roster, context_.adversary, runner_.hop());
+    const std::vector<Deviation> all = single_deviations(baseline, variant_.quick.roster, adversary_, runner_.hop());
     result_.singles = all.size();
     if (job_.schedules == 0) return note({}, baseline.failure ? runner_.run({}) : baseline, {});
     for (std::uint64_t i = job_.first_single; i < all.size() && !done(); i++) {
@@ -73,7 +77,7 @@ class JobRun {
       const Schedule& parent = job_.parents.empty() ? empty : state_.entries[job_.parents[i]].schedule;
       const Execution execution = runner_.run_with_timers(parent);
       Random random(job_.draws.child(i));
-      const GeneratorInput input{parent, execution, variant_.quick.roster, context_.adversary, runner_.hop(), random};
+      const GeneratorInput input{parent, execution, variant_.quick.roster, adversary_, runner_.hop(), random};
       for (std::size_t child = 0; (child < kChildren || job_.parents.empty()) && !done(); child++) {
         Generated generated = with_clocks(generate(mix(), input));
         try_out(generated);
@@ -85,16 +89,17 @@ class JobRun {
     switch (job_.method) {
       case SearchMethod::varied: return Mix::varied;
       case SearchMethod::by_view: return Mix::by_view;
+      case SearchMethod::crashes: return Mix::crashes;
+      case SearchMethod::outages: return Mix::outages;
       case SearchMethod::twins: return Mix::twins;
       case SearchMethod::random: return Mix::random;
-      case SearchMethod::timed: return context_.adversary.byzantine > 0 ? Mix::timed_byzantine : Mix::timed;
+      case SearchMethod::timed: return adversary_.byzantine > 0 ? Mix::timed_byzantine : Mix::timed;
       default: return Mix::varied_or_by_view;
     }
   }
 
   void try_walks() {
-    Walks walks(runner_.run_with_timers({}), state_, variant_.quick.roster, context_.adversary, runner_.hop(),
-                job_.draws);
+    Walks walks(runner_.run_with_timers({}), state_, variant_.quick.roster, adversary_, runner_.hop(), job_.draws);
     while (!done()) {
       Generated next = with_clocks(walks.next());
       Execution execution = try_out(next);
@@ -104,18 +109,18 @@ class JobRun {
 
   /// Where clocks may be skewed, half of the schedules that inherit no skew get one.
   Generated with_clocks(Generated generated) {
-    const Adversary& adversary = context_.adversary;
     const bool skewed = std::ranges::count(generated.schedule, Deviation::Act::skew, &Deviation::act) > 0;
-    if (adversary.with_clock == 0 || skewed || Sampler(clock_draws_).chance(kLeavesClocks)) return generated;
+    if (adversary_.with_clock == 0 || skewed || Sampler(clock_draws_).chance(kLeavesClocks)) return generated;
     const Execution none;
-    const GeneratorInput input{generated.schedule, none, variant_.quick.roster, adversary, runner_.hop(), clock_draws_};
+    const GeneratorInput input{generated.schedule, none,          variant_.quick.roster,
+                               adversary_,         runner_.hop(), clock_draws_};
     return {generate(Mix::clocks, input).schedule, generated.generator};
   }
 
   /// Confines the schedule to the fault model first.
   Execution try_out(Generated& generated) {
     Schedule& schedule = generated.schedule;
-    context_.adversary.confine(schedule, runner_.hop());
+    adversary_.confine(schedule, runner_.hop());
     running_.set(schedule);
     Execution execution = runner_.run(schedule);
     running_.reset();
@@ -127,9 +132,16 @@ class JobRun {
 
   void note(Schedule schedule, const Execution& execution, std::string_view generator) {
     result_.executions++;
-    result_.cut += execution.cut_at.has_value();
+    events_ += execution.events;
     BySearchedFault<bool> tried{};
-    tried[index(SearchedFault::late_requests)] = job_.workload != SearchWorkload::concurrent;
+    if (job_.method != SearchMethod::outages) {
+      result_.cut += execution.cut_at.has_value();
+    } else if (!execution.cut_at && !generator.empty()) {
+      result_.longest_outage = std::max(result_.longest_outage, longest_outage(schedule, adversary_.heal_at));
+      tried[index(SearchedFault::long_outages)] = true;
+    }
+    tried[index(SearchedFault::late_requests)] =
+        job_.workload != SearchWorkload::concurrent && job_.workload != SearchWorkload::long_concurrent;
     for (const Deviation& deviation : schedule)
       if (const auto fault = fault_of(deviation)) tried[index(*fault)] = true;
     for (std::size_t i = 0; i < tried.size(); i++) result_.tried[i] += tried[i];
@@ -140,6 +152,7 @@ class JobRun {
                          execution.stop_at,   job_.workload,  std::string(generator)};
       return;
     }
+    if (has_lasting_faults(job_.method)) return;
     SearchState::Entry entry{.schedule = std::move(schedule),
                              .kind = execution.coverage_hash,
                              .fitness = execution.fitness(),
@@ -157,9 +170,11 @@ class JobRun {
   const Corpus& corpus_;
   RunningSchedule& running_;
   const SearchVariant& variant_;
+  const Adversary adversary_;
   const Run run_;
   ScheduleRunner runner_;
   Random clock_draws_;
+  std::uint64_t events_ = 0;
   std::set<std::uint64_t> kinds_;  ///< that this job has found
   std::set<std::uint32_t> examined_;
   std::map<StateFeature, std::uint64_t> hits_;

@@ -18,7 +18,19 @@
 namespace conclave {
 
 /// How schedules are chosen. `all` shares the budget among the others, and is the method of no job.
-enum class SearchMethod { all, single, varied, by_view, twins, timed, random, walk, varied_or_by_view };
+enum class SearchMethod {
+  all,
+  single,
+  varied,
+  by_view,
+  twins,
+  timed,
+  random,
+  walk,
+  crashes,
+  outages,
+  varied_or_by_view
+};
 
 /// The schedules that a job derives from one parent.
 inline constexpr std::size_t kChildren = 12;
@@ -31,6 +43,8 @@ struct SearchJob {
   std::uint64_t first_single = 0;
   std::vector<std::size_t> parents{};  ///< positions in the state; without any, the parent is the empty schedule
   Stream draws{};
+  std::uint64_t execution_events = kExecutionEventsMax;  ///< after which an execution is cut
+  std::optional<std::uint64_t> events;                   ///< after which the job ends
 };
 
 struct SearchJobResult {
@@ -39,13 +53,15 @@ struct SearchJobResult {
   std::uint64_t singles = 0;  ///< the number of all schedules with one deviation; set by a `single` job
   std::array<std::uint64_t, kSituations> situations{};
   BySearchedFault<std::uint64_t> tried{};
-  bool stopped = false;  ///< before the job was complete
+  Duration longest_outage{};  ///< see SearchState
+  bool stopped = false;       ///< before the job was complete
   std::vector<std::uint32_t> examined;
   std::optional<Counterexample> failing;
   std::vector<SearchState::Entry> novel;
   std::vector<std::pair<StateFeature, std::uint64_t>> hits;
   auto members() {
-    return std::tie(executions, cut, singles, situations, tried, stopped, examined, failing, novel, hits);
+    return std::tie(executions, cut, singles, situations, tried, longest_outage, stopped, examined, failing, novel,
+                    hits);
   }
 };
 
@@ -82,6 +98,11 @@ struct SearchContext {
 /// Creates the process's SimGrid engine. Ends at the first counterexample.
 SearchJobResult run_search_job(const SearchJob& job, const SearchContext& context, const SearchState& state,
                                const Corpus& corpus, RunningSchedule& running);
+
+/// Its schedules are not kept: their variations would have few agents left, or be slow.
+constexpr bool has_lasting_faults(SearchMethod method) {
+  return method == SearchMethod::crashes || method == SearchMethod::outages;
+}
 
 /// Whether executions of the method are also kept for a new coverage hash. Faults in time would yield too many.
 constexpr bool keeps_kinds(SearchMethod method) {

@@ -285,14 +285,15 @@ void replace_delay_bounds(Scenario& scenario) {
 
 }  // namespace
 
-SearchVariant::SearchVariant(std::string file, Scenario given, Duration heal_at, std::vector<std::string> set)
+SearchVariant::SearchVariant(std::string file, Scenario given, Duration heal_at, std::vector<std::string> set,
+                             std::optional<Duration> recovery)
     : file_(std::move(file)), given_(std::move(given)), heal_at_(heal_at), set_(std::move(set)) {
   const auto is_safety = [](const CheckerCatalog::Chosen& check) {
     return check.name == kExceptionCheck ||
            traits_of(CheckerKind::kName, check.name).checker.property == PropertyKind::safety;
   };
   const Duration least = std::ranges::all_of(given_.checks, is_safety) ? heal_at / 2 * 3 : 5 * heal_at;  // to recover
-  const Duration stop_at = std::min(std::max(given_.stop_at, least), kLongestDuration);
+  const Duration stop_at = std::min(std::max(given_.stop_at, recovery ? heal_at + *recovery : least), kLongestDuration);
   quick = loaded_with(file_, overrides(stop_at));
   extended_stop = std::min(stop_at * kExtension, kLongestDuration);
   lasting(extended_stop);  // once for all processes of the search
@@ -300,6 +301,19 @@ SearchVariant::SearchVariant(std::string file, Scenario given, Duration heal_at,
 
 std::vector<std::string> SearchVariant::overrides(Duration stop_at) const {
   return ending_at(given_, heal_at_, stop_at, set_);
+}
+
+std::vector<std::string> SearchVariant::overrides(Duration heal_at, Duration stop_at) const {
+  std::vector<std::string> set = set_;
+  set.push_back(fmt::format("heal_at={}", text(heal_at)));
+  for (const GroupSection& group : quick.groups) {
+    if (!group.workload || group.workload->replay || group.workload->every <= kAtOnce) continue;
+    const auto due =
+        static_cast<std::uint64_t>(std::max(heal_at - group.workload->start, Duration{}) / group.workload->every) +
+        group.workload->burst.value_or(1);
+    if (due < group.workload->requests) set.push_back(fmt::format("agents.{}.workload.requests={}", group.name, due));
+  }
+  return ending_at(given_, heal_at, stop_at, set);
 }
 
 const Scenario& SearchVariant::lasting(Duration stop_at) const {
@@ -336,6 +350,14 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
   if (options.paced && spread_workloads(given, SearchWorkload::sustained, options.requests, heal, sustained)) {
     replace_delay_bounds(given);
     searched.sustained.emplace(file, given, heal, sustained);
+  }
+  if (options.long_outage > Duration::zero()) {
+    const Duration late = heal + options.long_outage, recovery = searched.concurrent.quick.stop_at - heal;
+    for (auto* set : {&concurrent, &common}) set->push_back(fmt::format("heal_at={}", text(late)));
+    replace_delay_bounds(given);
+    searched.long_concurrent.emplace(file, given, late, concurrent, recovery);
+    if (options.paced && spread_workloads(given, SearchWorkload::paced, options.requests, late, common))
+      searched.long_paced.emplace(file, given, late, common, recovery);
   }
   searched.changed = scenario_changes(given, searched);
   return searched;

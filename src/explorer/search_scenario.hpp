@@ -21,11 +21,14 @@ struct InvalidScenario : UserError {
 };
 
 enum class SearchWorkload : std::uint8_t {
-  concurrent,  ///< all requests at the start, so that they compete
-  paced,       ///< more requests, evenly until `heal_at`, so that some come during and after a failover
-  sustained,   ///< many requests, so that logs are truncated and an agent can fall far behind
+  concurrent,       ///< all requests at the start, so that they compete
+  paced,            ///< more requests, evenly until `heal_at`, so that some come during and after a failover
+  sustained,        ///< many requests, so that logs are truncated and an agent can fall far behind
+  long_concurrent,  ///< like the first two, with a `heal_at` that leaves time for long outages
+  long_paced,
 };
-inline constexpr std::array<std::string_view, 3> kSearchWorkloadNames{"concurrent", "paced", "sustained"};
+inline constexpr std::array<std::string_view, 5> kSearchWorkloadNames{"concurrent", "paced", "sustained", "concurrent",
+                                                                      "paced"};
 inline constexpr std::size_t kSearchWorkloads = kSearchWorkloadNames.size();
 
 constexpr std::size_t index(SearchWorkload workload) {
@@ -35,11 +38,15 @@ constexpr std::size_t index(SearchWorkload workload) {
 /// The scenario with one of the workloads.
 class SearchVariant {
  public:
-  /// `given` is the file with the overrides `set`, except for its workloads and `heal_at`. Throws UserError.
-  SearchVariant(std::string file, Scenario given, Duration heal_at, std::vector<std::string> set);
+  /// `given` is the file with the overrides `set`, except for its workloads and `heal_at`. `recovery` is the
+  /// time after that, by default in proportion to it. Throws UserError.
+  SearchVariant(std::string file, Scenario given, Duration heal_at, std::vector<std::string> set,
+                std::optional<Duration> recovery = std::nullopt);
 
   /// The overrides of the file that give a run of this length.
   std::vector<std::string> overrides(Duration stop_at) const;
+  /// The same for a run without faults and requests after an earlier `heal_at`.
+  std::vector<std::string> overrides(Duration heal_at, Duration stop_at) const;
   /// Loads each length once.
   const Scenario& lasting(Duration stop_at) const;
   /// The time by which the checks of such a run demand that its work is done.
@@ -67,7 +74,11 @@ struct SearchScenario {
   /// How the search changes `stop_at` and each workload: "`client` has 2 to 64 of its 100 requests, at other times".
   std::vector<std::string> changed{};
 
+  std::optional<SearchVariant> long_concurrent{}, long_paced{};
+
   const SearchVariant& of(SearchWorkload workload) const {
+    if (workload == SearchWorkload::long_concurrent) return long_concurrent.value();
+    if (workload == SearchWorkload::long_paced) return long_paced.value();
     if (workload == SearchWorkload::sustained) return sustained.value();
     return workload == SearchWorkload::paced ? paced.value() : concurrent;
   }
@@ -79,6 +90,7 @@ struct SearchScenarioOptions {
   bool lossy = false;            ///< the scenario keeps its losses even if it needs reliable links
   bool paced = false;            ///< load the variants with later requests too
   Duration least_heal_at{};      ///< after the start of the workloads, unless the scenario sets `heal_at`
+  Duration long_outage{};        ///< if positive, load the variants with time for such an outage too
 };
 
 /// Throws UserError if the scenario is invalid or cannot be searched.

@@ -14,7 +14,7 @@ namespace {
 
 using StateJson = nlohmann::json;
 
-constexpr int kStateFormat = 3;
+constexpr int kStateFormat = 4;
 
 StateJson written(const Deviation& deviation) {
   return {static_cast<int>(deviation.act),
@@ -101,6 +101,7 @@ std::string write_state(const SearchState& state, const SearchName& search) {
                              {"all_single", state.all_single},
                              {"tried", state.tried},
                              {"hits", state.hits},
+                             {"longest_outage_ns", state.longest_outage.count()},
                              {"generation", state.generation},
                              {"situations", state.situations},
                              {"entries", std::move(entries)}});
@@ -125,10 +126,11 @@ SavedSearch read_state(const std::string& text, const SearchName& search, std::u
   if (format >= 2) {
     state.next_single = json.at("next_single");
     state.all_single = json.at("all_single");
-    const StateJson& tried = json.at("tried");  // format 2 has no clock faults
+    const StateJson& tried = json.at("tried");  // earlier formats have fewer kinds
     for (std::size_t i = 0; i < std::min(tried.size(), state.tried.size()); i++) state.tried[i] = tried[i];
     json.at("hits").get_to(state.hits);
   }
+  state.longest_outage = Duration(json.value("longest_outage_ns", Duration::rep{0}));
   return {std::move(state), version, comparable};
 } catch (const StateJson::exception&) {
   throw std::runtime_error("it is not what `conclave explore --state` writes");

@@ -35,6 +35,7 @@ struct SearchState {
   std::vector<Entry> entries;                           ///< in the order in which they were found
   BySearchedFault<std::uint64_t> tried{};               ///< schedules with each kind of fault
   std::map<StateFeature, std::uint64_t> hits{};         ///< executions that reached each feature
+  Duration longest_outage{};  ///< of the long outages whose executions were checked to their end
 };
 
 /// Identifies the search that a saved state belongs to.
@@ -52,7 +53,7 @@ struct SavedSearch {
 };
 
 std::string write_state(const SearchState& state, const SearchName& search);
-/// Reads formats 1 to 3. Format 1 had another list of single deviations, so the search tries the present one from its
+/// Reads formats 1 to 4. Format 1 had another list of single deviations, so the search tries the present one from its
 /// start. Throws std::runtime_error if the text is not a state, or belongs to another search. Each version resolves a
 /// scenario with its own options, and derives its own fault model. So a state of another version is only checked
 /// against the seed and the number of agents.

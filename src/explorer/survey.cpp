@@ -4,7 +4,9 @@
 
 #include <algorithm>
 
+#include "core/estimate.hpp"
 #include "core/join_text.hpp"
+#include "explorer/named_faults.hpp"
 #include "observe/fault_timeline.hpp"
 #include "process/interrupt.hpp"
 #include "run/checker_set.hpp"
@@ -19,15 +21,19 @@ namespace {
 
 /// How long a survey may outlast the time limit.
 constexpr double kSurveyGraceSeconds = 2;
+/// From this many schedules on, a single distinct execution is suspicious.
+constexpr std::uint64_t kManySchedules = 1000;
 
 class SurveyObserver final : public Observer {
  public:
   explicit SurveyObserver(const Roster& roster) : timeline(roster), started(roster.size(), kNever) {}
 
   EventKinds interests() const override {
-    return {EventKind::sent, EventKind::emitted, EventKind::started, EventKind::stopped, EventKind::restarted};
+    return {EventKind::sent,    EventKind::emitted, EventKind::delivered,
+            EventKind::started, EventKind::stopped, EventKind::restarted};
   }
   void observe(const Event& event) override {
+    if (event.kind == EventKind::delivered) return void(receivers[index(event.peer)] |= only(event.agent));
     if (event.kind == EventKind::started) started[index(event.agent)] = event.time;
     if (event.kind == EventKind::emitted) {  // not for the timeline: behaviours are counted from the scenario
       timed_out = timed_out || event.record->as<PhaseTimedOut>() != nullptr;
@@ -51,6 +57,7 @@ class SurveyObserver final : public Observer {
   FaultTimeline timeline;
   std::vector<Time> started;  ///< by agent; one whose host is off at time zero starts late or never
   Survey survey;
+  RelayGraph receivers{};
   std::optional<std::uint64_t> first_view;  ///< with a proposal
   bool later_view = false;
   bool timed_out = false;
@@ -65,6 +72,15 @@ Survey observe_baseline(const SearchVariant& searched) {
   Survey survey = observer.survey;
   for (const AgentId id : AgentRange{agent(0), scenario.roster.size()})
     if (observer.down_after(id, Time(scenario.heal_at))) survey.hosts_down |= only(id);
+  for (const GroupSection& group : scenario.groups) {
+    const std::string_view option = traits_of(ProtocolKind::kName, group.protocol.name).stack.suspects_after;
+    const Value* derived = run.estimate().options(group.name, group.protocol.name);
+    const std::optional<Duration> limit = duration_at(derived ? *derived : group.protocol.options, option);
+    if (limit) survey.suspects_after = std::min(*limit, survey.suspects_after.value_or(*limit));
+    const AgentRange members = scenario.roster.find(group.name)->agents;
+    if (limit || group.overlay)
+      for (const AgentId id : members) survey.relays[index(id)] = observer.receivers[index(id)] & set_of(members);
+  }
   survey.rotates_views = observer.later_view && !observer.timed_out;
   survey.fails = baseline.failure.has_value();
   survey.vacuous = baseline.vacuous;
@@ -139,8 +155,18 @@ std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversar
   for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
     if (state.tried[i] == 0)
       all.emplace_back(kSearchedFaults[i], adversary.excluded[i].empty() ? "too few schedules" : adversary.excluded[i]);
+  std::ranges::stable_partition(
+      all, [](const auto& each) { return each.first == kSearchedFaults[index(SearchedFault::permanent_crashes)]; });
   for (const char* fault : {"lost_state", "corrupted_messages"})
     all.emplace_back(fault, "only from `faults` or `swarm`");
+  return all;
+}
+
+std::vector<std::string> not_outlasted(const Adversary& adversary, const SearchState& state) {
+  std::vector<std::string> all;
+  for (const auto& [length, option] : adversary.long_durations)
+    if (Time(length) >= adversary.heal_at && length >= state.longest_outage)
+      all.push_back(option.empty() ? "a timer of " + rounded(length) : fmt::format("`{}: {}`", option, text(length)));
   return all;
 }
 
@@ -155,8 +181,21 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
   if (!adversary.stake && adversary.f && adversary.faulty + (byzantine ? adversary.byzantine : 0) > *adversary.f)
     warnings.push_back(fmt::format("up to {} agents of `{}` are faulty, and its protocol tolerates only f = {}",
                                    adversary.faulty + adversary.byzantine, adversary.group.name, *adversary.f));
+  for (const CrashBudget& budget : adversary.crashes)
+    if (!budget.weight && budget.group.name == adversary.group.name && adversary.f &&
+        adversary.faulty + budget.members > *adversary.f)
+      warnings.push_back(
+          fmt::format("--crashes lets `{}` lose more members than f = {}", budget.group.name, *adversary.f));
   if (result.found) return warnings;
   if (result.state.schedules == 0) warnings.emplace_back("the search ended before its first schedule");
+  // Schedules with lasting faults are not kept, so they do not count as distinct.
+  const std::uint64_t lasting = result.state.tried[index(SearchedFault::permanent_crashes)] +
+                                result.state.tried[index(SearchedFault::long_outages)];
+  if (result.state.schedules >= kManySchedules && result.state.entries.size() == 1 &&
+      lasting < result.state.schedules / 2)
+    warnings.push_back(fmt::format(
+        "{} schedules gave one distinct execution, so their faults had no effect on the protocol{}",
+        result.state.schedules, adversary.links == LinkAssumption::lossy ? "" : "; --lossy allows stronger ones"));
   if (result.cut > 0)
     warnings.push_back(fmt::format(
         "{} executions were stopped after {} events, and checked only that far; the protocol may send without end",
@@ -166,7 +205,7 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
       warnings.push_back(
           fmt::format("`{}` is vacuous in every execution: it examined nothing", scenario.checks[check].name));
   if (adversary.links != LinkAssumption::timely && !adversary.timeouts.empty() &&
-      Time(adversary.timeouts.back()) >= adversary.heal_at)
+      Time(adversary.timeouts.back()) >= adversary.heal_at && adversary.timeouts.back() >= result.state.longest_outage)
     warnings.push_back(fmt::format("no fault outlasts a timer of {}, because faults end at {}; set a later `heal_at`",
                                    rounded(adversary.timeouts.back()), rounded(scenario.heal_at)));
   const auto reached = [&](CoverageGoal goal) { return result.state.situations[static_cast<std::size_t>(goal)] > 0; };

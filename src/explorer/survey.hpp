@@ -35,8 +35,11 @@ struct Survey {
   AgentSet hosts_down = 0;             ///< agents whose hosts are off at some time from `heal_at` on
   std::vector<std::uint32_t> vacuous;  ///< checks that examined nothing, by index
   std::vector<std::string> warnings;   ///< those of the WrittenRun
+  RelayGraph relays{};
+  std::optional<Duration> suspects_after;  ///< the shortest value of an option that this trait names
   auto members() {
-    return std::tie(sends, fails, declares_meaning, has_views, rotates_views, hosts_down, vacuous, warnings);
+    return std::tie(sends, relays, suspects_after, fails, declares_meaning, has_views, rotates_views, hosts_down,
+                    vacuous, warnings);
   }
 };
 
@@ -44,6 +47,9 @@ struct Survey {
 /// `conclave run` fails, or if the time limit ends first. Throws std::runtime_error if the execution crashes.
 std::optional<Survey> survey_scenario(const SearchVariant& scenario, const WrittenRun& written,
                                       const SearchControl& control);
+
+/// The durations that no fault has outlasted, each with its place.
+std::vector<std::string> not_outlasted(const Adversary& adversary, const SearchState& state);
 
 /// The kinds of faults that no schedule had, each with the reason.
 std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversary& adversary, const SearchState& state);

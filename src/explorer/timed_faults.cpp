@@ -40,11 +40,6 @@ constexpr std::size_t kSingleStepsMax = 128;
 /// A search draws its seeds below this number.
 constexpr std::uint64_t kSeeds = 1'000'000;
 
-/// The messages of a step have left by then, and none has arrived.
-Time after_sending(Time step, Duration hop) {
-  return step + hop / 4;
-}
-
 /// Ends the faults that last beyond this time.
 void end_faults(Schedule& schedule, Time at) {
   for (Deviation& deviation : schedule) {
@@ -67,6 +62,10 @@ bool can_withhold(const Deviation& deviation, const NotableStep& step) {
 
 Duration positive_hop(Duration hop) {
   return std::max<Duration>(hop, std::chrono::microseconds(1));
+}
+
+Time after_sending(Time step, Duration hop) {
+  return step + hop / 4;
 }
 
 std::vector<Duration> deadline_delays(std::span<const TimerSetting> timers, Time at, Duration hop, bool early) {
@@ -428,6 +427,11 @@ const NotableStep& TimedFaults::draw_step(Time from) {
   for (const NotableStep& step : later)
     if (step.kind == kind) alike.push_back(&step);
   return *any(alike);
+}
+
+const NotableStep* TimedFaults::draw_step_before(Time end) {
+  steps_ = {steps_.begin(), std::ranges::lower_bound(steps_, end, {}, &NotableStep::at)};
+  return steps_.empty() ? nullptr : &draw_step(kStartOfRun);
 }
 
 /// Half of the sides take some agents of other groups with them, such as the clients of a leader.

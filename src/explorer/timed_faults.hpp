@@ -14,6 +14,8 @@ namespace conclave {
 
 /// At least a microsecond: a whole message takes longer than the latency, and a step of length zero would not advance.
 Duration positive_hop(Duration hop);
+/// The messages of a step have left by then, and none has arrived.
+Time after_sending(Time step, Duration hop);
 
 /// After each notable step: a short restart of its agent, and a pause and an isolation that outlast all deadlines.
 /// Requires the execution's timers.
@@ -47,6 +49,8 @@ class TimedFaults : Sampler {
   std::optional<Schedule> deliver_late(const Schedule& schedule);
   /// A time to wait from `at` on: a few hops, until just before or after a pending deadline, or a multiple of a timer.
   Duration draw_wait(Time at);
+  /// Returns nullptr if there is none. Later draws ignore the steps from `end` on.
+  const NotableStep* draw_step_before(Time end);
 
  private:
   enum class Shape { isolate, split, cut, mute, deafen, drop, hold, duplicate, restart, pause, power };

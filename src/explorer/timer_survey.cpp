@@ -91,6 +91,7 @@ TimerSurvey measure_timers(const SearchVariant& searched, const std::string& gro
   std::erase_if(settings,
                 [&](const TimerSetting& each) { return each.length() < shortest || each.length() > kHorizon; });
   TimerSurvey survey{.timeouts = distinct_lengths(settings)};
+  survey.events_per_s = fault_free.cut_at ? kSurveyedEvents / std::max(seconds(*fault_free.cut_at), 1e-9) : 0;
   AgentSet clients = 0;
   for (const GroupSection& each : scenario.groups)
     if (each.workload && each.name != group) clients |= set_of(scenario.roster.find(each.name)->agents);

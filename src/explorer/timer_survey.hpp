@@ -16,7 +16,9 @@ namespace conclave {
 struct TimerSurvey {
   std::vector<Duration> timeouts;  ///< the distinct lengths of timers, ascending; without those of a few hops
   Duration heal_at{};              ///< leaves faults the time to outlast the timers repeatedly
-  auto members() { return std::tie(timeouts, heal_at); }
+  /// Of a long execution without faults; 0 if it falls idle, and nothing for external programs.
+  std::optional<double> events_per_s;
+  auto members() { return std::tie(timeouts, heal_at, events_per_s); }
 };
 
 /// An execution of the survey ended the process. what() is the cause.

@@ -52,7 +52,8 @@ DeclaredTraits::DeclaredTraits(const Object& declared, const ParamTable& options
                        .per_hop = flag("per_hop"),
                        .needs_dissemination = flag("needs_dissemination"),
                        .receivers = option("receivers"),
-                       .needs_reliability = option("needs_reliability")},
+                       .needs_reliability = option("needs_reliability"),
+                       .suspects_after = option("suspects_after")},
              .checker = {.property = static_cast<PropertyKind>(choice("checks")),
                          .searched = flag("searched"),
                          .search_options = kept("search_options")}};

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <set>
+#include <utility>
 
 #include "core/catalog.hpp"
 #include "core/json.hpp"
@@ -24,8 +26,8 @@ class HostedObserver : public Base {
   EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
-    faults_.observe(event);
-    if (event.kind != EventKind::emitted || (!sees_byzantine_ && !roster_.truthful(event.agent))) return;
+    if (FaultTimeline::kInterests.contains(event.kind)) faults_.observe(event);
+    if (event.kind != EventKind::emitted || !sees(event.agent)) return;
     const Object& handler = instance_.entry().handler(*event.type);
     if (!handler) return;
     handled_++;
@@ -33,6 +35,8 @@ class HostedObserver : public Base {
   }
 
  protected:
+  bool sees(AgentId id) const { return sees_byzantine_ || roster_.truthful(id); }
+
   template <class Work>
   bool call(Time now, const Event* event, const Work& work) const {
     Context context{.random = &random_, .roster = &roster_, .now = now, .event = event, .faults = &faults_};
@@ -49,9 +53,28 @@ class HostedObserver : public Base {
   const bool sees_byzantine_;
 };
 
-class HostedChecker final : public HostedObserver<Checker> {
+class HostedChecker final : public HostedObserver<Checker>, private StateWatcher {
  public:
-  using HostedObserver::HostedObserver;
+  HostedChecker(const ConfigurationPtr& configuration, const RunFacts& facts)
+      : HostedObserver(configuration, facts),
+        StateWatcher(configuration->component.has_flag("invariants")),
+        has_invariants_(configuration->component.has_flag("invariants")) {}
+
+  EventKinds interests() const override { return has_invariants_ ? EventKinds::all() : HostedObserver::interests(); }
+
+  /// An executor may run one agent ahead of another. So the copy of a state waits for its step's turn in the stream.
+  void observe(const Event& event) override {
+    HostedObserver::observe(event);
+    if (changes_.empty()) return;
+    const auto due = [&](auto change) {
+      return change != changes_.end() && change->first == event.agent && change->second <= event.time;
+    };
+    for (auto change = changes_.lower_bound({event.agent, kStartOfRun}); due(change); change = changes_.erase(change)) {
+      handled_++;
+      call(event.time, &event,
+           [&](const Object& self) { self["_conclave_states"]["apply_change"](event.agent, sees(event.agent)); });
+    }
+  }
 
   Verdict conclude(const RunEnd& end) override {
     Verdict verdict;
@@ -71,6 +94,13 @@ class HostedChecker final : public HostedObserver<Checker> {
   }
 
  private:
+  void after_step(const Object& object, const View& view) override {
+    const Time now = true_time(view);
+    call(now, nullptr, [&](const Object& self) {
+      if (self["_conclave_states"]["copy_change"](object).as<bool>()) changes_.emplace(view.self, now);
+    });
+  }
+
   /// From a JSON object of numbers and texts.
   static NamedValues values_in(const std::string& text) {
     NamedValues values;
@@ -98,6 +128,9 @@ class HostedChecker final : public HostedObserver<Checker> {
     if (std::count(subject.agents.begin(), subject.agents.end(), event.agent) == 0)
       subject.agents.push_back(event.agent);
   }
+
+  const bool has_invariants_;
+  std::multiset<std::pair<AgentId, Time>> changes_;  ///< of states, which the invariants have not seen yet
 };
 
 class HostedOutcome final : public HostedObserver<Outcome>, private FinalCall {

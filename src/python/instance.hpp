@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "python/context.hpp"
 #include "python/failures.hpp"
@@ -37,6 +38,27 @@ class ContextVariables {
   std::uint32_t scopes_ = 0;
 };
 
+/// While it exists, it is shown the object of each protocol and layer after each of its steps.
+class StateWatcher {
+ public:
+  StateWatcher(const StateWatcher&) = delete;
+  StateWatcher& operator=(const StateWatcher&) = delete;
+  static void show_all(const Object& object, const View& view) {
+    for (StateWatcher* watcher : all_) watcher->after_step(object, view);
+  }
+
+ protected:
+  explicit StateWatcher(bool watches) {
+    if (watches) all_.push_back(this);
+  }
+  ~StateWatcher() { std::erase(all_, this); }
+
+ private:
+  virtual void after_step(const Object& object, const View& view) = 0;
+
+  inline static std::vector<StateWatcher*> all_;
+};
+
 /// The object is created at its first call. By then the execution has begun, so its class is that of the fresh modules.
 class Instance {
  public:
@@ -63,6 +85,7 @@ class Instance {
       const ContextVariables::Scope own_variables(variables_);
       if (!object_) create();
       work(object_);
+      if (context.view) StateWatcher::show_all(object_, *context.view);
       return true;
     } catch (...) {
       failure_ = std::make_unique<DescribedException>(record_current_failure(context));

@@ -53,15 +53,16 @@ const bool registered =
     CheckerCatalog::add<Echoes>({.name = "echoes",
                                  .family = "maelstrom",
                                  .summary = "every reply echoes its request",
-                                 .traits = {.applies_if = "maelstrom_client.workload is echo",
+                                 .traits = {.applies_if = "maelstrom_client.workload is echo or python is given",
                                             .checker = {.property = PropertyKind::safety},
                                             .idle_when_silent = true}}) &&
-    CheckerCatalog::add<UniqueIds>({.name = "unique_ids",
-                                    .family = "maelstrom",
-                                    .summary = "no ID is issued twice",
-                                    .traits = {.applies_if = "maelstrom_client.workload is unique-ids",
-                                               .checker = {.property = PropertyKind::safety},
-                                               .idle_when_silent = true}});
+    CheckerCatalog::add<UniqueIds>(
+        {.name = "unique_ids",
+         .family = "maelstrom",
+         .summary = "no ID is issued twice",
+         .traits = {.applies_if = "maelstrom_client.workload is unique-ids or python is given",
+                    .checker = {.property = PropertyKind::safety},
+                    .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

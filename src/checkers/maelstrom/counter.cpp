@@ -18,7 +18,7 @@ class Counter final : public HistoryChecker {
     const HistoryOperation* last_addition = nullptr;
     std::set<std::int64_t> possible{0};  // of the additions that may have happened
     for (const HistoryOperation& operation : operations) {
-      if (operation.function != "add" || operation.end == kFail) continue;
+      if (operation.function != "add" || !operation.asked.is_number() || operation.end == kFail) continue;
       const auto delta = operation.asked.get<std::int64_t>();
       if (operation.ok()) {
         sum += delta;
@@ -46,13 +46,13 @@ class Counter final : public HistoryChecker {
   }
 };
 
-const bool registered =
-    CheckerCatalog::add<Counter>({.name = "counter",
-                                  .family = "maelstrom",
-                                  .summary = "every final read returns the sum of all additions",
-                                  .traits = {.applies_if = "maelstrom_client.workload is g-counter|pn-counter",
-                                             .checker = {.property = PropertyKind::safety},
-                                             .idle_when_silent = true}});
+const bool registered = CheckerCatalog::add<Counter>(
+    {.name = "counter",
+     .family = "maelstrom",
+     .summary = "every final read returns the sum of all additions",
+     .traits = {.applies_if = "maelstrom_client.workload is g-counter|pn-counter or python is given",
+                .checker = {.property = PropertyKind::safety},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

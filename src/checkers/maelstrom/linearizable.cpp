@@ -18,7 +18,7 @@ class Linearizable final : public HistoryChecker {
   static void check(const NoOptions&, const RunFacts& facts, const Value& written, Diagnostics& diagnostics) {
     const auto may_record_history = [](const Group& group) {
       const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
-      return !protocol || protocol->family == "maelstrom" || protocol->family == "any";
+      return !protocol || !protocol->source.empty() || protocol->family == "maelstrom" || protocol->family == "any";
     };
     if (std::ranges::none_of(facts.roster.groups(), may_record_history))
       diagnostics.error(written.at, "`linearizable` needs the operations of a Maelstrom workload, and no group has one",
@@ -44,7 +44,9 @@ class Linearizable final : public HistoryChecker {
     std::map<std::string, Key> keys;
     std::size_t judged = 0;
     for (const HistoryOperation& operation : operations) {
-      if (operation.end == kFail) continue;
+      const bool of_register =
+          operation.function == "read" || operation.function == "write" || operation.function == "cas";
+      if (operation.end == kFail || !of_register || !operation.asked.is_array()) continue;
       Key& key = keys[exact_json_line(operation.asked[0])];
       const Json& value = operation.ok() ? operation.answered[1] : operation.asked[1];
       RegisterOperation told{.begun = operation.begun, .ended = operation.ended};
@@ -94,13 +96,13 @@ class Linearizable final : public HistoryChecker {
   }
 };
 
-const bool registered =
-    CheckerCatalog::add<Linearizable>({.name = "linearizable",
-                                       .family = "maelstrom",
-                                       .summary = "the reads, writes and compare-and-sets of each key are linearizable",
-                                       .traits = {.applies_if = "maelstrom_client.workload is lin-kv",
-                                                  .checker = {.property = PropertyKind::safety},
-                                                  .idle_when_silent = true}});
+const bool registered = CheckerCatalog::add<Linearizable>(
+    {.name = "linearizable",
+     .family = "maelstrom",
+     .summary = "the reads, writes and compare-and-sets of each key are linearizable",
+     .traits = {.applies_if = "maelstrom_client.workload is lin-kv or python is given",
+                .checker = {.property = PropertyKind::safety},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -175,7 +175,7 @@ const bool registered =
     CheckerCatalog::add<Logs>({.name = "logs",
                                .family = "maelstrom",
                                .summary = "each log has one order and loses no message, and consumers skip none",
-                               .traits = {.applies_if = "maelstrom_client.workload is kafka",
+                               .traits = {.applies_if = "maelstrom_client.workload is kafka or python is given",
                                           .checker = {.property = PropertyKind::safety},
                                           .idle_when_silent = true}});
 

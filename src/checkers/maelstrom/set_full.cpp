@@ -56,13 +56,13 @@ class SetFull final : public Checker {
   FinalReads final_reads_;
 };
 
-const bool registered =
-    CheckerCatalog::add<SetFull>({.name = "set_full",
-                                  .family = "maelstrom",
-                                  .summary = "every added element is eventually read at every node",
-                                  .traits = {.applies_if = "maelstrom_client.workload is broadcast|g-set",
-                                             .checker = {.property = PropertyKind::safety},
-                                             .idle_when_silent = true}});
+const bool registered = CheckerCatalog::add<SetFull>(
+    {.name = "set_full",
+     .family = "maelstrom",
+     .summary = "every added element is eventually read at every node",
+     .traits = {.applies_if = "maelstrom_client.workload is broadcast|g-set or python is given",
+                .checker = {.property = PropertyKind::safety},
+                .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -370,7 +370,7 @@ const bool registered = CheckerCatalog::add<Transactions>(
     {.name = "transactions",
      .family = "maelstrom",
      .summary = "transactions on lists or registers satisfy the given isolation level",
-     .traits = {.applies_if = "maelstrom_client.workload is txn-list-append|txn-rw-register",
+     .traits = {.applies_if = "maelstrom_client.workload is txn-list-append|txn-rw-register or python is given",
                 .checker = {.property = PropertyKind::safety},
                 .idle_when_silent = true}});
 

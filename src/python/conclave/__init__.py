@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from ._agent import Agent, InvalidSignature, protocol
 from ._conversions import plain
 from ._disk import Disk
+from ._invariants import invariant
 from ._layer import Behaviour, Layer, behaviour, layer
 from ._observers import Checker, Outcome, checker, outcome
 from ._options import option
@@ -21,6 +22,7 @@ from ._work import WorkUnitEnded, WorkUnitStarted
 
 if TYPE_CHECKING:
     from ._commands import explore, run, sweep
+    from ._history import History, Operation
     from ._program import ConclaveError, ScenarioError
     from ._results import Check, Counterexample, Exploration, Run, Sweep
 
@@ -29,11 +31,13 @@ __all__ = [
     "Exploration", "InvalidSignature", "Layer", "Outcome", "Payload", "Record", "Run", "ScenarioError", "Signature", "Sweep",
     "Unsigned", "behaviour", "built_in", "checker", "digest", "event", "explore", "kind_of", "layer", "message", "on", "option",
     "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits", "WorkUnitEnded", "WorkUnitStarted", "Json", "plain",
+    "History", "Operation", "invariant",
 ]
 
 # Imported at their first use, so that a simulation does not pay for them.
 _DEFERRED = {
     "._commands": ("explore", "run", "sweep"),
+    "._history": ("History", "Operation"),
     "._program": ("ConclaveError", "ScenarioError"),
     "._results": ("Check", "Counterexample", "Exploration", "Run", "Sweep"),
 }

@@ -5,8 +5,10 @@ import hashlib
 import json
 import os
 import pathlib
+import re
 import shlex
 import shutil
+import sys
 import tempfile
 import weakref
 from typing import Any, Iterator, Mapping
@@ -16,6 +18,10 @@ from ._results import Exploration, Run, Sweep
 
 Path = str | os.PathLike[str]
 Settings = Mapping[str, Any]
+
+_NAME_LENGTH_MAX = 100
+# The search that has written each default file of a counterexample.
+_found_by: dict[pathlib.Path, str] = {}
 
 
 def run(scenario: Path | Settings, *, seed: int | None = None, set: Settings | None = None, trace: bool = True,
@@ -64,22 +70,42 @@ def sweep(design: Path | Settings, *, db: Path | None = None, jobs: int | None =
     return Sweep(database, [json.loads(line) for line in rows.split("\n") if line], error)
 
 
-def explore(scenario: Path | Settings, *, schedules: int | None = None, seconds: int | None = None, set: Settings | None = None,
-            seed: int | None = None, requests: int | None = None, byzantine: int | None = None, reliable: bool = False,
-            jobs: int | None = None, out: Path | None = None) -> Exploration:
+def explore(scenario: Path | Settings, *, set: Settings | None = None, out: Path | None = None, **options: Any) -> Exploration:
     """Searches fault schedules for a violation of the scenario's checks. Without a limit it executes 10,000 schedules.
 
     scenario: a file or a dict, as for run().
-    out: the file for a counterexample; by default `results/NAME_found.yaml`.
+    out: the file for a counterexample; by default `results/NAME_found.yaml`, under pytest with the name of the test.
+    options: any of `conclave explore --help`, as in `schedules=500, strict=True, without=["pauses"], crashes={"worker": 1}`.
     """
-    if out is None:
-        name = _name_of(scenario) if isinstance(scenario, Mapping) else pathlib.Path(scenario).stem
-        out = pathlib.Path("results", f"{name}_found.yaml")
-        out.parent.mkdir(exist_ok=True)
-    options = _options(json=True, schedules=10_000 if schedules is None and seconds is None else schedules, seconds=seconds,
-                       seed=seed, requests=requests, byzantine=byzantine, reliable=reliable, jobs=jobs, out=out)
+    if options.get("schedules") is None and options.get("seconds") is None:
+        options["schedules"] = 10_000
+    out = out or options.pop("output", None)
+    arguments = [*_options(**{**options, "json": True}), *_overrides(set)]
+    source = _name_of(scenario) if isinstance(scenario, Mapping) else os.fspath(scenario)
+    search = shlex.join([source, *arguments])
+    found = out or _counterexample_file(pathlib.Path(source).stem, search)
     with _as_file(scenario) as file:
-        return Exploration(json.loads(call(["explore", *options, *_overrides(set), "--", file]).stdout))
+        done = call(["explore", *arguments, *_options(out=found), "--", file])
+    result = Exploration(json.loads(done.stdout), done.returncode == 0)
+    sys.stderr.writelines(f"warning: {text}\n" for text in result.warnings)
+    if result.counterexample:
+        _found_by[result.counterexample.scenario] = search
+    return result
+
+
+def _counterexample_file(name: str, search: str) -> pathlib.Path:
+    """No two tests share one, and no two different searches of one process."""
+    if test := os.environ.get("PYTEST_CURRENT_TEST"):
+        words = re.findall(r"[A-Za-z0-9]+", test.partition("::")[2].rpartition(" ")[0])
+        name = f"{'_'.join([name, *words])[:_NAME_LENGTH_MAX]}_{_short_hash(test)}"
+    file = pathlib.Path("results", f"{name}_found.yaml")
+    file.parent.mkdir(exist_ok=True)
+    is_free = _found_by.get(file.absolute(), search) == search
+    return file if is_free else file.with_name(f"{name}_{_short_hash(search)}_found.yaml")
+
+
+def _short_hash(text: str) -> str:
+    return hashlib.sha256(os.fsencode(text)).hexdigest()[:8]
 
 
 def _name_of(scenario: Settings) -> str:
@@ -113,7 +139,16 @@ def _saved(scenario: Settings) -> str:
 
 def _options(**given: object) -> list[str]:
     flags = {f"--{name.replace('_', '-')}": value for name, value in given.items() if value is not None and value is not False}
-    return [flag if value is True else f"{flag}={value}" for flag, value in flags.items()]
+    return [flag if each is True else f"{flag}={each}" for flag, value in flags.items() for each in _repeated(value)]
+
+
+def _repeated(value: object) -> list[object]:
+    """The values of an option that is given once for each element."""
+    if isinstance(value, Mapping):
+        return [f"{key}={each}" for key, each in value.items()]
+    if isinstance(value, (set, frozenset)):
+        return sorted(value)
+    return list(value) if isinstance(value, (list, tuple)) else [value]
 
 
 def _overrides(settings: Settings | None) -> list[str]:

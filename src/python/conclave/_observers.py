@@ -1,10 +1,12 @@
-"""Checkers and outcomes: components that see the events of a run, and never the state of an agent."""
+"""Checkers and outcomes: components that see the events of a run, and at most copies of the state of agents."""
 
+import functools
 import types
 from typing import Any, Callable, Mapping, NamedTuple
 
 from . import _registry
 from ._component import Component, Entry, Hook, place_of, require_method
+from ._invariants import WatchedStates, invariants_of
 from ._native import native
 from ._registry import ClassT
 from ._traits import Traits
@@ -19,7 +21,13 @@ _FUNCTIONS = (types.FunctionType, types.MethodType, types.BuiltinMethodType)
 def checker(name: str, *, family: str = "any", byzantine: bool = False,
             traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
     """Registers a subclass of Checker for use in `checks`. With `byzantine=True` it also sees events of Byzantine agents."""
-    return _registry.component("checker", Checker, name, family, traits, byzantine=byzantine)
+    declare = functools.partial(_registry.component, "checker", Checker, name, family, traits, byzantine=byzantine)
+    declare()  # rejects wrong arguments, also if the decorator has no parentheses
+
+    def declare_with_invariants(cls: ClassT) -> ClassT:
+        declare(invariants=bool(invariants_of(cls)))(cls)
+        return cls
+    return declare_with_invariants
 
 
 def outcome(name: str, *, family: str = "any", byzantine: bool = False,
@@ -54,6 +62,10 @@ class Checker(Observer):
     _conclave_required = 0
     _conclave_returned_false: Hook | None = None
     _conclave_violation: _Verdict | None = None
+
+    @functools.cached_property
+    def _conclave_states(self) -> WatchedStates:
+        return WatchedStates(self, _noting_false)
 
     def conclude(self) -> None:
         """Called at the end of a complete run, for liveness properties."""
@@ -126,7 +138,9 @@ def _report_ignored_code(instance: Checker, handled: int) -> None:
         remark("ignored_check", f"the checker {cls.__name__} handled no event: @on needs a kind that an agent passes to emit()")
     methods = [member for base in cls.__mro__ for member in vars(base).values() if isinstance(member, types.FunctionType)]
     used = {name for each in methods for name in _names_in(each.__code__)} | {"__init__"}
-    used |= {each.__name__ for each in methods if hasattr(each, "_handles")}
+    used |= {each.__name__ for each in methods if hasattr(each, "_handles")} | set(invariants_of(cls))
+    for unused in instance._conclave_states.unused():
+        remark("ignored_check", f"an invariant of {cls.__name__} watches {unused.__name__}, which no agent runs")
     for each in methods:
         if each.__name__ not in used and "require" in each.__code__.co_names:
             remark("ignored_check", f"{place_of(each)} calls require(), but it has no @on, is not named conclude(), and no "
@@ -151,6 +165,8 @@ class Outcome(Observer):
     @classmethod
     def _entry(cls) -> Entry:
         require_method(cls, "results")
+        if invariants_of(cls):
+            raise TypeError("only a checker can have an @invariant")
         return _ObserverEntry(cls, cls._conclave_texts)
 
 

@@ -14,15 +14,16 @@ class Datagram:
 
 
 # `stream` identifies the receiver's end of a connection. It is odd at the end that has accepted, and one less at the other.
+# The phase keeps counterexamples from naming single packets.
 
-@message(name="python_stream_open")
+@message(name="python_stream_open", phase="stream")
 class StreamOpen:
     stream: Unsigned
     source_port: int
     port: int
 
 
-@message(name="python_stream_data")
+@message(name="python_stream_data", phase="stream")
 class StreamData:
     """Empty data is the end of the stream, and counts as one byte."""
     stream: Unsigned
@@ -30,7 +31,7 @@ class StreamData:
     data: bytes
 
 
-@message(name="python_stream_probe")
+@message(name="python_stream_probe", phase="stream")
 class StreamProbe:
     """Asks which of the bytes that have been sent are missing."""
     stream: Unsigned
@@ -38,7 +39,7 @@ class StreamProbe:
     sent: Unsigned
 
 
-@message(name="python_stream_ack")
+@message(name="python_stream_ack", phase="stream")
 class StreamAck:
     """The answer to a probe also lists the offsets of the segments that have arrived behind a gap."""
     stream: Unsigned
@@ -48,7 +49,7 @@ class StreamAck:
     early: tuple[Unsigned, ...]
 
 
-@message(name="python_stream_reset")
+@message(name="python_stream_reset", phase="stream")
 class StreamReset:
     stream: Unsigned
 

@@ -4,8 +4,11 @@ import dataclasses
 import importlib
 import importlib.util
 import io
+import itertools
 import json
+import os
 import pathlib
+import shlex
 import sys
 from typing import TYPE_CHECKING, Any, Iterator
 
@@ -157,25 +160,42 @@ class Counterexample:
     detail: str
     faults: list[str]
     scenario: pathlib.Path  # run() reproduces the failure with it
+    explanation: list[list[str]] = dataclasses.field(default_factory=list, repr=False)  # the sentences about each fault
+
+    def keep(self, file: str | os.PathLike[str]) -> pathlib.Path:
+        """Saves it as a regression test, which run() and `conclave test` fail until the bug is fixed."""
+        kept = pathlib.Path(file)
+        kept.parent.mkdir(parents=True, exist_ok=True)
+        done = call(["shrink", "--regression", f"--check={self.check}", f"--out={kept}", "--", str(self.scenario)])
+        if done.returncode == 0:
+            raise ConclaveError(done.stdout.strip())
+        return kept
 
 
 class Exploration(_TrueIfPassed):
     """A finished search. `json` is all that `conclave explore --json` prints."""
 
-    def __init__(self, printed: dict[str, Any]) -> None:
+    def __init__(self, printed: dict[str, Any], passed: bool = True) -> None:
         self.json = printed
         self.schedules: int = printed["schedules"]
         self.warnings: list[str] = printed["warnings"]
         found = printed.get("found")
         self.counterexample: Counterexample | None = found and Counterexample(
-            found["check"], found["detail"], found["faults"], pathlib.Path(found["scenario"]).absolute())
-        self.passed = self.counterexample is None
+            found["check"], found["detail"], found["faults"], pathlib.Path(found["scenario"]).absolute(), found.get("explanation", []))
+        self.passed = passed and self.counterexample is None
 
     def __repr__(self) -> str:
         return f"<Exploration of {self.schedules} schedules: {self.counterexample or 'nothing found'}>"
 
     def assert_passed(self) -> None:
+        """Raises AssertionError with the explained counterexample, or with the warnings that fail a `strict` search."""
         __tracebackhide__ = True
+        lines = []
         if found := self.counterexample:
-            raise AssertionError("\n".join([f"{found.check}: {found.detail}", *found.faults,
-                                            f"reproduce: conclave run {found.scenario}"]))
+            lines.append(f"{found.check}: {found.detail}")
+            for fault, sentences in zip(found.faults, itertools.chain(found.explanation, itertools.repeat([]))):
+                lines += [fault, *(f"  {each}" for each in sentences)]
+            file = shlex.quote(str(found.scenario))
+            lines += [f"keep it as a test: conclave shrink {file} --regression --out FILE", f"reproduce: conclave run {file}"]
+        if not self.passed:
+            raise AssertionError("\n".join([*lines, *(f"warning: {text}" for text in self.warnings)]))

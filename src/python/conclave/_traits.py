@@ -47,6 +47,7 @@ class Traits(NamedTuple):
     every_replica_proposes: bool = False
     serves: str = ""
     idle_when_silent: bool | None = None
+    suspects_after: str = ""
 
     def _check(self) -> None:
         for name, value in self._asdict().items():

@@ -47,14 +47,17 @@ class Cbba final : public Protocol {
   std::unique_ptr<Protocol> agent_;
 };
 
-const bool registered = ProtocolCatalog::add<Cbba>({.name = "cbba",
-                                                    .family = "auction",
-                                                    .summary = "agents share out tasks without an auctioneer",
-                                                    .uses_host = true,
-                                                    .traits = {.reads = "overlay, workload",
-                                                               .links = LinkAssumption::timely,
-                                                               .serves = "bundle_tasks",
-                                                               .idle_when_silent = true}});
+const bool registered =
+    ProtocolCatalog::add<Cbba>({.name = "cbba",
+                                .family = "auction",
+                                .summary = "agents share out tasks without an auctioneer",
+                                .uses_host = true,
+                                .traits = {.reads = "overlay, workload",
+                                           .links = LinkAssumption::timely,
+                                           .links_if = "reallocate is not true and workload is not given",
+                                           .serves = "bundle_tasks",
+                                           .stack = {.suspects_after = "silence"},
+                                           .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave
