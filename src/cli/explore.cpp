@@ -165,6 +165,14 @@ std::string time_text(const Adversary& model, Duration longest_outage) {
   return text;
 }
 
+std::string first_durations(std::vector<std::string> durations) {
+  constexpr std::size_t kShown = 3;
+  const std::size_t more = std::max(durations.size(), kShown) - kShown;
+  durations.resize(durations.size() - more);
+  if (more > 0) durations.push_back(fmt::format("and {} more, which --json lists", more));
+  return join_text(durations, ", ");
+}
+
 void print_search(const ExplorationResult& result) {
   const auto& [adversary, state, relaxed, changed, search_s, warnings, found] = result;
   fmt::print("{} schedules in {:.1f} s: {}{} with one deviation, the others random with up to {}\n", state.schedules,
@@ -173,7 +181,7 @@ void print_search(const ExplorationResult& result) {
              time_text(adversary, state.longest_outage));
   if (!found) fmt::print("{}\n", not_tried_text(result));
   if (const auto durations = not_outlasted(adversary, state); !found && !durations.empty())
-    fmt::print("no fault outlasted: {}\n", join_text(durations, ", "));
+    fmt::print("no fault outlasted: {}\n", first_durations(durations));
   if (!found && !relaxed.empty()) fmt::print("not enforced: {}\n", join_text(relaxed, ", "));
   if (!changed.empty()) fmt::print("changed: {}\n", join_text(changed, "; "));
   if (adversary.f)  // the situations are those of consensus

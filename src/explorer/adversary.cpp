@@ -232,7 +232,7 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
   exclude({permanent_crashes}, adversary.crashes.empty(),
           !options.crashes.empty() ? "--crashes allows none of the agents without a behaviour"
           : std::ranges::any_of(scenario.groups, declares_quorum)
-              ? "f leaves no room for one; allow them with --crashes GROUP=N"
+              ? "f leaves no room, or every member has a behaviour; see --crashes GROUP=N"
               : "no group declares a quorum; allow them with --crashes GROUP=N");
   if (!adversary.allows(permanent_crashes)) adversary.crashes.clear();
   exclude({duplicates}, scenario.network.tcp(), "TCP discards them");

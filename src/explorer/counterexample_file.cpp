@@ -84,10 +84,17 @@ void expect_failure(Value& document, const std::string& check, const std::string
 }
 
 Value expect_pass(Value document) {
+  // Faults that no longer trigger are a warning, and a repaired protocol may rightly decide nothing.
+  std::erase_if(document.entries, [](const Value::Entry& entry) { return entry.key == "strict"; });
+  Value may_be_vacuous = Value::map();
+  if (const Value* checks = document.find("checks"))
+    for (const Value& check : checks->items)
+      may_be_vacuous.set(check.is_map() ? check.entries.front().key : check.text, Value::scalar("pass"));
   Value& expect = *document.find("expect");
   std::erase_if(expect.entries,
                 [](const Value::Entry& entry) { return entry.key != "verdict" && entry.key != "causes"; });
   expect.set("verdict", Value::scalar("pass"));
+  if (!may_be_vacuous.entries.empty()) expect.set("checks", std::move(may_be_vacuous));
   return document;
 }
 

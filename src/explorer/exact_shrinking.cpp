@@ -162,6 +162,7 @@ class ExactShrinker {
 
   bool shrink() {
     narrow();
+    replace_faults(&Intricacy::packets);  // naming packets is slow, and their names do not last
     if (trials_.in_search()) halve_periods();
     tie_crashes();
     pin_kept_writes();
@@ -176,7 +177,7 @@ class ExactShrinker {
     robustness_ = robustness(best_);
     remove_pairs();
     if (may_lengthen_) join_on_links();
-    if (model_ && may_lengthen_ && (trials_.in_search() || trials_.is_final()) && replace_faults()) {
+    if (replace_faults(&Intricacy::faults)) {
       halve_periods();
       tie_crashes();
       robustness_ = robustness(best_);
@@ -305,12 +306,16 @@ class ExactShrinker {
   }
 
   /// A random walk among failing cases that never adds a fault. It also takes the steps that save none, because a wider
-  /// fault can make another one needless. Returns whether it has found a simpler case.
-  bool replace_faults() {
+  /// fault can make another one needless. It ends if the count `reason` is 0. Returns whether it has found a
+  /// simpler case.
+  bool replace_faults(std::size_t Intricacy::*reason) {
+    if (!model_ || !may_lengthen_ || (!trials_.in_search() && !trials_.is_final())) return false;
     constexpr int kRepeatsMax = 100;
     Random random(Stream(best_.seed, "replacements"));
     std::optional<Replacements> current(std::in_place, trials_, best_, *model_, random);
     const Intricacy before = current->intricacy();
+    if (before.*reason == 0 || current->room() == 0) return false;
+    const std::vector<Time> starts = first_steps(*trials_.log({{}, best_.seed}), trials_.hop());
     Intricacy least = before;
     const std::uint64_t end = std::min(trials_.cost() + kReplacingCostMax, kShrinkCostMax - kReplacingPatienceMax);
     const auto patience = [&] {
@@ -319,7 +324,7 @@ class ExactShrinker {
     std::set<std::pair<std::uint64_t, std::string>> seen;
     for (std::uint64_t limit = patience(), repeats = 0;
          trials_.cost() < limit && !spent() && repeats++ < kRepeatsMax;) {
-      std::optional<FaultCase> tried = current->propose();
+      std::optional<FaultCase> tried = current->propose(starts);
       if (!tried || !seen.emplace(tried->seed, flow_text(Value::list(tried->faults))).second) continue;
       repeats = 0;
       if (!fails(*tried)) continue;
@@ -331,6 +336,7 @@ class ExactShrinker {
         continue;
       least = next.intricacy();
       current.emplace(std::move(next));
+      if (least.*reason == 0) break;
       if (simpler) limit = patience();
     }
     return least < before;

@@ -14,14 +14,24 @@ namespace conclave {
 namespace {
 
 // The chances of a proposal.
-constexpr Chance kStartsAfresh = 25, kTwoAfresh = 60, kScenarioSeed = 50, kMergesAnother = 60, kMergesOnlyRelated = 75,
-                 kDropsAnother = 20;
+constexpr Chance kStartsAfresh = 35, kMovesToStep = 60, kTwoAfresh = 50, kScenarioSeed = 50, kMergesAnother = 60,
+                 kMergesOnlyRelated = 75, kDropsAnother = 20;
 // The chances of each widening.
 constexpr Chance kAllKinds = 45, kAllSenders = 20, kAllReceivers = 20, kSinceStart = 20, kLastsLonger = 30,
                  kLastsUntilHealed = 15, kSwapsLossAndDelay = 20, kOtherDelay = 25, kOfOneAgent = 30,
-                 kLengthOfTimer = 50;
+                 kLengthOfTimer = 50, kMoreLosePower = 50;
 
 }  // namespace
+
+std::vector<Time> first_steps(const ExecutionLog& log, Duration hop) {
+  constexpr std::size_t kStepsMax = 32;
+  std::vector<Time> times;
+  for (const Event& event : log.events())
+    if ((event.kind == EventKind::sent || event.kind == EventKind::emitted) && times.size() < kStepsMax &&
+        (times.empty() || event.time > times.back() + hop / 2))
+      times.push_back(event.time);
+  return times;
+}
 
 void Replacements::Reach::include(const Reach& other) {
   senders |= other.senders;
@@ -105,7 +115,7 @@ std::size_t Replacements::room() const {
   return reaches_.empty() ? 0 : reaches_.size() - 1 + intricacy_.packets + intricacy_.scattered;
 }
 
-std::optional<FaultCase> Replacements::propose() {
+std::optional<FaultCase> Replacements::propose(const std::vector<Time>& starts) {
   FaultCase proposed{{}, failing_.seed};
   std::vector<Reach> added;
   std::set<std::size_t> removed;
@@ -121,7 +131,11 @@ std::optional<FaultCase> Replacements::propose() {
       merged.include(other);
       removed.insert(other.entry);
     }
-    added.push_back(widened(std::move(merged)));
+    Reach& wider = added.emplace_back(widened(std::move(merged)));
+    if (!afresh || starts.empty() || !chance(kMovesToStep)) continue;
+    const Duration length = wider.last - wider.first;
+    wider.first = any(starts);
+    wider.last = wider.first + length;
   }
   for (const Reach& each : reaches_)
     if (afresh || added.front().covers(each)) removed.insert(each.entry);
@@ -148,6 +162,7 @@ Replacements::Reach Replacements::widened(Reach reach) {
     if (reach.of_link || chance(kOfOneAgent))
       reach.act = any(std::vector{Act::part, Act::part, Act::part, Act::pause, Act::pause, Act::restart, Act::crash});
     if (reach.act != Act::power_failure) reach.senders = only(member_of(reach.senders | reach.receivers));
+    if (reach.act == Act::power_failure && chance(kMoreLosePower)) reach.senders |= some(model_.with_disk);
     reach.last += std::exchange(reach.delay, {});
     reach.of_link = false;
     return reach;
@@ -170,9 +185,13 @@ Duration Replacements::draw_length(const Reach& reach) {
   return std::max({other.last + other.delay - reach.last, other.delay, hop_});
 }
 
-/// The period has half a hop to spare at both ends.
+/// The period has half a hop to spare at both ends, and no digits below a hundredth of one.
 std::optional<Value> Replacements::fault_for(const Reach& reach) const {
-  const Time at = std::max(reach.first - hop_ / 2, kStartOfRun), until = reach.last + hop_ / 2;
+  Duration unit(1);
+  while (unit * 100 <= hop_) unit *= 10;
+  const auto rounded_down = [unit](Time time) { return time - (time - kStartOfRun) % unit; };
+  const Time at = rounded_down(std::max(reach.first - hop_ / 2, kStartOfRun)),
+             until = rounded_down(reach.last + hop_ / 2);
   Deviation fault{.act = reach.act,
                   .others = reach.of_link ? reach.receivers : reach.senders,
                   .at = at,
@@ -181,7 +200,7 @@ std::optional<Value> Replacements::fault_for(const Reach& reach) const {
   if (reach.of_link && !reach.kinds.empty()) fault.kind = reach.kinds.front();
   if (fault.timed()) {
     fault.agent = agent(static_cast<std::size_t>(std::countr_zero(reach.senders)));
-    fault.at = after_sending(reach.first, hop_);
+    fault.at = rounded_down(after_sending(reach.first, hop_));
     fault.by = until - fault.at;
     fault.nth = {0};
   }

@@ -21,6 +21,9 @@ struct Intricacy {
   auto operator<=>(const Intricacy&) const = default;
 };
 
+/// The first times at which an agent sends or emits something, more than half a hop apart.
+std::vector<Time> first_steps(const ExecutionLog& log, Duration hop);
+
 class Replacements : Sampler {
  public:
   /// Executes the case once. Borrows the others. Proposals stay within the fault model.
@@ -29,8 +32,9 @@ class Replacements : Sampler {
   Intricacy intricacy() const { return intricacy_; }
   /// By how many steps replacements could lower the intricacy at best.
   std::size_t room() const;
-  /// A case with no more faults, or nothing if the draw was outside the fault model. Requires room.
-  std::optional<FaultCase> propose();
+  /// A case with no more faults, or nothing if the draw was outside the fault model. Requires room. Faults that
+  /// stand alone may move to one of the `starts`.
+  std::optional<FaultCase> propose(const std::vector<Time>& starts);
 
  private:
   /// What an entry has affected, or what a new fault is to affect. Of a behaviour, both ends are its agents.

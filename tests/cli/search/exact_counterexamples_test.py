@@ -226,21 +226,24 @@ class Case(CliTest):
 
 
 class Exact(Case):
-    def assert_names_the_late_try(self, file, report):
+    # A run can only be saved at a step before its first fault.
+    EARLIER_STEP = ("--set=agents.buyer.buyer.hello=true", "--set=agents.buyer.workload.start=10ms")
+
+    def assert_names_the_late_try(self, file, report, hello="true"):
         self.assertEqual({"other_seeds": True, "other_latencies": True}, report["held"])
         self.assertRegex((self.folder / file).read_text(), r"(?s)link: slow.*kinds: \[orders_call\].*step: try.*nth_on_link: 1")
         cause, = report["causes"]
         self.assertRegex(cause, r"step=.?try.* from buyer\[0\] to seller\[0\].* is delayed by .*seller\[0\] has order \d+ reserved")
         self.assertRegex(cause, r"Only without it: seller\[0\] has order \d+ cancelled")
-        for change in ("--seed=11", "--set=platform.star.latency=1010us", "--set=agents.buyer.buyer.hello=true"):
+        for change in ("--seed=11", "--set=platform.star.latency=1010us", f"--set=agents.buyer.buyer.hello={hello}"):
             self.rerun(file, change)
         self.rerun(file, "--set=agents.seller.seller.fence=true", code=OK)
 
     def test_explore_replaces_random_delays_by_one_message(self):
-        found = self.call("explore", ORDERS, "--method=random", "--schedules=200")["found"]
+        found = self.call("explore", ORDERS, "--method=random", "--schedules=200", *self.EARLIER_STEP)["found"]
         self.assertEqual(1, len(found["faults"]))
         self.assertNotIn("seed", found)
-        self.assert_names_the_late_try("found.yaml", found)
+        self.assert_names_the_late_try("found.yaml", found, hello="false")
         self.rerun("found_good.yaml", code=OK)
         self.expect(OK, self.conclave("report", "found.yaml"))
         self.expect(OK, self.conclave("report", "found.yaml", "-o", "found.svg"))
