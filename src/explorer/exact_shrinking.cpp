@@ -425,9 +425,15 @@ class ExactShrinker {
     return faults;
   }
 
-  /// No waits, one duplicate, and few digits.
+  /// No waits, no fields in triggers, one duplicate, and few digits.
   void simplify() {
     for (std::size_t i = 0; i < best_.faults.size(); i++) {
+      FaultList plain = best_.faults;
+      if (Value* when = holder_of(plain[i], "wait").find("when");
+          plain[i].find("after") && when && when->is_map() && when->find("fields") && when->find("nth")) {
+        remove_key(*when, "fields");
+        adopt_robust(std::move(plain), 0);
+      }
       if (is_named(best_.faults[i]) && best_.faults[i].find("copies")) {
         FaultList once = best_.faults;
         remove_key(once[i], "copies");

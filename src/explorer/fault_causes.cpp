@@ -165,7 +165,7 @@ class FaultExplainer {
                              : one         ? message_text(*first.record)
                                            : fmt::format("{} messages ({})", copies.size(), first_few(kinds, ", "));
     std::string when = rounded(first.time - kStartOfRun);
-    if (last.time != first.time) when += " to " + rounded(last.time - kStartOfRun);
+    if (const std::string end = rounded(last.time - kStartOfRun); end != when) when += " to " + end;
     const bool random = log_->effects_of(entry)->random;
     const std::string befalls = fate.lost         ? "lost"
                                 : fate.copies > 0 ? "duplicated"

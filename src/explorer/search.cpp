@@ -35,8 +35,10 @@ constexpr std::uint64_t kGenerationsPerWalkRound = 4;
 /// A job with the sustained workload has this many times fewer schedules, because they take longer.
 constexpr std::uint64_t kSustainedDivisor = 3;
 
-/// Each generation ends with a job of permanent crashes and one of long outages.
+/// Each generation has a further job of permanent crashes and one of long outages.
 constexpr std::size_t kLastingJobs = 2;
+/// Early enough for a short search, and behind the first jobs that would show an ordinary bug with ordinary faults.
+constexpr std::ptrdiff_t kCrashJobPosition = 3, kOutageJobPosition = 8;
 /// The events of a job of long outages, and of each of its executions, for each parent that other jobs have. Agents
 /// that retry throughout an outage make it expensive, so only later generations execute those to their end.
 constexpr std::uint64_t kOutageJobEvents = 1u << 15, kOutageEvents = 1u << 12;
@@ -168,7 +170,8 @@ class Search {
     for (const auto& [method, fault] : {std::pair(SearchMethod::crashes, SearchedFault::permanent_crashes),
                                         std::pair(SearchMethod::outages, SearchedFault::long_outages)})
       if (context_.adversary.allows(fault))
-        jobs.push_back(lasting_job(method, state_.generation, parents, draws.child(jobs.size())));
+        jobs.insert(jobs.begin() + (method == SearchMethod::crashes ? kCrashJobPosition : kOutageJobPosition),
+                    lasting_job(method, state_.generation, parents, draws.child(jobs.size())));
     return jobs;
   }
 
@@ -274,11 +277,12 @@ class Search {
     }
     for (std::size_t i = 0; i < kSituations; i++) state_.situations[i] += seen.situations[i];
     for (std::size_t i = 0; i < seen.tried.size(); i++) state_.tried[i] += seen.tried[i];
-    for (const auto& [feature, hits] : seen.hits) state_.hits[feature] += hits;
     state_.longest_outage = std::max(state_.longest_outage, seen.longest_outage);
     result_.cut += seen.cut;
     result_.examined.insert(seen.examined.begin(), seen.examined.end());
     result_.found = std::move(seen.failing);
+    if (options_.method == SearchMethod::all && has_lasting_faults(job.method)) return;
+    for (const auto& [feature, hits] : seen.hits) state_.hits[feature] += hits;
     for (SearchState::Entry& entry : seen.novel) corpus_.offer(std::move(entry), keeps_kinds(job.method));
   }
 

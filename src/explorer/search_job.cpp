@@ -152,7 +152,6 @@ class JobRun {
                          execution.stop_at,   job_.workload,  std::string(generator)};
       return;
     }
-    if (has_lasting_faults(job_.method)) return;
     SearchState::Entry entry{.schedule = std::move(schedule),
                              .kind = execution.coverage_hash,
                              .fitness = execution.fitness(),

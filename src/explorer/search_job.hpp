@@ -99,7 +99,7 @@ struct SearchContext {
 SearchJobResult run_search_job(const SearchJob& job, const SearchContext& context, const SearchState& state,
                                const Corpus& corpus, RunningSchedule& running);
 
-/// Its schedules are not kept: their variations would have few agents left, or be slow.
+/// Other methods do not vary its schedules: those would have few agents left, or be slow.
 constexpr bool has_lasting_faults(SearchMethod method) {
   return method == SearchMethod::crashes || method == SearchMethod::outages;
 }

@@ -181,18 +181,19 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
   if (!adversary.stake && adversary.f && adversary.faulty + (byzantine ? adversary.byzantine : 0) > *adversary.f)
     warnings.push_back(fmt::format("up to {} agents of `{}` are faulty, and its protocol tolerates only f = {}",
                                    adversary.faulty + adversary.byzantine, adversary.group.name, *adversary.f));
-  for (const CrashBudget& budget : adversary.crashes)
-    if (!budget.weight && budget.group.name == adversary.group.name && adversary.f &&
-        adversary.faulty + budget.members > *adversary.f)
+  const std::vector<CrashBudget> tolerated = adversary_of(scenario, {}, survey.hosts_down).crashes;
+  for (const CrashBudget& budget : adversary.crashes) {
+    const auto allows = [&](const CrashBudget& each) {
+      return each.group.name == budget.group.name && each.members >= budget.members;
+    };
+    if (!budget.weight && replica_traits(budget.group).quorum != QuorumRule::undeclared &&
+        std::ranges::none_of(tolerated, allows))
       warnings.push_back(
-          fmt::format("--crashes lets `{}` lose more members than f = {}", budget.group.name, *adversary.f));
+          fmt::format("--crashes lets `{}` lose more members than its quorum tolerates", budget.group.name));
+  }
   if (result.found) return warnings;
   if (result.state.schedules == 0) warnings.emplace_back("the search ended before its first schedule");
-  // Schedules with lasting faults are not kept, so they do not count as distinct.
-  const std::uint64_t lasting = result.state.tried[index(SearchedFault::permanent_crashes)] +
-                                result.state.tried[index(SearchedFault::long_outages)];
-  if (result.state.schedules >= kManySchedules && result.state.entries.size() == 1 &&
-      lasting < result.state.schedules / 2)
+  if (result.state.schedules >= kManySchedules && result.state.entries.size() == 1)
     warnings.push_back(fmt::format(
         "{} schedules gave one distinct execution, so their faults had no effect on the protocol{}",
         result.state.schedules, adversary.links == LinkAssumption::lossy ? "" : "; --lossy allows stronger ones"));

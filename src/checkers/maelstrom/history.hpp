@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <initializer_list>
 #include <map>
 #include <optional>
@@ -52,7 +53,7 @@ class HistoryChecker : public Checker {
       operations_.push_back({.process = begun->process,
                              .function = begun->function,
                              .asked = begun->value.parse(),
-                             .begun = event.time,
+                             .begun = std::max(event.time, next_begin_[event.agent]),
                              .final = begun->final,
                              .events = {event},
                              .client = event.agent});
@@ -64,7 +65,10 @@ class HistoryChecker : public Checker {
       operation.problem = ended->problem;
       operation.events.emplace_back(event);
       if (operation.ok()) operation.answered = ended->value.parse();
-      if (operation.end != kInfo) operation.ended = event.time;
+      if (operation.end != kInfo) {
+        operation.ended = std::max(event.time, operation.begun);
+        next_begin_[event.agent] = std::max(next_begin_[event.agent], operation.ended + Duration(1));
+      }
       if (!operation.ok()) excuse(operation, event.time);
       open_.erase(at);
     }
@@ -88,6 +92,8 @@ class HistoryChecker : public Checker {
   std::optional<OperationFaults> faults_;
   std::vector<HistoryOperation> operations_;
   std::map<std::pair<AgentId, std::uint64_t>, std::size_t> open_;  ///< by client and process
+  /// An operation follows those that its client has ended, also within one instant.
+  std::map<AgentId, Time> next_begin_;
 };
 
 /// What these operations show; those that are missing are left out.

@@ -79,6 +79,6 @@ class WatchedStates:
 
 def _differ(values: object, earlier: object) -> bool:
     try:
-        return values != earlier
+        return values != earlier or repr(values) != repr(earlier)  # equality can ignore orders and fields
     except ValueError:  # arrays of NumPy compare by element
         return True

@@ -81,6 +81,7 @@ class Checking(CliTest):
                 ("linearizable", "with contextlib.suppress(OSError), history.write('k', 1): raise OSError",
                  "history.compare_and_set('k', result, 3).ok()"),
                 ("set_full", "history.add(1).ok()", "history.read_set(final=True).ok({1} & {result})"),
+                ("linearizable", "pass", "history.write('k', 2).ok(); history.write('k', 1).ok(); history.read('k').ok(result)"),
                 ("counter", "history.add(1).ok()", "history.read_counter(final=True).ok(result)"),
                 ("unique_ids", "history.generate().ok(2)", "history.generate().ok(result)"),
                 ("echoes", "pass", "return history.echo(1).ok(result)"),

@@ -38,7 +38,7 @@ class Crashes(ServiceTest):
         found = self.find("register", "waits_for_all", "--method=crashes")
         self.assertRegex("".join(found["faults"]), r"^\{behaviour: crash, [^\n]*\}$")
         self.assertIn("it never returns", found["explanation"][0][0])
-        report = self.explore("register.yaml", 110)
+        report = self.explore("register.yaml", 25)
         self.assertEqual({"node": 1}, report["fault_model"]["crashes"])
         self.assertGreater(report["tried"]["permanent_crashes"], 0)
 
@@ -50,6 +50,9 @@ class Crashes(ServiceTest):
     def test_the_faults_of_the_scenario_count(self):
         scenario = self.write("s.yaml", SMALL + 'faults: [{ behaviour: silent, agents: "replica[3]" }]\n')
         self.assertIn("f leaves no room", self.explore(scenario, 1)["not_tried"]["permanent_crashes"])
+
+    def test_more_than_the_quorum_tolerates_is_a_warning(self):
+        self.assertIn("than its quorum tolerates", "".join(self.explore("register.yaml", 1, "--crashes=node=2")["warnings"]))
 
     def test_errors(self):
         for option, message in (("--crashes=worker", "such as `worker=1`"), ("--crashes=worker=-1", "expected a group"),
@@ -72,7 +75,7 @@ class Outages(ServiceTest):
 
 class Allocation(ServiceTest):
     def test_continuous_cbba_gets_the_faults_that_it_tolerates(self):
-        scenario = (PROJECT / "scenarios/auction/cbba_breakdown.yaml", 120, "--set=faults=[]",
+        scenario = (PROJECT / "scenarios/auction/cbba_breakdown.yaml", 60, "--set=faults=[]",
                     "--set=agents.robot.cbba={tasks: 2, reallocate: true}")
         report = self.explore(*scenario)
         self.assertGreater(min(report["tried"][kind] for kind in ("losses", "restarts", "pauses")), 0)
