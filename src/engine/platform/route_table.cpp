@@ -184,7 +184,7 @@ class Builder {
     if (whole.links.size() < 2 || whole.links.front() != up_[from] || whole.links.back() != down_[to]) return false;
     core.latency = whole.latency - table_.access[from].up_latency - table_.access[to].down_latency;
     core.rate = reader_.slowest({whole.links.begin() + 1, whole.links.end() - 1});
-    return core.latency >= Duration::zero();
+    return core.latency >= Duration::zero() || (!checks_hosts_ && !zone_per_host_);  // see trunk_of
   }
 
   bool same_core(std::uint32_t from, std::uint32_t to, const RouteTable::Core& expected) const {

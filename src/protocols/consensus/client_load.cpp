@@ -235,6 +235,10 @@ void add_open_loops(ClientLoad& load, std::vector<Clients> all, const Deployment
   load.latency_under_open_loops = loaded_latency(deployment, replicas, idle, std::lround(load.utilisation * 100));
 }
 
+/// A full batch occupies the leader for this long, as far as that leaves it 80% to 92% of the time of a view.
+constexpr Duration kFullBatchTime = std::chrono::milliseconds(1500);
+constexpr std::uint64_t kEmptyViewsPerBatchMin = 4, kEmptyViewsPerBatchMax = 12;
+
 /// Rounds down to two significant digits, so that a derived size is readable.
 std::uint64_t two_digits_down(std::uint64_t number) {
   std::uint64_t unit = 1;
@@ -354,15 +358,30 @@ ViewBatches::ViewBatches(const ClientLoad& load, std::uint64_t requests_max, con
       usual_(load.batch(requests_max, bytes_max)),
       full_(usual_) {
   if (!load.open_loop) return;
-  constexpr double kViewsPerFullBatch = 3;
-  const double per_empty_second = load.arrivals_per_s / (1 - load.utilisation) / static_cast<double>(concurrent);
-  double empty = in_seconds(view_time_({}));
+  const double cost = load.utilisation / load.arrivals_per_s * static_cast<double>(concurrent);  // seconds per request
   // Slow start and relays add time that does not grow in proportion to the batch.
-  const MessageEstimate first = batch_of(per_empty_second * empty);
-  const double sending = in_seconds(view_time_({.bytes = 2 * first.bytes}) - view_time_({.bytes = first.bytes}));
-  empty = std::max(empty, in_seconds(view_time_({.bytes = first.bytes})) - sending);
-  usual_ = batch_of(per_empty_second * empty);
-  if (!bytes_max) full_ = batch_of(kViewsPerFullBatch * per_empty_second * empty);
+  const auto empty_view = [this](MessageEstimate batch) {
+    const Duration once = view_time_({.bytes = batch.bytes});
+    return std::max(view_time_({}), once - (view_time_({.bytes = 2 * batch.bytes}) - once));
+  };
+  const auto full_batch = [&](Duration empty) {
+    const Duration time =
+        std::clamp(kFullBatchTime, repeated(empty, kEmptyViewsPerBatchMin), repeated(empty, kEmptyViewsPerBatchMax));
+    return batch_of(cost > 0 ? std::round(in_seconds(time) / cost) : static_cast<double>(requests_max));
+  };
+  if (!bytes_max) full_ = full_batch(empty_view(full_batch(view_time_({}))));
+  const double per_empty_second = load.arrivals_per_s / (1 - load.utilisation) / static_cast<double>(concurrent);
+  usual_ = batch_of(per_empty_second * in_seconds(empty_view(batch_of(per_empty_second * in_seconds(view_time_({}))))));
+  if (usual_.bytes > full_.bytes) usual_ = full_;
+}
+
+MessageEstimate ViewBatches::least() const {
+  return load_.open_loop && !bytes_max_ ? batch_of(1) : full_;
+}
+
+Duration ViewBatches::leader_timeout(Duration start, Duration untimed) const {
+  const Duration full = load_.request_broadcast + full_view() - untimed;
+  return std::max(repeated(start + view_time_(least()) - untimed, 2), full + full / 3);
 }
 
 MessageEstimate ViewBatches::batch_of(double arrivals) const {
@@ -385,7 +404,8 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
   while (bytes > least && view_time_({.bytes = bytes, .signatures = full_.signatures}) > view_max)
     bytes = std::max(least, two_digits_down(bytes - 1));
   batch_bytes = ByteCount{bytes};
-  if (bytes < full_.bytes && full_.bytes > load_.request_bytes)
+  const std::uint64_t draining = std::min(full_.bytes, 3 * usual_.bytes);
+  if (bytes < draining && usual_.bytes > load_.request_bytes)
     derivation.note("batch_limited_by_timeout", "batch_bytes",
                     fmt::format("is {} instead of {}, because a larger batch would not be ordered within the timeout "
                                 "that is set, so a backlog drains slowly or not at all",

@@ -50,7 +50,7 @@ using ViewTime = std::function<Duration(MessageEstimate batch)>;
 /// timeout covers the full one. Without an open loop both are ClientLoad::batch.
 ///
 /// A usual batch holds the requests that arrive during one view, so a view that takes L when it is empty takes
-/// L / (1 - utilisation). A full batch holds three times as many, so that a backlog drains.
+/// L / (1 - utilisation). A full batch does not depend on the rate: it is so large that L costs little throughput.
 class ViewBatches {
  public:
   /// `concurrent` proposals share the load.
@@ -61,6 +61,10 @@ class ViewBatches {
   MessageEstimate full() const { return full_; }
   Duration usual_view() const { return view_time_(usual_); }
   Duration full_view() const { return view_time_(full_); }
+  /// The batch that every view must have room for: the largest request, or a `batch_bytes` that is set.
+  MessageEstimate least() const;
+  /// The leader's timeout for views that begin `start` late, and of which it does not cover the last part `untimed`.
+  Duration leader_timeout(Duration start, Duration untimed = {}) const;
 
   /// Sets an absent `batch_bytes` to the size that a leader can send to all replicas in `time`. Under an open loop it
   /// is at least a full batch, and the size for the protocol's plain default of `time`. Only if such a view would be

@@ -9,6 +9,9 @@
 // One request is under way at a time, or `outstanding` of them, each in a session of its own (client_session.hpp).
 // What the workload asks for meanwhile waits. That wait is part of the latency, unless the client is a `closed_loop`.
 //
+// During a stall an open loop fills all its sessions, and their retries would multiply the load. So while no request
+// completes, one of them is retried as a probe. The others are suspended until a result shows whether they were lost.
+//
 // Reads need not be ordered (section 5.1): a share of the requests only asks what the state is. All replicas answer at
 // once from the state that they have, and a quorum of equal answers is believed. If they differ, because writes are
 // under way, the request is ordered like any other. That a read sees every write that was answered before takes a
@@ -214,6 +217,8 @@ class ConsensusClient final : public Protocol {
         first_leader_(first_leader_rank(deployment.estimate, *deployment.roster.find(options.replicas))),
         retry_(options.retry),
         extends_retry_(options.extend_retry.value_or(false)),
+        probes_(extends_retry_ && options.retransmit == RetransmitMode::paced &&
+                client_load(deployment, *deployment.roster.find(options.replicas)).utilisation >= kProbingLoadMin),
         pacing_(options.retransmit, options.retry, deployment, *deployment.roster.find(options.replicas)),
         choice_(choice_of_replicas(ask_, retry_, deployment, replicas_)),
         sessions_(options.outstanding.value_or(1)) {
@@ -303,6 +308,8 @@ class ConsensusClient final : public Protocol {
           if (const auto reply = reply_in(message.body)) on_reply(view, message.from, *reply, out);
         },
         [&](const Restarted&) {  // timers went with the host, and answers that came meanwhile
+          probe_.reset();
+          suspended_.clear();
           for (std::uint32_t rank = 0; rank < sessions_.size(); rank++)
             if (sessions_[rank].awaited() != 0) out.set_timer(retry_of(rank), retry_);
         },
@@ -310,7 +317,7 @@ class ConsensusClient final : public Protocol {
           const auto rank = static_cast<std::uint32_t>(timer.key.id);
           if (sessions_[rank].query && quorum_reads_) return order(view, rank, out);
           if (sessions_[rank].awaited() == 0) return;
-          if (!waits_in_backlog(view, sessions_[rank])) return retransmit(view, rank, out);
+          if (!waits_in_backlog(view, sessions_[rank])) return on_overdue(view, rank, out);
           out.set_timer(retry_of(rank), *completed_at_ + retry_ - view.now);
         });
     pacing_.record(view, out);
@@ -346,6 +353,9 @@ class ConsensusClient final : public Protocol {
   /// The wait between retries of a request above one packet grows to this many times `retry`, whatever they cost.
   static constexpr std::uint64_t kPeriodsMax = 8;
 
+  /// Below this share of the replicas' capacity, all sessions can afford to retry.
+  static constexpr double kProbingLoadMin = 0.05;
+
   static constexpr TimerKey retry_of(std::uint32_t rank) { return {.id = rank}; }
 
   void issue_waiting(const View& view, Outbox& out) {
@@ -354,6 +364,7 @@ class ConsensusClient final : public Protocol {
       idle_.pop_back();
       sessions_[rank].wanted = waiting_.front();
       waiting_.pop_front();
+      untested_before_ = {};
       const bool reads = read_only_ != Probability() && !sessions_[rank].wanted.subject && view.random.hits(read_only_);
       reads&& reads_ == ClientReads::unordered ? ask(view, rank, out) : order(view, rank, out, reads);
     }
@@ -418,8 +429,36 @@ class ConsensusClient final : public Protocol {
   /// Replicas serve requests in order. So one that nothing has overtaken is queued, as long as earlier ones complete.
   bool waits_in_backlog(const View& view, const Session& session) const {
     if (!extends_retry_ || !completed_at_ || view.now - *completed_at_ >= retry_) return false;
-    const bool at_former_leader = ask_ == Asked::leader && session.retries == 0 && session.view != view_;
-    return !at_former_leader && latest_completed_issue_ <= session.sent_at;
+    return !at_former_leader(session) && !overtaken(session);
+  }
+
+  bool at_former_leader(const Session& session) const {
+    return ask_ == Asked::leader && session.retries == 0 && session.view != view_;
+  }
+  bool overtaken(const Session& session) const { return latest_completed_issue_ > session.sent_at; }
+
+  void on_overdue(const View& view, std::uint32_t rank, Outbox& out) {
+    Session& session = sessions_[rank];
+    if (probes_ && at_former_leader(session)) return redirect(view, rank, out);
+    // If the last result needed a retry, only a later request could show that the others do not.
+    const bool probably_lost = overtaken(session) || session.sent_at < untested_before_;
+    if (!probes_ || probably_lost || (choice_ && session.retries == 0)) return retransmit(view, rank, out);
+    if (probe_.value_or(rank) != rank) return suspended_.push_back(rank);
+    if (probe_ && !suspended_.empty()) {  // sessions take turns, because replicas may refuse one request
+      suspended_.push_back(std::exchange(rank, suspended_.front()));
+      suspended_.pop_front();
+    }
+    probe_ = rank;
+    retransmit(view, rank, out);
+  }
+
+  /// The new leader is known, so it alone gets the request.
+  void redirect(const View& view, std::uint32_t rank, Outbox& out) {
+    Session& session = sessions_[rank];
+    session.retries++;
+    session.sent_at = view.now;
+    send_first(session, session.query ? RecordPtr(session.query) : session.request, out);
+    pacing_.set_timer(retry_of(rank), retry_, out);
   }
 
   /// If all sessions retry, each client sends a copy per replica and session, and each replica receives one per
@@ -458,6 +497,9 @@ class ConsensusClient final : public Protocol {
     view_ = reply.view;
     completed_at_ = view.now;
     latest_completed_issue_ = std::max(latest_completed_issue_, sessions_[rank].issued_at);
+    untested_before_ = sessions_[rank].retries > 0 ? sessions_[rank].sent_at : Time{};
+    probe_.reset();
+    for (const std::uint32_t other : std::exchange(suspended_, {})) out.set_timer(retry_of(other), Duration::zero());
     out.cancel_timer(retry_of(rank));
     out.emit(RequestCompleted{.request = sessions_[rank].wanted.number, .result = reply.result});
     sessions_[rank] = {};
@@ -476,11 +518,15 @@ class ConsensusClient final : public Protocol {
   const std::uint32_t first_leader_;
   const Duration retry_;
   const bool extends_retry_;
+  const bool probes_;
   RetransmitPacing pacing_;
   std::optional<ReplicaChoice> choice_;
   std::uint64_t view_ = 0;
   std::optional<Time> completed_at_;  ///< of the last result
   Time latest_completed_issue_{};     ///< when the youngest of the completed requests was issued
+  Time untested_before_{};  ///< of the retry that brought the last result, if no request has been issued since
+  std::optional<std::uint32_t> probe_;   ///< the session that retries during a stall
+  std::deque<std::uint32_t> suspended_;  ///< overdue sessions without a timer
   std::deque<Request> waiting_;
   std::vector<Session> sessions_;    ///< by rank
   std::vector<std::uint32_t> idle_;  ///< ranks of those without a request, the next one last

@@ -115,6 +115,7 @@ void Service::execute(const View& view, std::uint64_t view_number, std::uint64_t
     Session& session = sessions_[request->session()];
     if (request->number <= session.executed) continue;  // ordered twice, executed once
     history_ = request->history_after(history_);
+    executed_bytes_ += request->bytes();
     session.executed = request->number;
     session.result = history_;
     session.subject = request->subject;

@@ -101,6 +101,9 @@ class Service {
   void execute(const View& view, std::uint64_t view_number, std::uint64_t sequence, const Digest& digest,
                const std::vector<ClientRequestPtr>& requests, Outbox& out);
 
+  /// The size of the requests that this instance has executed.
+  std::uint64_t executed_bytes() const { return executed_bytes_; }
+
   /// All that the execution of further requests depends on.
   ServiceState state() const;
   /// Becomes what another replica was when it took that state.
@@ -124,6 +127,7 @@ class Service {
   std::map<std::uint64_t, ClientRequestPtr> queue_;  ///< waiting requests by arrival
   std::map<Digest, std::uint64_t> arrival_of_;       ///< of waiting requests
   std::uint64_t arrivals_ = 0;
+  std::uint64_t executed_bytes_ = 0;
   Digest history_;  ///< the state is the history of what was executed: equal results mean equal histories
 };
 

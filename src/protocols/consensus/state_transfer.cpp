@@ -25,8 +25,14 @@ constexpr std::uint64_t kStateChunkBytesMin = 1500;
 constexpr std::uint32_t kChunkRetries = 3;
 /// Decisions beyond `history` that a replica keeps at most for peers that are catching up from a snapshot.
 constexpr std::uint64_t kDecisionsRetainedMax = 100'000;
+/// Decisions that occupy a link for this long are worth a snapshot.
+constexpr Duration kReplayPerSnapshot = std::chrono::seconds(1);
 
 }  // namespace
+
+bool snapshot_is_faster(std::uint64_t decision_bytes, ByteCount state, const RetransmitPacing& pacing) {
+  return pacing.transmission(decision_bytes - std::min(decision_bytes, 2 * state.bytes)) >= kReplayPerSnapshot;
+}
 
 StateTransfer::StateTransfer(const Settings& settings, const RetransmitPacing& pacing, const Deployment& deployment)
     : settings_(settings), stake_(deployment.group), pacing_(pacing), fetch_timeout_(pacing.period()) {
@@ -43,9 +49,21 @@ StateTransfer::StateTransfer(const Settings& settings, const RetransmitPacing& p
 
 void StateTransfer::executed(std::uint64_t height, std::uint64_t view_number, const Digest& decision,
                              const Service& service) {
-  if (height % std::max(settings_.history / 2, 1U) != 0) return;
+  open_interval_.bytes += service.executed_bytes() - std::exchange(counted_bytes_, service.executed_bytes());
+  const bool periodic = height % std::max(settings_.history / 2, 1U) == 0;
+  if (!periodic && pacing_.transmission(open_interval_.bytes) < kReplayPerSnapshot) return;
   keep(share(
       StateSnapshot{.height = height, .view = view_number, .decision = decision, .state = share(service.state())}));
+  if (periodic) stored_ = snapshots_.back();
+  intervals_bytes_ += open_interval_.bytes;
+  intervals_.push_back(std::exchange(open_interval_, {.after = height}));
+  // Decisions that are no longer kept cannot be replayed at all.
+  while (snapshot_is_faster(intervals_bytes_, settings_.state, pacing_) ||
+         intervals_.size() > std::uint64_t{settings_.history} + 2) {
+    if (snapshot_is_faster(intervals_bytes_, settings_.state, pacing_)) replayed_from_ = intervals_.front().after + 1;
+    intervals_bytes_ -= intervals_.front().bytes;
+    intervals_.pop_front();
+  }
 }
 
 void StateTransfer::keep(StateSnapshotPtr snapshot) {
@@ -55,11 +73,13 @@ void StateTransfer::keep(StateSnapshotPtr snapshot) {
 
 RecordPtr StateTransfer::stored_snapshot(bool transferred) const {
   const auto bytes = static_cast<std::uint32_t>(transferred ? settings_.state.bytes : 0);
-  return share(StateContent{.snapshot = snapshots_.back(), .content = {bytes}});
+  return share(StateContent{.snapshot = stored_, .content = {bytes}});
 }
 
 void StateTransfer::restore(const StateSnapshotPtr& snapshot, Outbox& out) {
   keep(snapshot);
+  stored_ = snapshot;
+  open_interval_ = {.after = snapshot->height};
   out.emit(Checkpointed{.sequence = snapshot->height, .state = snapshot->state->digest()});
 }
 
@@ -72,6 +92,10 @@ std::uint64_t StateTransfer::decisions_to_keep(Time now, std::uint64_t height) {
 
 void StateTransfer::refer(AgentId peer, Outbox& out) const {
   if (!snapshots_.empty()) out.send(peer, share(HistoryDiscarded{.height = snapshots_.back()->height}));
+}
+
+void StateTransfer::refer_if_faster(AgentId peer, std::uint64_t height, Outbox& out) const {
+  if (height < replayed_from_) refer(peer, out);
 }
 
 void StateTransfer::on_query(AgentId from, const StateQuery& query, Outbox& out) {
@@ -91,7 +115,7 @@ void StateTransfer::on_fetch(const View& view, AgentId from, std::uint64_t heigh
     if (snapshot->height != height) continue;
     const std::uint64_t left = settings_.state.bytes - offset;
     const auto bytes = static_cast<std::uint32_t>(std::min(left, chunk_bytes_));
-    if (chunk_bytes_ < settings_.state.bytes) retained_until_[height] = view.now + retention_;
+    if (has_chunks()) retained_until_[height] = view.now + retention_;
     if (bytes < left) {
       out.send(from, share(StateChunk{.height = height, .offset = offset, .content = {bytes}}));
       return answers_.note(view, from, offset, bytes, pacing_);
@@ -122,6 +146,14 @@ StateSnapshotPtr StateTransfer::hear(const View& view, const Message& message, s
   return verified;
 }
 
+bool StateTransfer::seek(const View& view, std::uint64_t height, std::uint64_t wanted, AgentId busy, Outbox& out) {
+  if (search_ && wanted_ > height && (search_->chosen || wanted_ >= wanted)) return false;
+  wanted_ = wanted;
+  busy_ = busy;
+  query(view, height, 1, out);
+  return true;
+}
+
 void StateTransfer::query(const View& view, std::uint64_t height, std::uint32_t queries, Outbox& out) {
   search_ = Search{.height = height, .queries = queries};
   out.broadcast(view.peers, share(StateQuery{.above = height}));
@@ -136,10 +168,12 @@ void StateTransfer::on_offer(const View& view, AgentId from, const StateOffer& o
   for (const SnapshotName& name : std::set<SnapshotName>(offer.snapshots.begin(), offer.snapshots.end())) {
     search_->offers[name].push_back(from);
     const std::uint64_t weight = search_->offered_weight[name] += stake_.weight(view.peers.rank(from));
+    if (wanted_ && name.height != *wanted_) continue;
     if (name.height > height && weight >= stake_.witness(settings_.f)) best = name;
   }
   if (!best || search_->chosen) return;
   search_->chosen = best;
+  search_->next_source = search_->offers[*best].front() == busy_;
   fetch_next(out);
 }
 
@@ -188,7 +222,7 @@ StateSnapshotPtr StateTransfer::on_content(AgentId from, const StateSnapshotPtr&
   }
   search_.reset();
   out.cancel_timer(settings_.timer);
-  restore(snapshot, out);
+  if (!wanted_) restore(snapshot, out);
   return snapshot;
 }
 

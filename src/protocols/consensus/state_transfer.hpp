@@ -1,4 +1,4 @@
-// State transfer for replicas that have missed more decisions than their peers keep (HotStuff, Tendermint).
+// State transfer for replicas that have missed more decisions than their peers keep, or can replay in time.
 //
 //   lagging replica                             peers
 //       |<-- history_discarded --------------------|  in answer to a request for old decisions
@@ -13,6 +13,9 @@
 // are always available. Snapshots cause no messages until a replica needs one. A peer that sends chunks keeps
 // the decisions after that snapshot beyond `history`, because a long transfer would otherwise be outdated at its end.
 //
+// Large decisions cause further snapshots. A replica that lacks far more bytes than the state has is referred to one.
+// It still gets the decisions that it has asked for, so it does not depend on that snapshot.
+//
 // Safety: one of f + 1 replicas is honest, and the digest covers the whole snapshot.
 // Liveness: f + 1 honest replicas have voted for the latest decision, so they lack at most that one, which its holders
 // keep. A peer that does not send the snapshot is replaced after a timeout.
@@ -22,6 +25,7 @@
 
 #include <compare>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
@@ -129,6 +133,9 @@ struct StateContent : RecordOf<StateContent> {
   }
 };
 
+/// True if decisions of this size take so much longer than the state that a lagging replica should get the state.
+bool snapshot_is_faster(std::uint64_t decision_bytes, ByteCount state, const RetransmitPacing& pacing);
+
 class StateTransfer {
  public:
   struct Settings {
@@ -145,6 +152,8 @@ class StateTransfer {
   std::uint64_t decisions_to_keep(Time now, std::uint64_t height);
   /// Tells a peer that the decisions that it asked for have been discarded.
   void refer(AgentId peer, Outbox& out) const;
+  /// The same for a peer that has executed `height`, but only if a snapshot would be faster than the decisions.
+  void refer_if_faster(AgentId peer, std::uint64_t height, Outbox& out) const;
   /// Handles a peer's message of state transfer and ignores others. `height` is the last one that this replica has
   /// executed. Returns a verified snapshot above it, which the caller must install, or nullptr.
   StateSnapshotPtr hear(const View& view, const Message& message, std::uint64_t height, Outbox& out);
@@ -152,9 +161,19 @@ class StateTransfer {
   /// The timer is gone.
   void restart() { search_.reset(); }
 
-  /// The height of the latest snapshot; 0 if there is none.
-  std::uint64_t snapshot_height() const { return snapshots_.empty() ? 0 : snapshots_.back()->height; }
-  /// The latest snapshot as a StateContent for the disk. A replica's own snapshots are incremental, so only a
+  // For a protocol that takes and proves its own checkpoints.
+
+  /// True if the state is too large for one message.
+  bool has_chunks() const { return chunk_bytes_ < settings_.state.bytes; }
+  /// Offers this snapshot to peers from now on.
+  void keep(StateSnapshotPtr snapshot);
+  /// Looks for the snapshot at `wanted`, and prefers other sources to `busy`. hear() returns it without keeping it.
+  /// False if an earlier transfer goes on instead.
+  bool seek(const View& view, std::uint64_t height, std::uint64_t wanted, AgentId busy, Outbox& out);
+
+  /// The height of the latest snapshot for the disk; 0 if there is none.
+  std::uint64_t snapshot_height() const { return stored_ ? stored_->height : 0; }
+  /// That snapshot as a StateContent for the disk. A replica's own snapshots are incremental, so only a
   /// `transferred` one has the bytes of `state`. Requires a snapshot.
   RecordPtr stored_snapshot(bool transferred) const;
   /// Keeps a snapshot that was transferred or read from disk. The caller must install it.
@@ -176,7 +195,12 @@ class StateTransfer {
     std::uint64_t received = 0;   ///< bytes
   };
 
-  void keep(StateSnapshotPtr snapshot);
+  /// The bytes of the decisions between two successive snapshots.
+  struct Interval {
+    std::uint64_t after = 0;  ///< the height of the first
+    std::uint64_t bytes = 0;
+  };
+
   void query(const View& view, std::uint64_t height, std::uint32_t queries, Outbox& out);
   void on_query(AgentId from, const StateQuery& query, Outbox& out);
   void on_offer(const View& view, AgentId from, const StateOffer& offer, std::uint64_t height, Outbox& out);
@@ -197,6 +221,14 @@ class StateTransfer {
   std::map<AgentId, std::vector<StateSnapshotPtr>> offered_;  ///< kept until that peer's next query
   RecentAnswers answers_;
   std::optional<Search> search_;
+  std::optional<std::uint64_t> wanted_;  ///< as of seek()
+  AgentId busy_ = kNobody;
+  StateSnapshotPtr stored_;         ///< those that large decisions cause are not written to the disk
+  std::deque<Interval> intervals_;  ///< the latest ones that together are faster to replay than the state to send
+  std::uint64_t intervals_bytes_ = 0;
+  Interval open_interval_;
+  std::uint64_t counted_bytes_ = 0;  ///< of Service::executed_bytes()
+  std::uint64_t replayed_from_ = 0;  ///< for a peer below this height, a snapshot is faster
 };
 
 }  // namespace conclave

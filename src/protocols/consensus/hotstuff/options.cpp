@@ -85,7 +85,7 @@ void HotStuff::derive(Options& options, const Deployment& deployment, Derivation
   const Duration least = proposal(load.batch(options.batch, options.batch_bytes)) + std::max(voting, start);
   const Duration needed = with_derived_batch(least, load, options.batch_bytes);
 
-  derivation.at_least("timeout", options.timeout, repeated(start + batches.full_view(), 2), needed,
+  derivation.at_least("timeout", options.timeout, batches.leader_timeout(start), needed,
                       "in less time a leader cannot send its proposal and collect the votes");
   derive_timeout_max(options.timeout_max, options.timeout, derivation);
   derivation.at_least("timeout_max", options.timeout_max, {}, needed,
@@ -93,7 +93,7 @@ void HotStuff::derive(Options& options, const Deployment& deployment, Derivation
   derive_resend(options.resend, options.timeout, batches.usual_view(), load, peers);
   const Duration timeout = std::min(options.timeout, options.timeout_max);
   batches.derive_batch_bytes(options.batch_bytes, peers, timeout / 4, Options().timeout / 4,
-                             longest_view(timeout, start), derivation);
+                             longest_view(timeout, load.request_broadcast), derivation);
 }
 
 }  // namespace conclave

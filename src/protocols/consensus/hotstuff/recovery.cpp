@@ -87,7 +87,7 @@ void HotStuff::ask_next(const View& view, Outbox& out) {
 
 /// Somebody else lacks a block.
 void HotStuff::on_fetch(const View& view, AgentId from, const HotStuffFetch& fetch, Outbox& out) const {
-  if (tree_.has_discarded(fetch.above)) transfer_.refer(from, out);
+  tree_.has_discarded(fetch.above) ? transfer_.refer(from, out) : transfer_.refer_if_faster(from, fetch.above, out);
   HotStuffBlocks answer;
   // An empty answer makes the requester ask the next peer at once.
   if (!pacing_.congested_to(view, from)) answer.blocks = tree_.serve(fetch.block, fetch.above, kBlocksPerAnswer);

@@ -11,22 +11,30 @@
 //
 // State transfer. A replica that learns of a stable checkpoint beyond what it has executed can wait no longer for the
 // slots before it, for the others have forgotten them. It asks one replica after the other for the state, which needs
-// no trust: its digest is in the proof.
+// no trust: its digest is in the proof. A large state comes in chunks, as in the other protocols (state_transfer.hpp).
 
 #include "core/quorum.hpp"
 #include "protocols/consensus/pbft/accusations.hpp"
 
 namespace conclave {
 
+/// Requires that it is the state after the last executed slot.
+void Pbft::keep_state(const ServiceStatePtr& state) {
+  checkpoints_.keep_state(executed_, state);
+  if (transfer_) transfer_->keep(share(StateSnapshot{.height = executed_, .state = state}));
+}
+
 void Pbft::take_checkpoint(const View& view, Outbox& out) {
   const ServiceStatePtr state = share(service_.state());
-  checkpoints_.keep_state(executed_, state);
+  keep_state(state);
   const auto checkpoint = view.crypto.sign(PbftCheckpoint{.sequence = executed_, .digest = state->digest()});
   out.emit(Voted{.phase = "checkpoint", .view = 0, .sequence = executed_, .digest = checkpoint->digest});
   Disk(view, out).barrier();
   out.broadcast(view.peers, checkpoint);
   checkpoints_.votes_for(executed_).add(view.peers.rank(view.self), n_, checkpoint);
   try_stabilise(view, executed_, checkpoint->digest, out);
+  if (const PbftStablePtr target = checkpoints_.target(); target && target->sequence == executed_)
+    stabilise(view, target, false, out);
 }
 
 void Pbft::on_checkpoint(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
@@ -46,7 +54,7 @@ void Pbft::on_checkpoint(const View& view, AgentId from, const RecordPtr& body, 
 void Pbft::try_stabilise(const View& view, std::uint64_t sequence, const Digest& digest, Outbox& out) {
   const Ballots<PbftCheckpoint>& votes = checkpoints_.votes_for(sequence);
   if (votes.voters(digest).count() < group_.quorum) return;
-  if (checkpoints_.target() && checkpoints_.target()->sequence >= sequence) return;
+  if (sequence > executed_ && checkpoints_.target() && checkpoints_.target()->sequence >= sequence) return;
   PbftStable stable{.sequence = sequence, .digest = digest};
   stable.proof = view.crypto.prove(view.peers, votes.votes(digest), form_);
   const PbftStablePtr proven = share(std::move(stable));
@@ -57,6 +65,7 @@ void Pbft::try_stabilise(const View& view, std::uint64_t sequence, const Digest&
 /// Forgets what a stable checkpoint makes superfluous. Requires its state, executed or transferred.
 void Pbft::stabilise(const View& view, const PbftStablePtr& stable, bool transferred, Outbox& out) {
   checkpoints_.advance(stable, executed_);
+  archive_.add(slots_, stable, view.now);
   slots_.erase(slots_.begin(), slots_.upper_bound(stable->sequence));
   proposer_.skip_to(stable->sequence);
   out.emit(Certified{.phase = "checkpoint",
@@ -81,17 +90,30 @@ void Pbft::on_stable(const View& view, AgentId from, const PbftStablePtr& stable
     return;
   }
   checkpoints_.aim_at(stable);
+  if (transfer_) {
+    if (!caught_up_recently(view) && transfer_->seek(view, executed_, stable->sequence, primary(), out))
+      sought_ = stable;
+    return;
+  }
   if (checkpoints_.fetching()) return;
   checkpoints_.begin_fetch();
   out.send(from, share(PbftFetch{.executed = executed_}));
   expect_transfer(view, repeated(path_.round_trip({}, {.bytes = state_bytes_.bytes}), 2));
 }
 
-void Pbft::on_fetch(const View& view, AgentId from, const PbftFetch& fetch, Outbox& out) const {
+void Pbft::on_fetch(const View& view, AgentId from, const PbftFetch& fetch, Outbox& out) {
   if (low() <= fetch.executed || pacing_.congested_to(view, from)) return;
+  reserve_slots(view, from, low());
   out.send(from, share(PbftState{.stable = checkpoints_.stable(),
                                  .state = checkpoints_.stable_state(),
                                  .content = {static_cast<std::uint32_t>(state_bytes_.bytes)}}));
+}
+
+void Pbft::hear_transfer(const View& view, const Message& message, Outbox& out) {
+  if (!transfer_ || message.body->as<HistoryDiscarded>()) return;  // only a proof starts a transfer
+  if (const auto* query = message.body->as<StateQuery>()) reserve_slots(view, message.from, query->above);
+  if (const StateSnapshotPtr snapshot = transfer_->hear(view, message, executed_, out))
+    on_state(view, message.from, PbftState{.stable = sought_, .state = snapshot->state}, out);
 }
 
 void Pbft::on_state(const View& view, AgentId from, const PbftState& answer, Outbox& out) {
@@ -102,9 +124,10 @@ void Pbft::on_state(const View& view, AgentId from, const PbftState& answer, Out
   service_.restore(*answer.state);
   if (checkpoints_.fetching()) resend_timer_.end_transfer();
   executed_ = stable->sequence;
-  checkpoints_.keep_state(executed_, answer.state);
+  keep_state(answer.state);
   stabilise(view, stable, true, out);
   execute_in_order(view, out);
+  continue_catch_up(view, out);
 }
 
 }  // namespace conclave

@@ -23,26 +23,36 @@
 
 namespace conclave {
 
-void Pbft::send_decisions(const View& view, AgentId to, const PbftStatus& status, Outbox& out) const {
-  if (status.executed >= executed_ || status.executed < low()) return;  // below the watermark it needs the state
-  PbftDecisions decisions{.first = status.executed + 1};
-  if (!status.missing.empty() && status.missing.front().sequence == decisions.first) return;  // it needs only batches
-  const std::uint64_t last = std::min(executed_, status.executed + kSlotsAgainMax);
-  for (std::uint64_t sequence = decisions.first; sequence <= last; sequence++) {
+/// The primary still sends its batches to a replica that has left the view, which then need not fetch them.
+void Pbft::keep_batch_of_left_view(const View& view, AgentId from, const PbftPrePrepare& message, Outbox& out) {
+  const std::uint64_t sequence = message.proposal->sequence;
+  if (active_ || executed_ == executed_at_view_change_ || from != group_.primary(message.proposal->view)) return;
+  PbftSlot* slot = slot_at(sequence);
+  if (!slot || !slot->batches.empty()) return;
+  slot->keep(message.batch);
+  Disk(view, out).write(PbftContent{.sequence = sequence, .batch = message.batch});
+  execute_in_order(view, out);
+}
+
+void Pbft::send_decisions(const View& view, AgentId to, std::uint64_t after, std::uint64_t most, Outbox& out) const {
+  if (after >= executed_) return;
+  PbftDecisions decisions{.first = after + 1};
+  for (std::uint64_t sequence = decisions.first; sequence <= std::min(executed_, after + most); sequence++) {
     const auto slot = slots_.find(sequence);
-    if (slot == slots_.end()) break;
-    const std::optional<Digest>& decided = slot->second.decided;
-    if (!decided) break;
-    decisions.digests.push_back(*decided);
+    const BatchPtr batch = slot == slots_.end() ? archive_.batch(sequence) : slot->second.decided_batch();
+    if (!batch) break;
+    decisions.digests.push_back(batch->digest());
   }
-  out.send(to, view.crypto.sign(std::move(decisions)));
+  if (!decisions.digests.empty()) out.send(to, view.crypto.sign(std::move(decisions)));
 }
 
 void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& decisions, Outbox& out) {
-  if (active_ || decisions.digests.size() > kSlotsAgainMax || decisions.first > checkpoints_.high()) return;
+  if (active_ && !catch_up_ && !transfer_) return;  // it has not asked for them
+  if (decisions.digests.size() > std::max<std::uint64_t>(checkpoints_.window(), kSlotsAgainMax)) return;
+  if (decisions.first > checkpoints_.high()) return;
   if (decisions.first + decisions.digests.size() <= executed_ + 1 || !view.crypto.verify(decisions, from)) return;
   const std::uint64_t last_active_view = new_view_.full ? new_view_.full->view : 0;
-  std::uint64_t first_without_batch = 0;
+  std::uint64_t first_without_batch = 0, learned = 0;
   for (std::size_t i = 0; i < decisions.digests.size(); i++) {
     const std::uint64_t sequence = decisions.first + i;
     const Digest& digest = decisions.digests[i];
@@ -50,6 +60,8 @@ void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& dec
     if (!slot || slot->decided) continue;
     if (slot->attestations.add(view.peers.rank(from), n_, digest) < honest_witness(f_)) continue;
     slot->decided = digest;
+    learned++;
+    proposer_.skip_to(sequence);
     const Decided decided{.view = last_active_view, .sequence = sequence, .digest = digest};
     out.emit(decided);
     Disk disk(view, out);
@@ -59,6 +71,9 @@ void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& dec
     if (first_without_batch == 0 && !slot->find_batch(digest)) first_without_batch = sequence;
   }
   execute_in_order(view, out);
+  if (learned == 0 || (catch_up_ && catch_up_->source != kNobody)) return;
+  if (catch_up_ || active_) return continue_catch_up(view, out);
+  if (learned >= kSlotsAgainMax) return start_catch_up(view, out);  // the answers to its STATUS were full
   if (first_without_batch == executed_ + 1) tell_status(view, out);
 }
 

@@ -173,6 +173,9 @@ struct PbftSlot {
   void keep(BatchPtr batch) {
     if (!find_batch(batch->digest())) batches.push_back(std::move(batch));
   }
+  /// Null unless the slot is decided and that batch is known.
+  BatchPtr decided_batch() const { return decided ? find_batch(*decided) : nullptr; }
+
   /// The batch with this digest, if it is known from this view or one before.
   BatchPtr find_batch(const Digest& digest) const {
     for (const BatchPtr& known : batches)

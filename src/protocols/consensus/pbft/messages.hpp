@@ -313,7 +313,7 @@ struct PbftViewChanges : RecordOf<PbftViewChanges> {
   static void fields(auto& self, auto& field) { field("view_changes", self.view_changes); }
 };
 
-/// The digests that the sender has executed in consecutive slots, for a replica that has left the sender's view.
+/// The digests that the sender has executed in consecutive slots, for a replica that lags or has left its view.
 struct PbftDecisions : RecordOf<PbftDecisions> {
   static constexpr std::string_view kName = "decisions";
   std::uint64_t first = 0;  ///< the slot of the first digest
@@ -354,6 +354,33 @@ struct PbftStatus : RecordOf<PbftStatus> {
     field("attempt", self.attempt);
     field("missing", self.missing);
   }
+};
+
+// Catching up.
+
+/// Asks for the digests of the slots after `executed`, and for the checkpoint that moves the sender's window there.
+struct PbftDecisionFetch : RecordOf<PbftDecisionFetch> {
+  static constexpr std::string_view kName = "decision_fetch";
+  std::uint64_t stable = 0;
+  std::uint64_t executed = 0;
+  static void fields(auto& self, auto& field) {
+    field("stable", self.stable);
+    field("executed", self.executed);
+  }
+};
+
+/// Asks one peer for batches.
+struct PbftBatchFetch : RecordOf<PbftBatchFetch> {
+  static constexpr std::string_view kName = "batch_fetch";
+  std::vector<PbftStatus::Missing> missing;
+  static void fields(auto& self, auto& field) { field("missing", self.missing); }
+};
+
+/// The first of those batches. It is empty if the sender lacks them or is congested.
+struct PbftBatches : RecordOf<PbftBatches> {
+  static constexpr std::string_view kName = "batches";
+  std::vector<std::shared_ptr<const PbftContent>> contents;
+  static void fields(auto& self, auto& field) { field("contents", self.contents); }
 };
 
 }  // namespace conclave

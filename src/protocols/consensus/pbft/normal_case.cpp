@@ -84,9 +84,11 @@ void Pbft::on_pre_prepare(const View& view, AgentId from, const RecordPtr& body,
   const PbftProposalPtr& proposal = message.proposal;
   if (proposal->view > view_ || (proposal->view == view_ && !active_)) return hold(from, body, proposal->view);
   if (proposal->view == view_ && leads(view) && recovering_) return relearn_proposal(view, from, body, out);
-  if (proposal->view < view_ || leads(view)) return;
+  if (proposal->view < view_) return keep_batch_of_left_view(view, from, message, out);
+  if (leads(view)) return;
   const PbftSlot* slot = slot_at(proposal->sequence);
-  if (slot && slot->proposal && slot->proposal->digest == proposal->digest) return;  // sent again
+  if (slot && slot->proposal && slot->proposal->digest == proposal->digest)  // sent again, or named by NEW-VIEW
+    return on_content(view, PbftContent{.sequence = proposal->sequence, .batch = message.batch}, out);
   if (!is_sound(view, from, body, out)) return;
   if (slot && slot->proposal) {
     refuse(*proposal, "another proposal was accepted for the slot", out);

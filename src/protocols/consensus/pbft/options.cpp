@@ -114,11 +114,14 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
     return load.proposing(peers, batch) + prepares + commits + repeated(peers.senders.sync, 3);
   };
   const ViewBatches batches(load, options.batch, options.batch_bytes, slot_with, options.pipeline);
-  // A derived full batch is three usual ones, so the view timeout covers it twice.
   const Duration slot = load.burst + (options.batch_bytes ? batches.full_view() : batches.usual_view());
 
   derivation.at_least("resend", options.resend, retransmission_period(slot));
-  derivation.at_least("view_timeout", options.view_timeout, options.batch_delay + repeated(slot, 6));
+  derivation.at_least(
+      "view_timeout", options.view_timeout,
+      options.batch_delay +
+          std::max(repeated(slot_with(batches.least()) + (load.closed_sessions > 0 ? load.burst : Duration::zero()), 6),
+                   repeated(slot, 3)));
   if (!options.extend_view_timeout) options.extend_view_timeout = !derivation.given("view_timeout");
   const Duration least = load.burst + slot_with(load.batch(options.batch, options.batch_bytes));
   const Duration ordering = with_derived_batch(options.batch_delay + least, load, options.batch_bytes);

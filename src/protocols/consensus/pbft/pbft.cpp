@@ -11,6 +11,7 @@
 //   short_new_view.cpp   the same with a NEW-VIEW that names view changes by digest
 //   recovery.cpp      lost messages are sent again
 //   decisions.cpp     a replica that has left a view alone learns its decisions
+//   catch_up.cpp      a replica that is far behind replays the log
 //   persistence.cpp   what a replica writes to its disk, and how it restarts from it
 //   accusations.hpp   who lies, and what proves it
 //   certificates.cpp  the proofs, as pure functions
@@ -74,14 +75,19 @@ Pbft::Pbft(const Options& options, const Deployment& deployment)
       held_(options.window),
       view_timer_(options.view_timeout, options.extend_view_timeout.value_or(false), options.backoff),
       resend_timer_(options.resend),
-      recovering_(deployment.instance > 0) {}
+      recovering_(deployment.instance > 0) {
+  StateTransfer transfer({f_, options.window, options.state, {kPbftTransferTimer}}, pacing_, deployment);
+  if (transfer.has_chunks()) transfer_ = std::make_unique<StateTransfer>(std::move(transfer));
+}
 
 void Pbft::step(const View& view, const Input& input, Outbox& out) {
   match(
       input, [&](const Message& message) { hear(view, message, out); },
       [&](const TimerFired& timer) {
         switch (timer.key.name) {
-          case kPbftViewTimer: return view_timer_.postpone(view.now, out) ? void() : give_up(view, out);
+          case kPbftViewTimer: return on_view_timer(view, out);
+          case kPbftCatchUpTimer: return retry_catch_up(view, true, out);
+          case kPbftTransferTimer: return transfer_->on_timer(view, executed_, out);
           case kPbftResendTimer: return resend(view, out);
           case kPbftAssemblyTimer: return fetch_view_changes(view, out);
           case kPbftLinkTimer: return proposer_.on_link_timer();
@@ -116,29 +122,34 @@ void Pbft::hear(const View& view, const Message& message, Outbox& out) {
 void Pbft::hear_replica(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   const RecordPtr& body = message.body;
-  dispatch<PbftPrepare, PbftCommit, PbftMacCommit, PbftPrePrepare, PbftCheckpoint, PbftViewChange, PbftNewView,
-           PbftStatus, PbftContent, PbftStable, PbftFetch, PbftState, PbftShortNewView, PbftViewChangeNotice,
-           PbftViewChangeFetch, PbftViewChanges, PbftDecisions>(
-      *body,
-      Overload{
-          [&](const PbftPrepare&) { on_prepare(view, from, body, out); },
-          [&](const PbftCommit&) { on_commit(view, from, body, out); },
-          [&](const PbftMacCommit& commit) { on_mac_commit(view, from, commit, out); },
-          [&](const PbftPrePrepare&) { on_pre_prepare(view, from, body, out); },
-          [&](const PbftCheckpoint&) { on_checkpoint(view, from, body, out); },
-          [&](const PbftViewChange&) { on_view_change(view, from, body, out); },
-          [&](const PbftNewView&) { on_new_view(view, from, body, out); },
-          [&](const PbftStatus& status) { on_status(view, from, status, out); },
-          [&](const PbftContent& content) { on_content(view, content, out); },
-          [&](const PbftStable&) { on_stable(view, from, std::static_pointer_cast<const PbftStable>(body), out); },
-          [&](const PbftFetch& fetch) { on_fetch(view, from, fetch, out); },
-          [&](const PbftState& answer) { on_state(view, from, answer, out); },
-          [&](const PbftShortNewView&) { on_short_new_view(view, from, body, out); },
-          [&](const PbftViewChangeNotice& notice) { on_view_change_notice(from, notice, out); },
-          [&](const PbftViewChangeFetch& fetch) { on_view_change_fetch(view, from, fetch, out); },
-          [&](const PbftViewChanges& answer) { on_view_changes(view, answer, out); },
-          [&](const PbftDecisions& decisions) { on_decisions(view, from, decisions, out); },
-      });
+  const bool handled =
+      dispatch<PbftPrepare, PbftCommit, PbftMacCommit, PbftPrePrepare, PbftCheckpoint, PbftViewChange, PbftNewView,
+               PbftStatus, PbftContent, PbftStable, PbftFetch, PbftState, PbftShortNewView, PbftViewChangeNotice,
+               PbftViewChangeFetch, PbftViewChanges, PbftDecisions, PbftDecisionFetch, PbftBatchFetch, PbftBatches>(
+          *body,
+          Overload{
+              [&](const PbftPrepare&) { on_prepare(view, from, body, out); },
+              [&](const PbftCommit&) { on_commit(view, from, body, out); },
+              [&](const PbftMacCommit& commit) { on_mac_commit(view, from, commit, out); },
+              [&](const PbftPrePrepare&) { on_pre_prepare(view, from, body, out); },
+              [&](const PbftCheckpoint&) { on_checkpoint(view, from, body, out); },
+              [&](const PbftViewChange&) { on_view_change(view, from, body, out); },
+              [&](const PbftNewView&) { on_new_view(view, from, body, out); },
+              [&](const PbftStatus& status) { on_status(view, from, status, out); },
+              [&](const PbftContent& content) { on_content(view, content, out); },
+              [&](const PbftStable&) { on_stable(view, from, std::static_pointer_cast<const PbftStable>(body), out); },
+              [&](const PbftFetch& fetch) { on_fetch(view, from, fetch, out); },
+              [&](const PbftState& answer) { on_state(view, from, answer, out); },
+              [&](const PbftShortNewView&) { on_short_new_view(view, from, body, out); },
+              [&](const PbftViewChangeNotice& notice) { on_view_change_notice(from, notice, out); },
+              [&](const PbftViewChangeFetch& fetch) { on_view_change_fetch(view, from, fetch, out); },
+              [&](const PbftViewChanges& answer) { on_view_changes(view, answer, out); },
+              [&](const PbftDecisions& decisions) { on_decisions(view, from, decisions, out); },
+              [&](const PbftDecisionFetch& fetch) { on_decision_fetch(view, from, fetch, out); },
+              [&](const PbftBatchFetch& fetch) { on_batch_fetch(view, from, fetch, out); },
+              [&](const PbftBatches& answer) { on_batches(view, from, answer, out); },
+          });
+  if (!handled) hear_transfer(view, message, out);
 }
 
 // Time: the view timer runs while the oldest waiting request does, the resend timer while anything is left to do. With
@@ -166,6 +177,8 @@ void Pbft::on_restart(const View& view, Outbox& out) {
   proposer_.on_restart();
   checkpoints_.end_fetch();
   assemblies_.clear();
+  catch_up_.reset();
+  if (transfer_) transfer_->restart();
   view_timer_.on_restart(view.now, out);
   tell_status(view, out);
 }

@@ -148,7 +148,7 @@ void Pbft::restore(const View& view, const RecordPtr& record, PbftShortNewViewPt
           [&](const PbftState& stored) {
             service_.restore(*stored.state);
             executed_ = stored.stable->sequence;
-            checkpoints_.keep_state(executed_, stored.state);
+            keep_state(stored.state);
             stabilise(view, stored.stable, false, out);
           },
           [&](const PbftViewChange& change) {

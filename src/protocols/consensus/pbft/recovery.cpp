@@ -26,6 +26,8 @@
 // single liar cannot keep it awake, as it takes f + 1 replicas that speak of later slots to call it stuck.
 
 #include <algorithm>
+#include <utility>
+#include <vector>
 
 #include "core/quorum.hpp"
 #include "protocols/consensus/pbft/replica.hpp"
@@ -61,13 +63,18 @@ void Pbft::resend(const View& view, Outbox& out) {
   }
   const bool quiet = resend_timer_.quiet(view.now);
   if (!quiet) checkpoints_.end_fetch();
+  // A replica that moves is late only if it is still far from where the others were a period ago.
+  const std::uint64_t earlier = std::exchange(heard_before_, heard_.reached());
+  if (!quiet && (moved ? lags_behind(earlier) : lags_behind(heard_.reached()) || lacks_next_batch()))
+    start_catch_up(view, out);
   if (moved) {
     progressed(view);
   } else if (leads(view) && service_.waiting() && view_timer_.overdue(view.now, resend_timer_.progressed_at())) {
     give_up(view, out);
     progressed(view);
   } else if (!quiet) {
-    if (!active_)
+    // While the others go on without it, its first STATUS is only a query for their decisions.
+    if (!active_ && (executed_ == executed_at_view_change_ || resend_timer_.attempt() > 0))
       pacing_.broadcast_again(view, view.peers, view_change_again(view, resend_timer_.attempt()), stated_at_, out);
     tell_status(view, out);
     resend_timer_.on_attempt();
@@ -78,7 +85,9 @@ void Pbft::resend(const View& view, Outbox& out) {
 /// Its own VIEW-CHANGE, or a notice of it. Requires that it has one.
 RecordPtr Pbft::view_change_again(const View& view, std::uint64_t attempt) const {
   const PbftViewChangePtr& own = changes_.of(view.peers.rank(view.self));
-  const bool whole = pacing_.small(own->bytes()) && pacing_.repeats(attempt + 1, own->bytes());
+  // Each execution starts the attempts again, so they would never thin out the copies.
+  const bool whole = executed_ == executed_at_view_change_ && pacing_.small(own->bytes()) &&
+                     pacing_.repeats(attempt + 1, own->bytes());
   return whole ? RecordPtr(own) : share(PbftViewChangeNotice{.view = own->view});
 }
 
@@ -102,6 +111,17 @@ void Pbft::relearn_proposal(const View& view, AgentId from, const RecordPtr& bod
   accept(view, message.proposal, message.batch, out);
 }
 
+std::vector<PbftStatus::Missing> Pbft::missing_batches(std::size_t most) const {
+  std::vector<PbftStatus::Missing> missing;
+  for (auto entry = slots_.upper_bound(executed_); entry != slots_.end() && missing.size() < most; ++entry) {
+    const PbftSlot& slot = entry->second;
+    if (!slot.decided && !slot.proposal) continue;
+    const Digest& digest = slot.decided ? *slot.decided : slot.proposal->digest;
+    if (!slot.find_batch(digest)) missing.push_back({entry->first, digest});
+  }
+  return missing;
+}
+
 void Pbft::tell_status(const View& view, Outbox& out) {
   PbftStatus status{.view = view_,
                     .active = active_,
@@ -109,12 +129,7 @@ void Pbft::tell_status(const View& view, Outbox& out) {
                     .executed = executed_,
                     .highest = std::max(accepted_, executed_),
                     .attempt = resend_timer_.attempt()};
-  for (const auto& [sequence, slot] : slots_) {
-    if (sequence <= executed_ || (!slot.decided && !slot.proposal)) continue;
-    if (status.missing.size() == kSlotsAgainMax) break;
-    const Digest& digest = slot.decided ? *slot.decided : slot.proposal->digest;
-    if (!slot.find_batch(digest)) status.missing.push_back({sequence, digest});
-  }
+  if (!catch_up_ || catch_up_->source == kNobody) status.missing = missing_batches(kSlotsAgainMax);
   pacing_.broadcast_again(view, view.peers, share(std::move(status)), std::exchange(stated_at_, view.now), out);
 }
 
@@ -133,17 +148,22 @@ Pbft::Turn Pbft::turn_of(const View& view, AgentId requester, std::uint64_t atte
 
 void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, Outbox& out) {
   note_heard(view.peers.rank(from), status.highest);
+  if (transfer_) reserve_slots(view, from, status.executed);
   if (answers_.withholds(view, from, status.executed, pacing_)) return;
   const Turn turn = turn_of(view, from, status.attempt);
   ByteBudget budget(pacing_.answer_bytes());
 
   if (status.view < view_ || (status.view == view_ && !status.active))
     send_view_again(view, from, status.attempt, turn, budget, out);
+  if (status.executed < low() && transfer_)  // a large state is its last resort
+    return on_decision_fetch(view, from, {.stable = status.stable, .executed = status.executed}, out);
   if (status.executed < low() && turn.small) out.send(from, checkpoints_.stable());
   for (const auto& [sequence, votes] : checkpoints_.votes())
     if (const auto& own = votes.of(view.peers.rank(view.self)); own && sequence > status.stable) out.send(from, own);
   if (status.view == view_ && active_ && status.active) send_slots_again(view, from, status, turn, budget, out);
-  if (status.view > view_ && active_ && !status.active) send_decisions(view, from, status, out);
+  const bool knows_next_digest = !status.missing.empty() && status.missing.front().sequence == status.executed + 1;
+  if (status.view > view_ && active_ && !status.active && !knows_next_digest)
+    send_decisions(view, from, status.executed, kSlotsAgainMax, out);
   std::uint64_t sent = 0;
   for (const PbftStatus::Missing& missing : status.missing) {
     const auto slot = slots_.find(missing.sequence);

@@ -14,6 +14,7 @@
 #include "core/verifying_absorber.hpp"
 #include "protocols/consensus/accusations.hpp"
 #include "protocols/consensus/pacing.hpp"
+#include "protocols/consensus/pbft/archive.hpp"
 #include "protocols/consensus/pbft/certificates.hpp"
 #include "protocols/consensus/pbft/checkpoints.hpp"
 #include "protocols/consensus/pbft/heard.hpp"
@@ -26,6 +27,7 @@
 #include "protocols/consensus/pbft/view_entry.hpp"
 #include "protocols/consensus/persistence.hpp"
 #include "protocols/consensus/service.hpp"
+#include "protocols/consensus/state_transfer.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/events.hpp"
 
@@ -128,11 +130,14 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void try_stabilise(const View& view, std::uint64_t sequence, const Digest& digest, Outbox& out);
   void stabilise(const View& view, const PbftStablePtr& stable, bool transferred, Outbox& out);
   void on_stable(const View& view, AgentId from, const PbftStablePtr& stable, Outbox& out);
-  void on_fetch(const View& view, AgentId from, const PbftFetch& fetch, Outbox& out) const;
+  void on_fetch(const View& view, AgentId from, const PbftFetch& fetch, Outbox& out);
+  void keep_state(const ServiceStatePtr& state);
+  void hear_transfer(const View& view, const Message& message, Outbox& out);
   void on_state(const View& view, AgentId from, const PbftState& answer, Outbox& out);
   std::uint64_t low() const { return checkpoints_.low(); }
 
   // view_change.cpp
+  void on_view_timer(const View& view, Outbox& out);
   void give_up(const View& view, Outbox& out);
   void change_view(const View& view, std::uint64_t next, Outbox& out);
   void leave_view(const View& view);
@@ -183,6 +188,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void progressed(const View& view) { resend_timer_.on_progress(view.now, {view_, executed_}); }
   bool stuck() const;
   void relearn_proposal(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
+  std::vector<PbftStatus::Missing> missing_batches(std::size_t most) const;
   void tell_status(const View& view, Outbox& out);
   void on_status(const View& view, AgentId from, const PbftStatus& status, Outbox& out);
   void send_view_again(const View& view, AgentId to, std::uint64_t attempt, Turn turn, ByteBudget& budget,
@@ -193,8 +199,31 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void note_heard(std::uint32_t rank, std::uint64_t sequence);
 
   // decisions.cpp
-  void send_decisions(const View& view, AgentId to, const PbftStatus& status, Outbox& out) const;
+  void send_decisions(const View& view, AgentId to, std::uint64_t after, std::uint64_t most, Outbox& out) const;
+  void keep_batch_of_left_view(const View& view, AgentId from, const PbftPrePrepare& message, Outbox& out);
   void on_decisions(const View& view, AgentId from, const PbftDecisions& decisions, Outbox& out);
+
+  // catch_up.cpp
+  struct CatchUp {
+    AgentId source = kNobody;    ///< whose batches it awaits; nobody while it awaits decisions
+    std::uint32_t failures = 0;  ///< fetches in a row without progress
+    std::uint32_t silences = 0;  ///< those of them that timed out
+    std::size_t batches = 4;     ///< that the next fetch names
+  };
+  bool lacks_next_batch() const;
+  bool lags_behind(std::uint64_t sequence) const { return sequence > executed_ + kSlotsAgainMax; }
+  bool caught_up_recently(const View& view) const;
+  void start_catch_up(const View& view, Outbox& out);
+  void continue_catch_up(const View& view, Outbox& out);
+  void retry_catch_up(const View& view, bool timed_out, Outbox& out);
+  void end_catch_up(Outbox& out);
+  void fetch_next(const View& view, Outbox& out);
+  AgentId batch_source(const View& view, bool spares_primary);
+  void reserve_slots(const View& view, AgentId peer, std::uint64_t executed);
+  BatchPtr find_batch(const PbftStatus::Missing& wanted) const;
+  void on_decision_fetch(const View& view, AgentId from, const PbftDecisionFetch& fetch, Outbox& out);
+  void on_batch_fetch(const View& view, AgentId from, const PbftBatchFetch& fetch, Outbox& out);
+  void on_batches(const View& view, AgentId from, const PbftBatches& answer, Outbox& out);
 
   // persistence.cpp
   void store_accepted(const View& view, const PbftProposalPtr& proposal, const BatchPtr& batch, Outbox& out);
@@ -267,6 +296,17 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   Time stated_at_{};       ///< when it last sent a STATUS or its VIEW-CHANGE
   Time view_stated_at_{};  ///< when it first sent its VIEW-CHANGE, or entered the view
   RecentAnswers answers_;
+  std::uint64_t executed_at_view_change_ = 0;
+
+  // Catching up.
+  std::optional<CatchUp> catch_up_;
+  std::optional<Time> caught_up_at_;  ///< when that last brought progress
+  std::uint64_t heard_before_ = 0;    ///< how far the others were at the last expiry of the resend timer
+  std::uint64_t sources_tried_ = 0;
+  RecentAnswers batch_answers_;
+  PbftArchive archive_;
+  std::unique_ptr<StateTransfer> transfer_;  ///< null if the state fits into one message
+  PbftStablePtr sought_;                     ///< the checkpoint that it fetches
 
   // With a disk.
   UnsyncedVotes unsynced_;

@@ -20,7 +20,9 @@ enum PbftTimer : std::uint32_t {
   kPbftResendTimer,
   kPbftBatchTimer,
   kPbftLinkTimer,
-  kPbftAssemblyTimer
+  kPbftAssemblyTimer,
+  kPbftCatchUpTimer,
+  kPbftTransferTimer
 };
 
 /// Runs while the oldest waiting request does, or while a quorum waits for a NEW-VIEW.

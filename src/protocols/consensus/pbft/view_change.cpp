@@ -31,7 +31,16 @@
 
 namespace conclave {
 
-/// The view timer has fired: a request has waited too long, or NEW-VIEW has not come.
+/// A replica that is behind cannot tell whether its request has been executed, so it does not blame the primary.
+void Pbft::on_view_timer(const View& view, Outbox& out) {
+  if (view_timer_.postpone(view.now, out)) return;
+  const bool lacks_state = checkpoints_.target() && checkpoints_.target()->sequence > executed_;
+  if (active_ && (lacks_state || lacks_next_batch() || (catch_up_ && caught_up_recently(view))))
+    return view_timer_.await_request(view.now, view_timer_.awaited(), out);
+  give_up(view, out);
+}
+
+/// A request has waited too long, or NEW-VIEW has not come.
 void Pbft::give_up(const View& view, Outbox& out) {
   const auto slot = slots_.find(executed_ + 1);
   const bool proposed = slot != slots_.end() && slot->second.proposal;
@@ -48,6 +57,7 @@ void Pbft::change_view(const View& view, std::uint64_t next, Outbox& out) {
   view_ = next;
   primary_ = group_.primary(view_);
   active_ = false;
+  executed_at_view_change_ = executed_;
   PbftViewChange change{.view = next, .stable = checkpoints_.stable()};
   for (const auto& [sequence, slot] : slots_)
     if (slot.certificate) change.prepared.push_back(slot.certificate);

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "protocols/consensus/raft/replica.hpp"
+#include "protocols/consensus/state_transfer.hpp"
 
 namespace conclave {
 
@@ -59,11 +60,16 @@ void Raft::notice_lost_log(const View& view, std::uint32_t rank, const RaftAppen
   }
 }
 
-/// True if the refusal shows that the logs can agree only before the entries that the leader still has.
+/// True if the refusal shows that the logs can agree only before the entries that the leader still has, or so early
+/// that the state is faster to send than the entries.
 bool Raft::needs_snapshot(const RaftFollower& follower, const RaftAppendEntriesReply& reply) const {
-  if (reply.conflict_index == 0 || reply.conflict_index > log_.base()) return false;
-  if (reply.previous_index <= follower.match) return false;
-  return reply.conflict_term == 0 || log_.last_of_term(reply.conflict_term, reply.previous_index) == 0;
+  if (reply.conflict_index == 0 || reply.previous_index <= follower.match) return false;
+  const std::uint64_t shared = reply.conflict_term ? log_.last_of_term(reply.conflict_term, reply.previous_index) : 0;
+  if (shared == 0 && reply.conflict_index <= log_.base()) return true;
+  const std::uint64_t held = std::max({shared ? shared : reply.conflict_index - 1, follower.match, log_.base()});
+  if (held >= executed_) return false;
+  return snapshot_is_faster(log_.bytes(held + 1, static_cast<std::uint32_t>(executed_ - held)), options_.state,
+                            pacing_);
 }
 
 void Raft::send_snapshot(const View& view, AgentId to, Outbox& out) {

@@ -45,6 +45,7 @@ void Simplex::on_fetch(const View& view, AgentId from, const SimplexFetch& fetch
   if (chain_.has_discarded(fetch.above)) {
     transfer_.refer(from, out);
   } else if (!pacing_.congested_to(view, from)) {
+    transfer_.refer_if_faster(from, fetch.above, out);
     ByteBudget budget(pacing_.answer_bytes() / 2);
     for (SimplexBlockPtr block = chain_.find(fetch.block); block; block = chain_.find(block->parent())) {
       if (block->height <= fetch.above || answer.blocks.size() == kBlocksPerFetch) break;

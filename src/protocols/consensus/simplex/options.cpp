@@ -86,13 +86,13 @@ void Simplex::derive(Options& options, const Deployment& deployment, Derivation&
   const Duration needed =
       with_derived_batch(view(load.batch(options.batch, options.batch_bytes)), load, options.batch_bytes);
 
-  derivation.at_least("timeout", options.timeout, repeated(start + batches.full_view(), 2), needed, kReason);
+  derivation.at_least("timeout", options.timeout, batches.leader_timeout(start), needed, kReason);
   derive_timeout_max(options.timeout_max, options.timeout, derivation);
   derivation.at_least("timeout_max", options.timeout_max, {}, needed, kReason);
   derive_resend(options.resend, options.timeout, batches.usual_view(), load, peers);
   const Duration timeout = std::min(options.timeout, options.timeout_max);
   batches.derive_batch_bytes(options.batch_bytes, peers, timeout / 4, Options().timeout / 4,
-                             longest_view(timeout, start), derivation);
+                             longest_view(timeout, load.request_broadcast), derivation);
 }
 
 namespace {

@@ -117,6 +117,7 @@ void Tendermint::on_notice(const View& view, AgentId from, const TendermintNotic
 void Tendermint::send_decisions(const View& view, AgentId to, std::uint64_t height, bool fetched, Outbox& out) {
   const std::uint64_t first = height_ - history_.size();
   if (height < first) return transfer_.refer(to, out);
+  if (height > 0) transfer_.refer_if_faster(to, height - 1, out);
   TendermintDecisions answer;
   std::uint64_t bytes = 0;
   for (std::uint64_t at = height; at < height_ && !is_full(answer.decisions.size(), bytes, pacing_); at++) {

@@ -92,10 +92,11 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
                             [&](MessageEstimate batch) { return proposal(batch) + rest_of_height; });
   // A replica's timers start with the request, which the proposer may be the last to receive.
   const Duration start = load.request_broadcast + load.burst;
-  const Duration phase = std::max(start + proposal(batches.full()), votes);
+  const Duration phase = std::max(start + proposal(batches.least()), votes);
 
   const Duration voting_timeout = std::max(options.timeout, rounded_up(repeated(votes, 2)));
-  derivation.at_least("timeout", options.timeout, repeated(phase, 2));
+  derivation.at_least("timeout", options.timeout,
+                      std::max(batches.leader_timeout(start, rest_of_height), repeated(votes, 2)));
   if (load.open_loop && !options.timeout_precommit && voting_timeout < options.timeout)
     options.timeout_precommit = voting_timeout;
   derivation.at_least("timeout_step", options.timeout_step, phase);
@@ -117,7 +118,8 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
                       retransmission_period(start + proposal(batches.usual()) + repeated(votes, 2)));
   const Duration timeout = std::min(first, options.timeout_max);
   batches.derive_batch_bytes(options.batch_bytes, peers, std::min(timeout / 4, options.gossip / 2),
-                             Options().timeout / 4, longest_view(timeout, start) + rest_of_height, derivation);
+                             Options().timeout / 4, longest_view(timeout, load.request_broadcast) + rest_of_height,
+                             derivation);
 }
 
 }  // namespace conclave

@@ -31,6 +31,7 @@
 
 #include "core/backoff.hpp"
 #include "core/clock.hpp"
+#include "core/group_stack.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/delivery/reports.hpp"
 
@@ -56,6 +57,7 @@ AtomicBroadcast::AtomicBroadcast(const Options& options, const Deployment& deplo
       full_bytes_(full_bundle_bytes(options, deployment)),
       round_trip_(path_within(deployment).round_trip()),
       fetch_after_(options.election_timeout / 2 + repeated(path_within(deployment).repair(), 2)),
+      reliable_(layer_with(deployment.estimate, deployment.group, StackRole::reliability) != nullptr),
       replica_(make_replica(options, deployment)),
       members_(deployment.group.agents.count),
       log_(options.history),
@@ -156,7 +158,7 @@ void AtomicBroadcast::on_message(const View& view, const Message& message, Outbo
     return out.emit(refusal(from, body, "only members of the group have a place in its order"));
   member(view, from).unanswered = 0;
   if (body.as<Bundle>()) {
-    log_.store(std::static_pointer_cast<const Bundle>(message.body));
+    on_bundle(view, from, std::static_pointer_cast<const Bundle>(message.body));
   } else if (const auto* progress = body.as<BundleProgress>()) {
     receipts_.reported(from, progress->position);
     note_committed(from, progress->position.delivered);
@@ -167,6 +169,7 @@ void AtomicBroadcast::on_message(const View& view, const Message& message, Outbo
   } else if (body.as<BundleHistory>()) {
     on_history(view, from, std::static_pointer_cast<const BundleHistory>(message.body), out);
   } else if (const auto* rejoin = body.as<Rejoin>()) {
+    member(view, from).supplied.clear();
     on_rejoin(from, *rejoin, out);
   } else if (const auto* answer = body.as<RejoinAnswer>()) {
     on_rejoin_answer(view, from, *answer);
@@ -201,7 +204,7 @@ void AtomicBroadcast::settle(const View& view, Outbox& out) {
   if (has_full_bundle() && !std::exchange(next_bundle_armed_, true))
     out.set_timer(timer(kNextBundle), send_buffer_wait(view));
   finish_rejoining();
-  watch_for_gap(out);
+  watch_for_gap(view, out);
 }
 
 void AtomicBroadcast::hand_over(const View& view, const OrderedBundle& ordered, Outbox& out) {

@@ -52,15 +52,21 @@ class AtomicBroadcast final : public Layer {
     std::uint64_t served_after = 0;
     std::optional<Time> served_at;  ///< when it was last sent the history after `served_after`
     std::uint64_t proposed = 0;     ///< its last bundle that this member has proposed in this term
+    std::uint64_t streamed = 0;     ///< its last bundle that has come from itself
+    bool streams_large = false;     ///< one of those was worth not sending twice
+    Time streamed_at{};
+    std::map<BundleName, Time> supplied;  ///< the large bundles that it has fetched here lately
   };
   /// One sender's messages for the replica, of which the first names a missing bundle.
   struct Blocked {
     std::deque<RecordPtr> messages;
     bool requested = false;  ///< the sender has been asked for the bundles
+    Time since{};            ///< when the first message became the first
   };
   struct CatchUp {
     bool armed = false;
     std::uint64_t from = 0;   ///< the delivered index when the timer was set
+    Time since{};             ///< that time
     std::uint32_t tried = 0;  ///< members asked for the history since the last progress
     std::uint32_t named = 0;  ///< requests for single bundles since the last progress
     AgentId source = kNobody;
@@ -119,13 +125,19 @@ class AtomicBroadcast final : public Layer {
   bool resumed() const { return !rejoining_ || rejoining_->positions.complete; }
   static AgentId next_member(const View& view, AgentId after);
   bool has_backlog_to(const View& view, AgentId asker) const;
+  void on_bundle(const View& view, AgentId from, const BundlePtr& bundle);
+  bool is_streaming(const View& view, AgentId author, Time awaited_since) const;
+  bool is_expected(const View& view, const BundleName& name, Time awaited_since) const;
+  bool expects_next(const View& view) const;
+  bool was_supplied(const View& view, AgentId asker, const BundleName& name);
+  void note_supplied(const View& view, AgentId asker, const Bundle& bundle);
   void note_committed(AgentId from, std::uint64_t index);
-  void watch_for_gap(Outbox& out);
+  void watch_for_gap(const View& view, Outbox& out);
   void on_catch_up_timer(const View& view, Outbox& out);
   void try_next_source(const View& view, Outbox& out);
   bool request_isolated_gaps(const View& view, Outbox& out);
   void on_bundle_request(const View& view, AgentId from, const BundleRequest& request, Outbox& out);
-  void request_history(Outbox& out);
+  void request_history(const View& view, Outbox& out);
   void on_history_request(const View& view, AgentId from, const HistoryRequest& request, Outbox& out);
   void on_history(const View& view, AgentId from, const std::shared_ptr<const BundleHistory>& history, Outbox& out);
   void skip_gap(const View& view, Outbox& out);
@@ -141,6 +153,7 @@ class AtomicBroadcast final : public Layer {
   const std::uint64_t full_bytes_;   ///< a bundle of this size does not wait until earlier ones are ordered
   const Duration round_trip_;
   const Duration fetch_after_;  ///< a bundle that is missing for this long is requested
+  const bool reliable_;         ///< a layer outside retransmits
   const std::unique_ptr<Protocol> replica_;
   Departures sizes_;
   std::vector<Member> members_;  ///< by rank

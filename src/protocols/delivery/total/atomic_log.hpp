@@ -36,6 +36,12 @@ class BundleLog {
   void assign(std::uint64_t index, const BundleName& name, const Digest& result);
   /// Passes over decided indices without a bundle. Returns the next bundle if it is both decided and stored.
   std::optional<OrderedBundle> next();
+  /// True if the replica has applied an index that is not delivered.
+  bool has_decisions() const { return !decided_.empty(); }
+  /// The bundle of the next index, if that is decided.
+  std::optional<BundleName> next_name() const {
+    return has_decisions() && decided_.front().index == delivered_ + 1 ? decided_.front().name : std::nullopt;
+  }
   /// The decided bundles that are not stored, in their order. Empty if they outnumber the stored ones, or if the next
   /// index is not decided.
   std::vector<BundleName> isolated_gaps() const;

@@ -117,6 +117,7 @@ void AtomicBroadcast::on_consensus(const View& view, const Message& message, Out
   if (!blocked_.contains(message.from)) {
     if (missing_in(*message.body).empty()) return to_replica(view, message.from, message.body, out);
     out.set_timer(timer(kBlocked, index(message.from)), fetch_after_);
+    blocked_[message.from].since = view.now;
   }
   blocked_[message.from].messages.push_back(message.body);
 }
@@ -175,6 +176,7 @@ void AtomicBroadcast::unblock(const View& view, Outbox& out) {
     }
     if (blocked.messages.size() < before) {
       blocked.requested = false;
+      blocked.since = view.now;
       out.set_timer(timer(kBlocked, index(sender)), fetch_after_);
     }
     ++entry;
@@ -187,7 +189,9 @@ void AtomicBroadcast::on_blocked_timer(const View& view, AgentId sender, Outbox&
   if (blocked == blocked_.end()) return;
   BundleRequest request;
   for (const RecordPtr& message : blocked->second.messages)
-    for (const BundleName& name : missing_in(*message)) request.names.push_back(name);
+    for (const BundleName& name : missing_in(*message))
+      if (!is_expected(view, name, blocked->second.since)) request.names.push_back(name);
+  if (request.names.empty()) return out.set_timer(timer(kBlocked, index(sender)), fetch_after_);
   std::sort(request.names.begin(), request.names.end());
   request.names.erase(std::unique(request.names.begin(), request.names.end()), request.names.end());
   if (std::exchange(blocked->second.requested, true)) {

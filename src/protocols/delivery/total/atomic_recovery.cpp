@@ -5,6 +5,10 @@
 // other members in turn, without the bundles that it holds. This also covers the entries that its replica receives as
 // a snapshot. If no member has the next bundles any more, it skips them.
 //
+// A reliable layer outside still has the bundles that a member has missed, and a second copy would take the capacity
+// that drains them. So a member does not fetch from the stream of an author that keeps arriving, and nobody supplies a
+// large bundle twice.
+//
 // Rejoining. Raft assumes that votes and log entries survive a crash. A member without state could vote twice in a
 // term, or elect a leader that lacks a committed entry. So it takes four steps:
 //
@@ -15,6 +19,7 @@
 //   4. When it has delivered that bundle and its log holds it, it votes again.
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <utility>
 
@@ -23,6 +28,13 @@
 
 namespace conclave::atomic {
 namespace {
+
+/// Up to one packet, a second copy costs less than the wait for the first.
+constexpr std::uint64_t kSmallBundleBytes = 1500;
+/// An author's stream has stopped after this many times the wait before a fetch, which covers repeated losses.
+constexpr std::uint64_t kWaitsPerSilence = 6;
+/// After this many election timeouts, the reliable layer may have given up an answer.
+constexpr std::uint64_t kTimeoutsPerSupply = 40;
 
 bool includes(const std::vector<BundleRange>& ranges, const BundleName& name) {
   const auto after = std::ranges::upper_bound(ranges, name, {}, &BundleRange::first);
@@ -42,21 +54,63 @@ bool AtomicBroadcast::has_backlog_to(const View& view, AgentId asker) const {
   return view.backlog_to(asker) - view.backlog() > options_.election_timeout / 2;
 }
 
+void AtomicBroadcast::on_bundle(const View& view, AgentId from, const BundlePtr& bundle) {
+  log_.store(bundle);
+  Member& author = member(view, from);
+  if (!reliable_ || bundle->author != from || bundle->number <= author.streamed) return;
+  author.streamed = bundle->number;
+  author.streamed_at = view.now;
+  author.streams_large = author.streams_large || sizes_.size_of(*bundle) > kSmallBundleBytes;
+}
+
+bool AtomicBroadcast::is_streaming(const View& view, AgentId author, Time awaited_since) const {
+  if (!view.peers.contains(author)) return false;
+  const Member& sender = members_[view.peers.rank(author)];
+  return sender.streams_large &&
+         view.now - std::max(sender.streamed_at, awaited_since) < repeated(fetch_after_, kWaitsPerSilence);
+}
+
+bool AtomicBroadcast::is_expected(const View& view, const BundleName& name, Time awaited_since) const {
+  return is_streaming(view, name.author, awaited_since) &&
+         name.number > members_[view.peers.rank(name.author)].streamed;
+}
+
+/// True if the next bundle to deliver is on its way.
+bool AtomicBroadcast::expects_next(const View& view) const {
+  const std::optional<BundleName> next = log_.next_name();
+  return next && is_expected(view, *next, catch_up_.since);
+}
+
+bool AtomicBroadcast::was_supplied(const View& view, AgentId asker, const BundleName& name) {
+  const std::map<BundleName, Time>& supplied = member(view, asker).supplied;
+  const auto entry = supplied.find(name);
+  return entry != supplied.end() && view.now < entry->second;
+}
+
+void AtomicBroadcast::note_supplied(const View& view, AgentId asker, const Bundle& bundle) {
+  if (!reliable_ || sizes_.size_of(bundle) <= kSmallBundleBytes) return;
+  std::map<BundleName, Time>& supplied = member(view, asker).supplied;
+  std::erase_if(supplied, [&](const auto& entry) { return entry.second <= view.now; });
+  supplied[bundle.name()] = view.now + repeated(options_.election_timeout, kTimeoutsPerSupply);
+}
+
 void AtomicBroadcast::note_committed(AgentId from, std::uint64_t index) {
   if (index < committed_) return;
   committed_ = index;
   informant_ = from;
 }
 
-void AtomicBroadcast::watch_for_gap(Outbox& out) {
+void AtomicBroadcast::watch_for_gap(const View& view, Outbox& out) {
   if (catch_up_.armed || !resumed() || committed_ <= log_.delivered()) return;
-  catch_up_ = {.armed = true, .from = log_.delivered(), .beyond_gap = {}};
+  catch_up_ = {.armed = true, .from = log_.delivered(), .since = view.now, .beyond_gap = {}};
   out.set_timer(timer(kCatchUp), fetch_after_);
 }
 
 void AtomicBroadcast::on_catch_up_timer(const View& view, Outbox& out) {
   if (!catch_up_.armed || log_.delivered() != catch_up_.from) {
     catch_up_.armed = false;
+  } else if (expects_next(view)) {
+    out.set_timer(timer(kCatchUp), fetch_after_);
   } else if (!request_isolated_gaps(view, out)) {
     try_next_source(view, out);
   }
@@ -68,6 +122,7 @@ bool AtomicBroadcast::request_isolated_gaps(const View& view, Outbox& out) {
   if (catch_up_.named == kRequestsMax || catch_up_.tried > 0) return false;
   std::map<AgentId, BundleRequest> requests;
   for (const BundleName& name : log_.isolated_gaps()) {
+    if (is_expected(view, name, catch_up_.since)) continue;
     const bool asks_author = catch_up_.named == 0 && name.author != view.self;
     requests[asks_author ? name.author : next_member(view, name.author)].names.push_back(name);
   }
@@ -80,20 +135,30 @@ bool AtomicBroadcast::request_isolated_gaps(const View& view, Outbox& out) {
 
 void AtomicBroadcast::on_bundle_request(const View& view, AgentId from, const BundleRequest& request, Outbox& out) {
   if (has_backlog_to(view, from)) return;
-  for (const BundleName& name : request.names)
-    if (const BundlePtr bundle = log_.find(name)) out.send(from, bundle);
+  for (const BundleName& name : request.names) {
+    const BundlePtr bundle = log_.find(name);
+    if (!bundle || was_supplied(view, from, name)) continue;
+    note_supplied(view, from, *bundle);
+    out.send(from, bundle);
+  }
 }
 
 void AtomicBroadcast::try_next_source(const View& view, Outbox& out) {
   if (catch_up_.beyond_gap && catch_up_.tried + 1 >= view.peers.count) return skip_gap(view, out);
   const bool first = catch_up_.tried == 0 && informant_ != kNobody;
   catch_up_.source = first ? informant_ : next_member(view, catch_up_.source);
-  request_history(out);
+  request_history(view, out);
 }
 
-void AtomicBroadcast::request_history(Outbox& out) {
+void AtomicBroadcast::request_history(const View& view, Outbox& out) {
   catch_up_.tried++;
-  out.send(catch_up_.source, share(HistoryRequest{.after = log_.delivered(), .held = log_.held()}));
+  std::vector<BundleRange> held = log_.held();
+  std::erase_if(held, [&](const BundleRange& range) { return is_expected(view, range.first, catch_up_.since); });
+  for (const AgentId author : view.peers)
+    if (is_streaming(view, author, catch_up_.since))
+      held.push_back({{author, member(view, author).streamed + 1}, std::numeric_limits<std::uint64_t>::max()});
+  std::ranges::sort(held, {}, &BundleRange::first);
+  out.send(catch_up_.source, share(HistoryRequest{.after = log_.delivered(), .held = std::move(held)}));
   out.set_timer_after_send(timer(kCatchUp), options_.election_timeout);
 }
 
@@ -112,7 +177,7 @@ void AtomicBroadcast::on_history_request(const View& view, AgentId from, const H
   for (std::uint64_t bytes = 0; next != history.end(); ++next) {
     OrderedBundle ordered = *next;
     const BundleName name = ordered.bundle->name();
-    const bool held = includes(request.held, name);
+    const bool held = includes(request.held, name) || was_supplied(view, from, name);
     if (held) ordered.bundle = share(Bundle{.author = name.author, .number = name.number});
     bytes += sizes_.size_of(*ordered.bundle);
     if (bytes > batch_bytes_ && !answer.bundles.empty()) {
@@ -120,7 +185,7 @@ void AtomicBroadcast::on_history_request(const View& view, AgentId from, const H
       answer.more = true;
       break;
     }
-    if (held) answer.emptied.push_back(ordered.index);
+    held ? answer.emptied.push_back(ordered.index) : note_supplied(view, from, *ordered.bundle);
     answer.bundles.push_back(std::move(ordered));
   }
   out.send(from, share(std::move(answer)));
@@ -136,9 +201,9 @@ void AtomicBroadcast::on_history(const View& view, AgentId from, const std::shar
     return;
   }
   apply(view, *history, out);
-  if (!history->more) return;
+  if (!history->more || log_.delivered() < history->through) return;
   catch_up_ = {.armed = true, .from = log_.delivered(), .source = from, .beyond_gap = {}};
-  request_history(out);
+  request_history(view, out);
 }
 
 /// Every other member has been asked, and none has supplied the next bundle.
@@ -161,13 +226,17 @@ void AtomicBroadcast::skip_gap(const View& view, Outbox& out) {
 
 void AtomicBroadcast::apply(const View& view, const BundleHistory& history, Outbox& out) {
   committed_ = std::max(committed_, history.through);
-  catch_up_ = {};
+  for (const OrderedBundle& ordered : history.bundles)
+    if (ordered.bundle && ordered.index > log_.delivered() &&
+        !std::ranges::binary_search(history.emptied, ordered.index))
+      log_.store(ordered.bundle);
   for (OrderedBundle ordered : history.bundles) {
     if (!ordered.bundle || ordered.index <= log_.delivered()) continue;
     if (std::ranges::binary_search(history.emptied, ordered.index)) ordered.bundle = log_.find(ordered.bundle->name());
-    if (!ordered.bundle) return;  // the member has lost its state since it asked
+    if (!ordered.bundle) return;  // it is on its way, or the member has lost its state since it asked
     hand_over(view, ordered, out);
   }
+  catch_up_ = {};
   log_.advance_to(history.through);
 }
 

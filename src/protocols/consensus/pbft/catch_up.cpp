@@ -1,0 +1,137 @@
+// Catching up faster than the load. A STATUS repairs a few slots per period. A replica that is further behind, or that
+// still lacks a decided batch, replays the log instead, and asks again as soon as an answer has brought progress.
+//
+//   lagging replica                                    peers
+//       |--- DECISION-FETCH, to all --------------------->|
+//       |<-- DECISIONS: up to a window of digests --------|  f + 1 equal ones decide a slot (decisions.cpp)
+//       |--- BATCH-FETCH, to one backup ----------------->|  to the next one after a silence or a refusal
+//       |<-- BATCHES: up to half a period of its link ----|
+//
+// The primary is asked last, because its link carries the load. Meanwhile the replica votes on the new slots in its
+// window, and its peers keep the slots that it needs (archive.hpp). For older ones it gets the state (checkpoints.cpp).
+
+#include <algorithm>
+#include <utility>
+
+#include "core/backoff.hpp"
+#include "protocols/consensus/pbft/replica.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// After this many fetches without progress, a replica waits for its resend timer, which backs off.
+constexpr std::uint32_t kFailedFetchesMax = 4;
+/// Slots are kept for a silent peer for this many periods, which cover two of its longest waits.
+constexpr std::uint64_t kReservedPeriods = 40;
+
+}  // namespace
+
+// The lagging replica.
+
+bool Pbft::lacks_next_batch() const {
+  const auto next = slots_.find(executed_ + 1);
+  return next != slots_.end() && next->second.decided && !next->second.decided_batch();
+}
+
+bool Pbft::caught_up_recently(const View& view) const {
+  return caught_up_at_ && view.now - *caught_up_at_ < repeated(pacing_.period(), 4);
+}
+
+void Pbft::start_catch_up(const View& view, Outbox& out) {
+  if (catch_up_ || n_ == 1) return;
+  catch_up_ = CatchUp();
+  fetch_next(view, out);
+}
+
+/// An answer has brought progress.
+void Pbft::continue_catch_up(const View& view, Outbox& out) {
+  caught_up_at_ = view.now;
+  if (!lacks_next_batch() && !lags_behind(heard_.reached())) return end_catch_up(out);
+  if (!catch_up_) return start_catch_up(view, out);
+  catch_up_->failures = catch_up_->silences = 0;
+  fetch_next(view, out);
+}
+
+void Pbft::retry_catch_up(const View& view, bool timed_out, Outbox& out) {
+  if (!catch_up_) return;
+  sources_tried_++;
+  if (++catch_up_->failures == kFailedFetchesMax || !lacks_next_batch()) return end_catch_up(out);
+  if (timed_out) {  // the answer may have been too large for the connection
+    catch_up_->silences++;
+    catch_up_->batches = std::max<std::size_t>(catch_up_->batches / 4, 1);
+  }
+  fetch_next(view, out);
+}
+
+void Pbft::end_catch_up(Outbox& out) {
+  if (std::exchange(catch_up_, std::nullopt)) out.cancel_timer({kPbftCatchUpTimer});
+}
+
+void Pbft::fetch_next(const View& view, Outbox& out) {
+  if (!catch_up_) return;
+  if (lacks_next_batch()) {
+    catch_up_->source = batch_source(view, catch_up_->failures < 2 && n_ > 2);
+    out.send(catch_up_->source, share(PbftBatchFetch{.missing = missing_batches(catch_up_->batches)}));
+  } else {
+    catch_up_->source = kNobody;
+    out.broadcast(view.peers, share(PbftDecisionFetch{.stable = low(), .executed = executed_}));
+  }
+  pacing_.set_timer({kPbftCatchUpTimer}, backed_off(pacing_.period() + path_.round_trip(), catch_up_->silences), out);
+}
+
+AgentId Pbft::batch_source(const View& view, bool spares_primary) {
+  const AgentId busy = group_.primary(new_view_.full ? new_view_.full->view : 0);
+  for (;; sources_tried_++) {
+    const AgentId peer = view.peers[(view.peers.rank(view.self) + rotation_.at(sources_tried_)) % n_];
+    if (peer != view.self && !(spares_primary && peer == busy)) return peer;
+  }
+}
+
+void Pbft::on_batches(const View& view, AgentId from, const PbftBatches& answer, Outbox& out) {
+  const std::uint64_t before = executed_;
+  for (const auto& content : answer.contents)
+    if (content) on_content(view, *content, out);
+  if (!catch_up_ || from != catch_up_->source) return;
+  if (executed_ == before) return retry_catch_up(view, false, out);
+  catch_up_->batches = std::min<std::size_t>(2 * answer.contents.size(), checkpoints_.window());
+  continue_catch_up(view, out);
+}
+
+// Its peers.
+
+void Pbft::reserve_slots(const View& view, AgentId peer, std::uint64_t executed) {
+  archive_.reserve(peer, executed, view.now + repeated(pacing_.period(), kReservedPeriods));
+}
+
+BatchPtr Pbft::find_batch(const PbftStatus::Missing& wanted) const {
+  const auto slot = slots_.find(wanted.sequence);
+  return slot == slots_.end() ? archive_.batch(wanted.sequence) : slot->second.find_batch(wanted.digest);
+}
+
+void Pbft::on_decision_fetch(const View& view, AgentId from, const PbftDecisionFetch& fetch, Outbox& out) {
+  reserve_slots(view, from, fetch.executed);
+  if (fetch.executed < low() && !archive_.batch(fetch.executed + 1)) return out.send(from, checkpoints_.stable());
+  if (const PbftStablePtr stable = archive_.stable_up_to(fetch.executed); stable && stable->sequence > fetch.stable)
+    out.send(from, stable);
+  send_decisions(view, from, fetch.executed, checkpoints_.window(), out);
+}
+
+void Pbft::on_batch_fetch(const View& view, AgentId from, const PbftBatchFetch& fetch, Outbox& out) {
+  if (fetch.missing.empty() || fetch.missing.size() > checkpoints_.window()) return;
+  const std::uint64_t executed = fetch.missing.front().sequence - 1;
+  reserve_slots(view, from, executed);
+  PbftBatches answer;
+  if (!batch_answers_.withholds(view, from, executed, pacing_)) {
+    ByteBudget budget(pacing_.answer_bytes());
+    for (const PbftStatus::Missing& missing : fetch.missing) {
+      const BatchPtr batch = find_batch(missing);
+      if (!batch || !budget.take(batch->bytes())) break;
+      answer.contents.push_back(share(PbftContent{.sequence = missing.sequence, .batch = batch}));
+    }
+    batch_answers_.note(view, from, executed, budget.taken(), pacing_);
+  }
+  out.send(from, share(std::move(answer)));
+}
+
+}  // namespace conclave
