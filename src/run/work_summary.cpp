@@ -68,13 +68,16 @@ BusiestResource busiest_resource(const Report& report, Duration loaded) {
 }
 
 /// Also names the bottleneck in `work_timing`. Kinds with the same bottleneck share the note of the first.
-void note_saturation(const WorkLedger& ledger, Report& report) {
+/// An outcome that has seen a limit of its protocol at work names it in one of its `notes`.
+void note_saturation(const WorkLedger& ledger, std::span<const Advisory> notes, Report& report) {
   constexpr double kBottleneckLeast = 0.8;
   std::set<std::string> noted;
   for (const WorkLedger::Entry& entry : ledger.entries()) {
     if (entry.backlog.saturated != true) continue;
     const BusiestResource busiest = busiest_resource(report, entry.backlog.loaded);
-    const std::string& limits = entry.account->kind().limits;
+    std::string limits = entry.account->kind().limits;
+    for (const Advisory& note : notes)
+      if (const std::string_view seen = text_named(note.values, "bottleneck"); !seen.empty()) limits = seen;
     const bool busy = busiest.share >= kBottleneckLeast;
     const std::string bottleneck = busy ? busiest.name : limits.empty() ? "a limit of the protocol" : limits;
     report.work_timing[entry.name]["bottleneck"] = bottleneck;
@@ -189,9 +192,11 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
       report.work.push_back(work);
     }
   report.work_timing = ledger.timing_value();
-  note_saturation(ledger, report);
+  std::vector<Advisory> notes;
   for (const Outcome* outcome : outcomes)
-    for (Advisory& note : outcome->notes(end)) report.notes.push_back(std::move(note));
+    for (Advisory& note : outcome->notes(end)) notes.push_back(std::move(note));
+  note_saturation(ledger, notes, report);
+  report.notes.insert(report.notes.end(), notes.begin(), notes.end());
   if (end.interrupted) return;
   warn_of_empty_period(report);
 

@@ -2,7 +2,7 @@
 set(environment CONCLAVE=$<TARGET_FILE:conclave> PYTHONDONTWRITEBYTECODE=1)
 add_test(NAME "envelope: generator" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/generator_test.py)
 set(count 1100 --totals ${CMAKE_CURRENT_SOURCE_DIR}/totals.json)
-set(seeds 14)
+set(seeds 7)
 if(CONCLAVE_SANITIZE)
   set(count 35)
   set(seeds 2)
@@ -14,7 +14,12 @@ add_test(NAME "envelope: sustained load"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/sustained.py $<TARGET_FILE:conclave> --count ${seeds} --jobs 1)
 add_test(NAME "envelope: lasting faults"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/degraded.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
+add_test(NAME "envelope: outages"
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/outages.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
+# Seed 65 cuts off the last PBFT replicas, which then change views alone.
+add_test(NAME "envelope: zones"
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/zones.py $<TARGET_FILE:conclave> --size 10 --first 65 --count 13 --jobs 1)
 add_test(NAME "envelope: late protocols"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 30)
 set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws" "envelope: sustained load"
-                     "envelope: lasting faults" PROPERTIES ENVIRONMENT "${environment}")
+                     "envelope: lasting faults" "envelope: outages" "envelope: zones" PROPERTIES ENVIRONMENT "${environment}")

@@ -1,4 +1,4 @@
-"""Laws of a system under sustained load. They need no expected value, and all but the last two hold for every family.
+"""Laws of a system under sustained load. They need no expected value, and all but `timers` and `degrades` hold for every family.
 
 They read the work ledger, the verdict, the bytes sent and the timers that expired.
 Each returns a sentence if it is broken, and otherwise None.
@@ -12,7 +12,8 @@ from typing import NamedTuple, Optional, Sequence
 
 from sustained_systems import Conditions, System
 
-LAWS = ("done", "stable", "recovers", "rate", "honest", "inert", "timers", "degrades")
+LAWS = ("done", "stable", "recovers", "rate", "honest", "inert", "timers", "degrades", "survives", "settles", "failover", "quiet")
+Periods = Sequence[tuple[float, float]]
 # `honest` runs with this share of the worst latency as the bound. At 0.5, a checker could miss one wait in four and still fail.
 TIGHT_BOUND = 0.9
 
@@ -51,22 +52,26 @@ def median(units: Sequence[Unit]) -> float:
     return statistics.median(unit.latency for unit in units)
 
 
-def ideal_waits(system: System, units: Sequence[Unit]) -> list[float]:
+def ideal_waits(system: System, units: Sequence[Unit], stops: Periods = ()) -> list[float]:
     """The wait of each unit in an ideal queue with the same arrivals (Lindley's recursion). Copies of a request share its wait."""
     free: dict[str, float] = collections.defaultdict(float)
     waits: dict[tuple[str, float], float] = {}
     for unit in units:
         if (unit.owner, unit.offered) not in waits:
             queue = unit.owner if system.own_queues else ""
-            waits[unit.owner, unit.offered] = wait = max(0.0, free[queue] - unit.offered)
-            free[queue] = unit.offered + wait + 1.1 * system.service  # 10% more, for headers and control messages
+            begin = max(free[queue], unit.offered)
+            for start, end in stops:  # of the server, in order
+                begin = end if start <= begin < end else begin
+            waits[unit.owner, unit.offered] = begin - unit.offered
+            free[queue] = begin + 1.1 * system.service  # 10% more, for headers and control messages
     return [waits[unit.owner, unit.offered] for unit in units]
 
 
-def done(run: Run, outage: Outage = Outage(0, 0)) -> Optional[str]:
+def done(run: Run, *outages: Outage) -> Optional[str]:
     """Every check passes and all work completes. Only what a restarted owner has lost may fail, and it must not stay open."""
     def is_lost(unit: Unit) -> bool:
-        return unit.state == "failed" and unit.owner == outage.loser and unit.offered <= outage.start + outage.length
+        return unit.state == "failed" and any(unit.owner == outage.loser and unit.offered <= outage.start + outage.length
+                                              for outage in outages)
 
     if missing := [unit for unit in run.units if unit.state != "completed" and not is_lost(unit)]:
         return f"{len(missing)} of {len(run.units)} units are {' or '.join(sorted({unit.state for unit in missing}))}"
@@ -145,3 +150,45 @@ def degrades(system: System, given: Conditions, timeouts: int, run: Run, calm: R
     if run.bytes_sent > most * calm.bytes_sent:
         return f"{run.bytes_sent / 1e6:.0f} MB are sent instead of {calm.bytes_sent / 1e6:.0f} MB"
     return None
+
+
+def survives(system: System, given: Conditions, stops: Periods, run: Run, calm: Run) -> Optional[str]:
+    """Several faults cost what they cost an ideal queue whose server stops meanwhile, and a few timeouts."""
+    worst, usual = run.worst(stops[0][0]), calm.worst(stops[0][0])
+    catching_up = min(4, sum(end - start - system.timeout for start, end in stops)) / (1 - given.load)
+    bound = max(ideal_waits(system, run.units, stops)) + catching_up + 4 * max(usual, system.unqueued) + 3 * system.timeout
+    if worst > bound:
+        return f"the worst latency is {worst:.3g} s, {usual:.3g} s without the faults, and the bound is {bound:.3g} s"
+    if run.bytes_sent > 1.5 * calm.bytes_sent + 2e6:  # control messages do not shrink with the payload
+        return f"{run.bytes_sent / 1e6:.0f} MB are sent instead of {calm.bytes_sent / 1e6:.0f} MB"
+    return None
+
+
+def drained_at(system: System, given: Conditions, stops: Periods, calm: Run) -> float:
+    """When the ideal queue has forgotten its stops, and the requests that were then under way have ended."""
+    waits = zip(calm.units, ideal_waits(system, calm.units, stops), ideal_waits(system, calm.units))
+    last = max([end for _, end in stops] + [unit.offered for unit, stopped, free in waits if stopped > free + 1e-6])
+    return last + (calm.worst(stops[0][0]) + system.timeout) / (1 - given.load)
+
+
+def settles(system: System, since: float, factor: float, run: Run, calm: Run) -> Optional[str]:
+    """From then on, the median latency is within this factor of the fault-free one, if a sixth of the work remains to tell."""
+    after, before = ([unit for unit in each.units if unit.offered > since] for each in (run, calm))
+    if len(after) > len(run.units) / 6 and median(after) > factor * (max(median(before), system.unqueued) + system.service):
+        return f"from {since:.0f} s on, the median latency is {median(after):.3g} s instead of {median(before):.3g} s"
+    return None
+
+
+def failover(system: System, crash: float, run: Run, calm: Run) -> Optional[str]:
+    """A crash for good interrupts the completions for a few plain timeouts, whatever the load."""
+    def longest_gap(each: Run) -> float:
+        ends = sorted(each.completions())
+        return max((later - earlier for earlier, later in zip(ends, ends[1:]) if later > crash), default=math.inf)
+    gap, bound = longest_gap(run), 3 * system.timeout + 3 * longest_gap(calm)
+    return f"nothing completes for {gap:.3g} s, and the bound is {bound:.3g} s" if gap > bound else None
+
+
+def quiet(run: Run, longer: Run, calm: Run, calm_longer: Run) -> Optional[str]:
+    """Recovery traffic ends: further work costs at most 1.5 times its fault-free bytes."""
+    ratio = (longer.bytes_sent - run.bytes_sent) / (calm_longer.bytes_sent - calm.bytes_sent)
+    return f"later work costs {ratio:.1f} times the bytes" if ratio > 1.5 else None

@@ -57,6 +57,26 @@ class LawsTest(unittest.TestCase):
         self.assertIn("median latency", recovers(run_with(lambda offered: 2.1 if offered >= 10 else 0.5)))
         self.assertIn("are sent", recovers(run_with(bytes_sent=1501)))
 
+    def test_survives(self) -> None:
+        stops = [(10, 20), (40, 45)]
+        self.assertIsNone(laws.survives(SYSTEM, GIVEN, stops, run_with(lambda offered: 23 if offered == 10 else 0.5), CALM))
+        self.assertIn("worst", laws.survives(SYSTEM, GIVEN, stops, run_with(lambda offered: 24 if offered == 10 else 0.5), CALM))
+        self.assertIn("are sent", laws.survives(SYSTEM, GIVEN, stops, run_with(bytes_sent=3e6), CALM))
+
+    def test_settles(self) -> None:
+        since = laws.drained_at(SYSTEM, GIVEN, [(10, 20)], CALM)
+        self.assertIsNone(laws.settles(SYSTEM, since, 2, run_with(lambda offered: 9 if offered < 35 else 0.5), CALM))
+        self.assertIn("from 35 s on", laws.settles(SYSTEM, since, 2, run_with(lambda offered: 2.1), CALM))
+
+    def test_failover(self) -> None:
+        self.assertIsNone(laws.failover(SYSTEM, 10, run_with(lambda offered: 0.5 + 5 * (offered > 10)), CALM))
+        self.assertIn("for 7 s", laws.failover(SYSTEM, 10, run_with(lambda offered: 0.5 + 6 * (offered > 10)), CALM))
+
+    def test_quiet(self) -> None:
+        costly_recovery, twice = run_with(bytes_sent=9000), run_with(bytes_sent=2000)
+        self.assertIsNone(laws.quiet(costly_recovery, run_with(bytes_sent=10500), CALM, twice))
+        self.assertIn("1.6 times", laws.quiet(costly_recovery, run_with(bytes_sent=10600), CALM, twice))
+
     def test_rate(self) -> None:
         self.assertEqual([True, False, True], [laws.rate(SYSTEM, run_with(rate=rate)) is not None for rate in (0.99, 1, 1.01)])
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Run random systems under sustained load at default options, and check the six laws of laws.py.
+"""Run random systems under sustained load at default options, and check six laws of laws.py.
 
 A seed chooses a system, a LAN or WAN, TCP or not, and Poisson arrivals at 30% to 75% of the bottleneck. It also chooses no fault,
 1% loss, or a restart, pause or partition of 1 s or 4 s. Each scenario runs without its fault first.
@@ -74,12 +74,17 @@ class Trial:
         self.scenarios: dict[str, Json] = {}  # that have run, by name
 
     def fault(self) -> Json:
-        period = {"at": duration_of(self.outage.start), "lasts": duration_of(self.outage.length)}
+        if self.given.fault == "loss":
+            return {"link": "loss", "probability": f"{LOSS:.0%}"}
+        return self.transient(self.given.fault, self.victim, self.outage.start, self.outage.length)
+
+    def transient(self, kind: str, victim: str, start: float, length: float) -> Json:
         everybody = [group["group"] for group in self.system.agents]
-        return {"loss": {"link": "loss", "probability": f"{LOSS:.0%}"},
-                "restart": {"behaviour": "process_kill" if self.system.disk else "crash_recover", "agents": self.victim, **period},
-                "pause": {"behaviour": "pause", "agents": self.victim, **period},
-                "partition": {"link": "partition", "between": [self.victim, everybody], **period}}[self.given.fault]
+        fault = {"restart": {"behaviour": "process_kill" if self.system.disk else "crash_recover", "agents": victim},
+                 "wipe": {"behaviour": "crash_recover", "agents": victim, "state": "lost"},
+                 "pause": {"behaviour": "pause", "agents": victim},
+                 "partition": {"link": "partition", "between": [victim, everybody]}}[kind]
+        return {**fault, "at": duration_of(start), "lasts": duration_of(length)}
 
     def run(self, program: pathlib.Path, name: str, faults: list[Json], within: float) -> laws.Run:
         system, given = self.system, self.given
@@ -122,7 +127,7 @@ class Trial:
         return results
 
 
-def parse_arguments(description: str, count: int, families: Sequence[str] = ()) -> argparse.Namespace:
+def parse_arguments(description: str, count: int, families: Sequence[str] = (), **numbers: int) -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program", type=pathlib.Path, help="the conclave binary")
     parser.add_argument("--count", type=positive, default=count, help="seeds in total")
@@ -131,6 +136,8 @@ def parse_arguments(description: str, count: int, families: Sequence[str] = ()) 
         parser.add_argument("--family", choices=families, help="give all seeds this family, instead of each in turn")
     parser.add_argument("--keep", type=pathlib.Path, metavar="DIR", help="save the scenarios of the seeds that break a law")
     parser.add_argument("--jobs", type=positive, default=os.cpu_count(), help="simulations that run at the same time")
+    for name, default in numbers.items():
+        parser.add_argument(f"--{name}", type=positive, default=default, help=f"by default {default}")
     arguments = parser.parse_args()
     if not (arguments.program.is_file() and os.access(arguments.program, os.X_OK)):
         parser.error(f"`{arguments.program}` is not an executable file")

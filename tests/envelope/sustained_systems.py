@@ -25,6 +25,7 @@ class Conditions:
     tcp: bool
     load: float
     fault: str
+    stretch: float = 1  # of the workload of consensus, delivery and gossip
 
     def link(self, connections: int) -> float:
         """The bytes per second that one host can send or receive over so many connections."""
@@ -67,7 +68,7 @@ def consensus(given: Conditions) -> System:
     delays = {"pbft": 5, "hotstuff": 9, "tendermint": 5, "simplex": 5, "mysticeti": 6, "raft": 4}
     protocol = given.random.choice([*delays, "mysticeti"])
     n, own, disk = given.random.choice([4, 7]), protocol == "mysticeti" and given.random.random() < 0.5, given.random.random() < 0.5
-    duration, every = 80, given.random.choice([0.1, 0.4] if own else [0.08, 0.16])
+    duration, every = 80 * given.stretch, given.random.choice([0.1, 0.4] if own else [0.08, 0.16])
     service = given.load * every
     payload = service * given.link(n - 1) / (n - 1)
     agents = [{"group": "node", "count": n, "stack": [protocol]} | ({"disk": {"sync": "1ms"}} if disk else {})]
@@ -93,7 +94,8 @@ def delivery(given: Conditions) -> System:
     total = orders[order] == "common_order"
     shape = "broadcast" if total else given.random.choice(["broadcast", "fan-in to a link", "fan-in to a processor"])
     stack = ["exactly_once", *["fifo"] * (order == "atomic_broadcast"), *filter(None, [order]), "traffic"]
-    n, duration, every = given.random.choice([3, 5]), 80, given.random.choice([0.1, 0.25] if shape == "broadcast" else [0.03, 0.2])
+    n, duration = given.random.choice([3, 5]), 80 * given.stretch
+    every = given.random.choice([0.1, 0.25] if shape == "broadcast" else [0.03, 0.2])
     traffic = {"per_key": {"keys": 4}, "dag": {"requires": "30%"}, "conversations": {"conversations": 4}}.get(order, {})
     own = shape == "broadcast" and order != "sequencer"
     service = given.load * every / (1 if own else n)
@@ -120,7 +122,7 @@ def delivery(given: Conditions) -> System:
 
 def gossip(given: Conditions) -> System:
     """Bottleneck: each peer's link, with the copies per message that the manual gives for the layer."""
-    n, degree, duration, every = 12, 6, 60, 0.25
+    n, degree, duration, every = 12, 6, 60 * given.stretch, 0.25
     copies = {"flood": degree - 1, "gossipsub": degree - 1, "push": math.ceil(math.log(n)) + 10, "pull": 1, "push_pull": 1}
     layer = given.random.choice([*copies, "gossipsub"])
     if given.fault == "partition" and not (given.tcp and layer == "flood"):

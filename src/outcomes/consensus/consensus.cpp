@@ -40,6 +40,7 @@
 #include "observe/consensus/short_digest.hpp"
 #include "outcomes/consensus/diagnosis.hpp"
 #include "outcomes/consensus/issued_requests.hpp"
+#include "outcomes/consensus/leader_slots.hpp"
 #include "outcomes/consensus/request_summary.hpp"
 #include "outcomes/consensus/stake_results.hpp"
 #include "outcomes/consensus/timer_costs.hpp"
@@ -98,6 +99,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     add_open_requests(out);
     out["rounds_total"] = rounds_total_;
     out["rounds_decided"] = rounds_decided_;
+    if (!leaders_.empty()) out["leader_slots"] = leaders_.value();
     out["rounds_listed"] = listed_.size();
     out["round_latency_ns"] = round_latency(false).value();
     out["highest_view"] = views_;
@@ -140,6 +142,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     SummaryFigures figures;
     figures.add(fmt::format("{} of {} completed, {}", work.completed, counted(work.offered, "request"), decided),
                 decided);
+    if (!leaders_.empty()) figures.add_key(leaders_.summary());
     if (spare) figures.add(fmt::format("{} more begun, for which no request waits", rounds_total_ - rounds_decided_));
     if (!refused_.empty()) figures.add_key("refused: " + refused_.begin()->second);
     if (work.completed > 0) {
@@ -199,7 +202,8 @@ class ConsensusOutcome final : public StreamedOutcome {
     std::uint64_t executor = 0;  ///< the replica whose executions are counted
     bool proposed = false, reached = false, executed = false, requested = false;
     bool split = false;  ///< honest replicas have decided more than one value
-    std::array<bool, 3> padding{};
+    bool skipped = false;  ///< decided without its leader's block
+    std::array<bool, 2> padding{};
 
     /// Requires that consensus was reached.
     Duration latency() const {
@@ -234,7 +238,8 @@ class ConsensusOutcome final : public StreamedOutcome {
   };
 
   void observe_replica(const Event& event) {
-    dispatch<Voted, Certified, Decided, Executed, ProposalRefused, PhaseTimedOut, ViewEntered, Accused>(
+    dispatch<Voted, Certified, Decided, Executed, ProposalRefused, PhaseTimedOut, ViewEntered, Accused,
+             DagLeaderDecided>(
         *event.record,
         Overload{
             [&](const Voted& voted) { at(event, voted.sequence, [&](Round& r) { r.voted = voted.phase; }); },
@@ -256,6 +261,10 @@ class ConsensusOutcome final : public StreamedOutcome {
               if (entered.leader != kNobody) views_ = std::max(views_, entered.view);
             },
             [&](const Accused& accused) { on_accused(event, accused); },
+            [&](const DagLeaderDecided& decided) {
+              leaders_.add(slot_of(event.agent, decided.sequence).first, decided);
+              round_of(event, decided.sequence).first.skipped = !decided.committed;
+            },
         });
   }
 
@@ -394,13 +403,13 @@ class ConsensusOutcome final : public StreamedOutcome {
     }
   }
 
-  /// Of all decided rounds, or of those that order requests.
+  /// Of all decided rounds that were not skipped, or of those that order requests.
   DurationSummary round_latency(bool with_requests) const {
     std::vector<Duration> latencies;
     latencies.reserve(rounds_decided_);
     for (const auto& [group, rounds] : figures_)
       rounds.each([&](std::uint64_t, const Figures& round) {
-        const bool began = round.proposed || round.requested;  // a skipped slot may have no proposal
+        const bool began = !round.skipped && (round.proposed || round.requested);
         if (round.reached && began && (round.requests > 0 || !with_requests)) latencies.push_back(round.latency());
       });
     return DurationSummary(std::move(latencies));
@@ -435,6 +444,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     all["consensus_reached"] = figures.reached;
     if (figures.reached) {
       all["decision"] = round.decision->text();
+      if (figures.skipped) all["skipped"] = true;
       all["latency_ns"] = figures.latency().count();
       if (round.deciders.size() > 1) all["decisions"] = decisions_json(group, round);
     } else {
@@ -523,6 +533,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   RequestSummary workload_;
   ConsensusDiagnosis diagnosis_;
   TimerCosts timers_;
+  LeaderSlots leaders_;
   IssuedRequests requests_;
   std::map<Digest, std::string> refused_;            ///< requests that replicas would not keep, and the first reason
   std::map<AgentId, PackedTable<Figures>> figures_;  ///< by the first agent of the group, and slot

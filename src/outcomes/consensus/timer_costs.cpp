@@ -31,6 +31,13 @@ std::string option_of_phase(const NetworkEstimate& estimate, const Group& group,
   return configured_option<Duration>(estimate, group, own) ? own : std::string(leader_timeout_option(group.protocol));
 }
 
+/// The value `bottleneck` also goes into the note on saturation.
+void suggest_skipping(const NetworkEstimate& estimate, const Group& group, Advisory& note) {
+  if (configured_option<bool>(estimate, group, "skip_absent_leaders").value_or(true)) return;
+  note.text += ". With `skip_absent_leaders: true`, a silent leader costs it only once";
+  note.values.emplace_back("bottleneck", "the wait for absent leaders (`skip_absent_leaders`)");
+}
+
 }  // namespace
 
 TimerCosts::TimerCosts(const RunFacts& facts)
@@ -147,11 +154,13 @@ std::optional<Advisory> TimerCosts::note(Time end) const {
         const double percent = 100 * static_cast<double>(waited.count()) / static_cast<double>(busy.count());
         if (percent < kStalledPercentForNote) continue;
         const std::string path = timer_path(*costs.group, option);
-        return Advisory("costly_timer",
-                        fmt::format("requests waited {} times for `{}`, {} in all, which is {:.0f}% of the time in "
-                                    "which any was open; the results depend on this timer",
-                                    stalls, path, rounded(waited), percent),
-                        {{"option", path}, {"stalls", stalls}, {"waited_ns", waited}, {"busy_ns", busy}});
+        Advisory note("costly_timer",
+                      fmt::format("requests waited {} times for `{}`, {} in all, which is {:.0f}% of the time in "
+                                  "which any was open; the results depend on this timer",
+                                  stalls, path, rounded(waited), percent),
+                      {{"option", path}, {"stalls", stalls}, {"waited_ns", waited}, {"busy_ns", busy}});
+        if (!of_retries && disturbed_) suggest_skipping(estimate_, *costs.group, note);
+        return note;
       }
   return std::nullopt;
 }

@@ -194,6 +194,7 @@ class DeliveryOutcome final : public Outcome {
     attempts_.add(settled.attempts);
     if (settled.state == "delivered") return void(confirmed_++);
     given_up_++;
+    causes_.given_up(event.agent, settled.to, settled.state);
     rates_.add(kGivenUp, event.time);
     if (work_->before() && work_->before()->is_open()) rates_.add(kEnded, event.time);
   }

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "core/event.hpp"
@@ -25,6 +26,8 @@ class DeliveryCauses {
   explicit DeliveryCauses(const Roster& roster) : roster_(&roster), agents_(roster.size()) {}
 
   void submitted(AgentId author, std::uint64_t copies) { agents_[index(author)].copies += copies; }
+  /// The author has been told that a copy has ended in this state.
+  void given_up(AgentId author, AgentId to, const std::string& state);
   /// Takes any emitted event.
   void observe(const Event& event);
   /// One clause for each kind of evidence; see Outcome::causes().
@@ -41,7 +44,10 @@ class DeliveryCauses {
 
   const Roster* roster_;
   std::vector<Agent> agents_;
-  std::map<std::string, std::uint64_t> given_up_;  ///< by reason
+  std::map<std::string, std::uint64_t> given_up_;      ///< copies of the workload, by reason
+  std::map<std::string, std::uint64_t> dead_letters_;  ///< of agents whose protocols report no copies
+  /// Of the latest dead letter, by sender, receiver and state. It can carry any number of the workload's copies.
+  std::map<std::tuple<AgentId, AgentId, std::string>, std::string> reasons_;
   std::map<std::string, std::uint64_t> skipped_;
   std::map<std::string, std::uint64_t> refused_;
   std::uint64_t too_old_ = 0;

@@ -236,8 +236,23 @@ void add_open_loops(ClientLoad& load, std::vector<Clients> all, const Deployment
 }
 
 /// A full batch occupies the leader for this long, as far as that leaves it 80% to 92% of the time of a view.
-constexpr Duration kFullBatchTime = std::chrono::milliseconds(1500);
+constexpr Duration kFullBatchTime = std::chrono::milliseconds(1400);
 constexpr std::uint64_t kEmptyViewsPerBatchMin = 4, kEmptyViewsPerBatchMax = 12;
+/// A backlog drains if a batch can hold the arrivals of this many usual views.
+constexpr double kViewsPerDrainingBatch = 3;
+
+/// Slow start and relays add time that does not grow in proportion to the batch.
+Duration empty_view(const ViewTime& view_time, MessageEstimate batch) {
+  const Duration once = view_time({.bytes = batch.bytes});
+  return std::max(view_time({}), once - (view_time({.bytes = 2 * batch.bytes}) - once));
+}
+
+/// The requests of open loops in a usual batch.
+double usual_arrivals(const ClientLoad& load, const ViewTime& view_time, std::uint64_t concurrent,
+                      const std::function<MessageEstimate(double)>& batch_of) {
+  const double per_empty_second = load.arrivals_per_s / (1 - load.utilisation) / static_cast<double>(concurrent);
+  return per_empty_second * in_seconds(empty_view(view_time, batch_of(per_empty_second * in_seconds(view_time({})))));
+}
 
 /// Rounds down to two significant digits, so that a derived size is readable.
 std::uint64_t two_digits_down(std::uint64_t number) {
@@ -359,19 +374,13 @@ ViewBatches::ViewBatches(const ClientLoad& load, std::uint64_t requests_max, con
       full_(usual_) {
   if (!load.open_loop) return;
   const double cost = load.utilisation / load.arrivals_per_s * static_cast<double>(concurrent);  // seconds per request
-  // Slow start and relays add time that does not grow in proportion to the batch.
-  const auto empty_view = [this](MessageEstimate batch) {
-    const Duration once = view_time_({.bytes = batch.bytes});
-    return std::max(view_time_({}), once - (view_time_({.bytes = 2 * batch.bytes}) - once));
-  };
   const auto full_batch = [&](Duration empty) {
-    const Duration time =
-        std::clamp(kFullBatchTime, repeated(empty, kEmptyViewsPerBatchMin), repeated(empty, kEmptyViewsPerBatchMax));
+    const Duration time = std::clamp(kFullBatchTime, repeated(view_time_({}), kEmptyViewsPerBatchMin),
+                                     repeated(empty, kEmptyViewsPerBatchMax));
     return batch_of(cost > 0 ? std::round(in_seconds(time) / cost) : static_cast<double>(requests_max));
   };
-  if (!bytes_max) full_ = full_batch(empty_view(full_batch(view_time_({}))));
-  const double per_empty_second = load.arrivals_per_s / (1 - load.utilisation) / static_cast<double>(concurrent);
-  usual_ = batch_of(per_empty_second * in_seconds(empty_view(batch_of(per_empty_second * in_seconds(view_time_({}))))));
+  if (!bytes_max) full_ = full_batch(empty_view(view_time_, full_batch(view_time_({}))));
+  usual_ = batch_of(usual_arrivals(load, view_time_, concurrent, [this](double count) { return batch_of(count); }));
   if (usual_.bytes > full_.bytes) usual_ = full_;
 }
 
@@ -380,8 +389,15 @@ MessageEstimate ViewBatches::least() const {
 }
 
 Duration ViewBatches::leader_timeout(Duration start, Duration untimed) const {
-  const Duration full = load_.request_broadcast + full_view() - untimed;
-  return std::max(repeated(start + view_time_(least()) - untimed, 2), full + full / 3);
+  const Duration usual = repeated(start + view_time_(least()) - untimed, 2);
+  if (!load_.open_loop || bytes_max_) return usual;
+  // The requests of a full batch are waiting already. The estimate of its view assumes cold connections and one copy
+  // too many, so it needs less of a margin than the leader's own work.
+  const double requests = static_cast<double>(full_.bytes) / static_cast<double>(load_.arrival_bytes);
+  const Duration work(std::llround(1e9 * requests * load_.utilisation / load_.arrivals_per_s));
+  const Duration warm = std::min(work + view_time_({.signatures = full_.signatures}), full_view()) - untimed;
+  const Duration cold = full_view() - untimed;
+  return std::max({usual, warm + warm / 3, cold + cold / 16});
 }
 
 MessageEstimate ViewBatches::batch_of(double arrivals) const {
@@ -399,13 +415,16 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
   if (!batch_bytes || !load_.open_loop) return;
   std::optional<ByteCount> plain;
   conclave::derive_batch_bytes(plain, peers, plain_time, load_.bulk, concurrent_);
-  const std::uint64_t least = batch_bytes->bytes, wanted = std::max({least, plain->bytes, full_.bytes});
+  // A batch that is larger than the load needs only delays the first results after a stall.
+  const double usual = usual_arrivals(load_, view_time_, concurrent_, [this](double count) { return batch_of(count); });
+  const MessageEstimate draining =
+      std::ranges::min(batch_of(kViewsPerDrainingBatch * usual), full_, {}, &MessageEstimate::bytes);
+  const std::uint64_t least = batch_bytes->bytes, wanted = std::max({least, plain->bytes, draining.bytes});
   std::uint64_t bytes = wanted;
-  while (bytes > least && view_time_({.bytes = bytes, .signatures = full_.signatures}) > view_max)
+  while (bytes > least && view_time_({.bytes = bytes, .signatures = draining.signatures}) > view_max)
     bytes = std::max(least, two_digits_down(bytes - 1));
   batch_bytes = ByteCount{bytes};
-  const std::uint64_t draining = std::min(full_.bytes, 3 * usual_.bytes);
-  if (bytes < draining && usual_.bytes > load_.request_bytes)
+  if (bytes < draining.bytes && draining.bytes > load_.request_bytes)
     derivation.note("batch_limited_by_timeout", "batch_bytes",
                     fmt::format("is {} instead of {}, because a larger batch would not be ordered within the timeout "
                                 "that is set, so a backlog drains slowly or not at all",

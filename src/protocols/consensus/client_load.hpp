@@ -67,8 +67,9 @@ class ViewBatches {
   Duration leader_timeout(Duration start, Duration untimed = {}) const;
 
   /// Sets an absent `batch_bytes` to the size that a leader can send to all replicas in `time`. Under an open loop it
-  /// is at least a full batch, and the size for the protocol's plain default of `time`. Only if such a view would be
-  /// longer than `view_max`, which follows from a timeout that the user has set, is it cut, with a note.
+  /// is at least three usual batches, up to a full one, and the size for the protocol's plain default of `time`. Only
+  /// if such a view would be longer than `view_max`, which follows from a timeout that the user has set, is it cut,
+  /// with a note.
   void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                           Duration plain_time, Duration view_max, Derivation& derivation) const;
 

@@ -474,6 +474,8 @@ class ConsensusClient final : public Protocol {
     const std::uint64_t periods =
         extends_retry_ ? std::uint64_t{1} << std::min<std::uint64_t>(session.retries, 16) : session.retries / 2;
     if (!pacing_.fits_packet(bytes)) wait = std::max(wait, repeated(retry_, std::min(periods, kPeriodsMax)));
+    // Only the probe can find a new leader, and no other session retries beside it.
+    if (probe_ == rank && ask_ == Asked::leader) wait = pacing_.backoff(session.retries - 1, copies * bytes);
     pacing_.set_timer(retry_of(rank), wait, out);
   }
 

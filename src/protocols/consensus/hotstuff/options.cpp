@@ -4,8 +4,10 @@
 
 #include <algorithm>
 
+#include "core/size_options.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
+#include "protocols/consensus/hotstuff/messages.hpp"
 #include "protocols/consensus/hotstuff/replica.hpp"
 #include "protocols/consensus/leaders.hpp"
 
@@ -19,7 +21,7 @@ const ParamTable& HotStuffOptions::params() {
           .add("f", &Options::f, std::string(kResilienceMeaning))
           .add("timeout", &Options::timeout,
                "time in which a view must produce a certificate; grows by `backoff` with each failed view. If not set, "
-               "at least twice the estimated time of a view with a full batch",
+               "at least twice the estimated time of a view with one request, and 4/3 of one with a full batch",
                {.least = kLeast})
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`", {.least = kLeast})
@@ -69,31 +71,45 @@ void HotStuff::derive(Options& options, const Deployment& deployment, Derivation
   const std::uint32_t voters = deployment.group.stake ? n : n - options.f.value_or(most_faulty(n));  // at most
   const std::uint64_t signatures = options.certificates == ProofForm::list ? voters : 1;
   const std::uint64_t certificate_bytes = 150 + n / 8 + signatures * sizeof(Signature);
-  const auto proposal = [&](MessageEstimate block) {
+  const auto proposal = [&](MessageEstimate block, const PathEstimate& path) {
     if (options.proposals == ProposalForm::digests) block.bytes = block.signatures * sizeof(Digest);
     block.bytes += 2 * certificate_bytes;  // after a timeout a proposal carries two certificates
     block.signatures += 2 * signatures;
-    return load.proposing(peers, block);
+    return load.proposing(path, block);
   };
   const Duration syncs = repeated(peers.senders.sync, 2);  // of the first proposal, and of the votes
   const Duration voting = peers.fan_in({.bytes = 120, .signatures = 1}) + syncs;
+  // Under an open loop only the first view of a reign begins in slow start, so the others determine the batches.
+  PathEstimate warm = peers;
+  if (load.open_loop && options.reign > 1) warm.initial_window = 0;
+  const auto first_view = [&](MessageEstimate batch) { return proposal(batch, peers) + voting; };
   const ViewBatches batches(load, options.batch, options.batch_bytes,
-                            [&](MessageEstimate batch) { return proposal(batch) + voting; });
+                            [&](MessageEstimate batch) { return proposal(batch, warm) + voting; });
   // A view starts when the request arrives, or while the timeouts of the view before are still being processed.
   const Duration timeouts = without_latency(peers).all_to_all({.bytes = 2 * certificate_bytes, .signatures = 2});
   const Duration start = std::max(load.request_broadcast + load.burst, timeouts);
-  const Duration least = proposal(load.batch(options.batch, options.batch_bytes)) + std::max(voting, start);
+  const Duration least = proposal(load.batch(options.batch, options.batch_bytes), peers) + std::max(voting, start);
   const Duration needed = with_derived_batch(least, load, options.batch_bytes);
 
-  derivation.at_least("timeout", options.timeout, batches.leader_timeout(start), needed,
+  const Duration slow_start = proposal(batches.least(), peers) - proposal(batches.least(), warm);
+  derivation.at_least("timeout", options.timeout, batches.leader_timeout(start) + repeated(slow_start, 2), needed,
                       "in less time a leader cannot send its proposal and collect the votes");
   derive_timeout_max(options.timeout_max, options.timeout, derivation);
   derivation.at_least("timeout_max", options.timeout_max, {}, needed,
                       "in less time a leader cannot send its proposal and collect the votes");
-  derive_resend(options.resend, options.timeout, batches.usual_view(), load, peers);
+  derive_resend(options.resend, options.timeout, first_view(batches.usual()), load, peers);
   const Duration timeout = std::min(options.timeout, options.timeout_max);
-  batches.derive_batch_bytes(options.batch_bytes, peers, timeout / 4, Options().timeout / 4,
-                             longest_view(timeout, load.request_broadcast), derivation);
+  const Duration view_max =
+      derivation.given("timeout") || derivation.given("timeout_max") ? longest_view(timeout, start) : timeout;
+  batches.derive_batch_bytes(options.batch_bytes, peers, timeout / 4, Options().timeout / 4, view_max, derivation);
 }
 
+namespace {
+
+const bool hotstuff_sizes = declare_size_options("hotstuff", {{HotStuffProposal::kName, "proposals", "digests"},
+                                                              {HotStuffProposal::kName, "batch_bytes"},
+                                                              {HotStuffNewView::kName, "certificates", "combined"},
+                                                              {StateChunk::kName, "state"}});
+
+}  // namespace
 }  // namespace conclave

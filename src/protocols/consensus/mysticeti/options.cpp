@@ -9,9 +9,11 @@
 #include <utility>
 #include <vector>
 
+#include "core/size_options.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
+#include "protocols/consensus/mysticeti/messages.hpp"
 #include "protocols/consensus/mysticeti/validator.hpp"
 
 namespace conclave {
@@ -69,7 +71,8 @@ const ParamTable& MysticetiOptions::params() {
                "minimum time between two blocks of a validator, unless it has fallen behind")
           .add("fetch_delay", &Options::fetch_delay,
                "wait for the missing parents of a block before they are requested; it can take twice as long. If not "
-               "set, at least the time that a broadcast occupies a link, plus a quarter of the largest latency",
+               "set, at least the time that a broadcast occupies a link, plus a quarter of the largest latency. "
+               "Above 50% load, a quarter of the payload counts",
                {.least = kLeast})
           .add("resend", &Options::resend,
                "time without a new block of its own after which a validator with open requests asks its peers for "
@@ -128,12 +131,24 @@ void Mysticeti::derive(Options& options, const Deployment& deployment, Derivatio
   derivation.at_least("timeout", options.timeout, repeated(round, 2) + peers.round_trip() + options.round_delay);
   derivation.at_least("resend", options.resend, repeated(round, 2) + options.round_delay);
   const Duration one_request = without_latency(peers).broadcast({.bytes = load.request_bytes, .signatures = 1});
-  derivation.at_least("fetch_delay", options.fetch_delay, exchange + one_request + peers.worst / 4);
+  // Beyond half of the capacity, the time that a lost block stops the group is dearer than a copy fetched in vain.
+  const bool busy = load.utilisation > 0.5;
+  const Duration overtaking =
+      busy ? without_latency(peers).all_to_all(empty) + std::max(exchange, one_request) / 4 : exchange + one_request;
+  derivation.at_least("fetch_delay", options.fetch_delay, overtaking + peers.worst / 4);
   // Everybody waits for a leader's large block and then has a large one too, so blocks are no larger than a load needs.
   const auto sending = [](const Options& timers) { return std::min(timers.timeout / 4, timers.resend / 2); };
   derive_batch_bytes(options.batch_bytes, peers,
                      load.open_loop ? std::max(sending({}), empty_round + growth) : sending(options));
+  if (busy && options.batch_bytes && !derivation.given("batch_bytes"))  // only whole requests fill a block
+    options.batch_bytes->bytes += load.arrival_bytes - 1 - (options.batch_bytes->bytes - 1) % load.arrival_bytes;
   derive_gc_depth(options, deployment, peers.round_trip() + exchange + one_request, derivation);
 }
 
+namespace {
+
+const bool mysticeti_sizes =
+    declare_size_options("mysticeti", {{MysticetiBlock::kName, "batch_bytes"}, {StateChunk::kName, "state"}});
+
+}  // namespace
 }  // namespace conclave

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 
+#include "core/size_options.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
+#include "protocols/consensus/pbft/messages.hpp"
 #include "protocols/consensus/pbft/replica.hpp"
 #include "protocols/consensus/resilience.hpp"
 
@@ -117,11 +119,10 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
   const Duration slot = load.burst + (options.batch_bytes ? batches.full_view() : batches.usual_view());
 
   derivation.at_least("resend", options.resend, retransmission_period(slot));
-  derivation.at_least(
-      "view_timeout", options.view_timeout,
-      options.batch_delay +
-          std::max(repeated(slot_with(batches.least()) + (load.closed_sessions > 0 ? load.burst : Duration::zero()), 6),
-                   repeated(slot, 3)));
+  // The timer is extended while a backlog drains, so the queue of an open loop needs less of a margin.
+  const Duration least_slot = slot_with(batches.least()) + (load.closed_sessions > 0 ? load.burst : Duration::zero());
+  derivation.at_least("view_timeout", options.view_timeout,
+                      options.batch_delay + std::max(repeated(least_slot, 6), repeated(slot, 3)));
   if (!options.extend_view_timeout) options.extend_view_timeout = !derivation.given("view_timeout");
   const Duration least = load.burst + slot_with(load.batch(options.batch, options.batch_bytes));
   const Duration ordering = with_derived_batch(options.batch_delay + least, load, options.batch_bytes);
@@ -133,4 +134,14 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
                              derivation);
 }
 
+namespace {
+
+const bool pbft_sizes = declare_size_options("pbft", {{PbftNewView::kName, "certificates", "combined"},
+                                                      {PbftNewView::kName, "new_view", "digests"},
+                                                      {PbftViewChange::kName, "certificates", "combined"},
+                                                      {PbftViewChange::kName, "checkpoint"},
+                                                      {PbftPrePrepare::kName, "batch_bytes"},
+                                                      {StateChunk::kName, "state"}});
+
+}  // namespace
 }  // namespace conclave

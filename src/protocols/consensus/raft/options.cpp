@@ -4,9 +4,11 @@
 
 #include <algorithm>
 
+#include "core/size_options.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
+#include "protocols/consensus/raft/messages.hpp"
 #include "protocols/consensus/raft/replica.hpp"
 
 namespace conclave {
@@ -198,4 +200,9 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   derive_batch_bytes(options.batch_bytes, peers, (timeout - options.heartbeat) / 4);
 }
 
+namespace {
+
+const bool raft_sizes = declare_size_options("raft", {{RaftInstallSnapshot::kName, "state"}});
+
+}  // namespace
 }  // namespace conclave

@@ -8,9 +8,11 @@
 #include <utility>
 
 #include "core/catalog.hpp"
+#include "core/size_options.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
+#include "protocols/consensus/simplex/messages.hpp"
 #include "protocols/consensus/simplex/replica.hpp"
 
 namespace conclave {
@@ -22,8 +24,8 @@ const ParamTable& SimplexOptions::params() {
       Params<Options>()
           .add("timeout", &Options::timeout,
                "time after which a replica nullifies its view, 3 delta in the paper; grows by `backoff` if the view "
-               "then turns out to have been slow. If not set, at least twice the estimated time of a view with a full "
-               "batch",
+               "then turns out to have been slow. If not set, at least twice the estimated time of a view with one "
+               "request, and 4/3 of one with a full batch",
                {.least = kLeast})
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`", {.least = kLeast})
@@ -91,8 +93,9 @@ void Simplex::derive(Options& options, const Deployment& deployment, Derivation&
   derivation.at_least("timeout_max", options.timeout_max, {}, needed, kReason);
   derive_resend(options.resend, options.timeout, batches.usual_view(), load, peers);
   const Duration timeout = std::min(options.timeout, options.timeout_max);
-  batches.derive_batch_bytes(options.batch_bytes, peers, timeout / 4, Options().timeout / 4,
-                             longest_view(timeout, load.request_broadcast), derivation);
+  const Duration view_max =
+      derivation.given("timeout") || derivation.given("timeout_max") ? longest_view(timeout, start) : timeout;
+  batches.derive_batch_bytes(options.batch_bytes, peers, timeout / 4, Options().timeout / 4, view_max, derivation);
 }
 
 namespace {
@@ -127,6 +130,11 @@ const bool simplex_leader_order = declare_weighted_leader_order(
     "simplex", [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<SimplexOrder>(resolved_options<SimplexOptions>(written), group);
     });
+const bool simplex_sizes = declare_size_options("simplex", {{SimplexProposal::kName, "batch_bytes"},
+                                                            {SimplexNotarization::kName, "certificates", "combined"},
+                                                            {SimplexFinalization::kName, "certificates", "combined"},
+                                                            {SimplexNullification::kName, "certificates", "combined"},
+                                                            {StateChunk::kName, "state"}});
 
 }  // namespace
 }  // namespace conclave

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 
+#include "core/size_options.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
+#include "protocols/consensus/tendermint/messages.hpp"
 #include "protocols/consensus/tendermint/replica.hpp"
 
 namespace conclave {
@@ -19,7 +21,7 @@ const ParamTable& TendermintOptions::params() {
           .add("f", &Options::f, std::string(kResilienceMeaning))
           .add("timeout", &Options::timeout,
                "timeout of each phase in round 0. If not set, at least twice the estimated time in which a request and "
-               "a full batch reach all replicas, or all votes of a phase do",
+               "its proposal reach all replicas, or all votes of a phase do, and 4/3 of that for a full batch",
                {.least = kLeast})
           .add("timeout_propose", &Options::timeout_propose,
                "wait for the proposal in round 0; CometBFT uses 3s. By default `timeout`", {.least = kLeast})
@@ -117,9 +119,16 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
   derivation.at_least("gossip", options.gossip,
                       retransmission_period(start + proposal(batches.usual()) + repeated(votes, 2)));
   const Duration timeout = std::min(first, options.timeout_max);
+  const Duration view_max =
+      derivation.given(first_name) || derivation.given("timeout_max") ? longest_view(timeout, start) : timeout;
   batches.derive_batch_bytes(options.batch_bytes, peers, std::min(timeout / 4, options.gossip / 2),
-                             Options().timeout / 4, longest_view(timeout, load.request_broadcast) + rest_of_height,
-                             derivation);
+                             Options().timeout / 4, view_max + rest_of_height, derivation);
 }
 
+namespace {
+
+const bool tendermint_sizes =
+    declare_size_options("tendermint", {{TendermintProposal::kName, "batch_bytes"}, {StateChunk::kName, "state"}});
+
+}  // namespace
 }  // namespace conclave

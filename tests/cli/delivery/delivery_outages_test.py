@@ -1,0 +1,50 @@
+"""Total order recovers from restarts and loss under load, and the results of such runs are literal."""
+
+import json
+import unittest
+
+from support import CliTest
+
+PAYLOAD = 437_500  # 70% of each link
+
+
+class Outages(CliTest):
+    def simulate(self, platform, agents, **sections):
+        content = {"edition": 2, "seed": 1, "platform": platform, "agents": agents, **sections}
+        return self.run_json(self.write("s.yaml", json.dumps(content)), "--no-trace")
+
+    def test_atomic_broadcast_sends_few_bundles_twice(self):
+        group = {"group": "node", "count": 3, "stack": ["exactly_once", "fifo", "atomic_broadcast", "traffic"],
+                 "traffic": {"pattern": "all"},
+                 "workload": {"arrivals": "poisson", "every": "100ms", "duration": "120s", "payload": f"{PAYLOAD}B"}}
+        cases = {state: [{"behaviour": "crash_recover", "agents": f"node[{i}]", "at": f"{8 + 40 * i}s", "lasts": "10s",
+                          "state": state} for i in range(3)] for state in ("kept", "lost")}
+        for name, faults in {**cases, "loss": [{"link": "loss", "probability": "3%"}]}.items():
+            with self.subTest(name):
+                result = self.simulate({"star": {"hosts": 3, "latency": "250us", "bandwidth": "100Mbps"}}, [group], faults=faults,
+                                       stop_at="200s", checks=["common_order"])
+                self.assertLess(result["work_timing"]["messages"]["latency_ns"]["max"], 4e9 if name == "loss" else 25e9)
+                self.assertLess(result["metrics"]["bytes_sent"], 1.1 * PAYLOAD * result["work"]["messages"]["completed"])
+
+    def test_a_cause_counts_no_control_messages(self):
+        stack = ["exactly_once", "fifo", "traffic"]
+        agents = [{"group": "producer", "count": 1, "stack": stack, "traffic": {"to": "consumer"},
+                   "workload": {"requests": 300, "every": "10s"}}, {"group": "consumer", "count": 1, "stack": stack}]
+        result = self.simulate({"star": {"hosts": 2}}, agents, stop_at="1h",
+                               faults=[{"behaviour": "crash_recover", "agents": "consumer", "at": "100s", "lasts": "2500s"}])
+        self.assertIn(f"{result['outcome']['delivery']['given_up']} messages were given up", " ".join(result["causes"]))
+
+    def test_a_full_downlink_is_not_the_core_if_regions_are_closer_than_their_hosts(self):
+        regions = {"names": ["a", "b"], "round_trips": [["180ms", "116ms"], ["116ms", "80ms"]], "hosts": 10,
+                   "bandwidth": "100Mbps", "core_bandwidth": "1000Gbps"}
+        agents = [{"group": "producer", "count": 10, "hosts": ["a"], "stack": ["traffic"], "traffic": {"to": "consumer"},
+                   "workload": {"requests": 1, "payload": "10MB"}},
+                  {"group": "consumer", "count": 1, "hosts": ["b"], "stack": ["traffic"]}]
+        self.assertEqual([], self.simulate({"regions": regions}, agents, stop_at="60s")["warnings"])
+        metrics = self.simulate({"regions": regions}, agents, stop_at="60s", network={"transport": "tcp"})["metrics"]
+        self.assertEqual(0, metrics["tcp"]["waited_ns"]["at_core_links"])
+        self.assertGreater(max(host["receiving"] for host in metrics["hosts"]), 0.9)
+
+
+if __name__ == "__main__":
+    unittest.main()
