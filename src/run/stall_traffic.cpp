@@ -84,13 +84,23 @@ std::optional<Advisory> StallTraffic::note(const WorkLedger& ledger, const RunRe
   const TimeWindow stall = longest_stall(ledger);
   if (stall.until - stall.from < kNotedStallMin) return std::nullopt;
   std::map<std::pair<std::size_t, std::string_view>, Share> totals;
+  std::map<std::pair<std::size_t, std::string_view>, Duration> at_other_times;
   for (const auto& [link, window, share] : filled_) {
     const Duration outside =
         std::max(stall.from - window.from, Duration::zero()) + std::max(window.until - stall.until, Duration::zero());
-    if (outside >= share.busy) continue;
+    at_other_times[{link, share.kind->name}] += std::min(outside, share.busy);
+    if (outside >= share.busy || share.busy < (window.until - window.from) / 10 * 9) continue;
     Share& total = totals.try_emplace({link, share.kind->name}, Share{share.kind, share.sender, {}}).first->second;
     total.busy += share.busy - outside;
   }
+  // Traffic that takes half as much of the link at other times is the ordinary load.
+  Duration other_time = stall.from - stall.until;
+  for (const TimeWindow& open : ledger.open_periods()) other_time += std::min(open.until, ledger.end()) - open.from;
+  std::erase_if(totals, [&](const auto& total) {
+    const double length = seconds(stall.until - stall.from);
+    return 2 * seconds(at_other_times[total.first]) / std::max(seconds(other_time), length) >
+           seconds(total.second.busy) / length;
+  });
   // The estimate takes each group's slowest link, so the measured use of some link must confirm it.
   const Duration half = (stall.until - stall.from) / 2;
   std::erase_if(totals, [&](const auto& total) {

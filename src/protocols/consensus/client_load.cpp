@@ -397,7 +397,11 @@ Duration ViewBatches::leader_timeout(Duration start, Duration untimed) const {
   const Duration work(std::llround(1e9 * requests * load_.utilisation / load_.arrivals_per_s));
   const Duration warm = std::min(work + view_time_({.signatures = full_.signatures}), full_view()) - untimed;
   const Duration cold = full_view() - untimed;
-  return std::max({usual, warm + warm / 3, cold + cold / 16});
+  // If batches stay far below a full one, they are the largest that the timeout has to cover.
+  const double arrivals =
+      usual_arrivals(load_, view_time_, concurrent_, [this](double count) { return batch_of(count); });
+  const Duration smaller = repeated(start + view_time_(batch_of(kViewsPerDrainingBatch * arrivals)) - untimed, 2);
+  return std::min(smaller, std::max({usual, warm + warm / 3, cold + cold / 16}));
 }
 
 MessageEstimate ViewBatches::batch_of(double arrivals) const {

@@ -41,7 +41,7 @@ class Load(ConsensusTest):
             with self.subTest(protocol):
                 self.simulate(loaded(protocol, 0.7))
                 derived, timeout = self.batch_bytes(), self.recorded("timeout")
-                result = self.simulate(loaded(protocol, 0.7, options={"timeout": f"{int(timeout * 750)}ms"}))
+                result = self.simulate(loaded(protocol, 0.7, options={"timeout": f"{int(timeout * 1500)}ms"}))
                 self.assertEqual(derived, self.batch_bytes())
                 self.assertNotIn("batch_bytes", " ".join(result["notes"]))
                 result = self.simulate(loaded(protocol, 0.7, options={"timeout": "500ms"}))

@@ -30,7 +30,7 @@ class Raft(ConsensusTest):
 
     def test_a_follower_catches_up_without_deposing_the_leader(self):
         content = scenario("raft", 3, {"requests": 600, "every": "50ms", "payload": "1MB", "start": "1s"}, seed=1, stop_at="40s",
-                           options={"pre_vote": True}, outages=[{"host": "host-0", "at": "2s", "until": "20s"}])
+                           options={"pre_vote": True, "state": "1GB"}, outages=[{"host": "host-0", "at": "2s", "until": "20s"}])
         result = self.complete(content)
         self.assertEqual(1, result["consensus"]["highest_view"])
         self.assertEqual({1}, {each["confidence"] for each in result["consensus"]["rounds"]})
@@ -99,7 +99,7 @@ class EveryProtocol(ConsensusTest):
             with self.subTest(protocol):
                 content = scenario(protocol, 4, {"requests": 60, "every": "1s", "payload": "1MB"}, stop_at="150s",
                                    star={"bandwidth": "100Mbps"}, outages=[{"host": "host-3", "at": "2s", "until": "30s"}],
-                                   options={"view_timeout": "100s"} if protocol == "pbft" else {})
+                                   options={"view_timeout": "100s"} if protocol == "pbft" else {"state": "1GB"})
                 result = self.complete(content)
                 self.assertLess(result["bytes"], 2 * 60 * 7 * MB)
                 self.assertEqual(1, result["consensus"]["rounds"][20]["confidence"])

@@ -21,7 +21,7 @@ const ParamTable& HotStuffOptions::params() {
           .add("f", &Options::f, std::string(kResilienceMeaning))
           .add("timeout", &Options::timeout,
                "time in which a view must produce a certificate; grows by `backoff` with each failed view. If not set, "
-               "at least twice the estimated time of a view with one request, and 4/3 of one with a full batch",
+               "at least twice the estimated time of a view with the largest batch, or 4/3 of it for a full batch",
                {.least = kLeast})
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`", {.least = kLeast})

@@ -94,17 +94,20 @@ void Mysticeti::hear(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   if (!validators_.contains(from)) return;
   const bool handled = dispatch<MysticetiBlock, MysticetiBlocks, MysticetiFetch, MysticetiStatus>(
-      *message.body, Overload{
-                         [&](const MysticetiBlock&) {
-                           on_block(view, std::static_pointer_cast<const MysticetiBlock>(message.body), from, false,
-                                    out);
-                         },
-                         [&](const MysticetiBlocks& answer) { on_blocks(view, from, answer, out); },
-                         [&](const MysticetiFetch& fetch) {
-                           if (!server_.answer(view, dag_, from, fetch, out)) transfer_.refer(from, out);
-                         },
-                         [&](const MysticetiStatus& status) { on_status(view, from, status, out); },
-                     });
+      *message.body,
+      Overload{
+          [&](const MysticetiBlock&) {
+            on_block(view, std::static_pointer_cast<const MysticetiBlock>(message.body), from, false, out);
+          },
+          [&](const MysticetiBlocks& answer) { on_blocks(view, from, answer, out); },
+          [&](const MysticetiFetch& fetch) {
+            if (!server_.answer(view, dag_, from, fetch, out)) return transfer_.refer(from, out);
+            // After a snapshot, the peer still needs the blocks of `gc_depth` rounds.
+            if (!fetch.above.empty())
+              transfer_.refer_if_faster(from, schedule_.last_slot(fetch.reached + options_.gc_depth), out);
+          },
+          [&](const MysticetiStatus& status) { on_status(view, from, status, out); },
+      });
   if (handled) return;
   if (const StateSnapshotPtr snapshot = transfer_.hear(view, message, height(), out)) {
     install(view, *snapshot, out);

@@ -26,7 +26,8 @@ namespace conclave {
 /// The primary still sends its batches to a replica that has left the view, which then need not fetch them.
 void Pbft::keep_batch_of_left_view(const View& view, AgentId from, const PbftPrePrepare& message, Outbox& out) {
   const std::uint64_t sequence = message.proposal->sequence;
-  if (active_ || executed_ == executed_at_view_change_ || from != group_.primary(message.proposal->view)) return;
+  const bool follows = !active_ && executed_ > executed_at_view_change_ + kSlotsAgainMax;
+  if (!follows || from != group_.primary(message.proposal->view)) return;
   PbftSlot* slot = slot_at(sequence);
   if (!slot || !slot->batches.empty()) return;
   slot->keep(message.batch);

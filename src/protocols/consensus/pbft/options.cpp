@@ -116,13 +116,11 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
     return load.proposing(peers, batch) + prepares + commits + repeated(peers.senders.sync, 3);
   };
   const ViewBatches batches(load, options.batch, options.batch_bytes, slot_with, options.pipeline);
+  // Four retransmission periods must fit into the view timeout, or a few losses would depose the primary.
   const Duration slot = load.burst + (options.batch_bytes ? batches.full_view() : batches.usual_view());
 
   derivation.at_least("resend", options.resend, retransmission_period(slot));
-  // The timer is extended while a backlog drains, so the queue of an open loop needs less of a margin.
-  const Duration least_slot = slot_with(batches.least()) + (load.closed_sessions > 0 ? load.burst : Duration::zero());
-  derivation.at_least("view_timeout", options.view_timeout,
-                      options.batch_delay + std::max(repeated(least_slot, 6), repeated(slot, 3)));
+  derivation.at_least("view_timeout", options.view_timeout, options.batch_delay + repeated(slot, 6));
   if (!options.extend_view_timeout) options.extend_view_timeout = !derivation.given("view_timeout");
   const Duration least = load.burst + slot_with(load.batch(options.batch, options.batch_bytes));
   const Duration ordering = with_derived_batch(options.batch_delay + least, load, options.batch_bytes);

@@ -65,8 +65,8 @@ void Pbft::resend(const View& view, Outbox& out) {
   if (!quiet) checkpoints_.end_fetch();
   // A replica that moves is late only if it is still far from where the others were a period ago.
   const std::uint64_t earlier = std::exchange(heard_before_, heard_.reached());
-  if (!quiet && (moved ? lags_behind(earlier) : lags_behind(heard_.reached()) || lacks_next_batch()))
-    start_catch_up(view, out);
+  const bool unanswered = resend_timer_.attempt() > 0 && lacks_next_batch();
+  if (!quiet && (moved ? lags_behind(earlier) : lags_behind(heard_.reached()) || unanswered)) start_catch_up(view, out);
   if (moved) {
     progressed(view);
   } else if (leads(view) && service_.waiting() && view_timer_.overdue(view.now, resend_timer_.progressed_at())) {
@@ -74,7 +74,7 @@ void Pbft::resend(const View& view, Outbox& out) {
     progressed(view);
   } else if (!quiet) {
     // While the others go on without it, its first STATUS is only a query for their decisions.
-    if (!active_ && (executed_ == executed_at_view_change_ || resend_timer_.attempt() > 0))
+    if (!active_ && (executed_ <= executed_at_view_change_ + kSlotsAgainMax || resend_timer_.attempt() > 0))
       pacing_.broadcast_again(view, view.peers, view_change_again(view, resend_timer_.attempt()), stated_at_, out);
     tell_status(view, out);
     resend_timer_.on_attempt();
@@ -86,8 +86,8 @@ void Pbft::resend(const View& view, Outbox& out) {
 RecordPtr Pbft::view_change_again(const View& view, std::uint64_t attempt) const {
   const PbftViewChangePtr& own = changes_.of(view.peers.rank(view.self));
   // Each execution starts the attempts again, so they would never thin out the copies.
-  const bool whole = executed_ == executed_at_view_change_ && pacing_.small(own->bytes()) &&
-                     pacing_.repeats(attempt + 1, own->bytes());
+  const bool followed = executed_ > executed_at_view_change_ + (pacing_.fits_packet(own->bytes()) ? kSlotsAgainMax : 0);
+  const bool whole = !followed && pacing_.small(own->bytes()) && pacing_.repeats(attempt + 1, own->bytes());
   return whole ? RecordPtr(own) : share(PbftViewChangeNotice{.view = own->view});
 }
 

@@ -24,8 +24,8 @@ const ParamTable& SimplexOptions::params() {
       Params<Options>()
           .add("timeout", &Options::timeout,
                "time after which a replica nullifies its view, 3 delta in the paper; grows by `backoff` if the view "
-               "then turns out to have been slow. If not set, at least twice the estimated time of a view with one "
-               "request, and 4/3 of one with a full batch",
+               "then turns out to have been slow. If not set, at least twice the estimated time of a view with the "
+               "largest batch, or 4/3 of it for a full batch",
                {.least = kLeast})
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`", {.least = kLeast})

@@ -21,7 +21,7 @@ const ParamTable& TendermintOptions::params() {
           .add("f", &Options::f, std::string(kResilienceMeaning))
           .add("timeout", &Options::timeout,
                "timeout of each phase in round 0. If not set, at least twice the estimated time in which a request and "
-               "its proposal reach all replicas, or all votes of a phase do, and 4/3 of that for a full batch",
+               "the largest batch reach all replicas, or all votes of a phase do; 4/3 of it for a full batch",
                {.least = kLeast})
           .add("timeout_propose", &Options::timeout_propose,
                "wait for the proposal in round 0; CometBFT uses 3s. By default `timeout`", {.least = kLeast})
@@ -94,11 +94,10 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
                             [&](MessageEstimate batch) { return proposal(batch) + rest_of_height; });
   // A replica's timers start with the request, which the proposer may be the last to receive.
   const Duration start = load.request_broadcast + load.burst;
-  const Duration phase = std::max(start + proposal(batches.least()), votes);
+  const Duration phase = std::max(batches.leader_timeout(start, rest_of_height) / 2, votes);
 
   const Duration voting_timeout = std::max(options.timeout, rounded_up(repeated(votes, 2)));
-  derivation.at_least("timeout", options.timeout,
-                      std::max(batches.leader_timeout(start, rest_of_height), repeated(votes, 2)));
+  derivation.at_least("timeout", options.timeout, repeated(phase, 2));
   if (load.open_loop && !options.timeout_precommit && voting_timeout < options.timeout)
     options.timeout_precommit = voting_timeout;
   derivation.at_least("timeout_step", options.timeout_step, phase);
