@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string_view>
 
 namespace conclave {
@@ -133,6 +134,13 @@ struct RetryTimerTraits {
   bool periodic = false;      ///< progress does not restart it, so only an expiry without progress counts
 };
 
+/// An option that makes a kind of message smaller. A run names it if such messages fill a link during a stall.
+struct SizeOption {
+  std::string_view message;
+  std::string_view option;
+  std::string_view value{};  ///< that makes it small; empty for a size or a count
+};
+
 struct Traits {
   /// The shared settings that a protocol or layer reads, separated by commas: `workload`, `workload.payload`,
   /// `overlay`, `crypto` and `wall_clock`, each optionally followed by ` if CONDITION`; or `nothing`. A setting that
@@ -161,6 +169,7 @@ struct Traits {
   /// not need the remaining heartbeats. Without a value the run continues, and a long idle one suggests the trait.
   std::optional<bool> idle_when_silent{};
   RetryTimerTraits retry_timer{};
+  std::span<const SizeOption> size_options{};
 };
 
 }  // namespace conclave

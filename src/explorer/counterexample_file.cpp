@@ -35,7 +35,7 @@ Value own_document(const fs::path& file, const std::vector<std::string>& set) {
   std::string text = text_of_file(file);
   if (text.starts_with("\xef\xbb\xbf")) text.erase(0, 3);
   Diagnostics none;  // it has been read before
-  Value document = *parse_yaml(text, none);
+  Value document = *parse_scenario(text, none);
   for (const std::string& change : set)
     if (overrides_include(change)) apply_override(document, change, {}, none);
   OtherFiles files(file.parent_path());

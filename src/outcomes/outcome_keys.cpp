@@ -105,12 +105,13 @@ std::vector<ResultKeys> hierarchy_result_keys() {
       {"profiles[]{agent abilities[] capacity[] remaining[] roles_max roles_left busy_ns idle_ns} "
        "observed_abilities[]{name agent skill claimed observed}",
        "each member"},
+      {"executions[]{job task member started_ns ended_ns end cores busy_ns}", "each execution of a task"},
       {"designs places_taken places_shared_ns stale_refused reorganisations hand_over{messages bytes downtime_ns}",
        "changes of the structure"},
       {"suspicions elections leaders_elected accusations[]{agent offence times}", "failure detection and elections"},
       {"fallbacks_executed results_lost escalations tasks_exchanged", "recovery and exchange of tasks"},
       {"waste{accusations false_accusations repeated_executions repeated_ns unplaced_members fallbacks job makespan_ns "
-       "makespan_lower_bound_ns}",
+       "makespan_lower_bound_ns dropped_ns recalled_ns crashed_ns}",
        "wasted work and time"},
       {"load_distribution{workers idle busy_share busy_mean_ns busy_median_ns busy_least_ns busy_most_ns}",
        "load of the workers"},

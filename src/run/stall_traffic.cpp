@@ -6,9 +6,9 @@
 #include <map>
 #include <string>
 
+#include "core/component.hpp"
 #include "core/group_stack.hpp"
 #include "core/join_text.hpp"
-#include "core/size_options.hpp"
 
 namespace conclave {
 
@@ -117,13 +117,12 @@ std::optional<Advisory> StallTraffic::note(const WorkLedger& ledger, const RunRe
 Advisory StallTraffic::describe(TimeWindow stall, std::size_t link, const Share& share) const {
   const Group& group = roster_.group_of(share.sender);
   std::vector<std::string> paths, settings;
-  if (const auto declared = size_options().find(group.protocol); declared != size_options().end())
-    for (const auto& [message, option, value] : declared->second) {
-      const auto current = option_in<std::string>(estimate_.options(group.name, group.protocol), option);
-      if (message != share.kind->name || current == value) continue;
-      paths.push_back(fmt::format("agents.{}.{}.{}", group.name, group.protocol, option));
-      settings.push_back(value.empty() ? fmt::format("a lower `{}`", option) : fmt::format("`{}: {}`", option, value));
-    }
+  for (const auto& [message, option, value] : traits_of(ProtocolKind::kName, group.protocol).size_options) {
+    const auto current = option_in<std::string>(estimate_.options(group.name, group.protocol), option);
+    if (message != share.kind->name || current == value) continue;
+    paths.push_back(fmt::format("agents.{}.{}.{}", group.name, group.protocol, option));
+    settings.push_back(value.empty() ? fmt::format("a lower `{}`", option) : fmt::format("`{}: {}`", option, value));
+  }
   const std::string owner = roster_.name(agent(static_cast<std::uint32_t>(link / 2)));
   const std::string_view direction = link % 2 == 0 ? "uplink" : "downlink";
   const Duration length = stall.until - stall.from;

@@ -43,6 +43,7 @@ OTHER_MEANINGS = {
     "outcomes/consensus/stake_results.cpp witness": "a key of the results",
     "outcomes/models/conversation_log.cpp conversations": "a key of the results",
     "outcomes/models/models.cpp conversations": "a key of the results",
+    "outcomes/outcome_keys.cpp conversations": "a key of the results",
     "report/explanation_plain.cpp auctioneer": "a field of events",
     "report/explanation_plain.cpp bidder": "a field of events",
     "run/fault_log.cpp slow": "a word of a sentence",

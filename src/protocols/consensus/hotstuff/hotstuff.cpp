@@ -377,6 +377,11 @@ class Order final : public LeaderOrder {
   const Stake stake_;
 };
 
+constexpr SizeOption kHotstuffSizeOptions[] = {{HotStuffProposal::kName, "proposals", "digests"},
+                                               {HotStuffProposal::kName, "batch_bytes"},
+                                               {HotStuffNewView::kName, "certificates", "combined"},
+                                               {StateChunk::kName, "state"}};
+
 const bool registered = ProtocolCatalog::add<HotStuff>({.name = "hotstuff",
                                                         .family = "consensus",
                                                         .summary = "chained HotStuff with a pacemaker (PODC 2019)",
@@ -391,7 +396,8 @@ const bool registered = ProtocolCatalog::add<HotStuff>({.name = "hotstuff",
                                                                                .syncs = 8,
                                                                                .counts_stake = true},
                                                                    .idle_when_silent = true,
-                                                                   .retry_timer = {"resend", HotStuff::kResendTimer}}});
+                                                                   .retry_timer = {"resend", HotStuff::kResendTimer},
+                                                                   .size_options = kHotstuffSizeOptions}});
 const bool leads = declare_weighted_leader_order(
     "hotstuff", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {
       const auto options = resolved_options<HotStuffOptions>(written);

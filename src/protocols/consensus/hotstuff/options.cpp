@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "core/size_options.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/hotstuff/messages.hpp"
@@ -104,12 +103,4 @@ void HotStuff::derive(Options& options, const Deployment& deployment, Derivation
   batches.derive_batch_bytes(options.batch_bytes, peers, timeout / 4, Options().timeout / 4, view_max, derivation);
 }
 
-namespace {
-
-const bool hotstuff_sizes = declare_size_options("hotstuff", {{HotStuffProposal::kName, "proposals", "digests"},
-                                                              {HotStuffProposal::kName, "batch_bytes"},
-                                                              {HotStuffNewView::kName, "certificates", "combined"},
-                                                              {StateChunk::kName, "state"}});
-
-}  // namespace
 }  // namespace conclave

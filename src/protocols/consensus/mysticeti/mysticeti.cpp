@@ -311,6 +311,8 @@ class MysticetiLeaders final : public LeaderOrder {
   const AgentRange validators_;
 };
 
+constexpr SizeOption kMysticetiSizeOptions[] = {{MysticetiBlock::kName, "batch_bytes"}, {StateChunk::kName, "state"}};
+
 const bool registered =
     ProtocolCatalog::add<Mysticeti>({.name = "mysticeti",
                                      .family = "consensus",
@@ -327,7 +329,8 @@ const bool registered =
                                                             .counts_stake = true,
                                                             .every_replica_proposes = true},
                                                 .idle_when_silent = true,
-                                                .retry_timer = {"resend", Mysticeti::kRetry}}}) &&
+                                                .retry_timer = {"resend", Mysticeti::kRetry},
+                                                .size_options = kMysticetiSizeOptions}}) &&
     declare_weighted_leader_order("mysticeti",
                                   [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {
                                     return std::make_unique<MysticetiLeaders>(

@@ -9,7 +9,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/size_options.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -145,10 +144,4 @@ void Mysticeti::derive(Options& options, const Deployment& deployment, Derivatio
   derive_gc_depth(options, deployment, peers.round_trip() + exchange + one_request, derivation);
 }
 
-namespace {
-
-const bool mysticeti_sizes =
-    declare_size_options("mysticeti", {{MysticetiBlock::kName, "batch_bytes"}, {StateChunk::kName, "state"}});
-
-}  // namespace
 }  // namespace conclave

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "core/size_options.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -132,14 +131,4 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
                              derivation);
 }
 
-namespace {
-
-const bool pbft_sizes = declare_size_options("pbft", {{PbftNewView::kName, "certificates", "combined"},
-                                                      {PbftNewView::kName, "new_view", "digests"},
-                                                      {PbftViewChange::kName, "certificates", "combined"},
-                                                      {PbftViewChange::kName, "checkpoint"},
-                                                      {PbftPrePrepare::kName, "batch_bytes"},
-                                                      {StateChunk::kName, "state"}});
-
-}  // namespace
 }  // namespace conclave

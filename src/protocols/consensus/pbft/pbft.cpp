@@ -194,6 +194,13 @@ class Order final : public LeaderOrder {
   const PbftGroup group_;
 };
 
+constexpr SizeOption kPbftSizeOptions[] = {{PbftNewView::kName, "certificates", "combined"},
+                                           {PbftNewView::kName, "new_view", "digests"},
+                                           {PbftViewChange::kName, "certificates", "combined"},
+                                           {PbftViewChange::kName, "checkpoint"},
+                                           {PbftPrePrepare::kName, "batch_bytes"},
+                                           {StateChunk::kName, "state"}};
+
 const bool registered = ProtocolCatalog::add<Pbft>(
     {.name = "pbft",
      .family = "consensus",
@@ -204,7 +211,8 @@ const bool registered = ProtocolCatalog::add<Pbft>(
                             .leader_timeout = "view_timeout",
                             .why_no_stake = "its certificates and its view change count replicas, as in the paper"},
                 .idle_when_silent = true,
-                .retry_timer = {"resend", kPbftResendTimer, true}}});
+                .retry_timer = {"resend", kPbftResendTimer, true},
+                .size_options = kPbftSizeOptions}});
 const bool leads =
     declare_leader_order("pbft", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       const std::uint32_t first = resolved_options<Pbft::Options>(written).first_leader.value_or(0);

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "core/size_options.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -200,9 +199,4 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   derive_batch_bytes(options.batch_bytes, peers, (timeout - options.heartbeat) / 4);
 }
 
-namespace {
-
-const bool raft_sizes = declare_size_options("raft", {{RaftInstallSnapshot::kName, "state"}});
-
-}  // namespace
 }  // namespace conclave

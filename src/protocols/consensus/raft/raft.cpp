@@ -152,6 +152,8 @@ namespace {
 
 constexpr std::string_view kWhyRaftHasNoStake = "its elections and commits need a majority of the servers";
 
+constexpr SizeOption kRaftSizeOptions[] = {{RaftInstallSnapshot::kName, "state"}};
+
 const bool registered = ProtocolCatalog::add<Raft>({.name = "raft",
                                                     .family = "consensus",
                                                     .summary = "Raft: tolerates crashes only (USENIX ATC 2014)",
@@ -167,7 +169,8 @@ const bool registered = ProtocolCatalog::add<Raft>({.name = "raft",
                                                                            .syncs = 1,
                                                                            .why_no_stake = kWhyRaftHasNoStake,
                                                                            .sync_option = "fsync"},
-                                                               .idle_when_silent = true}});
+                                                               .idle_when_silent = true,
+                                                               .size_options = kRaftSizeOptions}});
 
 }  // namespace
 }  // namespace conclave

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "core/catalog.hpp"
-#include "core/size_options.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -114,6 +113,12 @@ class SimplexOrder final : public LeaderOrder {
   const AgentRange replicas_;
 };
 
+constexpr SizeOption kSimplexSizeOptions[] = {{SimplexProposal::kName, "batch_bytes"},
+                                              {SimplexNotarization::kName, "certificates", "combined"},
+                                              {SimplexFinalization::kName, "certificates", "combined"},
+                                              {SimplexNullification::kName, "certificates", "combined"},
+                                              {StateChunk::kName, "state"}};
+
 const bool registered = ProtocolCatalog::add<Simplex>({.name = "simplex",
                                                        .family = "consensus",
                                                        .summary = "Simplex: a new leader for every block (2023)",
@@ -125,16 +130,12 @@ const bool registered = ProtocolCatalog::add<Simplex>({.name = "simplex",
                                                                               .orders_reads = true,
                                                                               .counts_stake = true},
                                                                   .idle_when_silent = true,
-                                                                  .retry_timer = {"resend", Simplex::kResendTimer}}});
+                                                                  .retry_timer = {"resend", Simplex::kResendTimer},
+                                                                  .size_options = kSimplexSizeOptions}});
 const bool simplex_leader_order = declare_weighted_leader_order(
     "simplex", [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<SimplexOrder>(resolved_options<SimplexOptions>(written), group);
     });
-const bool simplex_sizes = declare_size_options("simplex", {{SimplexProposal::kName, "batch_bytes"},
-                                                            {SimplexNotarization::kName, "certificates", "combined"},
-                                                            {SimplexFinalization::kName, "certificates", "combined"},
-                                                            {SimplexNullification::kName, "certificates", "combined"},
-                                                            {StateChunk::kName, "state"}});
 
 }  // namespace
 }  // namespace conclave

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "core/size_options.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -124,10 +123,4 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
                              Options().timeout / 4, view_max + rest_of_height, derivation);
 }
 
-namespace {
-
-const bool tendermint_sizes =
-    declare_size_options("tendermint", {{TendermintProposal::kName, "batch_bytes"}, {StateChunk::kName, "state"}});
-
-}  // namespace
 }  // namespace conclave

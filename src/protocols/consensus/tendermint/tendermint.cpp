@@ -265,6 +265,9 @@ class Order final : public LeaderOrder {
   const Stake stake_;
 };
 
+constexpr SizeOption kTendermintSizeOptions[] = {{TendermintProposal::kName, "batch_bytes"},
+                                                 {StateChunk::kName, "state"}};
+
 const bool registered = ProtocolCatalog::add<Tendermint>({.name = "tendermint",
                                                           .family = "consensus",
                                                           .summary = "Tendermint with full-mesh gossip (2018)",
@@ -277,7 +280,8 @@ const bool registered = ProtocolCatalog::add<Tendermint>({.name = "tendermint",
                                                                                  .orders_reads = true,
                                                                                  .counts_stake = true},
                                                                      .idle_when_silent = true,
-                                                                     .retry_timer = {"gossip", Tendermint::kAsk}}});
+                                                                     .retry_timer = {"gossip", Tendermint::kAsk},
+                                                                     .size_options = kTendermintSizeOptions}});
 const bool leads = declare_weighted_leader_order(
     "tendermint", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<Order>(resolved_options<TendermintOptions>(written), replicas);
