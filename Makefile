@@ -18,7 +18,7 @@ PACKAGES := g++ cmake ninja-build pkg-config libsimgrid-dev libboost-dev libyaml
             libsqlitecpp-dev libsodium-dev libxxhash-dev libzstd-dev libprotozero-dev liblemon-dev libcli11-dev nlohmann-json3-dev python3 perl \
             libpython3-dev zlib1g-dev duktape-dev python3-jsonschema python3-yaml python3-greenlet
 
-# What only analysis/ needs on top: `make figures` draws with it, and `make test` tests it.
+# What only analysis/ needs on top.
 ANALYSIS := python3-pandas python3-matplotlib
 
 # The linker for the test programs.
@@ -279,16 +279,14 @@ page-tools:
 node:
 	$(call install,nodejs npm)
 
-# A figure is analysis/figure_NAME.py with its sweeps, analysis/sweeps/NAME_*.yaml: whoever adds one adds files, and no line here.
-F ?= $(sort $(filter-out style,$(patsubst analysis/figure_%.py,%,$(wildcard analysis/figure_*.py))))
+# A figure is drawn from the sweep file of its name. F selects figures by the start of their names.
+FIGURE_SWEEPS = $(wildcard analysis/studies/*.yaml) $(shell grep -l '^figures:' analysis/sweeps/*.yaml)
 figures: TARGET := --target conclave
 figures: build ## run the sweeps of analysis/ and draw docs/figures (F="consensus delivery": these only)
-	$(call install,$(ANALYSIS))
-	@mkdir -p $(BUILD)/figures docs/figures
-	@set -e; for figure in $(F); do \
-	  for sweep in analysis/sweeps/$${figure}_*.yaml; do \
-	    $(BUILD)/conclave sweep run $$sweep --jobs $(JOBS) --db $(BUILD)/figures/$$(basename $$sweep .yaml).sqlite; done; \
-	  /usr/bin/python3 analysis/figure_$$figure.py $(BUILD)/figures docs/figures; done
+	@set -e; for sweep in $(if $(F),$(filter $(foreach f,$(F),analysis/studies/$f% analysis/sweeps/$f%),$(FIGURE_SWEEPS)),$(FIGURE_SWEEPS)); do \
+	  name=$$(basename $$sweep .yaml); \
+	  $(BUILD)/conclave sweep run $$sweep --jobs $(JOBS) --db $(BUILD)/figures/$$name.sqlite; \
+	  $(BUILD)/conclave report $$sweep --db $(BUILD)/figures/$$name.sqlite -o docs/figures/$$name.svg; done
 
 docs: TARGET := --target conclave_installable
 docs: build ## regenerate the reference and the example output in the manual

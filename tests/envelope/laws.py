@@ -12,7 +12,8 @@ from typing import NamedTuple, Optional, Sequence
 
 from sustained_systems import Conditions, System
 
-LAWS = ("done", "stable", "recovers", "rate", "honest", "inert", "timers", "degrades", "survives", "settles", "failover", "quiet")
+LAWS = ("done", "stable", "recovers", "rate", "honest", "inert", "timers", "degrades", "survives", "settles", "failover", "quiet",
+        "accounted")
 Periods = Sequence[tuple[float, float]]
 # `honest` runs with this share of the worst latency as the bound. At 0.5, a checker could miss one wait in four and still fail.
 TIGHT_BOUND = 0.9
@@ -32,6 +33,8 @@ class Run:
     rate: float
     bytes_sent: int
     timers: dict[str, float] = dataclasses.field(default_factory=dict)  # that expired, by option, in seconds
+    busy: Optional[float] = None  # of all members of a hierarchy that computes its own tasks, in seconds
+    computing: float = 0  # of all hosts
 
     def completions(self) -> list[float]:
         return [unit.offered + unit.latency for unit in self.units if unit.state == "completed"]
@@ -114,6 +117,13 @@ def rate(system: System, run: Run) -> Optional[str]:
     if 0.999 * least <= run.rate <= 1.001 * most:
         return None
     return f"completed_per_s is {run.rate:.4g}, for {len(ends)} completions in {system.duration:.0f} s"
+
+
+def accounted(run: Run) -> Optional[str]:
+    """The members of a hierarchy are busy for as long as their hosts compute."""
+    if run.busy is not None and abs(run.busy - run.computing) > 1e-3:
+        return f"members are busy for {run.busy:.3f} s, but hosts compute for {run.computing:.3f} s"
+    return None
 
 
 def honest(system: System, tight: Run, calm: Run) -> Optional[str]:

@@ -88,6 +88,10 @@ class LawsTest(unittest.TestCase):
         self.assertIsNone(laws.inert(CALM, CALM))
         self.assertIn("1 of 60", laws.inert(run_with(lambda offered: 0.5 + (offered == 7) * 1e-9), CALM))
 
+    def test_accounted(self):
+        self.assertIsNone(laws.accounted(run_with(busy=41, computing=41)))
+        self.assertIn("busy for 1.000 s", laws.accounted(run_with(busy=1, computing=41)))
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -47,7 +47,11 @@ def execute(program: pathlib.Path, scenario: Json, kind: str) -> laws.Run:
         raise NoResult(f"the ledger has no {kind}")
     failed = {check["name"]: check["detail"] for check in report["checks"] if check["verdict"] == "fail"}
     timers = {timer["option"]: timer["value_ns"] / 1e9 for timer in report["outcome"].get("consensus", {}).get("timers", [])}
-    return laws.Run(failed, units, report["work_timing"][kind]["completed_per_s"], report["metrics"]["bytes_sent"], timers)
+    members = [] if "auction" in report["outcome"] else report["outcome"].get("hierarchy", {}).get("profiles", [])
+    busy = sum(member["busy_ns"] for member in members) / 1e9 if members else None
+    computing = sum(host["computing"] for host in report["metrics"]["hosts"]) * report["sim_time_s"]
+    return laws.Run(failed, units, report["work_timing"][kind]["completed_per_s"], report["metrics"]["bytes_sent"], timers,
+                    busy, computing)
 
 
 class Trial:
@@ -104,6 +108,8 @@ class Trial:
         yield "done", undone and f"without a fault, {undone}"
         yield "stable", unstable
         yield "rate", laws.rate(system, calm)
+        if calm.busy is not None:
+            yield "accounted", laws.accounted(calm)
         if undone or unstable:
             return  # the other laws compare with a sound run
         if self.given.fault == "none":
@@ -115,6 +121,8 @@ class Trial:
             yield "done", laws.done(run, self.outage)
             yield "recovers", laws.recovers(system, self.given, self.outage, run, calm)
             yield "rate", laws.rate(system, run)
+            if run.busy is not None:
+                yield "accounted", laws.accounted(run)
 
     def check(self, program: pathlib.Path) -> dict[str, Optional[str]]:
         """The laws that were checked, each with its first complaint."""
