@@ -87,6 +87,7 @@ std::vector<MetricSpec> read_metrics(const Value& written, Diagnostics& diagnost
     const std::string known = std::exchange(metrics.back().unit, unit->text);
     if (known != "1" && known != unit->text && parse_quantity("1" + unit->text))
       diagnostics.warn(
+          "renamed_unit",
           fmt::format("the values of `{0}` are in {1}, and `unit: {2}` only renames that; to convert them, use `{3} / "
                       "1{2}`, or the `unit` of an axis",
                       entry.key, known, unit->text, path->text));

@@ -64,7 +64,7 @@ void warn_of_overridden_settings(const Sweep& sweep, Diagnostics& diagnostics) {
                                         path_of_setting(setting)));
     }
   }
-  for (const std::string& warning : warnings) diagnostics.warn(warning);
+  for (const std::string& warning : warnings) diagnostics.warn("no_effect", warning);
 }
 
 void check_variables(const Variant& variant, const Sweep& sweep, Diagnostics& diagnostics) {
@@ -88,7 +88,8 @@ void check_against_parameter(const Variant& variant, const Sweep& sweep, std::si
     return other.parameter == variant.parameter && other.uses(path);
   };
   if (values.size() > 1 && std::ranges::any_of(sweep.variants, sibling_uses))
-    diagnostics.warn(fmt::format("the {} `{}` does not use `${}`", variant.parameter, variant.value, path));
+    diagnostics.warn("no_effect",
+                     fmt::format("the {} `{}` does not use `${}`", variant.parameter, variant.value, path));
   const bool sets_it = path == kScenarioPath ? !variant.scenario.empty()
                                              : std::ranges::count(variant.settings, path, path_of_setting) > 0;
   if (sets_it && !values.empty() && path != variant.parameter)

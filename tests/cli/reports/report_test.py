@@ -345,7 +345,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
                         "figures: [{ y: { of: =latency, unit: s, log: true } }]\n")
         self.expect(OK, self.conclave("report", "sweep.yaml", "-o", "figure.svg"))
         self.assertEqual((self.folder / "figure.svg").read_text(), self.saved("figure button"))
-        self.assertIn("<b>ü</b>", self.browser.run("document.querySelector('.legend').textContent"))
+        self.assertIn("<b>ü</b>", self.browser.run("document.querySelector('.plot-legend').textContent"))
 
     def test_csv_has_no_formula(self):
         self.open_sweep(self.LATENCY)

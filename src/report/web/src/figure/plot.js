@@ -136,7 +136,7 @@ function legendOf({ chosen, drawn, x: { numeric } }, top, width, colours) {
     return row.entries.map(({ at, size, symbol, words }) =>
       [symbol(`${tenths(left + at + size / 2)} ${y - 4}`), words.map((part, i) => text(left + at + size + 5, y + i * ROW, part))]);
   });
-  return { element: node("g", { class: "legend" }, elements), bottom };
+  return { element: node("g", { class: "plot-legend" }, elements), bottom };
 }
 
 /** All panels have the same frame and x axis, and those of one metric the same y axis. */
