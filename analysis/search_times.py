@@ -106,7 +106,8 @@ def explore(case: Case, seed: int, bounds: list[str], more: tuple[str, ...] = ()
         try:
             report = call([*case.command("explore", *more), f"--seed={seed}", *bounds, f"--out={found}"])
             result = Result("found" in report, report["schedules"], cpu_s() - started,
-                            generator=report.get("found", {}).get("generator"), faults=len(report.get("found", {}).get("faults", [])))
+                            generator=report.get("found", {}).get("generator"),
+                            faults=len(report.get("found", {}).get("faults", [])))
         except RuntimeError as error:  # a mutant that skips a validation may not survive a malformed message
             crash = re.search(r"an execution crashed after (\d+) schedules", str(error))
             if not (crash and case.control and found.exists()):

@@ -28,6 +28,8 @@ constexpr std::size_t kNamedCopiesMax = 4096;
 constexpr std::size_t kFewCopies = 32;
 /// The cost after which replacements end without a success: for each step that they could save, at most, and in all.
 constexpr std::uint64_t kReplacingCostPerStep = 150, kReplacingPatienceMax = 600, kReplacingCostMax = 2500;
+/// A search ties a fault of several agents to a step of each only if the list stays this short.
+constexpr std::size_t kSplitEntriesMax = 2;
 /// Pairs are removed only from a list of at most this many entries.
 constexpr std::size_t kPairedEntriesMax = 20;
 /// Fewer faults of one link keep the names of their messages.
@@ -342,12 +344,12 @@ class ExactShrinker {
     return least < before;
   }
 
-  /// A search keeps one entry for several agents.
   void tie_crashes() {
     const auto log = trials_.log(best_);
     for (std::size_t i = best_.faults.size(); i-- > 0;)
       if (const std::optional<FaultList> tied = tie_to_steps(best_.faults[i], *log, roster_);
-          tied && (tied->size() == 1 || !trials_.in_search()))
+          tied &&
+          (tied->size() == 1 || best_.faults.size() - 1 + tied->size() <= kSplitEntriesMax || !trials_.in_search()))
         adopt(with_replaced(best_.faults, i, 1, *tied), best_);
   }
 

@@ -4,7 +4,6 @@ import dataclasses
 import importlib
 import importlib.util
 import io
-import itertools
 import json
 import os
 import pathlib
@@ -181,7 +180,8 @@ class Exploration(_TrueIfPassed):
         self.warnings: list[str] = printed["warnings"]
         found = printed.get("found")
         self.counterexample: Counterexample | None = found and Counterexample(
-            found["check"], found["detail"], found["faults"], pathlib.Path(found["scenario"]).absolute(), found.get("explanation", []))
+            found["check"], found["detail"], found["faults"], pathlib.Path(found["scenario"]).absolute(),
+            found.get("explanation", []))
         self.passed = passed and self.counterexample is None
 
     def __repr__(self) -> str:
@@ -193,7 +193,7 @@ class Exploration(_TrueIfPassed):
         lines = []
         if found := self.counterexample:
             lines.append(f"{found.check}: {found.detail}")
-            for fault, sentences in zip(found.faults, itertools.chain(found.explanation, itertools.repeat([]))):
+            for fault, sentences in zip(found.faults, found.explanation or [[] for _ in found.faults]):
                 lines += [fault, *(f"  {each}" for each in sentences)]
             file = shlex.quote(str(found.scenario))
             lines += [f"keep it as a test: conclave shrink {file} --regression --out FILE", f"reproduce: conclave run {file}"]

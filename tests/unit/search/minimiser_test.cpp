@@ -28,7 +28,7 @@ TEST_CASE("the minimiser finds a few positions among many in few trials") {
 }
 
 TEST_CASE("the minimiser keeps the order, and the earlier of two alternatives") {
-  CHECK(minimise({7, 2, 5}, [](const Positions& part) { return part.size() >= 2; }) == Positions{7, 2});
+  CHECK(minimise({7, 2, 5, 1}, [](const Positions& part) { return part.size() >= 2; }) == Positions{7, 2});
 }
 
 TEST_CASE("the minimiser ends with the last failing candidate, of which no position can be removed, at any width") {
