@@ -33,12 +33,12 @@ constexpr std::size_t kNoMoreJobs = std::numeric_limits<std::size_t>::max();
 struct ReportHead {
   std::size_t number, output_bytes, crash_bytes;
   double wall_time_s;
-  bool started, timed_out, out_of_memory;
+  bool started, signalled, timed_out, out_of_memory;
 };
 
 void write_report(int file, const Workers::Ended& ended, bool started) {
   const ReportHead head{ended.tag, ended.output.size(), ended.crash.size(), ended.wall_time_s,
-                        started,   ended.timed_out,     ended.out_of_memory};
+                        started,   ended.signalled,     ended.timed_out,    ended.out_of_memory};
   write_all(file, std::string(reinterpret_cast<const char*>(&head), sizeof head) + ended.output + ended.crash);
 }
 
@@ -51,6 +51,7 @@ Workers::Ended read_report(int file) {
   Workers::Ended ended{head.number,
                        std::string(head.output_bytes, 0),
                        std::string(head.crash_bytes, 0),
+                       head.signalled,
                        head.timed_out,
                        head.out_of_memory,
                        head.wall_time_s};

@@ -28,6 +28,7 @@
 #include "run/long_timers.hpp"
 #include "run/performance.hpp"
 #include "run/settled_end.hpp"
+#include "run/stall_traffic.hpp"
 #include "run/streamed_run.hpp"
 #include "run/trace_recorder.hpp"
 #include "run/work_ledger.hpp"
@@ -185,19 +186,22 @@ void add_outcomes(const NamedOutcomes& outcomes, Output* file, Report& report) {
         {name, file ? nlohmann::ordered_json() : outcome->value(end), outcome->summary_figures(end)});
 }
 
+/// Those of the scenario, its options, the engine and the faults. Requires the report's result.
+void add_setup_advisories(const Scenario& scenario, const Run& run, const FaultCoverage& strikes, Report& report) {
+  report.warnings = strikes.missed(report.result);
+  report.injected_faults = strikes.injected(report.result);
+  report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
+  report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
+  for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
+    report.notes.insert(report.notes.end(), notes->begin(), notes->end());
+  add_advisories(strikes.unknown_phases(), report);
+}
+
 /// Files that are written while the outcomes still exist. Either may be null.
 struct OutcomeFiles {
   Output* work_table;
   Output* outcome;
 };
-
-/// Those of the loader, of derived options and of the engine. Their warnings come first.
-void add_setup_advisories(const Scenario& scenario, const Run& run, Report& report) {
-  report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
-  report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
-  for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
-    report.notes.insert(report.notes.end(), notes->begin(), notes->end());
-}
 
 /// `detail` and `files` are read again after the run, because an observer may give up the work table.
 Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail& detail,
@@ -225,6 +229,9 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
 
   const UserWork& user_work = work.source<UserWork>(facts);
 
+  StallTraffic stall(scenario, facts);
+  options.observers.push_back(&stall);
+
   std::optional<DiskObserver> disks;
   if (std::ranges::any_of(scenario.groups, [](const GroupSection& group) { return group.disk != nullptr; }))
     options.observers.push_back(&disks.emplace());
@@ -244,10 +251,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
   const RunEnd& end = report.result.end;
   report.detail = detail;
-  report.warnings = strikes.missed(report.result);
-  report.injected_faults = strikes.injected(report.result);
-  add_setup_advisories(scenario, run, report);
-  add_advisories(strikes.unknown_phases(), report);
+  add_setup_advisories(scenario, run, strikes, report);
   report.checks = checkers.conclude(end);  // first, because users' checkers can cause warnings
   for (const auto& source : sources)
     add_advisories(with_bare_texts(source->advisories(facts), source->warnings(facts), source->notes(facts)), report);
@@ -267,6 +271,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   for (const auto& [name, outcome] : outcomes) performance.add_cost(name, *outcome, end);
   performance.conclude(ledger, report);
   add_long_timers(run, ledger, report);
+  if (auto note = stall.note(ledger, report.result)) report.notes.push_back(*note);
   if (auto note = idle.note(report.result, settled.last_event())) report.notes.push_back(*note);
   if (scenario.strict) report.checks.push_back(strict_check(report));
   return report;

@@ -40,6 +40,7 @@ OTHER_MEANINGS = {
     "observe/auction/reporting.cpp auctioneer": "a field of events",
     "outcomes/auction/auction.cpp auctioneer": "a key of the results",
     "outcomes/auction/auction.cpp bidder": "a key of the results",
+    "outcomes/consensus/leader_slots.hpp committed": "the decision on a leader",
     "outcomes/consensus/stake_results.cpp witness": "a key of the results",
     "outcomes/models/conversation_log.cpp conversations": "a key of the results",
     "outcomes/models/models.cpp conversations": "a key of the results",
