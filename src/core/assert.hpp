@@ -13,4 +13,5 @@ void set_reproducing_command(std::string command);
 
 }  // namespace conclave
 
-#define CONCLAVE_ASSERT(condition) ((condition) ? void() : ::conclave::fail_assertion(#condition, __FILE__, __LINE__))
+#define CONCLAVE_ASSERT(condition) \
+  ((condition) ? void() : ::conclave::fail_assertion(#condition, __FILE_NAME__, __LINE__))

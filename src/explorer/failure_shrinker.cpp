@@ -97,7 +97,8 @@ class FailureShrinker {
     if (!loaded.scenario) return std::nullopt;
     Run run(*loaded.scenario);
     std::vector<CheckResult> checks = judge_run(*loaded.scenario, run).checks;
-    std::ranges::stable_partition(checks, [](const CheckResult& check) { return check.verdict.judged != 0; });
+    std::stable_partition(checks.begin(), checks.end(),
+                          [](const CheckResult& check) { return check.verdict.judged != 0; });
     for (const CheckResult& check : checks) {
       const Verdict& verdict = check.verdict;
       if (verdict.holds || (!options_.check.empty() && check.name != options_.check)) continue;

@@ -102,17 +102,17 @@ WrittenRun judge_written(Scenario scenario, const SearchControl& control) {
   ActivityCounter activity;
   const auto stop = [&](Time) { return activity.count > kExecutionEventsMax || control.should_stop(); };
   const Report report = judge_run(scenario, run, {.observers = {&activity}, .poll = stop});
-  WrittenRun result{{}, {}, texts_of(scenario.warnings)};
-  for (const Advisory& warning : run.option_warnings()) result.warnings.push_back(warning.text);
+  WrittenRun written{{}, {}, texts_of(scenario.warnings)};
+  for (const Advisory& warning : run.option_warnings()) written.warnings.push_back(warning.text);
   const RunEnd& end = report.result.end;
   if (end.interrupted)
-    result.warnings.push_back(fmt::format("the scenario as written was checked only until {}; use `conclave run`",
-                                          rounded(end.at - kStartOfRun)));
+    written.warnings.push_back(fmt::format("the scenario as written was checked only until {}; use `conclave run`",
+                                           rounded(end.at - kStartOfRun)));
   for (const CheckResult& check : report.checks) {
-    if (check.violated() && (result.violated.empty() || check.name == kExceptionCheck)) result.violated = check.name;
-    if (!check.verdict.holds && !check.violated() && !end.interrupted) result.vacuous.push_back(check.name);
+    if (check.violated() && (written.violated.empty() || check.name == kExceptionCheck)) written.violated = check.name;
+    if (!check.verdict.holds && !check.violated() && !end.interrupted) written.vacuous.push_back(check.name);
   }
-  return result;
+  return written;
 }
 
 }  // namespace
@@ -155,8 +155,9 @@ std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversar
   for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
     if (state.tried[i] == 0)
       all.emplace_back(kSearchedFaults[i], adversary.excluded[i].empty() ? "too few schedules" : adversary.excluded[i]);
-  std::ranges::stable_partition(
-      all, [](const auto& each) { return each.first == kSearchedFaults[index(SearchedFault::permanent_crashes)]; });
+  std::stable_partition(all.begin(), all.end(), [](const auto& each) {
+    return each.first == kSearchedFaults[index(SearchedFault::permanent_crashes)];
+  });
   for (const char* fault : {"lost_state", "corrupted_messages"})
     all.emplace_back(fault, "only from `faults` or `swarm`");
   return all;

@@ -228,7 +228,6 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
     if (has_family(scenario, source.family)) options.observers.push_back(sources.emplace_back(source.make()).get());
 
   const UserWork& user_work = work.source<UserWork>(facts);
-
   StallTraffic stall(scenario, facts);
   options.observers.push_back(&stall);
 

@@ -389,11 +389,11 @@ OF_COMPONENT = {
               for shape in ({}, {"distribution": "pareto"}, {"distribution": "normal"})]
     + [with_fault(BACKLOGGED, "churn", "replica[0]", up="50ms", down="50ms", until="1s")],
     **{name: [STORED] for name in ("disk_stall", "disk_slow")},
-    **{name: [STORED, with_fault(BACKLOGGED, name, "replica[0]", at="20ms", lasts="1s")]
+    **{name: [STORED, with_fault(BACKLOGGED, name, "replica[0]", after={"kinds": ["pre_prepare"]}, lasts="1s")]
        for name in ("power_failure", "process_kill")},
-    "crash": [PLAIN, with_fault(BACKLOGGED, "crash", "replica[0]", at="20ms")],
+    "crash": [PLAIN, with_fault(BACKLOGGED, "crash", "replica[0]", after={"kinds": ["pre_prepare"]})],
     "crash_recover": [PLAIN, with_fault(PLAIN, "crash_recover", "replica[0]", at="20ms", lasts="1s"),
-                      with_fault(BACKLOGGED, "crash_recover", "replica[0]", at="20ms", lasts="1s")],
+                      with_fault(BACKLOGGED, "crash_recover", "replica[0]", after={"kinds": ["pre_prepare"]}, lasts="1s")],
     "clock_step": [auction()],
     "clock_error": [auction()],
     "duplicate": [consensus(faults=[{"link": "duplicate"}])],

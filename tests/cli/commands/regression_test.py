@@ -212,6 +212,11 @@ expect:
     checks[0].verdict: pass
 """, OK)
 
+    def test_that_can_never_be_met(self):
+        for values, problem in [("metrics.mesages_sent: 29", "did you mean `metrics.messages_sent`?"),
+                                ("seed: seven", "`seven` can never match")]:
+            self.assertIn(problem, self.judge(f"expect: {{ values: {{ {values} }} }}\n", CHECK_FAILED))
+
     def test_that_is_not_met(self):
         for expect, problem in [
                 ("verdict: fail, because: it must", "verdict: expected fail, found pass"),
@@ -221,9 +226,7 @@ expect:
                 ("values: { outcome.consensus.rounds_decided: 2 }",
                  "outcome.consensus.rounds_decided: expected 2, found 1"),
                 ("values: { metrics.latency_ns.p50: 1s..2s }", "metrics.latency_ns.p50: expected 1s..2s, found"),
-                ("values: { metrics.messages_sent: { value: 290, tolerance: 1% } }", "expected 290 within 1%, found 29"),
-                ("values: { metrics.mesages_sent: 29 }", "found nothing; did you mean `metrics.messages_sent`?"),
-                ("values: { seed: seven }", "seed: expected seven, found 7")]:
+                ("values: { metrics.messages_sent: { value: 290, tolerance: 1% } }", "expected 290 within 1%, found 29")]:
             with self.subTest(expect):
                 output = self.judge(f"expect: {{ {expect} }}\n", CHECK_FAILED)
                 self.assertIn("the scenario expects something else", output)

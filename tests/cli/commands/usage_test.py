@@ -67,7 +67,7 @@ if "CONCLAVE_SANITIZED" not in os.environ:  # a sanitizer reserves more memory t
             limit = 300 << 20
             result = self.expect(INTERNAL, self.conclave(
                 "run", "large.yaml", "--any-memory", preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_AS, (limit, limit))))
-            self.assertIn("internal error", result.stderr)
+            self.assertIn("out of memory", result.stderr)
             self.assertEqual(["large.yaml"], self.files())
 
 

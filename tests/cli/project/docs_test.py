@@ -32,7 +32,7 @@ class Analysis(CliTest):
         printed = self.expect(OK, subprocess.run([sys.executable, "-c", example], cwd=self.folder, capture_output=True,
                                                  text=True, env=clean_environment({"PYTHONPATH": "analysis"}))).stdout
         self.assertIn("'latency': 'ns'", printed)
-        self.assertRegex(printed, r"\[tendermint\] +4 +\d")
+        self.assertRegex(printed, r"Tendermint +4 +\d")
         self.assertRegex(printed, r"requested +50\n")
 
 

@@ -117,7 +117,7 @@ class FalsePasses(PythonTest):
         script = textwrap.dedent("""
             import conclave, mine
             run = conclave.run("mine.yaml")
-            sweep = conclave.sweep({"scenario": "mine.yaml", "set": {"checks": []}, "metrics": ["outcome.absent"]})
+            sweep = conclave.sweep({"scenario": "mine.yaml", "set": {"checks": []}, "metrics": ["checks[9].judged"]})
             results = run, *run.checks, sweep, conclave.explore("mine.yaml", schedules=1)
             print(*map(bool, results), len(run.events(mine.Noted)))""")
         done = subprocess.run([sys.executable, "-B", "-c", script], cwd=self.folder, capture_output=True, text=True,

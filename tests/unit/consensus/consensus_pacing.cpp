@@ -89,7 +89,7 @@ TEST_CASE("pacing: a timeout grows by its factor, and saturates") {
   CHECK(grown_timeout(second, Factor::of(2), UINT64_MAX) == kLongestDuration);
 }
 
-TEST_CASE("pacing: a view that takes L when empty takes L / (1 - load), and a full batch is three usual ones") {
+TEST_CASE("pacing: a view that takes L when empty takes L / (1 - load), and a full batch takes 1.4 s") {
   // A request of 1000 bytes takes the leader 1 ms, and 750 arrive per second.
   const ClientLoad load{.request_bytes = 1000,
                         .sessions = 10'000,
@@ -102,7 +102,7 @@ TEST_CASE("pacing: a view that takes L when empty takes L / (1 - load), and a fu
   };
   const ViewBatches batches(load, 10'000, std::nullopt, view);
   CHECK(batches.usual_view() == std::chrono::milliseconds(500));
-  CHECK(batches.full().bytes == 3 * batches.usual().bytes);
+  CHECK(batches.full().bytes == 1'400'000);
   CHECK(ViewBatches(load, 400, std::nullopt, view).full().bytes == 400'000);
   CHECK(ViewBatches(load, 10'000, ByteCount{100'000}, view).usual().bytes == 100'000);
 }
