@@ -78,11 +78,11 @@ class Metrics(DiskTest):
         self.assertEqual((5 * MS, 5 * MS), (disk["sync_ns"]["mean"], disk["sync_ns"]["max"]))
         self.assertFalse(disk["bottleneck"])
 
-    def test_every_result_is_explained(self):
+    def test_every_number_is_explained(self):
         explained = self.expect(OK, self.conclave("explain", "metrics")).stdout
         for key, value in self.result()["metrics"]["disk"].items():
-            for path in [f"{key}.{inner}" for inner in value] if isinstance(value, dict) else [key]:
-                self.assertIn(f"metrics.disk.{path} ", explained)
+            for path, leaf in [(f"{key}.{inner}", value[inner]) for inner in value] if isinstance(value, dict) else [(key, value)]:
+                self.assertEqual(not isinstance(leaf, str), f"metrics.disk.{path} " in explained, path)
 
     def test_a_run_without_disks_has_no_disk_metrics(self):
         self.write("s.yaml", RAFT.replace(", disk: { sync: 5ms }", ""))

@@ -151,7 +151,8 @@ class UnusedSettingsTest(CliTest):
         result = self.simulate({**programs("echo"), "checks": ["unique_ids", "echoes"]}, code=CHECK_FAILED)
         self.assertEqual(["fail", "pass"], [check["verdict"] for check in result["checks"]])
         self.assertIn("nothing was judged", result["checks"][0]["detail"])
-        self.assertEqual(["`checks.unique_ids` applies only if `maelstrom_client.workload` is `unique-ids`, or if `python` is given"],
+        self.assertEqual(["`checks.unique_ids` applies only if `maelstrom_client.workload` is `unique-ids`, "
+                          "or if `python` is given"],
                          [note for note in result["notes"] if "checks." in note])
 
     def test_linearizable_without_a_history_names_the_checker_for_consensus(self):
