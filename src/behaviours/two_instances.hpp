@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/behaviour.hpp"
+#include "core/fault_events.hpp"
 #include "core/work_control.hpp"
 
 namespace conclave {
@@ -29,7 +30,7 @@ class TwoInstances : public Behaviour {
   void on_input(const View& view, const Input& input, Outbox& out) override {
     if (!second_) {
       second_ = another_inner();
-      inject(out, "doubled");
+      inject(out, std::string(kTwinStarted));
     }
     if (const auto* message = std::get_if<Message>(&input)) {
       if (message->from == view.self || hears(view, Instance::first, *message)) give_first(view, input, out);

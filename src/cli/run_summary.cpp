@@ -313,8 +313,7 @@ class RunSummary {
                                      verdict.holds ? LineBreaks::between_items : LineBreaks::between_words);
     const std::string required = verdict.holds ? "" : requirement_text(scenario_.resolved, position);
     if (required.empty()) return out;
-    return out + lines_.prose(std::string(width_ + 6, ' ') + "required: ",
-                              check.violated() ? required : "at least one case to check for this: " + required);
+    return out + lines_.prose(std::string(width_ + 6, ' ') + "required: ", required);
   }
 
   /// The short summary names as many as fit one line. A failing run has the cause test instead.

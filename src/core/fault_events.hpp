@@ -54,6 +54,13 @@ FaultEffect effect_of(std::string_view what);
 /// The `what` that reports the effect; empty for the effects that have no text of their own.
 std::string_view effect_text(FaultEffect effect);
 
+/// The `what` of a behaviour that starts a twin instance.
+constexpr std::string_view kTwinStarted = "doubled";
+/// A `what` as explanations show it. The recorded text is part of fingerprints, so it cannot change.
+constexpr std::string_view shown_fault(std::string_view what) {
+  return what == kTwinStarted ? "runs as two instances" : what;
+}
+
 constexpr bool is_process_restart(FaultEffect effect) {
   return effect == FaultEffect::restarted_with_state || effect == FaultEffect::restarted_from_disk ||
          effect == FaultEffect::restarted_without_state;

@@ -199,7 +199,7 @@ class FaultExplainer {
       const auto* injected = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;
       if (!injected || injected->behaviour != name || (!agents.empty() && !agents.contains(index(event.agent))))
         continue;
-      std::string done = injected->what;
+      std::string done(shown_fault(injected->what));
       if (!injected->message.empty())
         done += fmt::format(" (`{}`{})", injected->message,
                             injected->peer == kNobody ? "" : ", " + roster_.name(injected->peer));

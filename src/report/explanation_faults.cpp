@@ -10,6 +10,7 @@
 #include <tuple>
 
 #include "core/disk_events.hpp"
+#include "core/fault_events.hpp"
 #include "core/units.hpp"
 #include "report/phrases.hpp"
 #include "trace/line_fields.hpp"
@@ -92,7 +93,7 @@ ExplanationStep step_of(const CausalTrace& trace, const AnomalyKind& kind, const
           kind.message.empty() || kind.message.ends_with("_envelope") || kind.message == "node_message"
               ? ""
               : " (" + spoken(kind.message) + ")";
-      return {row, fmt::format("{}: {}{}{}", who, kind.what, about, times), kind.behaviour};
+      return {row, fmt::format("{}: {}{}{}", who, shown_fault(kind.what), about, times), kind.behaviour};
     }
     case Anomaly::host_off: return {row, fmt::format("{}: host down", who), "host off"};
     case Anomaly::timed_out: return {row, fmt::format("{} timed out: {}{}", who, kind.what, times), {}};

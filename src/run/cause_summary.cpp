@@ -66,8 +66,10 @@ void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vect
         fmt::format("tested: {} without any fault too: {}", fail,
                     shown_verdict(check.at("name").get<std::string>(),
                                   fault_free.value("reworded", fault_free.at("detail").get<std::string>()))));
-  lines.push_back(fmt::format("tested: {} only with faults{}", fail,
-                              fault_free.at("verdict") == "pass" ? "" : "; without them nothing is checked"));
+  lines.push_back(
+      fault_free.at("verdict") == "pass"
+          ? fmt::format("tested: {} {} without the faults", join_text(group.names, ", "), several ? "pass" : "passes")
+          : fmt::format("tested: {} only with faults; without them nothing is checked", fail));
   const auto add = [&](const char* role) {
     if (!check.at(role).empty()) lines.push_back(fmt::format("{}: {}", role, faults_in_words(check.at(role), faults)));
   };

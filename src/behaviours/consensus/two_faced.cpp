@@ -23,6 +23,7 @@
 #include <set>
 
 #include "core/behaviour.hpp"
+#include "core/fault_events.hpp"
 
 namespace conclave {
 namespace {
@@ -75,7 +76,7 @@ class TwoFaced final : public Behaviour {
   void on_input(const View& view, const Input& input, Outbox& out) override {
     if (!second_) {
       second_ = another_inner();
-      inject(out, "doubled");
+      inject(out, std::string(kTwinStarted));
     }
     if (const auto* message = std::get_if<Message>(&input)) return hear(view, *message, out);
     if (const auto* fired = std::get_if<TimerFired>(&input)) {

@@ -24,10 +24,10 @@ class Lines(Console):
         for arguments in (["--seeds", 2], []):
             text = self.summary(stall, *arguments, code=CHECK_FAILED)
             self.assertRegex(text, r"✘ progress .*issued at 0 s, never completed, due by 5 s.*\n  \? agreement +not tested: no ")
-        self.assertIn("tested: `progress` fails only with faults\n", text)
+        self.assertIn("tested: `progress` passes without the faults\n", text)
         swept = self.conclave("sweep", "run", self.write("sweep.yaml", "scenario: s.yaml\nrepetitions: 1")).stdout
         self.assertRegex(swept, r"(?s)progress, for example.*agreement was not tested")
-        self.assertIn("`agreement` has nothing to check only with faults",
+        self.assertIn("`agreement` passes without the faults",
                       self.summary({**stall, "checks": ["agreement"]}, code=CHECK_FAILED))
 
     def test_close_times_keep_the_decimals_that_distinguish_them(self):
