@@ -15,6 +15,7 @@
 
 namespace conclave {
 
+class MemberPlan;
 class Overlays;
 class Stake;
 
@@ -24,6 +25,8 @@ struct Group {
   std::string protocol;  ///< name of the innermost protocol of its stack
   /// Null if the scenario gives the members no weights; see core/stake.hpp.
   std::shared_ptr<const Stake> stake{};
+  /// Null without `members` and `changes`; see core/member_plan.hpp. With it, `stake` has the weights at joining.
+  std::shared_ptr<const MemberPlan> plan{};
 };
 
 /// The worst behaviour of an agent. A benign agent crashes, pauses, slows down or restarts, but follows its protocol.
@@ -44,6 +47,7 @@ class Roster {
   AgentRange add(std::string name, std::uint32_t count, std::string protocol);
   /// Gives weights to the members of the group at this position in groups().
   void set_stake(std::size_t group, std::shared_ptr<const Stake> stake) { groups_.at(group).stake = std::move(stake); }
+  void set_plan(std::size_t group, std::shared_ptr<const MemberPlan> plan) { groups_.at(group).plan = std::move(plan); }
   /// Declares the agent Byzantine.
   void mark_faulty(AgentId id);
   /// Raises the agent's class to at least this one.

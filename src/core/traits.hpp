@@ -57,6 +57,10 @@ struct ReplicaTraits {
   bool every_replica_proposes = false;
   /// The option that says when the log is synced. With `periodic` or `never`, a power failure can lose decisions.
   std::string_view sync_option{};
+  /// It follows the group's `members` and `changes` (core/member_plan.hpp). Other protocols reject these keys.
+  bool changes_members = false;
+  /// A stage decided in slot s applies from slot s + change_delay. With 0, it applies once it is in a replica's log.
+  std::uint8_t change_delay = 0;
 };
 
 /// What a layer does, which determines its place in a stack.

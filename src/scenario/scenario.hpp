@@ -160,6 +160,8 @@ struct DiskSection;
 struct ClockSection;
 struct OverlaySection;
 struct StakeSection;
+struct Selection;
+struct ChangeList;
 
 /// One entry of `agents`. Beside the declared keys, an entry holds the options of each element of its stack under that
 /// element's name.
@@ -177,6 +179,8 @@ struct GroupSection {
   std::shared_ptr<const OverlaySection> overlay;
   std::shared_ptr<const StakeSection> stake;
   std::shared_ptr<const AccessLinkSection> access_link;
+  std::shared_ptr<const Selection> members;  ///< as written; the roster has the plan
+  std::shared_ptr<const ChangeList> changes;
   static const ParamTable& params();
 };
 
