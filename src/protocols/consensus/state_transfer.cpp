@@ -48,12 +48,15 @@ StateTransfer::StateTransfer(const Settings& settings, const RetransmitPacing& p
 // The side of the replica that has the state.
 
 void StateTransfer::executed(std::uint64_t height, std::uint64_t view_number, const Digest& decision,
-                             const Service& service) {
+                             const Service& service, const std::vector<std::uint64_t>& changes) {
   open_interval_.bytes += service.executed_bytes() - std::exchange(counted_bytes_, service.executed_bytes());
   const bool periodic = height % std::max(settings_.history / 2, 1U) == 0;
   if (!periodic && pacing_.transmission(open_interval_.bytes) < kReplayPerSnapshot) return;
-  keep(share(
-      StateSnapshot{.height = height, .view = view_number, .decision = decision, .state = share(service.state())}));
+  keep(share(StateSnapshot{.height = height,
+                           .view = view_number,
+                           .decision = decision,
+                           .state = share(service.state()),
+                           .changes = changes.empty() ? std::nullopt : std::optional(changes)}));
   if (periodic) stored_ = snapshots_.back();
   intervals_bytes_ += open_interval_.bytes;
   intervals_.push_back(std::exchange(open_interval_, {.after = height}));
@@ -167,14 +170,18 @@ void StateTransfer::on_offer(const View& view, AgentId from, const StateOffer& o
   std::optional<SnapshotName> best;
   for (const SnapshotName& name : std::set<SnapshotName>(offer.snapshots.begin(), offer.snapshots.end())) {
     search_->offers[name].push_back(from);
-    const std::uint64_t weight = search_->offered_weight[name] += stake_.weight(view.peers.rank(from));
+    search_->offered_by[name].add(view.peers.rank(from), stake_);
     if (wanted_ && name.height != *wanted_) continue;
-    if (name.height > height && weight >= stake_.witness(settings_.f)) best = name;
+    if (name.height > height && includes_honest(search_->offered_by[name])) best = name;
   }
   if (!best || search_->chosen) return;
   search_->chosen = best;
   search_->next_source = search_->offers[*best].front() == busy_;
   fetch_next(out);
+}
+
+bool StateTransfer::includes_honest(const WeightedVotes& peers) const {
+  return peers.weight() >= stake_.witness(settings_.f);
 }
 
 /// False if no snapshot is chosen, or if all peers that have offered it have been asked without progress.

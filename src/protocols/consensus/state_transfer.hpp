@@ -17,6 +17,7 @@
 // It still gets the decisions that it has asked for, so it does not depend on that snapshot.
 //
 // Safety: one of f + 1 replicas is honest, and the digest covers the whole snapshot.
+// If members change, the replicas that offer it must exceed the fault bound of some planned configuration.
 // Liveness: f + 1 honest replicas have voted for the latest decision, so they lack at most that one, which its holders
 // keep. A peer that does not send the snapshot is replaced after a timeout.
 // Traffic: a replica sends at most one query per period and fetches from one peer at a time, whatever Byzantine peers
@@ -33,12 +34,15 @@
 #include <vector>
 
 #include "core/memo.hpp"
+#include "core/optional_part.hpp"
 #include "core/quorum.hpp"
 #include "core/stake.hpp"
 #include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/service.hpp"
 
 namespace conclave {
+
+class MemberPlan;
 
 inline constexpr std::string_view kStateSizeMeaning = "size of the application state that a state transfer carries";
 
@@ -60,11 +64,14 @@ struct StateSnapshot : RecordOf<StateSnapshot> {
   Digest decision;         ///< at that height
   ServiceStatePtr state;
   Memo<Digest> digest_memo{};  ///< not a field: it follows from them
+  /// The heights that have decided changes of members, if any has.
+  std::optional<std::vector<std::uint64_t>> changes{};
   static void fields(auto& self, auto& field) {
     field("height", self.height);
     field("view", self.view);
     field("decision", self.decision);
     field("state", self.state);
+    optional_part(field, "changes", self.changes);
   }
   SnapshotName name() const {
     return {height, digest_memo.get([this] { return Digest::of(encode().bytes); })};
@@ -146,8 +153,9 @@ class StateTransfer {
   };
   StateTransfer(const Settings& settings, const RetransmitPacing& pacing, const Deployment& deployment);
 
-  /// To be called after each height has been executed.
-  void executed(std::uint64_t height, std::uint64_t view_number, const Digest& decision, const Service& service);
+  /// To be called after each height has been executed. `changes` is as in StateSnapshot.
+  void executed(std::uint64_t height, std::uint64_t view_number, const Digest& decision, const Service& service,
+                const std::vector<std::uint64_t>& changes = {});
   /// The number of decisions up to `height` that the protocol must keep: `history`, or more during a transfer.
   std::uint64_t decisions_to_keep(Time now, std::uint64_t height);
   /// Tells a peer that the decisions that it asked for have been discarded.
@@ -160,6 +168,8 @@ class StateTransfer {
   void on_timer(const View& view, std::uint64_t height, Outbox& out);
   /// The timer is gone.
   void restart() { search_.reset(); }
+  /// True from the first chunk of a snapshot until the transfer ends or is given up.
+  bool receiving() const { return search_ && search_->received > 0; }
 
   // For a protocol that takes and proves its own checkpoints.
 
@@ -186,7 +196,7 @@ class StateTransfer {
     std::uint32_t queries = 0;
     VoteSet answered{};
     std::map<SnapshotName, std::vector<AgentId>> offers{};
-    std::map<SnapshotName, std::uint64_t> offered_weight{};
+    std::map<SnapshotName, WeightedVotes> offered_by{};
     std::optional<SnapshotName> chosen{};
     AgentId source = kNobody;     ///< one of the peers that have offered the chosen snapshot
     std::size_t next_source = 0;  ///< index into those peers
@@ -204,6 +214,7 @@ class StateTransfer {
   void query(const View& view, std::uint64_t height, std::uint32_t queries, Outbox& out);
   void on_query(AgentId from, const StateQuery& query, Outbox& out);
   void on_offer(const View& view, AgentId from, const StateOffer& offer, std::uint64_t height, Outbox& out);
+  bool includes_honest(const WeightedVotes& peers) const;
   bool fetch_next(Outbox& out);
   void fetch(Outbox& out);
   void on_fetch(const View& view, AgentId from, std::uint64_t height, std::uint64_t offset, Outbox& out);
@@ -212,6 +223,7 @@ class StateTransfer {
 
   Settings settings_;
   Stake stake_;
+  std::shared_ptr<const MemberPlan> plan_;  ///< null if the members are fixed
   RetransmitPacing pacing_;
   std::uint64_t chunk_bytes_ = 0;
   Duration fetch_timeout_;  ///< for one chunk
