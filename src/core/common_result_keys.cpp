@@ -60,6 +60,7 @@ std::vector<ResultKeys> network_keys() {
       {"messages_dropped_by_reason{loss}", "messages dropped by a loss rule"},
       {"messages_dropped_by_reason{partition}", "messages dropped by a partition"},
       {"messages_dropped_by_reason{undecodable}", "messages dropped because they could not be decoded"},
+      {"messages_dropped_by_reason{range}", "messages to a named receiver that was out of range; absent if 0"},
       {"bytes_sent", "bytes sent, including headers"},
       {"timers_fired", "timers that expired"},
       {"requests", "requests issued by workloads"},

@@ -11,8 +11,8 @@ std::string_view name(EventKind kind) {
 }
 
 std::string_view name(DropReason reason) {
-  static constexpr std::array<std::string_view, kDropReasons> kNames{"host_off", "link_off", "loss", "partition",
-                                                                     "undecodable"};
+  static constexpr std::array<std::string_view, kDropReasons> kNames{"host_off",  "link_off",    "loss",
+                                                                     "partition", "undecodable", "range"};
   return kNames[static_cast<std::size_t>(reason)];
 }
 

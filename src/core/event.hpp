@@ -34,9 +34,14 @@ enum class DropReason : std::uint8_t {
   loss,         ///< a link rule lost it
   partition,    ///< a link rule keeps its two ends apart
   undecodable,  ///< its bytes were no record when the receiver read them
+  range,        ///< its two ends were further apart than `network.range`
 };
-inline constexpr int kDropReasons = 5;
+inline constexpr int kDropReasons = 6;
 std::string_view name(DropReason reason);
+/// True if the two ends were cut off from each other.
+constexpr bool is_cut(DropReason reason) {
+  return reason == DropReason::partition || reason == DropReason::link_off || reason == DropReason::range;
+}
 
 /// A set of kinds of events.
 class EventKinds {

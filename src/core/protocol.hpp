@@ -20,6 +20,7 @@
 
 namespace conclave {
 
+class BodyView;
 class DiskView;
 class ClockView;
 
@@ -92,6 +93,7 @@ struct View {
   /// Null unless the scenario has `network.transport: tcp`.
   const ConnectionsView* connections = nullptr;
   const LinkQueueView* link_queue = nullptr;  ///< null if messages leave at once, as in the lab
+  const BodyView* body = nullptr;             ///< null if the agent has no position; see core/movement.hpp
 
   /// The content of the send buffer, as the time that the link needs for it.
   Duration backlog() const { return sent_until > now ? sent_until - now : Duration::zero(); }

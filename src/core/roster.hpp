@@ -16,6 +16,7 @@
 namespace conclave {
 
 class MemberPlan;
+struct Geography;
 class Overlays;
 class Stake;
 
@@ -79,6 +80,9 @@ class Roster {
   /// The overlay graphs of the run (core/overlay.hpp), or nullptr if there are none.
   const Overlays* overlays() const { return overlays_.get(); }
   void set_overlays(std::shared_ptr<const Overlays> overlays) { overlays_ = std::move(overlays); }
+  /// The places of the groups and the radio range (core/geography.hpp), or nullptr if no agent has a position.
+  const Geography* geography() const { return geography_.get(); }
+  void set_geography(std::shared_ptr<const Geography> geography) { geography_ = std::move(geography); }
 
   /// The argument of Stream::child() for an agent's own random stream. It follows the scenario's `random_streams`.
   std::uint64_t random_key(AgentId id) const {
@@ -94,6 +98,7 @@ class Roster {
   std::vector<FaultClass> faulty_;
   std::map<AgentId, std::vector<PlannedFault>> planned_;
   std::shared_ptr<const Overlays> overlays_;
+  std::shared_ptr<const Geography> geography_;
   RandomStreams random_streams_ = RandomStreams::by_number;
 };
 

@@ -25,6 +25,7 @@ struct WorkControl : RecordOf<WorkControl> {
     resume,
     lose_unsent,  ///< the messages that have not left the agent's link
     annotate,     ///< gives `note` to each ComputationReader, and attaches it to the step's later computations
+    move,         ///< `note` is a record of core/movement.hpp
   };
   /// The instances of a doubled agent, as bits.
   enum Twins : std::uint8_t { kFirst = 1, kSecond = 2, kBoth = 3 };

@@ -368,6 +368,7 @@ template <class Derived>
 void Mechanics<Derived>::on_outage_begins(Agent& agent) {
   if (agent.running) stream_.stopped(agent.log, agent.id, now_);
   agent.running = false;
+  if (simulation_.mobility) simulation_.mobility->switch_host(agent.id, now_, false);
   agent.timers.clear();
   agent.link.each([&](const OnLink& message) { drop(agent, {message.id, message.body}, DropReason::host_off); });
   agent.link.clear();
@@ -392,6 +393,7 @@ void Mechanics<Derived>::on_outage_ends(Agent& agent) {
   if (agent.outage < outages.size()) {
     derived().schedule({.time = outages[agent.outage].from, .agent = agent.id, .what = Occurrence::outage_begins});
   }
+  if (simulation_.mobility) simulation_.mobility->switch_host(agent.id, now_, true);
   if (!agent.started) return start(agent);
   agent.running = true;
   stream_.restarted(agent.log, agent.id, now_);
@@ -495,7 +497,8 @@ Injected Mechanics<Derived>::injected(const Agent& to, const Carried& message, s
   const LinkFaults& faults = simulation_.link_faults;
   Fate fate = tcp_ ? simulation_.tcp->take_fate(message.id, to.id)
                    : faults.judge(*message.body, simulation_.departures.completed(message.id.envelope(to.id)));
-  if (lost == DropReason::loss || lost == DropReason::partition)
+  const bool faded = simulation_.scenario.network.range && !fate.lost;
+  if ((lost == DropReason::loss && !faded) || lost == DropReason::partition)
     fate.sources = faults.loss_sources(fate);
   else if (lost || fate.lost)
     fate.sources = {};
@@ -522,7 +525,8 @@ void Mechanics<Derived>::step(Agent& agent, const Input& input) {
                   .crypto = agent.crypto,
                   .sent_until = agent.sent_until(),
                   .connections = tcp_ ? tcp_->view(now_, agent) : nullptr,
-                  .link_queue = link_queue_.of(agent)};
+                  .link_queue = link_queue_.of(agent),
+                  .body = simulation_.mobility ? simulation_.mobility->body(agent.id, now_) : nullptr};
   agent.protocol->step(view, input, out_);
   const Duration work = agent.handling + agent.crypto.take_spent() + out_.spent();
   Processors::Turn turn{now_, now_ + work};
@@ -569,7 +573,7 @@ void Mechanics<Derived>::execute(Agent& agent, Time done) {
                    [&](const Transfer& wanted) { transfer(agent, done, wanted); },
                    [&](const Emit& wanted) {
                      if (const auto* request = wanted.event->as<WorkControl>()) [[unlikely]] {
-                       note = &request->note;
+                       if (request->action != WorkControl::Action::move) note = &request->note;
                        return control(agent, done, wanted.event);
                      }
                      stream_.emitted(agent.log, agent.id, done, wanted.event);
@@ -635,21 +639,22 @@ void Mechanics<Derived>::send(Agent& from, Time done, const Send& send) {
   if (send.to.is_one() && index(send.to.only()) >= simulation_.destinations.size()) {
     throw std::out_of_range("a protocol sends to an agent that does not exist");
   }
-  const std::uint32_t receivers = send.to.count(from.id);
+  const Recipients& to = simulation_.mobility ? simulation_.mobility->transmit(from.id, now_, send.to) : send.to;
+  const std::uint32_t receivers = to.count(from.id);
   if (receivers == 0) return;
   if (send.body.get() != encoded_) encode(*send.body);
   const auto payload = [this] { return encoded_bytes_ - simulation_.scenario.network.header.bytes; };
   const std::uint64_t bytes = tcp_ ? tcp_->bytes_on_wire(*send.body, payload()) : encoded_bytes_;
   const CopyId id{.from = from.id, .number = from.messages++, .departed = done};
-  stream_.sent(from.log, from.id, done, id.number, send.to, bytes, encoded_content_, send.body);
+  stream_.sent(from.log, from.id, done, id.number, to, bytes, encoded_content_, send.body);
   metrics_.messages_sent += receivers;
   metrics_.bytes_sent += receivers * bytes;
   metrics_.sent_by_kind.add(*send.body->type, receivers);
   if (tcp_) [[unlikely]]
-    return tcp_->send(now_, from, Departure{id, bytes, send.to, send.body}, payload());
+    return tcp_->send(now_, from, Departure{id, bytes, to, send.body}, payload());
   if (from.queued) [[unlikely]]
-    return launch_and_record(from, Departure{id, bytes, send.to, send.body}, payload());
-  derived().launch(from, Departure{id, bytes, send.to, send.body});
+    return launch_and_record(from, Departure{id, bytes, to, send.body}, payload());
+  derived().launch(from, Departure{id, bytes, to, send.body});
 }
 
 /// The copies for other hosts take equal shares of the time that the message adds to the send buffer.

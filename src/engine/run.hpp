@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,8 @@ namespace conclave {
 
 /// Threads that a run may have at most.
 inline constexpr unsigned kThreadsMax = 64;
+
+struct MovementLog;
 
 struct RunOptions {
   std::vector<Observer*> observers;  ///< borrowed; see the events in canonical order
@@ -43,6 +46,7 @@ struct RunResult {
   Time settled_at = kNever;          ///< the same time, if it has
   bool trace_omitted = false;        ///< for its size; set by whoever records the run
   std::vector<bool> leaders_found{};  ///< by behaviour with `leader_only`: its group had a leader at that time
+  std::shared_ptr<const MovementLog> movement{};  ///< null if no agent has a position
 };
 
 /// A platform that is ready to run: what is known before the first event, for the head of the trace.

@@ -15,6 +15,7 @@
 #include "engine/early_end.hpp"
 #include "engine/end_rule.hpp"
 #include "engine/leader_choice.hpp"
+#include "engine/mobility.hpp"
 #include "engine/network/changing_links.hpp"
 #include "engine/network/departure_log.hpp"
 #include "engine/network/link_faults.hpp"
@@ -99,6 +100,7 @@ struct Simulation {
   std::vector<Destination> destinations;  ///< by agent
   std::optional<MessageTraffic> traffic;  ///< if there can be flows beside messages
   std::shared_ptr<TcpNetwork> tcp;        ///< null without `network.transport: tcp`
+  std::unique_ptr<Mobility> mobility;     ///< null if no agent has a position
   /// True if a message can come slower than its receiver's link takes it.
   bool trickles = false;
   /// True if an access link carries both directions together.

@@ -7,7 +7,7 @@ namespace conclave {
 std::optional<CutTimeline::Drop> CutTimeline::drop_of(const Event& event) {
   if (event.kind == EventKind::dropped) {
     const auto reason = static_cast<DropReason>(event.amount);
-    if (reason != DropReason::partition && reason != DropReason::link_off) return std::nullopt;
+    if (!is_cut(reason)) return std::nullopt;
     return Drop{event.time, event.peer, event.agent};
   }
   if (fault_effect(event) != FaultEffect::cut_off) return std::nullopt;

@@ -30,6 +30,10 @@ class CutSchedule : public LinkCuts {
   virtual Duration least_latency(AgentId from, AgentId to) const = 0;
   /// No message from any other agent to this one is faster.
   virtual Duration least_latency(AgentId to) const = 0;
+  /// True with `network.range`.
+  virtual bool limits_range() const { return false; }
+  /// True if the receiver was beyond the sender's range at some time in the window, which must be in the past.
+  virtual bool out_of_range(AgentId, AgentId, TimeWindow) const { return false; }
 };
 
 class CutTimeline final : public LinkCuts {
@@ -66,6 +70,11 @@ class CutTimeline final : public LinkCuts {
     return schedule_ ? schedule_->least_latency(from, to) : Duration::zero();
   }
   Duration least_latency(AgentId to) const { return schedule_ ? schedule_->least_latency(to) : Duration::zero(); }
+  /// As in CutSchedule. A broadcast has no copies beyond its range, so a range counts without a dropped message.
+  bool limits_range() const { return schedule_ && schedule_->limits_range(); }
+  bool out_of_range(AgentId from, AgentId to, TimeWindow during) const {
+    return schedule_ && schedule_->out_of_range(from, to, during);
+  }
 
  private:
   using Key = std::tuple<std::uint32_t, Time, Time>;

@@ -157,6 +157,7 @@ std::string_view in_words(DropReason reason) {
     case DropReason::loss: return "lost in transit";
     case DropReason::partition: return "blocked by a partition";
     case DropReason::undecodable: return "its bytes were corrupted";
+    case DropReason::range: return "out of range";
   }
   return "the receiver has crashed";  // CausalTraceRow::ignored()
 }

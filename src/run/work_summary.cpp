@@ -161,8 +161,9 @@ void add_disk_causes(const DiskUse& disk, std::span<const CheckResult> checks, b
 }
 
 void add_drops(const Metrics& metrics, std::vector<std::string>& causes) {
-  static constexpr std::string_view kReasons[kDropReasons] = {"at a host that was off", "on a link that was off",
-                                                              "by loss", "by a partition", "as undecodable"};
+  static constexpr std::string_view kReasons[kDropReasons] = {
+      "at a host that was off", "on a link that was off", "by loss",
+      "by a partition",         "as undecodable",         "out of range"};
   std::vector<std::string> parts;
   for (std::size_t reason = 0; reason < metrics.messages_dropped.size(); reason++)
     if (const std::uint64_t count = metrics.messages_dropped[reason]; count > 0)

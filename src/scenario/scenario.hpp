@@ -96,6 +96,8 @@ enum class QueueDiscipline { fifo, fair };
 enum class ExecutorChoice { automatic, exact, windowed };
 enum class ProcessorSharing { own, shared };
 
+struct RadioRange;
+
 struct NetworkSection {
   NetworkModel model = NetworkModel::message;
   FluidModel fluid = FluidModel::CM02;
@@ -111,6 +113,7 @@ struct NetworkSection {
   ByteCount send_buffer{std::uint64_t{4} << 20};
   ByteCount receive_buffer{std::uint64_t{32} << 20};
   bool hystart = false;
+  std::shared_ptr<const RadioRange> range;
   bool tcp() const { return transport == NetworkTransport::tcp; }
   static const ParamTable& params();
 };
@@ -159,6 +162,7 @@ struct AccessLinkSection;
 struct DiskSection;
 struct ClockSection;
 struct OverlaySection;
+struct PlacesSection;
 struct StakeSection;
 struct Selection;
 struct ChangeList;
@@ -181,6 +185,7 @@ struct GroupSection {
   std::shared_ptr<const AccessLinkSection> access_link;
   std::shared_ptr<const Selection> members;  ///< as written; the roster has the plan
   std::shared_ptr<const ChangeList> changes;
+  std::shared_ptr<const PlacesSection> places;
   static const ParamTable& params();
 };
 

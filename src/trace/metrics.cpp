@@ -50,7 +50,8 @@ void Metrics::merge(const Metrics& other) {
 nlohmann::ordered_json Metrics::value() const {
   nlohmann::ordered_json reasons;
   for (std::size_t i = 0; i < messages_dropped.size(); i++)
-    reasons[std::string(name(static_cast<DropReason>(i)))] = messages_dropped[i];
+    if (messages_dropped[i] > 0 || static_cast<DropReason>(i) != DropReason::range)
+      reasons[std::string(name(static_cast<DropReason>(i)))] = messages_dropped[i];
   nlohmann::ordered_json all = {{"messages_sent", messages_sent},
                                 {"messages_delivered", messages_delivered},
                                 {"messages_duplicated", messages_duplicated},

@@ -17,10 +17,13 @@ inline constexpr std::string_view kWorkTableFile = "work_units.csv";
 inline constexpr std::string_view kWorkTableHeader =
     "kind,owner,number,part,peer,state,count,offered_ns,started_ns,ended_ns,latency_ns";
 
+/// The tracks and marked places of a run whose agents have positions.
+inline constexpr std::string_view kMovementFile = "movement.json";
+
 /// The files that a run may write, beside the copies of its inputs. Nothing else is ever replaced or removed.
-inline constexpr std::array<std::string_view, 9> kRunFiles{"scenario.yaml",  "metrics.json", "outcome.json",
-                                                           "over_time.json", "trace.jsonl",  "trace.jsonl.zst",
-                                                           "ladder.json",    kWorkTableFile, kVerdictFile};
+inline constexpr std::array<std::string_view, 10> kRunFiles{
+    "scenario.yaml",   "metrics.json", "outcome.json", "over_time.json", "trace.jsonl",
+    "trace.jsonl.zst", "ladder.json",  kWorkTableFile, kMovementFile,    kVerdictFile};
 
 /// The value of `scenario_hash` in verdict.json, from the text of scenario.yaml. Line endings do not count.
 std::string scenario_hash(std::string text);

@@ -41,7 +41,7 @@ class CbbaBundles final : public Checker, public TcpStalls {
   void observe(const Event& event) override {
     if (event.kind == EventKind::dropped) {
       const auto reason = static_cast<DropReason>(event.amount);
-      if (reason == DropReason::partition || reason == DropReason::link_off) {
+      if (is_cut(reason)) {
         if (roster_.group_of(event.agent).agents.contains(event.peer)) cut_off_.try_emplace(event.agent, event.time);
         for (const AgentId id : {event.agent, event.peer})
           if (id != kNobody) last_cut_[roster_.group_of(id).agents.first] = event.time;

@@ -82,8 +82,7 @@ class GossipActivity {
     message.last = event.time;
     message.dropped++;
     const auto reason = static_cast<DropReason>(event.amount);
-    if (reason == DropReason::partition || reason == DropReason::link_off)
-      message.blocked.emplace(event.peer, event.agent);
+    if (is_cut(reason)) message.blocked.emplace(event.peer, event.agent);
   }
 
   std::map<GossipId, Message> messages_;

@@ -114,7 +114,7 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
 
   void on_dropped(const Event& event) {
     const auto reason = static_cast<DropReason>(event.amount);
-    if (reason != DropReason::partition && reason != DropReason::link_off) return;
+    if (!is_cut(reason)) return;
     if (event.agent != root_ && event.peer != root_) return;
     const auto member = outside_.find(event.agent == root_ ? event.peer : event.agent);
     if (member != outside_.end()) member->second.cut_off = event.time;

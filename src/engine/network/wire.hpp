@@ -99,12 +99,14 @@ class WireOf {
         outages_(!kCalm && simulation.outages.any()),
         faults_(!kCalm && simulation.link_faults.any()) {}
 
-  [[gnu::always_inline]] Copy next(AgentId to) {  // every message by itself comes this way
+  /// `propagation` adds to the latency of the route.
+  [[gnu::always_inline]] Copy next(AgentId to, Duration propagation = {}) {  // every message by itself comes this way
     const Destination& destination = simulation_.destinations[index(to)];
     if (!kCalm) passing_ = {departure_.id.departed, departure_.id.departed, {}};
     Copy copy = destination.host == from_.host
                     ? Copy{departure_.id.departed + simulation_.routes.loopback, std::nullopt, {}}
                     : cross(to, destination);  // agents of one host need no link
+    copy.tail += propagation;
     if (!kCalm && faults_) befall(copy, to);
     if (!kCalm && outages_ && !copy.lost &&
         misses_beginning(simulation_, destination.host, copy.tail - passing_.arriving, copy.tail))

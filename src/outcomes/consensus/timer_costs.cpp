@@ -55,7 +55,7 @@ bool TimerCosts::needs_timer_events() const {
 void TimerCosts::observe(const Event& event) {
   if (event.kind == EventKind::dropped) {
     const auto reason = static_cast<DropReason>(event.amount);
-    if (reason == DropReason::partition || reason == DropReason::link_off) cut_at_ = event.time;
+    if (is_cut(reason)) cut_at_ = event.time;
     disturbed_ = true;
     return;
   }
