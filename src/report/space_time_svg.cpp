@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <iterator>
 #include <map>
@@ -27,24 +28,34 @@ constexpr double kLine = 24;  ///< height of a line of words
 constexpr std::size_t kColours = 6;
 
 // Colour-blind safe (Okabe and Ito, 2008).
-constexpr std::string_view kStyle =
-    ".story{color:#1b1f23;--bad:#b3261e;--warn:#8a5a00;--s0:#0072b2;--s1:#c25400;--s2:#008a65;--s3:#b35c90;--s4:#"
-    "a87400;--s5:#777;"
-    "font:13px system-ui,sans-serif}"
-    "@media(prefers-color-scheme:dark){.story{color:#e8eaed;--bad:#ff8a80;--warn:#f0c04a;--s0:#56b4e9;--s1:#ff9248;--"
-    "s2:#2fc79a;"
-    "--s3:#e39cc6;--s4:#f0c04a;--s5:#bbb}}"
-    ".story text{fill:currentColor}.story .lane{stroke:currentColor;opacity:.25}"
-    ".story .side0{stroke:var(--s0);fill:var(--s0)}.story .side1{stroke:var(--s1);fill:var(--s1)}"
-    ".story .side2{stroke:var(--s2);fill:var(--s2)}.story .side3{stroke:var(--s3);fill:var(--s3)}"
-    ".story .side4{stroke:var(--s4);fill:var(--s4)}.story .side5{stroke:var(--s5);fill:var(--s5)}"
-    ".story .lost,.story .key{stroke:var(--bad);fill:var(--bad);stroke-dasharray:5 4}"
-    ".story .cross{stroke-dasharray:none;stroke-width:2}"
-    ".story text.faulty{fill:var(--bad);font-weight:bold}.story .sentence{font-size:17px;font-weight:bold}"
-    ".story text.benign{fill:var(--warn);font-style:italic}"
-    ".story .down{fill:currentColor;opacity:.16}"
-    ".story .step{fill:currentColor}.story .fault{fill:var(--bad)}"
-    ".story text.number{fill:#fff;font-size:11px}@media(prefers-color-scheme:dark){.story text.number{fill:#15181b}}";
+struct DiagramPalette {
+  std::string_view paper, ink, bad, warning;
+  std::array<std::string_view, kColours> sides;
+};
+constexpr DiagramPalette kLightPalette{
+    "#fff", "#1b1f23", "#b3261e", "#8a5a00", {"#0072b2", "#c25400", "#008a65", "#b35c90", "#a87400", "#777"}};
+constexpr DiagramPalette kDarkPalette{
+    "#15181b", "#e8eaed", "#ff8a80", "#f0c04a", {"#56b4e9", "#ff9248", "#2fc79a", "#e39cc6", "#f0c04a", "#bbb"}};
+
+/// Without CSS variables, which converters to PDF do not support.
+std::string colour_rules(const DiagramPalette& palette) {
+  std::string rules;
+  for (std::size_t side = 0; side < palette.sides.size(); side++)
+    rules += fmt::format(".story .side{0}{{stroke:{1};fill:{1}}}", side, palette.sides[side]);
+  return rules + fmt::format(
+                     ".story{{background:{0};color:{1}}}.story text.number{{fill:{0}}}.story text.benign{{fill:{3}}}"
+                     ".story .lost,.story .key{{stroke:{2};fill:{2}}}.story text.faulty,.story .fault{{fill:{2}}}",
+                     palette.paper, palette.ink, palette.bad, palette.warning);
+}
+
+std::string diagram_style() {
+  return ".story{font:13px system-ui,sans-serif}.story text,.story .step{fill:currentColor}"
+         ".story .lane{stroke:currentColor;opacity:.25}.story .down{fill:currentColor;opacity:.16}"
+         ".story .lost,.story .key{stroke-dasharray:5 4}.story .cross{stroke-dasharray:none;stroke-width:2}"
+         ".story text.faulty{font-weight:bold}.story text.benign{font-style:italic}"
+         ".story .sentence{font-size:17px;font-weight:bold}.story text.number{font-size:11px}" +
+         colour_rules(kLightPalette) + "@media(prefers-color-scheme:dark){" + colour_rules(kDarkPalette) + "}";
+}
 
 /// To the microsecond, like the list of steps on the page: with fewer digits, close events late in a run look equal.
 std::string time_label(std::int64_t time_ns) {
@@ -128,7 +139,7 @@ class Drawing {
     out_ = fmt::format(
         R"(<svg xmlns="http://www.w3.org/2000/svg" class="story" viewBox="0 0 {} {}" role="img"><title>{}</title><style>{}</style>)",
         kWidth, axis_ + 10 + (words_ ? kLine * static_cast<double>(story_.steps.size() + footer.size()) + 10 : 0),
-        markup_text(story_.sentence), kStyle);
+        markup_text(story_.sentence), diagram_style());
     if (words_) write(0, 20, "sentence", story_.sentence);
     draw_legend();
     draw_downtimes();

@@ -156,6 +156,7 @@ class FirstSteps(OutputsTest):
     def test_report_finds_shipped_scenarios(self):
         self.expect(OK, self.conclave("report", "scenarios/byzantine/two_faced_f_plus_1.yaml", "-o", "report.svg"))
         self.assertIn("<svg", (self.folder / "report.svg").read_text())
+        self.assertNotIn("var(--", (self.folder / "report.svg").read_text())  # converters to PDF would omit the arrows
 
     def test_an_override_that_cannot_apply_is_rejected(self):
         self.run_json("s.yaml", "--out", "a")
