@@ -40,6 +40,9 @@ struct CausalTraceRow {
   bool input() const { return kind != EventKind::sent && kind != EventKind::emitted && kind != EventKind::dropped; }
 };
 
+/// Keep a copy of a row or its position, never its address.
+using CausalRows = std::vector<CausalTraceRow>;
+
 class CausalTrace {
  public:
   /// Reads a trace, in canonical order. Throws TraceError with the line that is damaged.
@@ -50,7 +53,7 @@ class CausalTrace {
   bool has_fault_classes() const { return has_fault_classes_; }
   /// False for a trace of a release whose events did not name their faults.
   bool names_sources() const { return names_sources_; }
-  const std::vector<CausalTraceRow>& rows() const { return rows_; }
+  const CausalRows& rows() const { return rows_; }
   /// Kinds of messages and names of records; the first is empty. An envelope goes by the message inside it.
   const std::vector<std::string>& names() const { return names_; }
   const std::string& subject(const CausalTraceRow& row) const { return names_[row.subject]; }
@@ -72,7 +75,7 @@ class CausalTrace {
 
   Roster roster_;
   bool has_fault_classes_ = false, names_sources_ = false;
-  std::vector<CausalTraceRow> rows_;
+  CausalRows rows_;
   std::vector<std::string> names_;
   std::string texts_;
   std::map<std::string, std::string> phrases_;

@@ -15,7 +15,7 @@ constexpr std::size_t kSingleLanesMax = 20;
 }  // namespace
 
 std::vector<DiagramLane> diagram_lanes(const CausalTrace& trace, const Explanation& story) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   const Roster& roster = trace.roster();
   std::set<std::uint32_t> single(story.agents.begin(), story.agents.end());
   for (const ExplanationStep& step : story.steps) single.insert(rows[step.row].agent);

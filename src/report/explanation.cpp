@@ -58,7 +58,7 @@ std::vector<std::size_t> chosen_evidence(const CausalTrace& trace, std::vector<s
 
 /// For the arrival of a bid, the event in which the bidder placed it: the message alone does not tell the price.
 std::size_t placed_bid(const CausalTrace& trace, std::size_t arrival) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   if (!rows[arrival].arrival()) return CausalTrace::kNone;
   const CausalTraceRow& sent = rows[rows[arrival].cause];
   for (std::size_t i = sent.cause; i < rows.size() && rows[i].time_ns <= sent.time_ns; i++)
@@ -202,7 +202,7 @@ class Telling {
   }
 
   const CausalTrace& trace_;
-  const std::vector<CausalTraceRow>& rows_;
+  const CausalRows& rows_;
   const std::vector<std::size_t> evidence_;
   std::vector<Relevance> relevance_;  ///< by row
   std::vector<std::size_t> way_;      ///< arrivals that led to the evidence
@@ -256,7 +256,7 @@ void Explanation::add_arrow(const CausalTrace& trace, std::size_t arrival) {
 }
 
 std::vector<std::size_t> way_to(const CausalTrace& trace, std::size_t row) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   std::vector<std::size_t> arrivals;
   for (std::size_t at = rows[row].cause; arrivals.size() < kWayMax && rows[at].cause != at; at = rows[at].cause)
     if (rows[at].kind == EventKind::delivered) arrivals.push_back(at);
@@ -264,7 +264,7 @@ std::vector<std::size_t> way_to(const CausalTrace& trace, std::size_t row) {
 }
 
 std::vector<char> consequences(const CausalTrace& trace, std::size_t row) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   std::vector<char> led(rows.size());
   led[rows[row].cause] = led[row] = 1;
   for (std::size_t i = rows[row].cause; i < rows.size(); i++)
@@ -273,7 +273,7 @@ std::vector<char> consequences(const CausalTrace& trace, std::size_t row) {
 }
 
 std::vector<char> causal_past(const CausalTrace& trace, std::size_t row) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   std::vector<char> past(rows.size()), involved(trace.roster().size());
   past[row] = 1;
   for (std::size_t i = row + 1; i-- > 0;) {

@@ -105,7 +105,7 @@ std::string lie_of(const CausalTrace& trace, std::uint32_t agent, std::size_t un
 /// The messages by which the proposal reached the voters, and the votes that the one who counted them had taken up.
 void add_arrows(const CausalTrace& trace, const Side& side, std::uint32_t number,
                 std::vector<ExplanationArrow>& arrows) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   const std::size_t counted = side.certified.value_or(side.decided);
   std::map<std::uint32_t, std::size_t> proposals, votes;  // the last of each agent
   std::set<std::size_t> proposing;                        // rows by which the proposal left, at once or one by one
@@ -167,7 +167,7 @@ ExplanationStep step_of_both(const CausalTrace& trace, const Agents& both, const
 }  // namespace
 
 Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::size_t second) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   const std::array<Side, 2> sides{side_of(trace, std::min(first, second)), side_of(trace, std::max(first, second))};
   ShortNames names;
   Explanation story{.sides = {"a", "b"}};

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -28,7 +29,7 @@ struct Holder {
 };
 
 std::map<std::uint32_t, Holder> holders_of(const CausalTrace& trace, const UnitProgress& message) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   const std::string& id = message.unit().number;
   const std::size_t published = message.reached().front().row;
   std::map<std::uint32_t, Holder> holders{{rows[published].agent, {published}}};
@@ -65,7 +66,7 @@ std::vector<std::uint32_t> likely_neighbours(const CausalTrace& trace, const Tra
 Forwarding tell_of_forwarding(const CausalTrace& trace, const TracedFailure& check, const UnitProgress& message) {
   Forwarding told;
   if (!message.unit().receiver) return told;
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   const std::uint32_t missed = *message.unit().receiver;
   const std::string missed_name = trace.roster().name(agent(missed));
   const std::map<std::uint32_t, Holder> holders = holders_of(trace, message);
@@ -74,9 +75,9 @@ Forwarding tell_of_forwarding(const CausalTrace& trace, const TracedFailure& che
     if (holder == holders.end()) continue;
     const auto& [acquired, copies] = holder->second;
     std::set<std::uint32_t> receivers;
-    const CausalTraceRow* to_missed = nullptr;
+    std::optional<CausalTraceRow> to_missed;
     for (const std::size_t copy : copies) {
-      if (rows[copy].agent == missed && !to_missed) to_missed = &rows[copy];
+      if (rows[copy].agent == missed && !to_missed) to_missed = rows[copy];
       const bool first = receivers.insert(rows[copy].agent).second;
       if (first && (receivers.size() <= kForwardedArrowsMax || rows[copy].agent == missed))
         told.arrivals.push_back(copy);
@@ -93,7 +94,7 @@ Forwarding tell_of_forwarding(const CausalTrace& trace, const TracedFailure& che
 }
 
 Explanation tell_of_gossip(const CausalTrace& trace) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   std::size_t published = CausalTrace::kNone, last = CausalTrace::kNone;
   std::string_view id;
   std::map<std::string, std::size_t, std::less<>> receipts;  // by the agent's number, as records write it

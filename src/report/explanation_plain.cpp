@@ -138,7 +138,7 @@ void add_arrows(const CausalTrace& trace, const WorkFilter& work, Explanation& s
 
 /// From its beginning, a row, to its end; no steps if it does not come to its end.
 Explanation tell_course(const CausalTrace& trace, const Course& course, std::size_t first) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   const WorkFilter work(trace, course, first);
   Explanation story;
   story.steps.push_back({first, in_words(trace, rows[first]), {}});
@@ -166,7 +166,7 @@ Explanation tell_course(const CausalTrace& trace, const Course& course, std::siz
 }  // namespace
 
 Explanation tell_of_first(const CausalTrace& trace) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   for (const Course& course : kCourses) {
     if (std::ranges::find(trace.names(), course.beginning) == trace.names().end()) continue;
     int tried = 0;
@@ -183,7 +183,7 @@ Explanation tell_of_first(const CausalTrace& trace) {
 
 Explanation tell_of_time(const CausalTrace& trace, std::int64_t from_ns, std::int64_t until_ns) {
   Explanation story;
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   for (std::size_t i = 0; i < rows.size(); i++) {
     const std::int64_t left_ns = rows[rows[i].arrival() ? rows[i].cause : i].time_ns;
     if (left_ns < from_ns || left_ns > until_ns) continue;

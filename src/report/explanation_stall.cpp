@@ -69,7 +69,7 @@ std::optional<UnitProgress> stuck_unit(const CausalTrace& trace, const TracedFai
 
 /// The longest waits and the one that never ended, in their order.
 std::vector<StageWait> long_waits(const CausalTrace& trace, const UnitProgress& progress) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   const std::vector<UnitProgress::Reached>& reached = progress.reached();
   std::vector<StageWait> waits;
   std::int64_t total_ns = 0;
@@ -182,7 +182,7 @@ class StallTelling {
   }
 
   const CausalTrace& trace_;
-  const std::vector<CausalTraceRow>& rows_;
+  const CausalRows& rows_;
   const TracedFailure& check_;
   const UnitProgress& progress_;
   std::set<std::size_t> told_;    ///< the rows of obstacles

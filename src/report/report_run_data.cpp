@@ -81,7 +81,7 @@ std::vector<bool> sampled_records(const CausalTrace& trace, std::size_t share) {
 /// of the inputs and the sampled records.
 std::vector<std::uint32_t> choose_rows(const CausalTrace& trace, std::size_t share, const std::vector<bool>& sampled,
                                        const Explanation& story) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   std::vector<std::uint32_t> chosen;
   std::size_t sent = 0, others = 0;
   std::vector<char> shown(rows.size());
@@ -115,7 +115,7 @@ std::vector<std::uint32_t> places_of(const CausalTrace& trace, const std::vector
 
 void add_rows(Columns& columns, const CausalTrace& trace, const std::vector<std::uint32_t>& chosen,
               const std::vector<std::uint32_t>& places) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   const auto column = [&](std::string_view name, auto member) {
     add_column(columns, name, chosen, [&](std::uint32_t row) { return rows[row].*member; });
   };

@@ -156,7 +156,7 @@ class Drawing {
   }
 
  private:
-  const CausalTraceRow& row(std::size_t at) const { return trace_.rows()[at]; }
+  CausalTraceRow row(std::size_t at) const { return trace_.rows()[at]; }
 
   static std::vector<std::int64_t> times(const CausalTrace& trace, const Explanation& story) {
     std::vector<std::int64_t> found;

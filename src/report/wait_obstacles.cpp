@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -73,11 +74,12 @@ std::vector<ExplanationStep> WaitObstacles::slow_message() const {
   const auto transit_ns = [&](const CausalTraceRow& row) {
     return row.time_ns - rows_[row.cause].time_ns - static_cast<std::int64_t>(row.amount);
   };
-  const CausalTraceRow* slowest = nullptr;
+  std::optional<CausalTraceRow> slowest;
+  std::size_t position = 0;
   for (std::size_t i = wait_.from + 1; i < wait_.until; i++)
     if (rows_[i].kind == EventKind::delivered && progress_.led_to(i) &&
         (!slowest || transit_ns(rows_[i]) > transit_ns(*slowest)))
-      slowest = &rows_[i];
+      slowest = rows_[position = i];
   constexpr std::int64_t kShareOfWait = 4;
   if (!slowest || transit_ns(*slowest) <= wait_.length_ns / kShareOfWait) return {};
   std::int64_t fastest_ns = transit_ns(*slowest);
@@ -89,7 +91,7 @@ std::vector<ExplanationStep> WaitObstacles::slow_message() const {
   if (fastest_ns < transit_ns(*slowest) / 2)
     text += fmt::format("; the fastest message between them took {}, so the rest is queueing and transmission",
                         rounded(Duration(fastest_ns)));
-  return {{static_cast<std::size_t>(slowest - rows_.data()), std::move(text), {}}};
+  return {{position, std::move(text), {}}};
 }
 
 std::vector<ExplanationStep> WaitObstacles::unsettled_task() const {

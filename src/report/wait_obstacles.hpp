@@ -40,7 +40,7 @@ class WaitObstacles {
   bool open() const { return wait_.until == rows_.size(); }
 
   const CausalTrace& trace_;
-  const std::vector<CausalTraceRow>& rows_;
+  const CausalRows& rows_;
   const TracedFailure& check_;
   const UnitProgress& progress_;
   const StageWait& wait_;

@@ -94,7 +94,7 @@ std::vector<UnitSpan> unit_spans(const CausalTrace& trace, const WorkPath& path)
 
 UnitProgress::UnitProgress(const CausalTrace& trace, TracedUnit unit)
     : trace_(trace), unit_(std::move(unit)), led_(trace.rows().size()) {
-  const std::vector<CausalTraceRow>& rows = trace.rows();
+  const CausalRows& rows = trace.rows();
   const std::vector<WorkStage>& stages = unit_.path->stages;
   if (std::ranges::find(stages, StageMark::of_slot, &WorkStage::mark) != stages.end()) find_slot();
   for (std::size_t i = unit_.first; i < rows.size() && !ended(); i++) {
@@ -139,16 +139,16 @@ bool UnitProgress::carries_request(const CausalTraceRow& row) const {
 /// The slot in which the request was executed, or else the first that was proposed in a step that sent the request.
 void UnitProgress::find_slot() {
   request_text_ = fmt::format(R"("client":{},"number":{},)", unit_.owner, unit_.number);
-  const std::vector<CausalTraceRow>& rows = trace_.rows();
+  const CausalRows& rows = trace_.rows();
   const WorkStage& executed = *std::ranges::find(unit_.path->stages, "executed", &WorkStage::record);
-  const CausalTraceRow* proposal = nullptr;
+  std::optional<CausalTraceRow> proposal;
   const auto take = [&](const CausalTraceRow& row) {
     slot_ = LineFields::find(trace_.text(row), "sequence");
     digest_ = LineFields::find(trace_.text(row), "digest");
   };
   for (std::size_t i = 0; i < rows.size(); i++) {
     if (marks(executed, i)) return take(rows[i]);
-    if (rows[i].kind == EventKind::emitted && trace_.subject(rows[i]) == "proposed") proposal = &rows[i];
+    if (rows[i].kind == EventKind::emitted && trace_.subject(rows[i]) == "proposed") proposal = rows[i];
     if (slot_.empty() && proposal && proposal->cause == rows[i].cause && carries_request(rows[i])) take(*proposal);
   }
 }

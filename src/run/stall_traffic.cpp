@@ -42,16 +42,16 @@ StallTraffic::StallTraffic(const Scenario& scenario, const RunFacts& facts)
     const AgentsEstimate agents = estimate_.of(group.agents);
     const Bandwidth download = agents.download.bits_per_second > 0 ? agents.download : agents.bandwidth;
     for (std::uint32_t rank = 0; rank < group.agents.count; rank++)
-      bandwidths_.insert(bandwidths_.end(), {agents.bandwidth, download});
+      links_.insert(links_.end(), {Span{agents.bandwidth}, Span{download}});
   }
-  links_.resize(bandwidths_.size());
 }
 
 void StallTraffic::observe(const Event& event) {
   if (event.peer == event.agent) return;
   const RecordType* kind = event.record->innermost().type;
   const auto share_of = [&](std::size_t link, std::uint64_t copies) {
-    return Share{kind, event.agent, AgentsEstimate{.bandwidth = bandwidths_[link]}.transmission(copies * event.amount)};
+    return Share{kind, event.agent,
+                 AgentsEstimate{.bandwidth = links_[link].bandwidth}.transmission(copies * event.amount)};
   };
   const std::size_t uplink = std::size_t{2} * index(event.agent), downlink = std::size_t{2} * index(event.peer) + 1;
   const Time leaves = transmit(uplink, event.time, share_of(uplink, std::uint64_t{1} + event.copy));
@@ -66,6 +66,7 @@ Time StallTraffic::transmit(std::size_t link, Time ready, const Share& sent) {
     span.window.from = begin;
   }
   span.window.until = std::min(begin + sent.busy, Time(kLongestDuration));
+  span.busy += sent.busy;
   const auto share = std::ranges::find(span.shares, sent.kind, &Share::kind);
   share == span.shares.end() ? span.shares.push_back(sent) : void(share->busy += sent.busy);
   return begin;
@@ -73,8 +74,9 @@ Time StallTraffic::transmit(std::size_t link, Time ready, const Share& sent) {
 
 void StallTraffic::close(std::size_t link) {
   Span& span = links_[link];
-  for (const Share& share : span.shares)
-    if (share.busy > kLinkSpanLength / 2) filled_.push_back({link, span.window, share});
+  if (std::exchange(span.busy, {}) > kLinkSpanLength / 2)
+    for (const Share& share : span.shares)
+      if (share.busy > kLinkSpanLength / 2) filled_.push_back({link, span.window, share});
   span.shares.clear();
 }
 

@@ -35,7 +35,9 @@ class StallTraffic final : public Observer {
   };
   /// A short period of one link.
   struct Span {
+    Bandwidth bandwidth;
     TimeWindow window{kStartOfRun, kStartOfRun};
+    Duration busy{};  ///< the sum of the shares
     std::vector<Share> shares{};
   };
   /// A span that one kind has filled for the most part.
@@ -52,8 +54,7 @@ class StallTraffic final : public Observer {
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
-  std::vector<Bandwidth> bandwidths_;  ///< of each agent's uplink and then its downlink
-  std::vector<Span> links_;            ///< the current span of each
+  std::vector<Span> links_;  ///< the current span of each agent's uplink and then its downlink
   std::vector<FilledSpan> filled_;
 };
 

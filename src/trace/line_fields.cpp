@@ -8,9 +8,9 @@ namespace {
 
 /// The position after the text whose opening quote is at `at`; npos if it does not end.
 std::size_t end_of_text(std::string_view line, std::size_t at) {
-  for (at = line.find_first_of("\"\\", at + 1); at != line.npos; at = line.find_first_of("\"\\", at)) {
+  for (at++; at < line.size(); at++) {
     if (line[at] == '"') return at + 1;
-    at += 2;
+    if (line[at] == '\\') at++;
   }
   return line.npos;
 }

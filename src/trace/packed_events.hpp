@@ -31,14 +31,18 @@ using Room = std::vector<Item, Uncleared<Item>>;
 class PackedEvents {
   enum class Form : std::uint8_t { bare, says_something, whole };
   struct Short {
-    const RecordType* type;
+    union Subject {
+      const RecordType* type;
+      std::size_t record;  ///< if it says something, where the record stands
+    } subject;
     AgentId agent;
     AgentId peer;
-    std::uint32_t number;   ///< if it is whole, where it stands
-    std::uint32_t message;  ///< if it says something, where the record stands
+    std::uint32_t number;  ///< if it is whole, where it stands
+    std::uint32_t message;
     std::uint32_t amount;
     EventKind kind;
     Form form;
+    std::uint16_t copy;
   };
 
  public:
@@ -53,18 +57,19 @@ class PackedEvents {
   [[gnu::always_inline]] void add(Event&& event) {
     times_.push_back(event.time);
     const bool fits = (event.number | event.message | event.amount) <= kShortMax &&
-                      event.held_back == Duration::zero() && event.copy == 0 && event.faults.empty() &&
-                      (!event.record || event.message == 0);
+                      event.held_back == Duration::zero() && event.copy <= UINT16_MAX && event.faults.empty() &&
+                      (!event.record || event.record->type == event.type);
     if (!fits) return shorts_.push_back(put_apart(std::move(event)));
     Short& packed = shorts_.emplace_back();
-    packed = {event.type,
+    packed = {{event.type},
               event.agent,
               event.peer,
               static_cast<std::uint32_t>(event.number),
               static_cast<std::uint32_t>(event.message),
               static_cast<std::uint32_t>(event.amount),
               event.kind,
-              Form::bare};
+              Form::bare,
+              static_cast<std::uint16_t>(event.copy)};
     if (event.record) put_record(std::move(event.record), packed);
   }
   /// So many messages that an agent was given, to which link rules did nothing: its events from `number` on. `nth`
@@ -80,14 +85,15 @@ class PackedEvents {
       times_[before + i] = each.time;
       Short& packed = shorts_[before + i];
       if ((number | each.message | latency) <= kShortMax) [[likely]] {
-        packed = {type(i),
+        packed = {{type(i)},
                   agent,
                   each.from,
                   static_cast<std::uint32_t>(number),
                   static_cast<std::uint32_t>(each.message),
                   static_cast<std::uint32_t>(latency),
                   EventKind::delivered,
-                  Form::bare};
+                  Form::bare,
+                  0};
       } else {
         packed = put_apart({.time = each.time,
                             .agent = agent,
@@ -111,12 +117,13 @@ class PackedEvents {
     shortened.peer = packed.peer;
     shortened.message = packed.message;
     shortened.amount = packed.amount;
-    shortened.type = packed.type;
+    shortened.copy = packed.copy;
     if (packed.form == Form::says_something) {
-      shortened.message = 0;
-      shortened.record = std::move(records_[packed.message]);
-    } else if (shortened.record) {
-      shortened.record.reset();
+      shortened.record = std::move(records_[packed.subject.record]);
+      shortened.type = shortened.record->type;
+    } else {
+      shortened.type = packed.subject.type;
+      if (shortened.record) shortened.record.reset();
     }
     return shortened;
   }
@@ -126,13 +133,14 @@ class PackedEvents {
     constexpr std::size_t kAhead = 12;
     if (place + 2 * kAhead >= shorts_.size()) return;
     const Short &later = shorts_[place + 2 * kAhead], &soon = shorts_[place + kAhead];
-    if (later.form == Form::says_something) __builtin_prefetch(&records_[later.message]);
+    if (later.form == Form::says_something) __builtin_prefetch(&records_[later.subject.record]);
     if (later.form == Form::whole) {
       __builtin_prefetch(&wholes_[later.number]);
       __builtin_prefetch(&wholes_[later.number].record);
     }
     if (soon.form == Form::bare) return;
-    const Record* record = (soon.form == Form::whole ? wholes_[soon.number].record : records_[soon.message]).get();
+    const Record* record =
+        (soon.form == Form::whole ? wholes_[soon.number].record : records_[soon.subject.record]).get();
     __builtin_prefetch(record);
   }
   /// True if the records are too many to be still in the cache.
@@ -166,7 +174,7 @@ class PackedEvents {
       to.wholes_.push_back(std::move(wholes_[packed.number]));
       packed.number = static_cast<std::uint32_t>(to.wholes_.size() - 1);
     } else if (packed.form == Form::says_something) {
-      to.put_record(std::move(records_[packed.message]), packed);
+      to.put_record(std::move(records_[packed.subject.record]), packed);
     }
     to.times_.push_back(times_[place]);
     to.shorts_.push_back(packed);
@@ -184,7 +192,7 @@ class PackedEvents {
   }
   void put_record(RecordPtr&& record, Short& packed) {
     packed.form = Form::says_something;
-    packed.message = static_cast<std::uint32_t>(records_.size());
+    packed.subject.record = records_.size();
     records_.push_back(std::move(record));
   }
 

@@ -174,9 +174,10 @@ std::string agents_json(const Roster& roster) {
 
 /// Writes what Record::json() gives, straight into the output's buffer. Rare types of fields go through codec::Printer,
 /// and so do structures, because some have a format of their own.
+template <class Sink>
 class RecordWriter final : public codec::FieldVisitor {
  public:
-  RecordWriter(Output& out, std::string& scratch) : out_(out), scratch_(scratch) {}
+  RecordWriter(Sink& out, std::string& scratch) : out_(out), scratch_(scratch) {}
 
   void write(const Record& record) {
     const std::string_view kind = record.type->name;
@@ -264,13 +265,37 @@ class RecordWriter final : public codec::FieldVisitor {
     return put(put(put(at, "\""), value), "\"");
   }
 
-  Output& out_;
+  Sink& out_;
   std::string& scratch_;
   bool named_ = true;   ///< false among the elements of a list
   bool first_ = false;  ///< no comma is needed
 };
 
+/// The part of Output's interface that a RecordWriter uses, in memory.
+class MemorySink {
+ public:
+  explicit MemorySink(std::string& room) : room_(room) {}
+
+  char* reserve(std::size_t bytes) {
+    if (room_.size() < size_ + bytes) room_.resize(2 * (size_ + bytes));
+    return room_.data() + size_;
+  }
+  void commit(const char* end) { size_ = static_cast<std::size_t>(end - room_.data()); }
+  void write(std::string_view bytes) { commit(put(reserve(bytes.size()), bytes)); }
+  std::string_view written() const { return {room_.data(), size_}; }
+
+ private:
+  std::string& room_;
+  std::size_t size_ = 0;
+};
+
 }  // namespace
+
+std::string_view RecordJson::of(const Record& record) {
+  MemorySink sink(room_);
+  RecordWriter(sink, scratch_).write(record);
+  return sink.written();
+}
 
 TraceWriter::TraceWriter(Output& out, std::string_view header, const Roster& roster) : out_(out) {
   if (header.size() < 2 || header.front() != '{' || header.back() != '}' || header.find('\n') != header.npos)

@@ -19,6 +19,16 @@ inline constexpr int kTraceFormat = 1;
 inline constexpr std::string_view kTraceFile = "trace.jsonl";
 inline constexpr std::string_view kCompressedTraceFile = "trace.jsonl.zst";
 
+/// Records as a trace has them.
+class RecordJson {
+ public:
+  /// Valid until the next call.
+  std::string_view of(const Record& record);
+
+ private:
+  std::string room_, scratch_;
+};
+
 class TraceWriter : public Observer {
  public:
   /// Writes the header: the members of `header`, one JSON object on one line, then the format, and the groups and the

@@ -6,8 +6,6 @@
 #include <numeric>
 #include <span>
 
-#include "core/assert.hpp"
-
 namespace conclave {
 
 /// More latency classes take more cursors; in wider ones more copies are written down ahead of their time.
@@ -60,10 +58,10 @@ Time SparseBroadcasts::soonest(const SparseBroadcast& sparse, const LatencyClass
 }
 
 SparseBroadcasts::Pages::pointer& SparseBroadcasts::recent(Place place) {
-  CONCLAVE_ASSERT(std::has_single_bit(recent_.size()));
-  // The golden section of the table's size, so that the near windows of different parts seldom collide.
-  const std::size_t apart = recent_.size() / kRecent * 1265;
-  return recent_[(static_cast<std::size_t>(place.first) + place.second * apart) & (recent_.size() - 1)];
+  static_assert(std::has_single_bit(kRecent));
+  // The pages of near windows lie side by side, so they do not collide. An odd stride reaches the whole table.
+  const std::size_t stride = (agents_.count / kPart + 1) | 1;
+  return recent_[(static_cast<std::size_t>(place.first) * stride + place.second) & (recent_.size() - 1)];
 }
 
 SparseBroadcasts::Page& SparseBroadcasts::page(std::int64_t window, AgentId to) {
