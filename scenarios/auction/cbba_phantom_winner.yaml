@@ -2,7 +2,7 @@
 # others believe it and give those tasks up, robot 5 denies it, and before word has gone round some stop too early: two
 # take the same task. This scenario must fail, CBBA does not sign what is relayed.
 edition: 2
-title: tasks that an agent is said to have taken
+title: CBBA with an agent that reports false winners
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
 agents:

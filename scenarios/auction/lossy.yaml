@@ -3,7 +3,7 @@
 # outcome). In one of ten awards nothing comes of it at all. Known in closed form: tests/unit/auction/auction_known_answers.cpp.
 # Times are generous, so that the same can be run over a layer that sends again what was lost.
 edition: 2
-title: a contract net on links that lose a tenth of the messages
+title: a contract net with 10% message loss
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }
 agents:

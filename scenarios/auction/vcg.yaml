@@ -1,7 +1,7 @@
 # VCG: four tasks at once among seven bidders, who can do one each. The assignment is the best there is, and each winner
 # is paid what its presence is worth to the others, so nobody gains by a lie.
 edition: 2
-title: four tasks at once, assigned exactly
+title: VCG assigns four tasks optimally
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps } }
 agents:

@@ -1,6 +1,6 @@
 # Bidder 1 withdraws half of its bids after 10 ms, in time; those must not win.
 edition: 2
-title: a bidder that takes its bids back
+title: a bidder that withdraws its bids
 seed: 7
 platform: { star: { hosts: 8, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
 agents:

@@ -1,7 +1,7 @@
 # Two impatient replicas of seven forge what they say about views: one names a view far ahead, the other quotes proofs that
 # prove nothing. Both sign it. The others must neither follow nor fall.
 edition: 2
-title: forged view changes
+title: PBFT with forged view changes
 seed: 7
 platform: { star: { hosts: 8, latency: 500us } }
 agents:

@@ -1,6 +1,6 @@
 # This one must fail: three of seven, one more than seven bear, have two faces, and both parts of the honest ones decide.
 edition: 2
-title: two faced f plus 1, HotStuff
+title: f + 1 equivocating replicas break agreement in HotStuff
 seed: 7
 platform: { star: { hosts: 9, latency: 500us } }
 agents:

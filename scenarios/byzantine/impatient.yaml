@@ -1,7 +1,7 @@
 # The timers of replica 2 fire fifty times too soon, so it wants a new view again and again. Nobody else does: one of four is
 # less than f + 1, and the primary stays.
 edition: 2
-title: an impatient replica
+title: PBFT with a replica that starts view changes early
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 agents:

@@ -1,7 +1,7 @@
 # A vote at the edge of the timeout: replica 3 holds its votes back until 5 ms before the first of its own timers fires. The
 # others are a quorum without it, and what comes late must do no harm.
 edition: 2
-title: votes at the edge of the timeout
+title: PBFT with votes just before the timeout
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 agents:

@@ -1,6 +1,6 @@
 # This one must fail: three of seven replicas are two-faced, and both parts of the honest ones decide.
 edition: 2
-title: two faced f plus 1, Simplex
+title: f + 1 equivocating replicas break agreement in Simplex
 seed: 7
 platform: { star: { hosts: 9, latency: 500us } }
 crypto: { signatures: modelled }

@@ -1,6 +1,6 @@
 # An impatient replica repeats its first view change for ever. The others must stay in their view.
 edition: 2
-title: stale view changes
+title: PBFT with stale view changes
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 agents:

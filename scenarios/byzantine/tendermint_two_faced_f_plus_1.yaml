@@ -1,6 +1,6 @@
 # This one must fail: three of seven, one more than seven bear, have two faces, and both parts of the honest ones decide.
 edition: 2
-title: two faced f plus 1, Tendermint
+title: f + 1 equivocating replicas break agreement in Tendermint
 seed: 7
 platform: { star: { hosts: 9, latency: 500us } }
 agents:

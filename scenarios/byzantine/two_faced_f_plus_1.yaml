@@ -2,7 +2,7 @@
 # replicas are two-faced, one more than seven bear. Two honest replicas and three liars are a quorum of five, and so are the
 # other two with the other faces: both parts decide, each something else.
 edition: 2
-title: f + 1 two-faced replicas break agreement
+title: f + 1 equivocating replicas break agreement in PBFT
 seed: 7
 platform: { star: { hosts: 9, latency: 500us } }
 agents:

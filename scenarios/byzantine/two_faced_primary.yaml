@@ -3,7 +3,7 @@
 # primary are a quorum and decide what face 1 says; replica 3 sees three voters for something else than it was proposed, and
 # must not decide anything of its own.
 edition: 2
-title: an equivocating primary
+title: PBFT with an equivocating primary
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }
 agents:

@@ -1,7 +1,7 @@
 # Four validators make a block each per round while a request is open, and are silent otherwise. A leader's block is committed
 # three message delays after it was sent. `conclave report` draws the DAG.
 edition: 2
-title: four validators order a DAG of blocks
+title: Mysticeti with four validators
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }
 crypto: { signatures: modelled, sign: 20us, verify: 50us }

@@ -1,7 +1,7 @@
 # The smallest PBFT: four replicas bear one Byzantine one. Nothing goes wrong here: one client asks fifty times, every
 # request is ordered by three phases of messages, and four checkers watch.
 edition: 2
-title: four replicas agree on fifty requests
+title: PBFT with four replicas
 seed: 7
 
 # Five hosts around one switch: any two are 1 ms apart.

@@ -2,7 +2,7 @@
 # for half a second. Eight are left, and seven are a quorum, so clients notice nothing. What the two missed they have no way to
 # learn yet: state transfer comes with checkpoints.
 edition: 2
-title: ten replicas lose a host and a link
+title: PBFT recovers from outages of a host and a link
 seed: 3
 platform: { cluster: { racks: 5, hosts: 3 } }
 crypto: { sign: 20us, verify: 50us }

@@ -1,7 +1,7 @@
 # Replicas order nothing larger than 1 KiB, whoever asks for it: the second client asks for more, and is refused. The
 # others take no notice of it.
 edition: 2
-title: a data context refuses what is too large
+title: PBFT with a validity predicate that rejects large requests
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }
 agents:

@@ -2,7 +2,7 @@
 # well, no message takes longer than Δ = 10 ms, and whatever is open or asked from then on is done within 100 Δ: the check counts
 # from the healing, and fails as well if a message should take longer than Δ.
 edition: 2
-title: a partition heals, pbft
+title: PBFT recovers from a partition
 seed: 7
 platform: { star: { hosts: 9, latency: 500us, spread: 10us } }
 crypto: { signatures: modelled, sign: 1us, verify: 5us }

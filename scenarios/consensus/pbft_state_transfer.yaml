@@ -2,7 +2,7 @@
 # their last stable checkpoint, takes over 10 MB of state, and follows from there. Then another one is off, so that the
 # first must have caught up for anything to be decided.
 edition: 2
-title: a checkpoint instead of the past
+title: a PBFT replica catches up by state transfer
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }
 crypto: { sign: 20us, verify: 50us }

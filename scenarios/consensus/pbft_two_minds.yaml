@@ -1,7 +1,7 @@
 # Replica 0 leads view 0 with two minds: both hold its keys, and each backup hears one of them or the other. The backups
 # find proposals that contradict each other, prove it to anyone who asks, and go on without it.
 edition: 2
-title: a primary with two minds is found out
+title: an equivocating PBFT primary is detected
 seed: 7
 platform: { star: { hosts: 7, latency: 500us, spread: 10us } }
 agents:

@@ -1,7 +1,7 @@
 # Ten clients keep seven replicas busy when the primary's host goes off, and the next primary's as well. Views 1 and 2
 # fail or begin in the midst of slots that are under way, and nothing that was decided may get lost.
 edition: 2
-title: two primaries in a row go off under load
+title: two successive PBFT primaries fail under load
 seed: 7
 platform: { star: { hosts: 17, latency: 500us, spread: 10us } }
 crypto: { sign: 20us, verify: 50us }

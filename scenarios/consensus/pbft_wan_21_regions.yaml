@@ -1,6 +1,6 @@
 # A replica in each of 21 regions around the world, and one request after the other from Ireland.
 edition: 2
-title: twenty-one replicas, one in each region
+title: PBFT in 21 regions
 seed: 7
 platform: { file: ../../platforms/wan_21_regions.xml }
 crypto: { sign: 20us, verify: 50us }

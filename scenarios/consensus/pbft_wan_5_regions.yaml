@@ -1,7 +1,7 @@
 # Seven replicas in five regions of a public cloud, with published round-trip times: the quorum is as slow as the fifth
 # replica that answers, not as the farthest.
 edition: 2
-title: seven replicas in five regions
+title: PBFT in five regions
 seed: 7
 platform: { file: ../../platforms/wan_5_regions.xml }
 crypto: { sign: 20us, verify: 50us }

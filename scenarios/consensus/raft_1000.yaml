@@ -1,7 +1,7 @@
 # One request among a thousand replicas that only crash: an election, its no-op and the request, each 999 messages and their
 # answers. Terms are long, so that heartbeats do not count.
 edition: 2
-title: a thousand replicas agree on one request, raft
+title: 1,000 Raft replicas agree on one request
 seed: 1
 platform: { star: { hosts: 1001, latency: 500us, spread: 100ns, bandwidth: 1Gbps } }
 crypto: { signatures: modelled }

@@ -1,7 +1,7 @@
 # One message in ten is lost, one in ten comes twice and one in ten late, until the network heals at 5 s. Raft repeats what
 # was not answered; the client repeats its request.
 edition: 2
-title: five replicas on bad links
+title: Raft on unreliable links
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }
 agents:

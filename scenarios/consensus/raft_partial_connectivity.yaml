@@ -10,7 +10,7 @@
 # leader steps down. Latencies are long enough that hardly any lasts until a request is through. The sister scenario
 # raft_partial_connectivity_pre_vote.yaml differs in two options. This one must fail.
 edition: 2
-title: Raft without pre-vote deposes one leader after the other
+title: Raft without pre-vote keeps changing its leader
 seed: 7
 platform: { star: { hosts: 6, latency: 60ms } }
 agents:

@@ -1,6 +1,6 @@
 # Every request finds the group idle, and takes one view.
 edition: 2
-title: four Simplex replicas
+title: Simplex with four replicas
 seed: 1
 platform: { star: { hosts: 5, latency: 500us } }
 crypto: { signatures: modelled }

@@ -1,6 +1,6 @@
 # One request among a thousand replicas: 999 proposals, then everyone votes before everyone, twice.
 edition: 2
-title: a thousand replicas agree on one request, tendermint
+title: 1,000 Tendermint replicas agree on one request
 seed: 1
 platform: { star: { hosts: 1001, latency: 500us, spread: 100ns, bandwidth: 1Gbps } }
 crypto: { signatures: modelled }

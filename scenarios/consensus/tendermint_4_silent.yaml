@@ -1,7 +1,7 @@
 # A silent replica of four proposes in every fourth height: there the others wait for its proposal, prevote and precommit nil, wait
 # for the fourth vote, and go on to the next round.
 edition: 2
-title: four replicas decide although one says nothing
+title: Tendermint with one of four replicas silent
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }
 crypto: { sign: 20us, verify: 50us }

@@ -1,6 +1,6 @@
 # Tendermint on the switch of pbft_lan.yaml: as many votes as PBFT, and one height after the other.
 edition: 2
-title: sixteen replicas on a switch, tendermint
+title: Tendermint with 16 replicas on a LAN
 seed: 7
 platform: { file: ../../platforms/lan_star.xml }
 crypto: { signatures: modelled, sign: 20us, verify: 50us }

@@ -1,7 +1,7 @@
 # At least once: nothing is lost, but what was acknowledged in vain comes again. The outcome counts those duplicates, about
 # q / (1 - q) for acknowledgements that are lost with probability q.
 edition: 2
-title: nothing lost, some of it twice
+title: at-least-once delivery has duplicates but no losses
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }
 agents:

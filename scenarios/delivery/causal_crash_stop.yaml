@@ -2,7 +2,7 @@
 # third is known there to depend on what the other never gets: the messages of honest agents wait for ever. `conservation` must
 # fail, while the order holds: nobody can tell a message that is lost with its sender from a slow one.
 edition: 2
-title: causal order cannot outlive its senders
+title: causal order blocks after a sender's permanent crash
 seed: 7
 platform: { star: { hosts: 3, latency: 500us } }
 agents:

@@ -2,7 +2,7 @@
 # sent messages that never were. They pass it on in good faith, and then wait for each other for ever: `conservation` must
 # fail, while the order holds.
 edition: 2
-title: one liar stops causal order among the honest
+title: an inflated logical clock blocks causal order
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 agents:

@@ -2,7 +2,7 @@
 # what its stack promises. One host is off for a time, and with it a member of each group. Where a contract bears it, another member
 # crashes for good, and a third lies.
 edition: 2
-title: what each stack promises, on the same links
+title: the guarantees of each delivery stack on the same links
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 agents:

@@ -2,7 +2,7 @@
 # off for a time in between. Every message that is sent arrives once, and its sender learns that. The 75 that are offered to a
 # peer while its host is off are never sent, and count as failed.
 edition: 2
-title: every message that is sent arrives exactly once on bad links
+title: exactly-once delivery on unreliable links
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, spread: 10us } }
 agents:

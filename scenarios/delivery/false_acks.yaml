@@ -1,7 +1,7 @@
 # One receiver acknowledges what it throws away. Its senders believe it, as they must; among honest agents nothing is lost,
 # and what they believe is true.
 edition: 2
-title: a receiver that lies about what it has
+title: a receiver that sends false acknowledgements
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 agents:

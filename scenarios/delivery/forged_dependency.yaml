@@ -1,7 +1,7 @@
 # A liar's messages depend on messages that never were. They wait for ever, in a bounded buffer; what honest agents write to
 # each other does not.
 edition: 2
-title: messages that depend on what never was
+title: messages with forged dependencies
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 agents:

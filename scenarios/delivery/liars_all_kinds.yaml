@@ -2,7 +2,7 @@
 # jumps, replays long after the window, two messages under one number, no credit. Among the four others everything holds,
 # and no buffer exceeds its bound.
 edition: 2
-title: liars of all kinds
+title: delivery with several kinds of Byzantine peers
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }
 agents:

@@ -1,6 +1,6 @@
 # Order by key: messages with one of eight keys wait for their predecessors with the same key, and for no others.
 edition: 2
-title: keys in order on bad links
+title: order per key on unreliable links
 seed: 7
 platform: { star: { hosts: 4, latency: 500us } }
 agents:

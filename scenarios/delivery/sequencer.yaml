@@ -1,6 +1,6 @@
 # Total order: everybody writes to everybody, and all hear everything in one order, which one of them gives.
 edition: 2
-title: one order for all
+title: total order through a sequencer
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 agents:

@@ -1,6 +1,6 @@
 # After 2 s there are three of four replicas: a quorum, but not one more may go.
 edition: 2
-title: a backup that stops for good
+title: a backup that crashes permanently
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }
 crypto: { sign: 20us, verify: 50us }

@@ -1,6 +1,6 @@
 # Whatever it forgets, the three others decide without it.
 edition: 2
-title: a backup that leaves out a third of what it should say and hear
+title: a backup that omits some sent and received messages
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }
 crypto: { sign: 20us, verify: 50us }

@@ -3,7 +3,7 @@
 # replica 2 alone, which can accept its proposals but never decides on them. So nothing wrong is decided, and the
 # client of the lesser half waits for a view change, which is why progress is not asked for here.
 edition: 2
-title: two primaries of one name
+title: twin instances of the primary
 seed: 7
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }
 crypto: { sign: 20us, verify: 50us }

@@ -2,7 +2,7 @@
 # say agrees as long as the primary says one thing. The client deals with the first, and needs two equal answers of
 # four.
 edition: 2
-title: two backups of one name
+title: twin instances of a backup
 seed: 7
 platform: { star: { hosts: 5, latency: 500us, bandwidth: 1Gbps } }
 crypto: { sign: 20us, verify: 50us }

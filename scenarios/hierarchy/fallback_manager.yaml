@@ -1,6 +1,6 @@
 # As fallback_generalist.yaml, but the lowest managers do these tasks themselves.
 edition: 2
-title: nobody can audit, so managers have to do it themselves
+title: tasks without a qualified member go to managers
 seed: 7
 platform: { star: { hosts: 14, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
 agents:

@@ -1,7 +1,7 @@
 # The jobs of one owner are small, those of the other, from the third second on, are large. The root has designed few workers for
 # the first; it designs anew when that is expected to gain more than the hand-over costs by a fifth, and not again soon after.
 edition: 2
-title: a growing job makes the root design anew
+title: a growing job causes a reorganisation
 seed: 7
 platform: { star: { hosts: 23, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
 agents:

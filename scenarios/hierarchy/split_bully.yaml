@@ -2,7 +2,7 @@
 # The one that was cut off from nearly all others gives up and tells the owner so, who believes it, though the other one would have
 # had the job done.
 edition: 2
-title: a divided network with election by bully
+title: bully election under a partition
 seed: 7
 platform: { star: { hosts: 22, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
 agents:

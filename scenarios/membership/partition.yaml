@@ -1,7 +1,7 @@
 # Each side declares the other dead and stops talking to it. With `reconnect_interval: 0s`, as in memberlist alone,
 # the group stays split.
 edition: 2
-title: the group becomes whole again after a partition of three minutes
+title: SWIM recovers from a partition of three minutes
 seed: 1
 platform: { star: { hosts: 16, latency: 500us } }
 agents:

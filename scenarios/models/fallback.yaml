@@ -2,7 +2,7 @@
 # duplicates messages. Calls time out, are retried, and then go to a cheaper model of another provider.
 # The budgets hold although abandoned calls are billed. Speeds, prices and accuracies are examples.
 edition: 2
-title: Callers fall back to another provider during an outage
+title: callers fall back to another provider during an outage
 seed: 1
 platform:
   star: { hosts: 6, latency: 20ms }

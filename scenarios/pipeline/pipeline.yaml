@@ -2,7 +2,7 @@
 # level sells each part to contractors instead of doing it; the board has to agree on every award before it leaves; and all of it
 # travels effectively once and in causal order, over links that lose a twentieth of the messages.
 edition: 2
-title: a job taken apart, auctioned, agreed on and delivered
+title: a hierarchy, auctions, consensus and reliable delivery in one run
 seed: 7
 platform: { star: { hosts: 20, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
 agents:

@@ -8,7 +8,7 @@
 #
 # Only blocks of views in a row may count for a decision. Early Fast-HotStuff decided b at replica 1 and c at replica 2.
 edition: 2
-title: two branches with gaps in their views
+title: HotStuff with two branches that have gaps in their views
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }
 agents:

@@ -2,7 +2,7 @@
 # locked on that block when they go down, one after the other, before they give up on view 3. They must remember it: if they come
 # back without their locks, the next leader starts from nothing, and they decide another first block.
 edition: 2
-title: locks must outlive a restart
+title: HotStuff keeps its locks across restarts
 seed: 7
 platform: { star: { hosts: 5, latency: 500us } }
 agents:

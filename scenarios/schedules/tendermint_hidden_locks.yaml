@@ -3,7 +3,7 @@
 # one in round 1 and is locked on the second. Each of them proposes its value with the round of its polka, which the others
 # believe only when they hear of that one vote: somebody must pass it on.
 edition: 2
-title: locks that only a vote passed on can release
+title: Tendermint with locks that only forwarded votes release
 seed: 7
 platform: { star: { hosts: 6, latency: 500us } }
 agents:
