@@ -52,6 +52,10 @@ class RunsOfC9df2c54(ReleasedRuns):
     commit, version = "c9df2c54", "0.2.0"
 
 
+class RunsOfC6498d4c(ReleasedRuns):
+    commit, version = "c6498d4c", "0.3.0"
+
+
 class RunsOf0fb810b1(ReleasedRuns):
     commit, version = "0fb810b1", "0.4.0"
 

@@ -7,14 +7,22 @@ import tarfile
 import unittest
 
 import shipped
+import yaml
 from support import PROJECT, CliTest
 
-RELEASES = ("fdddf99", "860f04e", "c9df2c54")
+RELEASES = ("fdddf99", "860f04e", "c9df2c54", "c6498d4c", "0fb810b1")
 SKIPPED = 77
 
 
 def git(*arguments):
     return subprocess.run(["git", "-C", PROJECT, *arguments], capture_output=True, check=True).stdout
+
+
+def content(file):
+    """The scenario without its comments, its title, its edition and the expectations that `run` ignores."""
+    document = yaml.load(file.read_text(), yaml.CBaseLoader)
+    checks = document.get("expect", {}).get("checks")
+    return repr(([entry for entry in document.items() if entry[0] not in ("title", "edition", "expect")], checks))
 
 
 class ReleasedScenarios(CliTest):
@@ -30,15 +38,15 @@ class ReleasedScenarios(CliTest):
                     yield expected.parent / name, verdict
 
     def test_verdicts_are_those_of_the_release(self):
-        # editions_test.py runs the files that are still shipped with the same verdict, and have only gained their edition.
-        seen = {(file.read_bytes().replace(b"edition: 2\n", b""), expected.verdict) for file, expected in shipped.EXPECTED.items()}
+        # editions_test.py runs the files that are still shipped with the same verdict, in both editions.
+        seen = {(content(file), expected.verdict) for file, expected in shipped.EXPECTED.items()}
         released = 0
         for release in RELEASES:
             for file, verdict in self.verdicts(release):
                 released += 1
-                if (file.read_bytes(), verdict) in seen:
+                if (content(file), verdict) in seen:
                     continue
-                seen.add((file.read_bytes(), verdict))
+                seen.add((content(file), verdict))
                 with self.subTest(file=str(file.relative_to(self.folder))):
                     self.expect({"pass": 0, "fail": 1}[verdict], self.conclave("run", file, "--no-trace", "--cause-runs=0",
                                                                                "--out", "out"))

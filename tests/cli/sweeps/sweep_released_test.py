@@ -111,11 +111,12 @@ class ReleasedWithStopRule(Sweeps):
 
 
 class ReleasedHalfDone(Sweeps):
-    """`released_sweeps_0fb810b1/`: the database has the second point, and the journal the first. `exported.csv` is its export."""
+    """`released_sweeps_COMMIT/`: the database has the second point, and the journal the first. `exported.csv` is its export."""
+    commit, marks = "0fb810b1", "FI"
 
     def setUp(self):
         super().setUp()
-        shutil.copytree(pathlib.Path(__file__).parent / "released_sweeps_0fb810b1", self.folder, dirs_exist_ok=True)
+        shutil.copytree(pathlib.Path(__file__).parent / f"released_sweeps_{self.commit}", self.folder, dirs_exist_ok=True)
 
     def test_opens_whole_and_unchanged(self):
         before = (self.folder / "results/loss.sqlite").read_bytes()
@@ -123,7 +124,7 @@ class ReleasedHalfDone(Sweeps):
             self.assertEqual((self.folder / "exported.csv").read_text(), self.export(source))
             self.expect(OK, self.conclave("report", source, "-o", "loss.svg"))
             self.assertIn("sent: 110.5 ± 57.2, from 2 values", (self.folder / "loss.svg").read_text())
-        self.assertRegex(self.conclave("sweep", "status", "loss.yaml").stdout, r"– M +110 ± 57 FI")
+        self.assertRegex(self.conclave("sweep", "status", "loss.yaml").stdout, rf"– M +110 ± 57 {self.marks}\n")
         self.assertEqual(before, (self.folder / "results/loss.sqlite").read_bytes())
 
     def test_resumes_from_its_journal_and_with_this_program(self):
@@ -133,6 +134,10 @@ class ReleasedHalfDone(Sweeps):
         for done in (4, 0):  # the runs of another program are kept, but not reused
             self.assertIn(f"{done} runs done", self.expect(OK, self.conclave("sweep", "run", "loss.yaml")).stdout)
         self.assertEqual(4, self.status("loss.yaml")["other_runs"])
+
+
+class HalfDoneByC6498d4c(ReleasedHalfDone):
+    commit, marks = "c6498d4c", "F"  # it stored no kinds of warnings, which the mark I needs
 
 
 if __name__ == "__main__":
