@@ -23,7 +23,7 @@ class New(CliTest):
         url = "https://git.example.org/conclave.git"
         self.expect(OK, self.conclave("new", "protocol", "fetched", "--from", url))
         self.assertIn(f'GIT_REPOSITORY "{url}"', (self.folder / "fetched/CMakeLists.txt").read_text())
-        self.assertIn(f"CONCLAVE: {url}\n", (self.folder / "fetched/.github/workflows/test.yml").read_text())
+        self.assertIn(f"CONCLAVE_REPOSITORY: {url}\n", (self.folder / "fetched/.github/workflows/test.yml").read_text())
         self.assertIn("is no URL that git can clone", self.refused("other", "--from", 'x" EVIL "'))
 
     def test_refuses_names_that_cannot_be(self):

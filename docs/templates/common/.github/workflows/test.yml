@@ -1,21 +1,51 @@
 name: test
 on: [push, pull_request]
+env:
+  # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
+  CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
+  # A tag or a full commit hash. Conclave is compiled only if the cache lacks this version.
+  CONCLAVE_VERSION: v0.5.0
 jobs:
   test:
     runs-on: ubuntu-latest
     container: debian:bookworm
     steps:
       - uses: actions/checkout@v4
-      - name: Install Conclave
+      - uses: actions/cache/restore@v4
+        id: cache
+        with:
+          path: /opt/conclave-packages
+          key: conclave-packages-bookworm-${{ runner.arch }}-${{ env.CONCLAVE_VERSION }}
+      - name: Build Conclave
+        if: steps.cache.outputs.cache-hit != 'true'
         run: |
           apt-get update && apt-get install -y --no-install-recommends git make ca-certificates
-          git clone --depth 1 "$CONCLAVE" /tmp/conclave
-          make -C /tmp/conclave install
-        env:
-          CONCLAVE: ${{ vars.CONCLAVE_REPOSITORY }}
-      - run: cmake -B build && cmake --build build
-      - run: ctest --test-dir build --output-on-failure
-      - run: build/unison_conclave test scenarios --junit scenarios.xml
+          git init -q /tmp/conclave && cd /tmp/conclave
+          git fetch --depth 1 "${CONCLAVE_REPOSITORY:?must be the git URL of Conclave}" "$CONCLAVE_VERSION"
+          git checkout -q FETCH_HEAD
+          make package
+          install -D -m 644 -t /opt/conclave-packages build/*.deb
+      # A step of its own, so that failed tests do not discard the build.
+      - uses: actions/cache/save@v4
+        if: steps.cache.outputs.cache-hit != 'true'
+        with:
+          path: /opt/conclave-packages
+          key: ${{ steps.cache.outputs.cache-primary-key }}
+      - name: Install Conclave
+        run: apt-get update && apt-get install -y --no-install-recommends /opt/conclave-packages/*.deb g++ cmake make python3 jq
+      - name: Build
+        run: cmake -B build && cmake --build build
+      - name: Scenarios
+        run: |
+          mkdir -p results
+          build/unison_conclave test scenarios --junit results/scenarios.xml --json >results/scenarios.json
+      - name: Tests
+        run: ctest --test-dir build --output-on-failure
+      - name: Reports of failed scenarios and counterexamples
+        if: failure()
+        run: |
+          { jq -r '.scenarios[]? | select(.passed | not) | .file' results/scenarios.json; find results -maxdepth 1 -name '*.yaml'; } |
+            while read -r file; do build/unison_conclave report "$file" -o "results/$(echo "${file#./}" | tr / _).html" || true; done
       - uses: actions/upload-artifact@v4
         if: always()
-        with: { name: scenarios, path: scenarios.xml }
+        with: { name: results, path: results }

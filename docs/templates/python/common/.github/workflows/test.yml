@@ -1,20 +1,54 @@
 name: test
 on: [push, pull_request]
+env:
+  # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
+  CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
+  # A tag or a full commit hash. Conclave is compiled only if the cache lacks this version.
+  CONCLAVE_VERSION: v0.5.0
 jobs:
   test:
     runs-on: ubuntu-latest
     container: debian:bookworm
     steps:
       - uses: actions/checkout@v4
+      - uses: actions/cache/restore@v4
+        id: cache
+        with:
+          path: /opt/conclave-wheel
+          key: conclave-wheel-bookworm-${{ runner.arch }}-${{ env.CONCLAVE_VERSION }}
+      - name: Build Conclave
+        if: steps.cache.outputs.cache-hit != 'true'
+        run: |
+          apt-get update && apt-get install -y --no-install-recommends git make ca-certificates
+          git init -q /tmp/conclave && cd /tmp/conclave
+          git fetch --depth 1 "${CONCLAVE_REPOSITORY:?must be the git URL of Conclave}" "$CONCLAVE_VERSION"
+          git checkout -q FETCH_HEAD
+          make wheel SIMGRID=system
+          install -D -m 644 -t /opt/conclave-wheel build/*.whl
+      # A step of its own, so that failed tests do not discard the build.
+      - uses: actions/cache/save@v4
+        if: steps.cache.outputs.cache-hit != 'true'
+        with:
+          path: /opt/conclave-wheel
+          key: ${{ steps.cache.outputs.cache-primary-key }}
       - name: Install Conclave
         run: |
-          apt-get update && apt-get install -y --no-install-recommends git make ca-certificates python3-pytest
-          git clone --depth 1 "$CONCLAVE" /tmp/conclave
-          make -C /tmp/conclave install
-        env:
-          CONCLAVE: ${{ vars.CONCLAVE_REPOSITORY }}
-      - run: python3 -m pytest
-      - run: conclave test scenarios --junit scenarios.xml
+          apt-get update && apt-get install -y --no-install-recommends python3-venv libpython3.11 python3-greenlet python3-pytest jq
+          python3 -m venv --system-site-packages /opt/venv
+          /opt/venv/bin/pip install --no-index /opt/conclave-wheel/*.whl
+          echo /opt/venv/bin >>"$GITHUB_PATH"
+      - name: Scenarios
+        run: |
+          mkdir -p results
+          conclave test scenarios --junit results/scenarios.xml --json >results/scenarios.json
+      # A search in a test writes its counterexample to results/.
+      - name: Tests
+        run: python3 -m pytest
+      - name: Reports of failed scenarios and counterexamples
+        if: failure()
+        run: |
+          { jq -r '.scenarios[]? | select(.passed | not) | .file' results/scenarios.json; find results -maxdepth 1 -name '*.yaml'; } |
+            while read -r file; do conclave report "$file" -o "results/$(echo "${file#./}" | tr / _).html" || true; done
       - uses: actions/upload-artifact@v4
         if: always()
-        with: { name: scenarios, path: scenarios.xml }
+        with: { name: results, path: results }

@@ -1,0 +1,53 @@
+"""The shipped GitHub workflows, from the step at which Conclave is installed."""
+
+import os
+import pathlib
+import re
+import subprocess
+import unittest
+
+import yaml
+from support import CHECK_FAILED, OK, PROGRAM, PROJECT, SMALL, CliTest, clean_environment
+
+WORKFLOWS = [yaml.safe_load(file.read_text())
+             for file in (PROJECT / "docs/ci/github.yml", *(PROJECT / "docs/templates").rglob("test.yml"))]
+
+
+class Workflows(CliTest):
+    def step(self, name):
+        script = next(step["run"] for step in WORKFLOWS[0]["jobs"]["test"]["steps"] if step.get("name", "").startswith(name))
+        path = f"{pathlib.Path(PROGRAM).parent}:{os.environ['PATH']}"
+        return subprocess.run(["sh", "-e", "-c", script], cwd=self.folder, capture_output=True, text=True,
+                              env=clean_environment({"CI": "true", "GITHUB_ACTIONS": "true", "PATH": path}))
+
+    def test_each_pins_this_version_and_caches_what_it_builds(self):
+        self.assertEqual(3, len(WORKFLOWS))
+        for workflow in WORKFLOWS:
+            self.assertEqual("v" + self.conclave("--version").stdout.split()[1], workflow["env"]["CONCLAVE_VERSION"])
+            _, restore, build, save, install = workflow["jobs"]["test"]["steps"][:5]
+            self.assertIn("env.CONCLAVE_VERSION", restore["with"]["key"])
+            for text in (build["run"], save["with"]["path"], install["run"]):
+                self.assertIn(restore["with"]["path"], text)
+            target = re.search(r"^make (\w+)", build["run"], re.MULTILINE)[1]
+            self.assertIn(f"\n{target}: build", (PROJECT / "Makefile").read_text())
+
+    def test_a_changed_scenario_fails_and_gets_a_report(self):
+        self.write("my scenarios/a.yaml")
+        self.expect(OK, self.conclave("test", "--update", "."))
+        self.expect(OK, self.step("Scenarios"))
+        self.assertIn('tests="1" failures="0"', (self.folder / "results/scenarios.xml").read_text())
+        self.write("my scenarios/a.yaml", SMALL.replace("500us", "400us"))
+        self.assertRegex(self.expect(CHECK_FAILED, self.step("Scenarios")).stderr, "::error file=.*my scenarios/a.yaml")
+        self.expect(OK, self.step("Reports"))
+        self.assertTrue((self.folder / "results/my scenarios_a.yaml.html").exists())
+
+    def test_a_counterexample_gets_a_report(self):
+        self.write("pbft.yaml", (PROJECT / "scenarios/byzantine/two_faced_f_plus_1.yaml").read_text())
+        self.expect(OK, self.step("Scenarios"))
+        self.expect(CHECK_FAILED, self.step("Search"))
+        self.expect(OK, self.step("Reports"))
+        self.assertTrue((self.folder / "results/results_found.yaml.html").exists())
+
+
+if __name__ == "__main__":
+    unittest.main()
