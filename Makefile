@@ -26,10 +26,13 @@ LINKER := mold
 
 # What the tests of the Python package need on top.
 PYTHON_TESTS := python3-pip python3-venv python3-wheel git python3-scipy python3-networkx python3-anyio libpython3.11-testsuite \
-                python3-aiohttp python3-httpx python3-requests
+                python3-aiohttp python3-httpx python3-requests python3-pytest jq
 
 # What only `make wheel` needs on top.
 WHEEL_TOOLS := python3-pip python3-wheel python3-setuptools patchelf dpkg-dev
+
+# What builds the manual as a site.
+SITE_TOOLS := mkdocs mkdocs-material python3-pymdownx python3-pygments
 
 # The browser in which `make test` opens reports.
 BROWSER := chromium
@@ -43,7 +46,7 @@ GO := golang-go
 TOOLS := clang clang-format clang-tidy libclang-dev llvm-dev libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-slow test-all test-times test-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden pictures docs format clean closed-forms big figures
+.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-slow test-all test-times test-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden site pictures docs format clean closed-forms big figures
 
 # Installs what is missing of the packages in $(1). This and the build take a lock, so that several targets can run at once.
 define install
@@ -121,7 +124,7 @@ container: ## build on Debian 13 by the recipe for containers, and run the scena
 
 CTEST = cd $(BUILD) && ctest --output-on-failure -j $(JOBS) --no-tests=error
 test-packages:
-	$(call install,$(LINKER) $(ANALYSIS) $(BROWSER) $(PYTHON_TESTS))
+	$(call install,$(LINKER) $(ANALYSIS) $(BROWSER) $(PYTHON_TESTS) $(SITE_TOOLS))
 	-$(call install,$(CLUSTER))
 	-$(call install,$(GO))
 
@@ -271,7 +274,13 @@ golden: build ## rewrite expected notebooks, fingerprints and totals, then show 
 
 pictures: TARGET := --target conclave
 pictures: build ## draw the pictures of the documentation again
-	@$(BUILD)/conclave report scenarios/byzantine/two_faced_f_plus_1.yaml -o docs/report.svg
+	$(call install,$(ANALYSIS) $(BROWSER) python3-pil python3-pytest)
+	@/usr/bin/python3 -B tests/docs/pages.py $(BUILD)/conclave --update --pictures $$(grep -l '^<!-- picture' README.md docs/*.md)
+
+site: ## build the manual as a searchable site in build/site; a broken link fails it
+	$(call install,$(SITE_TOOLS))
+	@/usr/bin/python3 -B tests/docs/build_site.py $(BUILD)/site
+	@echo "to read it: python3 -m http.server --bind 127.0.0.1 --directory $(BUILD)/site"
 
 page: page-tools ## rebuild the report page that is compiled into the binary (CHECK=--check: only compare); needs Node and npm
 	@cd src/report/web && node build.mjs $(CHECK)
@@ -294,13 +303,13 @@ figures: build ## run the sweeps of analysis/ and draw docs/figures (F="consensu
 
 docs: TARGET := --target conclave_installable
 docs: build ## regenerate the reference and the example output in the manual
-	$(call install,$(ANALYSIS))
+	$(call install,$(ANALYSIS) $(PYTHON_TESTS))
 	@/usr/bin/python3 -B tests/docs/pages.py $(BUILD)/conclave --update
 	@/usr/bin/python3 -B tests/installed/tutorial_test.py cmake $(BUILD) --update
 
 tables: TARGET := --target conclave conclave_unit conclave_engine_test
 tables: build ## regenerate the slow tables of the manual too (CHECK=1: only compare)
-	$(call install,$(ANALYSIS))
+	$(call install,$(ANALYSIS) $(PYTHON_TESTS))
 	@/usr/bin/python3 -B tests/docs/pages.py $(BUILD)/conclave --slow $(if $(CHECK),,--update)
 
 pipeline: tables

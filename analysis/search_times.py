@@ -350,7 +350,9 @@ class Benchmark:
     def measure(self, part: str) -> str:
         options = self.options
         only = f" Only the names that match `{options.only}`." if options.only else ""
-        lines = [f"Seeds: {options.seeds}. Limit: {options.schedules:,} schedules or {options.seconds} s.{only}", ""]
+        version = subprocess.check_output([options.build / "conclave", "--version"], text=True).split()[1]
+        limit = f"{options.schedules:,} schedules or {options.seconds} s"
+        lines = [f"Version: {version}. Seeds: {options.seeds}. Limit: {limit}.{only}", ""]
         for line in getattr(self, part)():
             print(line, flush=True)
             lines.append(line)

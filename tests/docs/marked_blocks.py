@@ -10,19 +10,22 @@ A marker is an HTML comment on the line before a block. The blocks of a page run
                                 `show REGEX`: only matching lines of the output are shown. `slow`: see below.
     <!-- generated: COMMAND --> The text up to `<!-- end -->` is the output of COMMAND, which may span several lines.
     <!-- generated slow: ... --> The same, for commands that are too slow for the test suite. They run only on request.
+    <!-- picture: FILE -->      The image on the next line is the SVG file FILE, which an earlier block has written.
+    <!-- picture: FILE; PART --> It is the figure or section with the title PART of the HTML page FILE. Both are drawn on request.
 """
 
 import dataclasses
 import pathlib
 import re
 import subprocess
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 
 TIME_LIMIT_S = 1800
 
-MARKER = r"^<!-- (?:file|edit|run|generated)\b"
+MARKER = r"^<!-- (?:file|edit|run|generated|picture)\b"
 BLOCK = re.compile(
     r"^<!-- generated(?P<slow> slow)?:\s(?P<command>(?:(?!-->).)+)-->\n(?P<text>(?:(?!" + MARKER + r").)*?)^<!-- end -->$"
+    r"|^<!-- picture: (?P<source>[^;\n]+?)(?:; (?P<part>[^\n]+?))? -->\n!\[[^\n]+\]\((?P<image>\S+)\)$"
     r"|^<!-- (?P<kind>file|edit|run)(?:: (?P<argument>[^\n]+?))? -->\n```(?P<language>\w*)\n(?P<body>.*?)^```$",
     re.MULTILINE | re.DOTALL)
 
@@ -34,6 +37,9 @@ MACHINE_DEPENDENT = [re.compile(pattern, re.MULTILINE) for pattern in (
     r"(?<=[0-9a-f]{32}) +[\d.]+ s$",
     r" +[\d.]+ sec$",
 )]
+
+# Gets the file, the title of its part, and the path of the image as the page gives it.
+DrawPicture = Callable[[pathlib.Path, str | None, str], None]
 
 
 class PageError(Exception):
@@ -128,8 +134,13 @@ def apply_edit(file: pathlib.Path, diff: str) -> None:
     file.write_text(text.replace(before, after), encoding="utf-8")
 
 
-def execute_block(block: re.Match[str], shell: Shell, slow: bool) -> str:
+def execute_block(block: re.Match[str], shell: Shell, slow: bool, draw: DrawPicture | None) -> str:
     """The block as it should stand in the page. It is returned unchanged if only machine-dependent parts differ."""
+    if block["source"]:
+        source = (shell.folder / block["source"]).resolve(strict=True)
+        if draw:
+            draw(source, block["part"], block["image"])
+        return block[0]
     if block["command"]:
         if block["slow"] and not slow:
             return block[0]
@@ -158,7 +169,7 @@ def has_markers(page: str) -> bool:
     return re.search(MARKER, page, re.MULTILINE) is not None
 
 
-def execute_page(page: str, shell: Shell, slow: bool = False) -> str:
+def execute_page(page: str, shell: Shell, slow: bool = False, draw: DrawPicture | None = None) -> str:
     """The page with the current output of all its blocks."""
     def line_of(position: int) -> int:
         return page.count("\n", 0, position) + 1
@@ -166,11 +177,12 @@ def execute_page(page: str, shell: Shell, slow: bool = False) -> str:
     starts = {block.start() for block in BLOCK.finditer(page)}
     for marker in re.finditer(MARKER, page, re.MULTILINE):
         if marker.start() not in starts:
-            raise PageError(f"line {line_of(marker.start())}: expected a fenced block on the next line, or `<!-- end -->`")
+            raise PageError(f"line {line_of(marker.start())}: expected a fenced block or an image on the next line, "
+                            "or `<!-- end -->`")
 
     def replacement(block: re.Match[str]) -> str:
         try:
-            return execute_block(block, shell, slow)
+            return execute_block(block, shell, slow, draw)
         except (PageError, OSError) as error:
             raise PageError(f"line {line_of(block.start())}: {error}") from error
 

@@ -10,24 +10,25 @@ A tutorial runs in an empty folder. Any other page runs in a folder with links t
 
 import argparse
 import difflib
+import functools
 import os
 import pathlib
 import shutil
 import sys
 import tempfile
 
+import pictures
 from marked_blocks import PageError, Shell, execute_page, has_markers
 
 PROJECT = pathlib.Path(__file__).resolve().parents[2]
 LINKED_FOLDERS = ("analysis", "docs", "platforms", "scenarios", "tests")
 TUTORIAL = PROJECT / "docs/tutorial.md"
-ALLOCATION_TUTORIAL = PROJECT / "docs/tutorial-allocation.md"
-PROTOCOL_TUTORIAL = PROJECT / "docs/tutorial-protocol.md"  # compiles against the installed library
+CPP_TUTORIAL = PROJECT / "docs/tutorial-cpp.md"  # compiles against the installed library
 
 
 def all_pages() -> list[pathlib.Path]:
     """The pages of a folder come before the page of the same name, which may summarise them."""
-    patterns = ("*.md", "docs/**/*.md", "platforms/*.md", "tests/envelope/*.md")
+    patterns = ("*.md", "docs/**/*.md", "platforms/*.md", "scenarios/*.md", "tests/envelope/*.md")
     return sorted(page for pattern in patterns for page in PROJECT.glob(pattern))
 
 
@@ -56,16 +57,17 @@ def environment_for(program: pathlib.Path, scratch: pathlib.Path) -> dict[str, s
                           "PYTHONDONTWRITEBYTECODE": "1"}
 
 
-def current_text(page: pathlib.Path, program: pathlib.Path, slow: bool = False) -> str:
-    """The page with the output of this program."""
+def current_text(page: pathlib.Path, program: pathlib.Path, slow: bool = False, draws: bool = False) -> str:
+    """The page with the output of this program. `draws` also rewrites its pictures."""
     with tempfile.TemporaryDirectory(prefix="conclave-page-") as name:
         scratch = pathlib.Path(name).resolve()
         folder = scratch / "work"
         folder.mkdir()
-        if page not in (TUTORIAL, ALLOCATION_TUTORIAL, PROTOCOL_TUTORIAL):
+        if not page.name.startswith("tutorial"):
             for linked in LINKED_FOLDERS:
                 (folder / linked).symlink_to(PROJECT / linked)
-        return execute_page(page.read_text(encoding="utf-8"), Shell(folder, environment_for(program, scratch)), slow)
+        return execute_page(page.read_text(encoding="utf-8"), Shell(folder, environment_for(program, scratch)), slow,
+                            functools.partial(pictures.draw, page.parent) if draws else None)
 
 
 def difference(page: pathlib.Path, current: str) -> str:
@@ -80,16 +82,17 @@ def main() -> int:
     parser.add_argument("pages", type=pathlib.Path, nargs="*", help="default: all pages with markers")
     parser.add_argument("--update", action="store_true", help="rewrite the pages instead of comparing them")
     parser.add_argument("--slow", action="store_true", help="also run the blocks that are marked as slow")
+    parser.add_argument("--pictures", action="store_true", help="draw the pictures again; needs Chromium and Pillow")
     arguments = parser.parse_intermixed_args()
     program = arguments.program.resolve()
     pages = [page.resolve() for page in arguments.pages] or marked_pages()
     if not arguments.pages and not is_installed(program):
-        pages = [page for page in pages if page != PROTOCOL_TUTORIAL]
-        print(f"{PROTOCOL_TUTORIAL.name}: left out, because it needs an installed binary")
+        pages = [page for page in pages if page != CPP_TUTORIAL]
+        print(f"{CPP_TUTORIAL.name}: left out, because it needs an installed binary")
     failed = False
     for page in pages:
         try:
-            current = current_text(page, program, arguments.slow)
+            current = current_text(page, program, arguments.slow, arguments.pictures)
         except PageError as error:
             print(f"{page.name}: {error}")
             failed = True

@@ -63,9 +63,8 @@ def waku(source: str) -> str:
 
 def bugs_missed() -> str:
     table = rows("bug-tables", "longest time")
-    version = re.search(r"the search of (version [\d.]*\d)", text("bug-tables"))
     missed = sum(row["schedules"].startswith("none") for row in table)
-    return f"{missed} of {len(table)} missed" + (f" by {version[1]}" if version else "")
+    return f"{missed} of {len(table)} missed"
 
 
 def coded_misses() -> str:

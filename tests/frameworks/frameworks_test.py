@@ -4,10 +4,11 @@ Each has solve() and solve_async(): a call of 2 s that asks for a tool, the tool
 results of other parts of its framework.
 """
 
-import csv
 import json
 import os
 import shutil
+import subprocess
+import sys
 import unittest
 
 from gateway_support import GatewayTest
@@ -101,13 +102,11 @@ class LiteLlm(Framework, GatewayTest):
 class Example(GatewayTest):
     def test_ten_agents_fit_the_limit(self):
         """An agent needs 2 calls every 20 s, and the limit is 60 per minute."""
-        shutil.copytree(PROJECT / "docs/examples/rate_limit", self.folder, dirs_exist_ok=True)
-        self.expect(OK, self.conclave("sweep", "run", "sweep.yaml", "--jobs", 1))
-        rows = list(csv.DictReader(self.conclave("sweep", "export", "sweep.yaml", "--wide").stdout.splitlines()))
-        self.assertEqual([True, True, False, False], [float(row["failed [1]"]) == 0 for row in rows])
-        columns = ("agents.user.count", "completed [1]", "failed [1]", "cost [1]")
-        table = "".join("| " + " | ".join(f"{float(row[each]):g}" for each in columns) + " |\n" for row in rows)
-        self.assertTrue(table in (PROJECT / "docs/existing-code.md").read_text(), table)
+        script = shutil.copy(PROJECT / "docs/examples/rate_limit.py", self.folder)
+        printed = self.expect(OK, subprocess.run([sys.executable, script], cwd=self.folder, capture_output=True, text=True,
+                                                 env=os.environ | {"PYTHONPATH": str(PROJECT / "src/python")})).stdout
+        self.assertEqual([True, True, False, False], [" 0 failed" in line for line in printed.splitlines()])
+        self.assertTrue(printed in (PROJECT / "docs/recipes.md").read_text(), printed)
 
 
 if __name__ == "__main__":

@@ -102,7 +102,7 @@ class Installed(Prefix):
                 self.assertNotIn(SOURCE.encode(), path.read_bytes(), path)
 
     def test_has_the_manual(self):
-        for page in ("README.md", "CHANGELOG.md", "docs/tutorial.md", "docs/report.svg", "platforms/README.md"):
+        for page in ("README.md", "CHANGELOG.md", "docs/tutorial.md", "docs/pictures/fork.svg", "platforms/README.md"):
             self.assertEqual(pathlib.Path(SOURCE, page).read_bytes(), (self.prefix / "share/doc/conclave" / page).read_bytes())
 
     def test_keeps_every_released_header(self):

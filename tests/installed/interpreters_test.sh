@@ -34,7 +34,7 @@ for version in "$@"; do
   preload=$(advised_preload)
   (
     export LD_PRELOAD=$preload
-    "$CONCLAVE_PYTHON" "$project/tests/docs/pages.py" "$CONCLAVE" "$project/docs/python.md"
+    "$CONCLAVE_PYTHON" "$project/tests/docs/pages.py" "$CONCLAVE" "$project"/docs/{tutorial-protocol,python}.md
     "$CONCLAVE" test "$project/scenarios/python" | tail -n 1
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_randomness_test.py"
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_blocking_test.py" Threads

@@ -1,4 +1,4 @@
-"""Follows both tutorials in an empty folder, with the installed binary, and compares the output with the pages.
+"""Follows two tutorials in an empty folder, with the installed binary, and compares the output with the pages.
 
 tutorial_test.py CMAKE BUILD_FOLDER [--update]
 """
@@ -16,7 +16,7 @@ def main(cmake, build, *options):
     with tempfile.TemporaryDirectory(prefix="conclave-tutorial-") as prefix:
         subprocess.run([cmake, "--install", build, "--prefix", prefix], check=True, stdout=subprocess.DEVNULL)
         return subprocess.run([sys.executable, "-B", PAGES, pathlib.Path(prefix, "bin/conclave"), *options,
-                               DOCS / "tutorial.md", DOCS / "tutorial-protocol.md"], check=False).returncode
+                               DOCS / "tutorial.md", DOCS / "tutorial-cpp.md"], check=False).returncode
 
 
 if __name__ == "__main__":

@@ -11,7 +11,7 @@ sys.path.insert(0, str(PROJECT / "tests/docs"))
 from pages import all_pages  # noqa: E402
 
 # Files that the reader is told to create.
-EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "assessment.py"}
+EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "assessment.py", "test_account.py", "mirror.py"}
 
 
 def prose(page):

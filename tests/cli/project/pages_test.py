@@ -15,7 +15,7 @@ from marked_blocks import PageError, Shell, execute_page  # noqa: E402
 class Manual(unittest.TestCase):
     def test_pages_are_up_to_date(self):
         """The tutorials run against the installed binary, in tests/installed/tutorial_test.py."""
-        checked = [page for page in pages.marked_pages() if page not in (pages.TUTORIAL, pages.PROTOCOL_TUTORIAL)]
+        checked = [page for page in pages.marked_pages() if page not in (pages.TUTORIAL, pages.CPP_TUTORIAL)]
         self.assertIn(PROJECT / "README.md", checked)
         for page in checked:
             with self.subTest(page.name):
@@ -50,6 +50,11 @@ class Markers(CliTest):
                      "<!-- edit: a -->\n```diff\n one\n-two\n+three\n```\n")
         self.assertEqual("one\nthree\n", (self.folder / "d/a").read_text())
 
+    def test_a_picture_is_drawn_from_the_file_of_its_example(self):
+        page, drawn = "<!-- file: a.html -->\n```\n```\n<!-- picture: a.html; Throughput -->\n![text](b.png)\n", []
+        self.assertEqual(page, execute_page(page, Shell(self.folder, os.environ), draw=lambda *picture: drawn.append(picture)))
+        self.assertEqual([((self.folder / "a.html").resolve(), "Throughput", "b.png")], drawn)
+
     def test_errors_name_their_line(self):
         for page, message in (("<!-- run -->\n```sh\nfalse\n```\n", "exited with 1, not 0"),
                               ("<!-- run: exit 1 -->\n```sh\ntrue\n```\n", "exited with 0, not 1"),
@@ -57,6 +62,7 @@ class Markers(CliTest):
                               ("<!-- run: quick -->\n```sh\ntrue\n```\n", "unknown option"),
                               ("<!-- run -->\n\n```sh\ntrue\n```\n", "expected a fenced block"),
                               ("<!-- generated: true -->\n<!-- generated: true -->\n<!-- end -->\n", "expected a fenced block"),
+                              ("<!-- picture: missing.svg -->\n![text](a.svg)\n", "No such file"),
                               ("<!-- edit: missing -->\n```diff\n-a\n```\n", "No such file")):
             with self.subTest(message), self.assertRaisesRegex(PageError, f"^line 2: .*{message}"):
                 self.execute("title\n" + page)
