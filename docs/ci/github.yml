@@ -42,7 +42,7 @@ jobs:
       - name: Scenarios
         run: |
           mkdir -p results
-          conclave test . --junit results/scenarios.xml --json >results/scenarios.json
+          conclave test . --junit results/scenarios.xml --github --json >results/scenarios.json
       - name: Search
         run: conclave explore pbft.yaml --schedules 500 --out results/found.yaml
       - name: Reports of failed scenarios and counterexamples

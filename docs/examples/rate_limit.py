@@ -33,8 +33,8 @@ class Assistant(ModelAgent):
         try:
             answer("Where is my order?")
             self.complete(task)
-        except openai.APIError as error:
-            self.abandon(task, type(error).__name__)
+        except openai.RateLimitError:
+            self.abandon(task, "rate limit")
 
 
 MODEL = {"name": "small", "first_token": "1s", "per_token": "10ms", "prices": {"input": 1, "output": 10}}

@@ -5,6 +5,8 @@ theme:
   name: material
   font: false  # the site requests nothing from other hosts
   features: [navigation.tabs, navigation.sections]
+plugins:
+  - search: { separator: '[\s\-,:=()\[\]{}"/.]+' }  # names in code are words too
 extra_css: [site.css]
 markdown_extensions:
   - pymdownx.highlight

@@ -38,7 +38,7 @@ jobs:
       - name: Scenarios
         run: |
           mkdir -p results
-          build/unison_conclave test scenarios --junit results/scenarios.xml --json >results/scenarios.json
+          build/unison_conclave test scenarios --junit results/scenarios.xml --github --json >results/scenarios.json
       - name: Tests
         run: ctest --test-dir build --output-on-failure
       - name: Reports of failed scenarios and counterexamples

@@ -40,7 +40,7 @@ jobs:
       - name: Scenarios
         run: |
           mkdir -p results
-          conclave test scenarios --junit results/scenarios.xml --json >results/scenarios.json
+          conclave test scenarios --junit results/scenarios.xml --github --json >results/scenarios.json
       # A search in a test writes its counterexample to results/.
       - name: Tests
         run: python3 -m pytest
