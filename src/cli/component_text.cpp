@@ -56,6 +56,7 @@ std::vector<std::pair<std::string_view, std::string>> trait_texts(const Componen
   add("serves", traits.serves);
   add("quorum", kQuorumTexts[static_cast<std::size_t>(traits.replica.quorum)]);
   if (traits.replica.counts_stake) add("stake", "quorums and leaders follow the group's `stake`");
+  if (traits.replica.changes_members) add("reconfiguration", "follows the group's `members` and `changes`");
   if (traits.replica.rotates_leader) add("leaders", "change in turn, also without a fault");
   if (traits.replica.every_replica_proposes) add("proposers", "all replicas, each with the requests that it receives");
   if (!traits.replica.leader_timeout.empty()) add("leader timeout", fmt::format("`{}`", traits.replica.leader_timeout));

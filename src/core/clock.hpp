@@ -23,7 +23,8 @@ class ClockView {
 };
 
 /// A real process cannot read this clock, so no decision of a protocol may depend on it. One exception is the number of
-/// an incarnation, which stands for a stored boot counter: it must grow even if the clock was frozen.
+/// an incarnation, which stands for a stored boot counter: it must grow even if the clock was frozen. Another is
+/// the time of a planned change of members, which stands for the command of an operator.
 inline Time true_time(const View& view) {
   return view.clock ? view.clock->true_view.now : view.now;
 }

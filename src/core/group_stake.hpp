@@ -23,6 +23,12 @@ inline bool tolerates_only_crashes(const Group& group) {
   return protocol && protocol->crash_faults_only;
 }
 
+/// True if a quorum of the group's protocol needs more than half of the weight, instead of two thirds.
+inline bool decides_by_majority(const Group& group) {
+  const QuorumRule rule = traits_of(ProtocolKind::kName, group.protocol).replica.quorum;
+  return rule == QuorumRule::undeclared ? tolerates_only_crashes(group) : rule == QuorumRule::majority;
+}
+
 /// The largest faulty weight under which the group's protocol is safe and live. Requires members.
 inline std::uint64_t tolerated_stake(const Group& group) {
   const Stake stake(group);

@@ -45,6 +45,8 @@ class MemberPlan {
 
   /// True if the rank has weight in a configuration of the stage.
   bool is_member(std::uint32_t rank, PlanStage stage) const;
+  /// The lowest rank of a member.
+  std::uint32_t first_member(PlanStage stage) const { return stake(stage).owner_of(0); }
   /// True if the voters, in the form of VoteSet::words(), are a quorum of each configuration of the stage.
   bool is_quorum(std::span<const std::uint64_t> voters, PlanStage stage) const;
   /// The least weight of a quorum.

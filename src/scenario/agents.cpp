@@ -7,6 +7,7 @@
 #include "core/group_rules.hpp"
 #include "host/clock_options.hpp"
 #include "scenario/access_link.hpp"
+#include "scenario/changes_section.hpp"
 #include "scenario/clock_drift.hpp"
 #include "scenario/component_hint.hpp"
 #include "scenario/configured_options.hpp"
@@ -154,6 +155,7 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
     if (host.empty()) draft.diagnostics.error(place_of(entry, "hosts"), "the name of a host is empty");
   if (!enrol(entry, group, draft)) return false;
   complete_stake(group, draft);
+  complete_plan(entry, group, draft);
   all_resolved.items.push_back(resolved(group));
   name_job_file(written, draft, all_resolved.items.back());
   draft.scenario.groups.push_back(std::move(group));

@@ -121,6 +121,12 @@ class Spreading {
     }
     if (agents->agents.count == 0) return false;  // that is the error
     auto order = leader_order(group->protocol.name, group->protocol.options, *agents);
+    if (order && agents->plan) {
+      draft_.diagnostics.error(
+          scalar.at, fmt::format("the leader is not known before the run: `{}` has `members` or `changes`", part.group),
+          "name a replica, or give a behaviour of `[leader]` a time instead of `when`, such as `at: 2s`");
+      return false;
+    }
     if (!order && part.views_later == 0 && says_it_itself()) return elected_ = true;
     if (!order) {
       draft_.diagnostics.error(

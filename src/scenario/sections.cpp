@@ -6,6 +6,7 @@
 #include "core/setting_scope.hpp"
 #include "host/clock_options.hpp"
 #include "scenario/access_link.hpp"
+#include "scenario/changes_section.hpp"
 #include "scenario/choices.hpp"
 #include "scenario/disk_settings.hpp"
 #include "scenario/edition.hpp"
@@ -201,6 +202,8 @@ const ParamTable& GroupSection::params() {
           .add("disk", &GroupSection::disk, "a disk for each agent, on which its protocol stores its state")
           .add("stake", &GroupSection::stake,
                "voting weights of the agents: a list with one amount per agent, a distribution, or a column of a table")
+          .add("members", &GroupSection::members, "replicas that vote at the start; by default the whole group")
+          .add("changes", &GroupSection::changes, "planned changes of the members or their stake, in order of time")
           .add("handling", &GroupSection::handling, "simulated processing time per input")
           .add("hosts", &GroupSection::hosts,
                "hosts on which the agents are placed round-robin; `*` is a wildcard, and the name of a region stands "

@@ -119,8 +119,8 @@ std::vector<StakeAmount> amounts_in_table(std::string_view text, const TableMess
   return amounts;
 }
 
-/// Of a list or a table. Empty after an error.
-std::vector<std::uint64_t> written_weights(const StakeSection& stake, GroupSection& group, Draft& draft) {
+/// Of a list or a table. Empty after an error. Sets the exponent.
+std::vector<std::uint64_t> written_weights(StakeSection& stake, GroupSection& group, Draft& draft) {
   const std::size_t errors_before = draft.diagnostics.count();
   std::vector<StakeAmount> amounts;
   if (stake.file) {
@@ -153,6 +153,7 @@ std::vector<std::uint64_t> written_weights(const StakeSection& stake, GroupSecti
                     scaled.rounded ? ", rounded" : "",
                     scaled.vanished > 0 ? fmt::format("; {} of them became 0", scaled.vanished) : ""),
         {{"group", group.name}, {"exponent", scaled.exponent}, {"vanished", scaled.vanished}});
+  stake.exponent = scaled.exponent;
   return std::move(scaled.weights);
 }
 

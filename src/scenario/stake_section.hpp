@@ -29,6 +29,7 @@ struct StakeSection {
   StakeRows rows = StakeRows::all;
   Value written;                       ///< the list, or the map of the keys above
   std::vector<std::uint64_t> weights;  ///< by rank; set by complete_stake()
+  long exponent = 0;                   ///< a weight is its amount times ten to this power
   static const ParamTable& params();
 };
 

@@ -11,6 +11,7 @@
 
 #include "core/hash.hpp"
 #include "core/join_text.hpp"
+#include "core/member_plan.hpp"
 #include "core/stake.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/selection.hpp"
@@ -74,9 +75,13 @@ std::optional<ShareTerm> parse_share_term(std::string spaced) {
   return term;
 }
 
+Stake initial_stake(const Group& group) {
+  return group.plan ? group.plan->stake(0) : Stake(group);
+}
+
 /// By rank: whether the member is selected.
 std::vector<bool> members_with_share(const ShareTerm& term, const Group& group, std::uint64_t seed) {
-  const Stake stake(group);
+  const Stake stake = initial_stake(group);
   const Stream draws(seed, "stake selection");
   std::vector<std::pair<std::uint64_t, std::uint32_t>> order;  // a key and a rank
   for (std::uint32_t rank = 0; rank < stake.members(); rank++) {
@@ -225,7 +230,7 @@ class StakeSelector {
       return asks_for_nobody_ ? draft_.diagnostics.note("empty_selection", std::move(text), values)
                               : draft_.diagnostics.warn("empty_selection", std::move(text), values);
     }
-    const Stake stake(group);
+    const Stake stake = initial_stake(group);
     std::uint64_t weight = 0;
     for (std::uint32_t rank = 0; rank < stake.members(); rank++) weight += selected[rank] ? stake.weight(rank) : 0;
     const std::string members = names.size() <= kNamesListed

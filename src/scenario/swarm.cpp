@@ -7,6 +7,7 @@
 #include <map>
 
 #include "core/group_stake.hpp"
+#include "core/member_plan.hpp"
 #include "host/clock_options.hpp"
 #include "scenario/selection.hpp"
 #include "scenario/stake_selection.hpp"
@@ -162,8 +163,14 @@ void check_templates(const SwarmSection& swarm, AgentId victim, Draft& draft) {
   }
 }
 
-/// True if victims with this weight are within the swarm's share of the group's stake.
-bool within_stake(const SwarmSection& swarm, const Group& group, std::uint64_t weight) {
+/// True if the victims are within the swarm's share of the group's stake, in every configuration.
+bool within_stake(const SwarmSection& swarm, const Group& group, const WeightedVotes& victims) {
+  if (group.plan && !swarm.stake) return group.plan->tolerates(victims.voters().words());
+  if (group.plan)
+    return std::ranges::all_of(group.plan->configurations(), [&](const PlannedConfiguration& each) {
+      return std::is_lteq(swarm.stake->compare(each.stake.weight_of(victims.voters()), each.stake.total()));
+    });
+  const std::uint64_t weight = victims.weight();
   if (swarm.stake) return std::is_lteq(swarm.stake->compare(weight, Stake(group).total()));
   return !group.stake || weight <= tolerated_stake(group);
 }
@@ -172,14 +179,15 @@ bool within_stake(const SwarmSection& swarm, const Group& group, std::uint64_t w
 std::vector<AgentId> draw_victims(const SwarmSection& swarm, const std::vector<AgentRange>& among, std::uint64_t count,
                                   const Roster& roster, Random random) {
   std::vector<AgentId> pool, victims;
-  std::map<AgentId, std::uint64_t> taken;  // the victims' weight, by the first agent of their group
+  std::map<AgentId, WeightedVotes> taken;  // the victims, by the first agent of their group
   for (const AgentRange range : among) pool.insert(pool.end(), range.begin(), range.end());
   while (victims.size() < count && !pool.empty()) {
     const auto chosen = pool.begin() + static_cast<std::ptrdiff_t>(random.below(pool.size()));
     const Group& group = roster.group_of(*chosen);
-    const std::uint64_t weight = taken[group.agents.first] + Stake(group).weight(group.agents.rank(*chosen));
-    if (within_stake(swarm, group, weight)) {
-      taken[group.agents.first] = weight;
+    WeightedVotes more = taken[group.agents.first];
+    more.add(group.agents.rank(*chosen), Stake(group));
+    if (within_stake(swarm, group, more)) {
+      taken[group.agents.first] = std::move(more);
       victims.push_back(*chosen);
     }
     pool.erase(chosen);
@@ -194,7 +202,8 @@ void draw(const SwarmSection& swarm, const std::vector<AgentRange>& among, Draft
   const std::uint64_t wanted = pick(swarm.victims.least, swarm.victims.most, drawn(kVictimCount));
   const std::vector<AgentId> victims =
       draw_victims(swarm, among, wanted, draft.scenario.roster, Random(draws.child(kVictims)));
-  if (victims.size() < wanted && (swarm.stake || draft.scenario.roster.group_of(among.front().first).stake))
+  const Group& group = draft.scenario.roster.group_of(among.front().first);
+  if (victims.size() < wanted && (swarm.stake || group.stake || group.plan))
     draft.diagnostics.note("fewer_victims",
                            fmt::format("the swarm has {} of {} victims, because no more are within its share of the "
                                        "stake (`swarm.stake`)",

@@ -14,6 +14,8 @@ namespace conclave {
 
 namespace {
 
+constexpr long kWeightDigitsMax = 16;  // of kWrittenStakeMax
+
 /// Converts cells to amounts. All must have the same unit, or none.
 class AmountReader {
  public:
@@ -196,7 +198,6 @@ std::vector<StakeRow> read_stake_table(std::string_view text, const std::optiona
 }
 
 ScaledStake scaled_stake(const std::vector<StakeAmount>& amounts) {
-  constexpr long kWeightDigitsMax = 16;  // of kWrittenStakeMax
   if (amounts.empty()) return {};
   long decimals = 0;
   for (const StakeAmount& amount : amounts) decimals = std::max(decimals, static_cast<long>(amount.fraction.size()));
@@ -219,6 +220,26 @@ ScaledStake scaled_stake(const std::vector<StakeAmount>& amounts) {
     scaled.vanished += scaled.weights[i] == 0;
   }
   return scaled;
+}
+
+std::uint64_t read_weight(const Value& written, long exponent, Diagnostics& diagnostics) {
+  const std::vector<StakeAmount> amounts = read_stake_list(Value::list({written}), diagnostics);
+  if (amounts.empty()) return 0;
+  const StakeAmount& amount = amounts.front();
+  const std::size_t zeros = (amount.whole + amount.fraction).find_first_not_of('0');
+  if (zeros == std::string::npos) return 0;
+  const long digits = static_cast<long>(amount.whole.size()) - static_cast<long>(zeros) + exponent;
+  if (digits > kWeightDigitsMax) {
+    diagnostics.error(written.at, fmt::format("the amount {} is too large for the group's `stake`", written.text),
+                      fmt::format("expected less than 1e{}", kWeightDigitsMax - exponent));
+    return 0;
+  }
+  constexpr long kRoundedDigitsMin = 10;  // rounding then changes a weight by less than a billionth
+  const auto last = static_cast<long>((amount.whole + amount.fraction).find_last_not_of('0'));
+  if (last >= static_cast<long>(amount.whole.size()) + exponent && digits < kRoundedDigitsMin)
+    diagnostics.error(written.at, fmt::format("the amount {} is more precise than the group's `stake`", written.text),
+                      exponent == 0 ? "expected an integer" : fmt::format("expected a multiple of 1e{}", -exponent));
+  return amount_times(amount, exponent);
 }
 
 }  // namespace conclave

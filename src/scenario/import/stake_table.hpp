@@ -49,4 +49,7 @@ struct ScaledStake {
 /// the largest power with which it does not.
 ScaledStake scaled_stake(const std::vector<StakeAmount>& amounts);
 
+/// The weight of a further amount, with the exponent of a ScaledStake. Reports an amount that does not fit that scale.
+std::uint64_t read_weight(const Value& written, long exponent, Diagnostics& diagnostics);
+
 }  // namespace conclave
