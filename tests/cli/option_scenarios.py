@@ -306,6 +306,7 @@ OF_COMPONENT = {
                      consensus("raft", [{"link": "loss", "receivers": "replica[1..2]", "from": "600ms", "until": "1500ms"}],
                                count=5),
                      consensus("raft", [], LEASE, READS, every="70ms"),
+                     consensus("raft", replica={"members": "replica[0..2]", "changes": [{"at": "400ms", "add": "replica[3]"}]}),
                      consensus("raft", replica=DISK), consensus("raft", options={"fsync": "periodic"}, replica=DISK)),
     "consensus_client": [consensus(faults=[LOSS]), consensus(client=READS), consensus(client={"outstanding": 1}),
                          with_twin(consensus(), "replica"), consensus(client={"retry": "10ms"}, **CONGESTED),

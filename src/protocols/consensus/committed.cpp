@@ -21,6 +21,7 @@
 #include "core/companion.hpp"
 #include "core/stake.hpp"
 #include "protocols/consensus/client_messages.hpp"
+#include "protocols/consensus/fixed_members.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "words/consensus/commitment.hpp"
 #include "words/consensus/events.hpp"
@@ -54,8 +55,11 @@ class Committed final : public Companion {
         stake_(replicas(options, deployment)),
         witnesses_(stake_.witness(liars(options, deployment))) {}
 
-  static void check(const Options& options, const Deployment& deployment, const Value&, Diagnostics& diagnostics) {
+  static void check(const Options& options, const Deployment& deployment, const Value& written,
+                    Diagnostics& diagnostics) {
     options.client.chosen.check(deployment, diagnostics);
+    const Group* group = deployment.roster.find(options.client.chosen.options.find("replicas")->text);
+    require_fixed_members("committed", group, written.at, diagnostics);
   }
 
  protected:

@@ -5,6 +5,7 @@
 // change all the time (HotStuff, Tendermint) it asks all replicas at once, unless it is told otherwise. Where every
 // replica proposes, it sends to one of them and moves on to others if that takes too long (replica_choice.hpp).
 // If the replicas have stake, it counts their weight: a result needs more than one third of it.
+// If their members change, it does not know the current configuration, and accepts that share of any planned one.
 //
 // One request is under way at a time, or `outstanding` of them, each in a session of its own (client_session.hpp).
 // What the workload asks for meanwhile waits. That wait is part of the latency, unless the client is a `closed_loop`.
@@ -29,13 +30,16 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/clock.hpp"
 #include "core/derivation.hpp"
+#include "core/group_stake.hpp"
+#include "core/member_plan.hpp"
 #include "core/quorum.hpp"
 #include "core/relay_estimate.hpp"
 #include "core/stake.hpp"
 #include "protocols/consensus/client_load.hpp"
-#include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/client_messages.hpp"
+#include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/replica_choice.hpp"
 #include "protocols/consensus/resilience.hpp"
@@ -208,11 +212,14 @@ class ConsensusClient final : public Protocol {
   ConsensusClient(const Options& options, const Deployment& deployment)
       : replicas_(deployment.roster.find(options.replicas)->agents),
         stake_(*deployment.roster.find(options.replicas)),
+        plan_(deployment.roster.find(options.replicas)->plan),
+        trusts_replicas_(tolerates_only_crashes(*deployment.roster.find(options.replicas))),
         f_(options.f.value_or(most_liars(*deployment.roster.find(options.replicas)))),
         reads_(reads_with(options.reads, deployment.estimate, *deployment.roster.find(options.replicas))),
         read_only_(reads_ ? options.read_only : Probability()),
         quorum_reads_(reads_by_quorum(read_only_, reads_, *deployment.roster.find(options.replicas))),
-        witnesses_(replies_needed(stake_, f_, options.quorum_replies || quorum_reads_)),
+        needs_quorum_(options.quorum_replies || quorum_reads_),
+        witnesses_(replies_needed(stake_, f_, needs_quorum_)),
         ask_(options.ask.value_or(usually_asked(*deployment.roster.find(options.replicas)))),
         first_leader_(first_leader_rank(deployment.estimate, *deployment.roster.find(options.replicas))),
         retry_(options.retry),
@@ -239,6 +246,10 @@ class ConsensusClient final : public Protocol {
           key ? key->at : written.at,
           fmt::format("the group `{}` runs `{}`, which executes no requests", group->name, group->protocol),
           fmt::format("expected a group with one of {}", replica_protocols()));
+    } else if (const Value* bound = written.find("f"); bound && options.f && group->plan) {
+      diagnostics.error(bound->at,
+                        fmt::format("`f` is fixed, but the group `{}` has `members` or `changes`", group->name),
+                        "remove `f`: each configuration has its own fault bound");
     } else if (reject_f_with_stake(options.f, *group, written, diagnostics)) {
       return;
     } else if (only_leader_replies(*group) && group->agents.count > 1 && (options.quorum_replies || options.f > 0U)) {
@@ -382,7 +393,7 @@ class ConsensusClient final : public Protocol {
         .client = view.self, .number = number(view, rank) | kQuestion, .operation = {wanted.payload_bytes}});
     sessions_[rank] = {.wanted = wanted, .query = query, .issued_at = view.now, .sent_at = view.now, .view = view_};
     out.emit(RequestIssued{.request = wanted.number, .digest = Digest::of(query->encode().bytes), .read_only = true});
-    quorum_reads_ ? out.broadcast(replicas_, query) : send_first(sessions_[rank], query, out);
+    quorum_reads_ ? out.broadcast(replicas_, query) : send_first(view, sessions_[rank], query, out);
     pacing_.set_timer(retry_of(rank), retry_, out);
   }
 
@@ -396,18 +407,27 @@ class ConsensusClient final : public Protocol {
     sessions_[rank] = {
         .wanted = wanted, .request = request, .issued_at = view.now, .sent_at = view.now, .view = view_};
     out.emit(RequestIssued{.request = wanted.number, .digest = request->digest(), .read_only = read_only});
-    send_first(sessions_[rank], request, out);
+    send_first(view, sessions_[rank], request, out);
     pacing_.set_timer(retry_of(rank), retry_, out);
   }
 
-  void send_first(Session& session, const RecordPtr& request, Outbox& out) {
+  /// The rank of the last known leader. If the plan excludes it by now and it has not replied lately, that of a member.
+  std::uint32_t presumed_leader(const View& view) const {
+    const auto leader = static_cast<std::uint32_t>((first_leader_ + view_) % replicas_.count);
+    if (!plan_ || (completed_at_ && view.now - *completed_at_ < retry_)) return leader;
+    const PlanStage stage = plan_->due_at(true_time(view));
+    return plan_->is_member(leader, stage) ? leader : plan_->first_member(stage);
+  }
+
+  void send_first(const View& view, Session& session, const RecordPtr& request, Outbox& out) {
     if (choice_) {
+      if (plan_) choice_->prefer_members(plan_->stake(plan_->due_at(true_time(view))));
       session.chosen = choice_->next();
       out.send(replicas_[*session.chosen], request);
     } else if (ask_ == Asked::all) {
       out.broadcast(replicas_, request);
     } else {
-      out.send(replicas_[(first_leader_ + view_) % replicas_.count], request);
+      out.send(replicas_[presumed_leader(view)], request);
     }
   }
 
@@ -419,7 +439,7 @@ class ConsensusClient final : public Protocol {
     const Time sent_at = std::exchange(session.sent_at, view.now);
     if (!choice_ || count >= replicas_.count)
       return pacing_.broadcast_again(view, replicas_, request, sent_at, out), replicas_.count;
-    if (count == 1) return send_first(session, request, out), 1;
+    if (count == 1) return send_first(view, session, request, out), 1;
     std::vector<AgentId> receivers;
     for (const std::uint32_t replica : choice_->several(count)) receivers.push_back(replicas_[replica]);
     out.multicast(std::move(receivers), request);
@@ -457,7 +477,7 @@ class ConsensusClient final : public Protocol {
     Session& session = sessions_[rank];
     session.retries++;
     session.sent_at = view.now;
-    send_first(session, session.query ? RecordPtr(session.query) : session.request, out);
+    send_first(view, session, session.query ? RecordPtr(session.query) : session.request, out);
     pacing_.set_timer(retry_of(rank), retry_, out);
   }
 
@@ -490,9 +510,17 @@ class ConsensusClient final : public Protocol {
     if (!session.replied.add(replica, stake_)) return;
     WeightedVotes& voters = session.replies[reply.result];
     voters.add(replica, stake_);
-    if (voters.weight() >= witnesses_) return believe(view, rank, reply, out);
-    const bool undecided = session.agreed() + stake_.total() - session.replied.weight() >= witnesses_;
+    if (suffice(voters)) return believe(view, rank, reply, out);
+    const bool undecided = plan_ || session.agreed() + stake_.total() - session.replied.weight() >= witnesses_;
     if (session.query && !undecided) order(view, rank, out);
+  }
+
+  bool suffice(const WeightedVotes& replies) const {
+    if (!plan_) return replies.weight() >= witnesses_;
+    if (!needs_quorum_) return trusts_replicas_ || plan_->has_witness(replies.voters().words());
+    for (PlanStage stage = 0; stage <= plan_->last_stage(); stage += 2)
+      if (plan_->is_quorum(replies.voters().words(), stage)) return true;
+    return false;
   }
 
   void believe(const View& view, std::uint32_t rank, const ClientReply& reply, Outbox& out) {
@@ -511,10 +539,13 @@ class ConsensusClient final : public Protocol {
 
   const AgentRange replicas_;
   const Stake stake_;
+  const std::shared_ptr<const MemberPlan> plan_;
+  const bool trusts_replicas_;
   const std::uint32_t f_;
   const std::optional<ClientReads> reads_;
   const Probability read_only_;
   const bool quorum_reads_;
+  const bool needs_quorum_;
   const std::uint64_t witnesses_;  ///< the weight of equal replies that is believed
   const Asked ask_;
   const std::uint32_t first_leader_;

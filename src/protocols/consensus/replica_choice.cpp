@@ -18,11 +18,19 @@ std::vector<std::uint32_t> ReplicaChoice::usable() const {
   return ranks;
 }
 
+Duration ReplicaChoice::distance(std::uint32_t rank) const {
+  return members_ && members_->weight(rank) == 0 ? Duration::max() : distances_[rank];
+}
+
+void ReplicaChoice::prefer_members(const Stake& members) {
+  if (std::exchange(members_, &members) != &members) nearest_.clear();
+}
+
 std::uint32_t ReplicaChoice::next() {
   if (nearest_.empty()) {
     nearest_ = usable();
-    const Duration least = distances_[std::ranges::min(nearest_, {}, [&](std::uint32_t r) { return distances_[r]; })];
-    std::erase_if(nearest_, [&](std::uint32_t rank) { return distances_[rank] > least; });
+    const Duration least = distance(std::ranges::min(nearest_, {}, [&](std::uint32_t r) { return distance(r); }));
+    std::erase_if(nearest_, [&](std::uint32_t rank) { return distance(rank) > least; });
   }
   return nearest_[turn_++ % nearest_.size()];
 }
@@ -30,7 +38,7 @@ std::uint32_t ReplicaChoice::next() {
 std::vector<std::uint32_t> ReplicaChoice::several(std::uint64_t count) {
   std::vector<std::uint32_t> ranks = usable();
   std::rotate(ranks.begin(), ranks.begin() + static_cast<std::ptrdiff_t>(turn_++ % ranks.size()), ranks.end());
-  std::ranges::stable_sort(ranks, {}, [&](std::uint32_t rank) { return distances_[rank]; });
+  std::ranges::stable_sort(ranks, {}, [&](std::uint32_t rank) { return distance(rank); });
   ranks.resize(std::min<std::uint64_t>(count, ranks.size()));
   std::ranges::sort(ranks);
   return ranks;

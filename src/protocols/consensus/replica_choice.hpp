@@ -9,6 +9,7 @@
 #include <map>
 #include <vector>
 
+#include "core/stake.hpp"
 #include "core/time.hpp"
 
 namespace conclave {
@@ -18,6 +19,8 @@ class ReplicaChoice {
   /// `distances` is by rank, and not empty. Clients with different values of `first_turn` begin at different replicas.
   ReplicaChoice(std::vector<Duration> distances, std::uint64_t first_turn, Duration retry);
 
+  /// Replicas without weight come last from now on. `members` must outlive this object.
+  void prefer_members(const Stake& members);
   /// The rank of the replica for a request.
   std::uint32_t next();
   /// The ranks of the `count` nearest replicas that are not avoided, or of all of them, in ascending order.
@@ -34,9 +37,11 @@ class ReplicaChoice {
   };
 
   std::vector<std::uint32_t> usable() const;
+  Duration distance(std::uint32_t rank) const;
 
   const std::vector<Duration> distances_;
   const Duration retry_;
+  const Stake* members_ = nullptr;
   std::uint64_t turn_;
   std::vector<bool> avoided_;  ///< by rank
   std::uint32_t avoided_count_ = 0;

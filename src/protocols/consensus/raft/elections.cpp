@@ -27,8 +27,9 @@ void Raft::elect_first_leader(const View& view, Outbox& out) {
 
 void Raft::on_election_timeout(const View& view, Outbox& out) {
   if (role_ == Role::leader) return check_quorum(view, out);
-  out.emit(PhaseTimedOut{.phase = role_ == Role::follower ? "leader" : "election", .view = term_});
   leader_ = kNobody;
+  if (!may_campaign(view)) return;
+  out.emit(PhaseTimedOut{.phase = role_ == Role::follower ? "leader" : "election", .view = term_});
   campaign(view, options_.pre_vote ? Role::pre_candidate : Role::candidate, out);
 }
 
@@ -42,10 +43,13 @@ void Raft::campaign(const View& view, Role as, Outbox& out) {
     vote_for(view, view.self, out);
   }
   await_leader(view, out);
-  out.broadcast(view.peers, share(RaftRequestVote{.term = pre_vote ? term_ + 1 : term_,
-                                                  .last_index = log_.last_index(),
-                                                  .last_term = log_.last_term(),
-                                                  .pre_vote = pre_vote}));
+  RaftRequestVote question{.term = pre_vote ? term_ + 1 : term_,
+                           .last_index = log_.last_index(),
+                           .last_term = log_.last_term(),
+                           .pre_vote = pre_vote};
+  if (plan_) question.stage = configured_.stage;
+  // The members of later stages can tell this replica that it has been removed.
+  send_to_members(view, configured_.stage, due_stage(view), share(std::move(question)), out);
   if (pre_vote || !await_sync(view, {.name = kVoteSynced, .id = term_}, out)) count_vote(view, view.self, out);
 }
 
@@ -62,6 +66,7 @@ void Raft::announce_vote(const View& view, Outbox& out) const {
 }
 
 void Raft::on_request_vote(const View& view, AgentId from, const RaftRequestVote& question, Outbox& out) {
+  if (reject_removed(view, from, question, out)) return;
   const bool worthy = log_.not_ahead_of(question.last_index, question.last_term);
   if (question.pre_vote) {
     const bool granted = worthy && question.term > term_ && !hears_leader(view);
@@ -70,7 +75,7 @@ void Raft::on_request_vote(const View& view, AgentId from, const RaftRequestVote
     return;
   }
   // Section 4.2.3 of the thesis. The candidate gets no reply and does not raise this replica's term.
-  if (options_.sticky() && question.term >= term_ && hears_leader(view)) return;
+  if (options_.sticky(plan_ && plan_->changes() > 0) && question.term >= term_ && hears_leader(view)) return;
   if (question.term > term_) follow(view, question.term, out);
   const bool granted = worthy && question.term == term_ && (voted_for_ == kNobody || voted_for_ == from);
   if (granted) {
@@ -95,7 +100,7 @@ void Raft::on_vote(const View& view, AgentId from, const RaftRequestVoteReply& r
 
 void Raft::count_vote(const View& view, AgentId voter, Outbox& out) {
   votes_.add(view.peers.rank(voter), n_);
-  if (votes_.count() < majority_) return;
+  if (!is_quorum(votes_)) return;
   role_ == Role::pre_candidate ? campaign(view, Role::candidate, out) : lead(view, out);
 }
 
@@ -116,6 +121,8 @@ void Raft::lead(const View& view, Outbox& out) {
   if (options_.check_quorum) out.set_timer(kElection, options_.election_timeout);
   out.set_timer(kHeartbeat, timing_.after(view, options_.heartbeat));
   read_queue_.clear();
+  served_stage_ = needed_stage();
+  await_change(view, out);
   append(view, nullptr, out);
   for (const auto& [session, request] : std::exchange(waiting_, {})) append(view, request, out);
   replicate(view, false, out);
@@ -124,10 +131,11 @@ void Raft::lead(const View& view, Outbox& out) {
 
 void Raft::check_quorum(const View& view, Outbox& out) {
   out.set_timer(kElection, options_.election_timeout);
-  std::uint32_t heard = 0;
+  VoteSet heard;
   for (const AgentId id : view.peers)
-    heard += id == view.self || view.now - followers_[view.peers.rank(id)].heard <= options_.election_timeout;
-  if (heard >= majority_) return;
+    if (id == view.self || view.now - followers_[view.peers.rank(id)].heard <= options_.election_timeout)
+      heard.add(view.peers.rank(id), n_);
+  if (is_quorum(heard)) return;
   out.emit(PhaseTimedOut{.phase = "quorum", .view = term_});
   follow(view, term_, out);
 }

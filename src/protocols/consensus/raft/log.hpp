@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <deque>
+#include <string>
 #include <vector>
 
 #include "core/digest.hpp"
@@ -25,7 +26,7 @@ class RaftLog {
  public:
   struct Slot {
     RaftEntry entry;
-    Digest digest;  ///< of the request, or no_op_digest()
+    Digest digest;  ///< of the request or the stage, or no_op_digest()
   };
 
   std::uint64_t base() const { return base_; }
@@ -41,15 +42,25 @@ class RaftLog {
   }
   /// Requires base() < index <= last_index().
   const Slot& at(std::uint64_t index) const { return slots_[index - base_ - 1]; }
+  /// The latest stage up to `index`, which may be a discarded entry but not one before an installed snapshot.
+  RaftStage stage_at(std::uint64_t index) const {
+    const auto later = std::ranges::upper_bound(stages_, index, {}, &RaftStage::index);
+    return later == stages_.begin() ? RaftStage() : *(later - 1);
+  }
 
   /// Returns the new last index.
   std::uint64_t append(const RaftEntry& entry) {
     slots_.push_back({entry, entry.request ? entry.request->digest() : no_op_digest()});
+    if (entry.stage) {
+      slots_.back().digest = Digest::of("stage " + std::to_string(*entry.stage));
+      stages_.push_back({*entry.stage, last_index()});
+    }
     return last_index();
   }
   /// Forgets `index` and all behind it.
   void truncate(std::uint64_t index) {
     slots_.resize(std::min<std::size_t>(slots_.size(), std::max(index - 1, base_) - base_));
+    while (!stages_.empty() && stages_.back().index > last_index()) stages_.pop_back();
   }
   /// Discards the entries up to `index`. Requires that they are executed.
   void compact(std::uint64_t index) {
@@ -59,8 +70,9 @@ class RaftLog {
     }
   }
   /// Replaces the log by a snapshot that ends with this entry.
-  void reset(std::uint64_t index, std::uint64_t term) {
+  void reset(std::uint64_t index, std::uint64_t term, RaftStage stage = {}) {
     slots_.clear();
+    stages_ = {stage};
     base_ = index;
     base_term_ = term;
   }
@@ -99,6 +111,7 @@ class RaftLog {
   std::uint64_t base_ = 0;
   std::uint64_t base_term_ = 0;
   std::deque<Slot> slots_;
+  std::vector<RaftStage> stages_;  ///< in ascending order
 };
 
 }  // namespace conclave

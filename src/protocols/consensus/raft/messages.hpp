@@ -4,9 +4,11 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
+#include "core/optional_part.hpp"
 #include "core/record.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "protocols/consensus/service.hpp"
@@ -17,10 +19,31 @@ namespace conclave {
 struct RaftEntry {
   std::uint64_t term = 0;  ///< of the leader that made it
   ClientRequestPtr request;
+  std::optional<std::uint32_t> stage{};  ///< of the group's plan, in place of a request
   static void fields(auto& self, auto& field) {
     field("term", self.term);
     field("request", self.request);
+    optional_part(field, "stage", self.stage);
   }
+};
+
+/// A stage of the group's plan (core/member_plan.hpp), and the index of its entry.
+struct RaftStage {
+  std::uint32_t stage = 0;
+  std::uint64_t index = 0;
+  bool operator==(const RaftStage&) const = default;
+  static void fields(auto& self, auto& field) {
+    field("stage", self.stage);
+    field("index", self.index);
+  }
+};
+
+/// The answer to a candidate that is no member of this committed stage.
+struct RaftRemoved : RecordOf<RaftRemoved> {
+  static constexpr std::string_view kName = "raft_removed";
+  std::uint32_t stage = 0;
+  static void fields(auto& self, auto& field) { field("stage", self.stage); }
+  Meaning meaning() const { return {MessageRole::none, "election"}; }
 };
 
 /// RequestVote: the sender wants to lead `term`. As a pre-vote it only asks whether it could win.
@@ -30,11 +53,13 @@ struct RaftRequestVote : RecordOf<RaftRequestVote> {
   std::uint64_t last_index = 0;  ///< of the candidate's log
   std::uint64_t last_term = 0;
   bool pre_vote = false;
+  std::optional<std::uint32_t> stage{};  ///< the candidate's, if the group has a plan
   static void fields(auto& self, auto& field) {
     field("term", self.term);
     field("last_index", self.last_index);
     field("last_term", self.last_term);
     field("pre_vote", self.pre_vote);
+    optional_part(field, "stage", self.stage);
   }
   Meaning meaning() const { return {MessageRole::view_change, pre_vote ? "pre-vote" : "election", term}; }
 };
@@ -104,6 +129,7 @@ struct RaftInstallSnapshot : RecordOf<RaftInstallSnapshot> {
   std::uint64_t offset = 0;  ///< of the chunk, in bytes
   Filler chunk;
   ServiceStatePtr state;  ///< only in the last chunk
+  std::optional<RaftStage> stage{};  ///< at last_index, if the group has a plan
   static void fields(auto& self, auto& field) {
     field("term", self.term);
     field("last_index", self.last_index);
@@ -111,6 +137,7 @@ struct RaftInstallSnapshot : RecordOf<RaftInstallSnapshot> {
     field("offset", self.offset);
     field("chunk", self.chunk);
     field("state", self.state);
+    optional_part(field, "stage", self.stage);
   }
   Meaning meaning() const { return {MessageRole::none, "snapshot", term, last_index}; }
 };

@@ -72,7 +72,11 @@ const ParamTable& Raft::Options::params() {
                {.least = kLeast})
           .add("sticky_leader", &Options::sticky_leader,
                "a replica ignores requests for votes for `election_timeout` after it has heard a leader. By default "
-               "true with `reads: lease`, and with `tick` and `check_quorum` together, as in etcd")
+               "true with `reads: lease`, with `changes`, and with `tick` and `check_quorum` together, as in etcd")
+          .add("catch_up", &Options::catch_up,
+               "a change waits until the replicas that it adds have the log, so that commits never wait for their "
+               "state transfer; true by default")
+          .only_if("changes.add is given")
           .add("reads", &Options::reads,
                "how the leader answers reads. `log`: it orders them. `read_index`: after a majority has acknowledged a "
                "new heartbeat. `lease`: at once while it holds a lease. If not set, clients send reads as writes")

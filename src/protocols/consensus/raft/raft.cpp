@@ -41,15 +41,18 @@
 //   snapshots.cpp     log compaction, and followers that need the state instead of entries: section 7
 //   reads.cpp         ReadIndex and leases: section 6.4 of the thesis
 //   storage.cpp       writes to the disk, and recovery from it
+//   reconfiguration.cpp   joint consensus, and newcomers that catch up: section 6
 //   timing.hpp        continuous timers, or etcd's ticks
 //   group_rule.cpp    options that are unsafe, or that conflict with the disk, the clocks or the clients
 
 #include "protocols/consensus/raft/replica.hpp"
+#include "words/consensus/reconfiguration.hpp"
 
 namespace conclave {
 
 Raft::Raft(const Options& options, const Deployment& deployment)
     : options_(options),
+      plan_(deployment.group.plan),
       n_(deployment.group.agents.count),
       majority_(crash_quorum(n_)),
       pacing_(options.retransmit, options.heartbeat, deployment, deployment.group),
@@ -63,6 +66,7 @@ void Raft::step(const View& view, const Input& input, Outbox& out) {
       input,
       [&](const Start&) {
         recover(view, out);
+        if (plan_ && !first_incarnation_ && configured_.stage == 0) out.emit(StageConfigured{});
         start(view, out);
         if (options_.first_election_timeout && first_incarnation_) await_first_election(view, out);
         if (options_.first_leader && first_incarnation_) elect_first_leader(view, out);
@@ -73,10 +77,12 @@ void Raft::step(const View& view, const Input& input, Outbox& out) {
       [&](const WorkFinished& sync) {
         if (sync.completed) on_synced(view, sync.key, out);
       });
+  if (plan_) advance_plan(view, out);
 }
 
 void Raft::on_timer(const View& view, TimerKey key, Outbox& out) {
   if (key == kPeriodicSync) return on_periodic_sync(view, out);
+  if (key == kChangeDue) return await_change(view, out);
   key == kHeartbeat ? on_heartbeat(view, out) : on_election_timeout(view, out);
 }
 
@@ -88,7 +94,7 @@ void Raft::on_message(const View& view, const Message& message, Outbox& out) {
     return on_read(view, std::static_pointer_cast<const ClientQuery>(message.body), out);
   if (!view.peers.contains(from) || from == view.self) return;
   dispatch<RaftAppendEntries, RaftAppendEntriesReply, RaftRequestVote, RaftRequestVoteReply, RaftInstallSnapshot,
-           RaftInstallSnapshotReply, RaftLeaderCheck, RaftLeaderCheckReply>(
+           RaftInstallSnapshotReply, RaftLeaderCheck, RaftLeaderCheckReply, RaftRemoved>(
       *message.body, Overload{
                          [&](const RaftAppendEntries& append) { on_append(view, from, append, out); },
                          [&](const RaftAppendEntriesReply& reply) { on_append_reply(view, from, reply, out); },
@@ -98,6 +104,7 @@ void Raft::on_message(const View& view, const Message& message, Outbox& out) {
                          [&](const RaftInstallSnapshotReply& reply) { on_snapshot_reply(view, from, reply, out); },
                          [&](const RaftLeaderCheck& check) { on_leader_check(view, from, check, out); },
                          [&](const RaftLeaderCheckReply& reply) { on_leader_check_reply(view, from, reply, out); },
+                         [&](const RaftRemoved& removed) { on_removed(view, removed, out); },
                      });
 }
 
@@ -168,7 +175,8 @@ const bool registered = ProtocolCatalog::add<Raft>({.name = "raft",
                                                                            .phases = 1,
                                                                            .syncs = 1,
                                                                            .why_no_stake = kWhyRaftHasNoStake,
-                                                                           .sync_option = "fsync"},
+                                                                           .sync_option = "fsync",
+                                                                           .changes_members = true},
                                                                .idle_when_silent = true,
                                                                .size_options = kRaftSizeOptions}});
 

@@ -78,7 +78,9 @@ void Raft::renew_leadership(const View& view, Outbox& out) {
 void Raft::check_leadership(const View& view, Outbox& out) {
   if (checks_.size() < kChecksKeptMax) checks_.push_back({.sent = view.now});
   const std::uint64_t number = confirmed_check_ + checks_.size();
-  if (n_ > 1) out.broadcast(view.peers, share(RaftLeaderCheck{.term = term_, .number = number}));
+  if (n_ > 1)
+    send_to_members(view, configured_.stage, configured_.stage, share(RaftLeaderCheck{.term = term_, .number = number}),
+                    out);
   note_check(view, view.self, number, out);
 }
 
@@ -101,8 +103,8 @@ void Raft::on_leader_check_reply(const View& view, AgentId from, const RaftLeade
 void Raft::note_check(const View& view, AgentId replica, std::uint64_t number, Outbox& out) {
   std::uint64_t& acknowledged = followers_[view.peers.rank(replica)].check;
   for (acknowledged = std::max(acknowledged, confirmed_check_); acknowledged < number; acknowledged++)
-    checks_[acknowledged - confirmed_check_].acknowledgements++;
-  for (; !checks_.empty() && checks_.front().acknowledgements >= majority_; confirmed_check_++) {
+    checks_[acknowledged - confirmed_check_].acknowledged.add(view.peers.rank(replica), n_);
+  for (; !checks_.empty() && is_quorum(checks_.front().acknowledged); confirmed_check_++) {
     lease_until_ = checks_.front().sent + lease_;
     checks_.pop_front();
   }

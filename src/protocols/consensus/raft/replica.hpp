@@ -13,6 +13,7 @@
 #include "core/catalog.hpp"
 #include "core/derivation.hpp"
 #include "core/drift.hpp"
+#include "core/member_plan.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/raft/follower.hpp"
@@ -69,10 +70,13 @@ class Raft final : public Protocol {
     std::optional<std::uint32_t> first_leader;
     RaftLeaderSync leader_sync = RaftLeaderSync::parallel;
     std::optional<Duration> first_election_timeout;
+    std::optional<bool> catch_up;
     static const ParamTable& params();
 
     /// Whether a replica that hears a leader ignores requests for votes.
-    bool sticky() const { return sticky_leader.value_or(reads == RaftReads::lease || (tick && check_quorum)); }
+    bool sticky(bool members_change = false) const {
+      return sticky_leader.value_or(members_change || reads == RaftReads::lease || (tick && check_quorum));
+    }
     /// The longest lease that is safe if the leader's clock is slower than a follower's by at most this share.
     Duration safe_lease(double drift) const;
   };
@@ -107,16 +111,22 @@ class Raft final : public Protocol {
   /// A leader check that no majority has acknowledged yet.
   struct LeaderCheck {
     Time sent{};
-    std::uint32_t acknowledgements = 0;
+    VoteSet acknowledged{};
   };
   struct QueuedRead {
     ClientQueryPtr query;
     std::uint64_t check = 0;  ///< the first one that is sent after the read arrived
   };
+  /// Newcomers receive the entries that the leader had when the round began.
+  struct CatchUpRound {
+    Time began{};
+    std::uint64_t last_index = 0;
+  };
 
   static constexpr TimerKey kElection{.name = 0};
   static constexpr TimerKey kHeartbeat{.name = 1};
   static constexpr TimerKey kPeriodicSync{.name = 2};
+  static constexpr TimerKey kChangeDue{.name = 3};
   static constexpr std::uint32_t kVoteSynced = 0;      ///< name of a WorkKey whose id is the term
   static constexpr std::uint32_t kEntrySynced = 1;     ///< name of a WorkKey whose id is the index
   static constexpr std::uint32_t kSnapshotSynced = 2;  ///< name of a WorkKey whose id is the snapshot's last index
@@ -146,6 +156,7 @@ class Raft final : public Protocol {
   // replication.cpp
   void on_request(const View& view, const ClientRequestPtr& request, Outbox& out);
   void append(const View& view, const ClientRequestPtr& request, Outbox& out);
+  void propose(const View& view, const RaftEntry& entry, Outbox& out);
   void accepted(const View& view, std::uint64_t index, Outbox& out) const;
   void on_heartbeat(const View& view, Outbox& out);
   void replicate(const View& view, bool heartbeat, Outbox& out);
@@ -176,7 +187,8 @@ class Raft final : public Protocol {
   void on_snapshot_reply(const View& view, AgentId from, const RaftInstallSnapshotReply& reply, Outbox& out);
   void on_snapshot(const View& view, AgentId from, const RaftInstallSnapshot& snapshot, Outbox& out);
   ServiceStatePtr service_state() const;
-  void install(std::uint64_t index, std::uint64_t term, const ServiceState& state, Outbox& out);
+  void install(std::uint64_t index, std::uint64_t term, const ServiceState& state, std::optional<RaftStage> stage,
+               Outbox& out);
 
   // reads.cpp
   void on_read(const View& view, const ClientQueryPtr& query, Outbox& out);
@@ -205,7 +217,28 @@ class Raft final : public Protocol {
   void on_periodic_sync(const View& view, Outbox& out) const;
   void recover(const View& view, Outbox& out);
 
+  // reconfiguration.cpp
+  bool is_quorum(const VoteSet& voters) const;
+  RaftStage stage_at(std::uint64_t index) const;
+  void configure(Outbox& out);
+  std::optional<RaftStage> snapshot_stage(std::uint64_t index) const;
+  PlanStage needed_stage() const;
+  void send_to_members(const View& view, PlanStage first, PlanStage last, RecordPtr message, Outbox& out) const;
+  PlanStage due_stage(const View& view) const;
+  bool may_campaign(const View& view) const;
+  bool reject_removed(const View& view, AgentId candidate, const RaftRequestVote& question, Outbox& out) const;
+  void on_removed(const View& view, const RaftRemoved& removed, Outbox& out);
+  bool replicates_to(std::uint32_t rank) const;
+  void await_change(const View& view, Outbox& out) const;
+  void advance_plan(const View& view, Outbox& out);
+  bool is_newcomer(std::uint32_t rank) const;
+  void begin_change(const View& view, Outbox& out);
+  bool newcomers_caught_up(const View& view);
+  void append_stage(const View& view, PlanStage stage, Outbox& out);
+  void finish_change(const View& view, Outbox& out);
+
   const Options options_;
+  const std::shared_ptr<const MemberPlan> plan_;  ///< null if the whole group votes
   const std::uint32_t n_;
   const std::uint32_t majority_;
   const RetransmitPacing pacing_;
@@ -243,6 +276,12 @@ class Raft final : public Protocol {
   std::uint64_t confirmed_check_ = 0;                   ///< the latest that a majority has acknowledged
   std::deque<LeaderCheck> checks_;                      ///< those after it
   Time lease_until_{};
+
+  // Reconfiguration.
+  RaftStage configured_;                 ///< the latest in the log
+  std::optional<PlanStage> removed_in_;  ///< a committed stage without this replica, as a peer has reported
+  PlanStage served_stage_ = 0;  ///< whose members get entries: the joint one during all of a change; a leader's
+  CatchUpRound round_;          ///< a leader's
 };
 
 }  // namespace conclave

@@ -6,6 +6,7 @@
 
 #include "protocols/consensus/raft/replica.hpp"
 #include "words/consensus/commitment.hpp"
+#include "words/consensus/reconfiguration.hpp"
 
 namespace conclave {
 
@@ -23,6 +24,7 @@ void Raft::on_request(const View& view, const ClientRequestPtr& request, Outbox&
 /// A client sends a new request to the first leader or to the last one that it knows, and a retry to all replicas. So
 /// these two always forward, and of the others only as many as the leader's link can take.
 bool Raft::relays(const View& view, std::uint64_t bytes) const {
+  if (plan_ && view.self == view.peers[plan_->first_member(due_stage(view))]) return true;  // in place of a non-member
   return has_led_ || view.self == view.peers[options_.first_leader.value_or(0)] || pacing_.relays(view, bytes);
 }
 
@@ -40,7 +42,12 @@ void Raft::append(const View& view, const ClientRequestPtr& request, Outbox& out
     if (request->number <= std::max(executed, appended)) return;
     appended = request->number;
   }
-  const std::uint64_t index = log_.append({.term = term_, .request = request});
+  propose(view, {.term = term_, .request = request}, out);
+}
+
+void Raft::propose(const View& view, const RaftEntry& entry, Outbox& out) {
+  const std::uint64_t index = log_.append(entry);
+  configure(out);
   out.emit(Proposed{.view = term_, .sequence = index, .digest = log_.at(index).digest});
   accepted(view, index, out);
   if (options_.leader_sync == RaftLeaderSync::before_send) make_durable(view, out);
@@ -54,6 +61,7 @@ void Raft::accepted(const View& view, std::uint64_t index, Outbox& out) const {
 
 void Raft::on_heartbeat(const View& view, Outbox& out) {
   out.set_timer(kHeartbeat, timing_.after(view, options_.heartbeat));
+  await_change(view, out);
   renew_leadership(view, out);
   replicate(view, true, out);
 }
@@ -66,6 +74,7 @@ void Raft::replicate(const View& view, bool heartbeat, Outbox& out) {
   const std::uint32_t window = options_.entries_in_flight;
   std::map<std::pair<std::uint64_t, std::uint32_t>, std::vector<AgentId>> receivers;  // by first entry and count
   for (const AgentId id : view.peers) {
+    if (!replicates_to(view.peers.rank(id))) continue;
     RaftFollower& follower = followers_[view.peers.rank(id)];
     if (heartbeat && !pacing_.paced() && follower.full(window)) follower.probe_from(follower.match + 1);
     if (follower.next <= log_.base()) {  // its answer to a probe shows whether it needs a snapshot
@@ -113,6 +122,7 @@ RecordPtr Raft::append_from(std::uint64_t next, std::uint32_t count) const {
 }
 
 void Raft::on_append_reply(const View& view, AgentId from, const RaftAppendEntriesReply& reply, Outbox& out) {
+  if (role_ == Role::leader && !replicates_to(view.peers.rank(from))) return;
   if (reply.term > term_) return follow(view, reply.term, out);
   if (role_ != Role::leader || reply.term < term_) return;
   if (reply.match > log_.last_index()) return;  // nobody has more of this log than there is: bits were flipped
@@ -185,6 +195,7 @@ std::uint64_t Raft::take_over(const View& view, const RaftAppendEntries& append,
     log_.append(entry);
     accepted(view, index, out);
   }
+  configure(out);
   return index;
 }
 
@@ -198,7 +209,7 @@ void Raft::note_holder(const View& view, AgentId holder, std::uint64_t match, Ou
   for (std::uint64_t index = std::max(commit_, known) + 1; index <= match; index++) {
     VoteSet& holders = holders_[index];
     holders.add(rank, n_);
-    if (holders.count() >= majority_ && log_.term_at(index) == term_) committed = index;
+    if (is_quorum(holders) && log_.term_at(index) == term_) committed = index;
   }
   if (committed == commit_) return;
   for (std::uint64_t index = commit_ + 1; index <= committed; index++) certify(view, index, out);
@@ -221,6 +232,7 @@ void Raft::execute_committed(const View& view, Outbox& out) {
   while (executed_ < commit_) {
     const RaftLog::Slot& slot = log_.at(++executed_);
     out.emit(Decided{.view = slot.entry.term, .sequence = executed_, .digest = slot.digest});
+    if (slot.entry.stage) out.emit(ChangeDecided{.stage = *slot.entry.stage, .sequence = executed_});
     if (slot.entry.request) execute(view, slot, out);
   }
   compact(view);

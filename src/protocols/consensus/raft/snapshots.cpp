@@ -93,7 +93,8 @@ void Raft::send_chunk(const View& view, AgentId to, Transfer& transfer, Outbox& 
                                          .last_term = transfer.term,
                                          .offset = transfer.acknowledged,
                                          .chunk = {static_cast<std::uint32_t>(bytes)},
-                                         .state = bytes == left ? transfer.state : nullptr}));
+                                         .state = bytes == left ? transfer.state : nullptr,
+                                         .stage = snapshot_stage(transfer.index)}));
   transfer.repeat_at = view.now + view.backlog_to(to) + pacing_.transmission(bytes) + options_.election_timeout;
 }
 
@@ -127,7 +128,7 @@ void Raft::on_snapshot(const View& view, AgentId from, const RaftInstallSnapshot
       return out.send(from,
                       share(RaftInstallSnapshotReply{.term = term_, .last_index = index, .received = incoming_bytes_}));
     }
-    install(index, snapshot.last_term, *snapshot.state, out);
+    install(index, snapshot.last_term, *snapshot.state, snapshot.stage, out);
     store_snapshot(view, options_.state, out);
     await_snapshot_sync(view, out);
   }
@@ -139,8 +140,10 @@ void Raft::on_snapshot(const View& view, AgentId from, const RaftInstallSnapshot
 }
 
 /// The log does not hold the snapshot's last entry, so none of its later entries can be committed.
-void Raft::install(std::uint64_t index, std::uint64_t term, const ServiceState& state, Outbox& out) {
-  log_.reset(index, term);
+void Raft::install(std::uint64_t index, std::uint64_t term, const ServiceState& state, std::optional<RaftStage> stage,
+                   Outbox& out) {
+  log_.reset(index, term, stage.value_or(RaftStage()));
+  configure(out);
   executed_ = index;
   state_ = state.history;
   answered_.clear();

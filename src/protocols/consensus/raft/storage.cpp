@@ -37,7 +37,8 @@ void Raft::store_snapshot(const View& view, ByteCount application_state, Outbox&
       share(RaftStoredSnapshot{.last_index = executed_,
                                .last_term = log_.term_at(executed_),
                                .state = service_state(),
-                               .application_state = {static_cast<std::uint32_t>(application_state.bytes)}}),
+                               .application_state = {static_cast<std::uint32_t>(application_state.bytes)},
+                               .stage = snapshot_stage(executed_)}),
       share(RaftStoredTerm{.term = term_, .voted_for = voted_for_})};
   for (std::uint64_t index = executed_ + 1; index <= log_.last_index(); index++)
     records.push_back(share(RaftStoredEntry{.index = index, .entry = log_.at(index).entry}));
@@ -100,11 +101,12 @@ void Raft::recover(const View& view, Outbox& out) {
       term_ = term->term;
       voted_for_ = term->voted_for;
     } else if (const auto* snapshot = record->as<RaftStoredSnapshot>(); snapshot && snapshot->last_index > 0) {
-      install(snapshot->last_index, snapshot->last_term, *snapshot->state, out);
+      install(snapshot->last_index, snapshot->last_term, *snapshot->state, snapshot->stage, out);
       commit_ = executed_;
       await_snapshot_sync(view, out);
     }
   }
+  configure(out);
   out.emit(LogRecovered{.sequence = log_.last_index()});
   // After a process kill the last records can be in the page cache only, and a vote among them was never announced.
   make_durable(view, out);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "protocols/consensus/raft/messages.hpp"
@@ -38,11 +39,13 @@ struct RaftStoredSnapshot : RecordOf<RaftStoredSnapshot> {
   std::uint64_t last_term = 0;
   ServiceStatePtr state;
   Filler application_state;
+  std::optional<RaftStage> stage{};  ///< at last_index, if the group has a plan
   static void fields(auto& self, auto& field) {
     field("last_index", self.last_index);
     field("last_term", self.last_term);
     field("state", self.state);
     field("application_state", self.application_state);
+    optional_part(field, "stage", self.stage);
   }
 };
 

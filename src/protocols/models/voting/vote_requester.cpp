@@ -9,6 +9,7 @@
 #include <tuple>
 
 #include "core/stake.hpp"
+#include "protocols/consensus/fixed_members.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "protocols/models/caller/workload_calls.hpp"
@@ -55,6 +56,9 @@ class VoteRequester final : public Protocol {
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics) {
     options.check(deployment, written, diagnostics);
+    if (options.log.client)
+      require_fixed_members(deployment.group.protocol, deployment.roster.find(options.log.replicas()), written.at,
+                            diagnostics);
   }
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     options.derive(deployment, derivation);
