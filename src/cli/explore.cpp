@@ -131,7 +131,8 @@ std::string model_text(const Adversary& model) {
   const std::string own = faulty == 0 ? "" : fmt::format(", {} faulty in the scenario", faulty);
   if (model.stake)
     text += fmt::format(" (stake up to {} of {}{})", model.stake->byzantine, model.group.stake->total(), own);
-  if (!model.stake && model.f) text += fmt::format(" (f = {}{})", *model.f, own);
+  if (model.plan) text += fmt::format(" (within the bound of every configuration{})", own);
+  if (!model.stake && !model.group.plan && model.f) text += fmt::format(" (f = {}{})", *model.f, own);
   for (const CrashBudget& budget : model.crashes)
     text += fmt::format("; up to {} in `{}`", counted(budget.members, "permanent crash", "permanent crashes"),
                         budget.group.name);

@@ -93,6 +93,16 @@ void limit_stake(const AdversaryOptions& options, Adversary& adversary) {
   adversary.byzantine = most_within(group, adversary.candidates, budget.byzantine);
 }
 
+/// The same for a group with a plan.
+void limit_to_plan(const AdversaryOptions& options, Adversary& adversary) {
+  const AgentSet members = set_of(adversary.group.agents);
+  adversary.f = PlanBudget{adversary.group}.most_of(members);
+  if (options.byzantine) return adversary.plan.reset();
+  const PlanBudget& budget = *adversary.plan;
+  std::erase_if(adversary.candidates, [&](AgentId id) { return !budget.tolerates(only(id)); });
+  adversary.byzantine = tolerates_only_crashes(adversary.group) ? 0 : budget.most_of(members & ~budget.faulty);
+}
+
 /// Sets `faulty` and `candidates`, and the faulty stake. An agent that is chosen during the run may be the heaviest.
 void count_faulty(const Scenario& scenario, AgentSet hosts_down, Adversary& adversary) {
   const AgentSet members = set_of(adversary.group.agents);
@@ -113,10 +123,18 @@ void count_faulty(const Scenario& scenario, AgentSet hosts_down, Adversary& adve
   adversary.faulty = static_cast<std::uint32_t>(std::popcount(known)) + unknown;
   for (const AgentId id : adversary.group.agents)
     if ((known & only(id)) == 0) adversary.candidates.push_back(id);
+  if (adversary.group.plan) return void(adversary.plan = {adversary.group, known, unknown});
   if (!adversary.group.stake) return;
   const std::uint64_t weight = weight_where(adversary.group, [&](AgentId id) { return (known & only(id)) != 0; });
   adversary.stake = {.tolerated = tolerated_stake(adversary.group),
                      .faulty = weight + heaviest_weight(adversary, unknown)};
+}
+
+/// Requires a group with a plan.
+PlanBudget plan_budget(const Scenario& scenario, const Group& group, AgentSet hosts_down) {
+  Adversary own{.group = group, .heal_at = Time(scenario.heal_at)};
+  count_faulty(scenario, hosts_down, own);
+  return *own.plan;
 }
 
 template <class Chosen>
@@ -186,6 +204,10 @@ std::vector<CrashBudget> crash_budgets(const Scenario& scenario, const Adversary
     CrashBudget budget{group, set_of(group.agents) & without_behaviours(scenario) & ~hosts_down};
     if (const auto count = stated.find(group.name); count != stated.end()) {
       budget.members = count->second;
+    } else if (declares_quorum(section) && group.plan) {
+      budget.plan = plan_budget(scenario, group, hosts_down);
+      budget.candidates &= ~budget.plan->awaited();
+      budget.members = budget.plan->most_of(budget.candidates);
     } else if (declares_quorum(section)) {
       Adversary own{.group = group, .heal_at = Time(scenario.heal_at)};
       count_faulty(scenario, hosts_down, own);
@@ -296,6 +318,7 @@ bool Adversary::is_candidate(AgentId id) const {
 
 bool Adversary::admits(AgentSet agents) const {
   if (static_cast<std::uint32_t>(std::popcount(agents)) > byzantine) return false;
+  if (plan) return agents == 0 || plan->tolerates(agents);
   return !stake || weight_where(group, [&](AgentId id) { return (agents & only(id)) != 0; }) <= stake->byzantine;
 }
 
@@ -311,8 +334,10 @@ bool Adversary::admits_crashes(AgentSet crashed, AgentSet byzantine_agents) cons
     const std::uint64_t weight =
         weight_where(budget.group, [&](AgentId id) { return ((crashed | byzantine_agents) & only(id)) != 0; });
     const bool beside_byzantine = (byzantine_agents & set_of(budget.group.agents)) != 0;
-    if (count <= budget.members && (budget.weight ? weight <= *budget.weight : !beside_byzantine))
-      unexplained &= ~budget.candidates;
+    const bool tolerated = budget.plan     ? budget.plan->tolerates(crashed | byzantine_agents)
+                           : budget.weight ? weight <= *budget.weight
+                                           : !beside_byzantine;
+    if (count <= budget.members && tolerated) unexplained &= ~budget.candidates;
   }
   return unexplained == 0 && (crashed & byzantine_agents) == 0 && !disconnects(crashed | byzantine_agents);
 }
@@ -415,6 +440,23 @@ const GroupSection& attacked_group(const Scenario& scenario, const std::string& 
   return named_group(scenario, name, "--group");
 }
 
+std::optional<std::string> plan_may_stall(const Scenario& scenario, const AdversaryOptions& options,
+                                          AgentSet hosts_down) {
+  std::map<std::string, std::uint32_t> crashes = stated_crashes(scenario, options);
+  for (const Group& group : scenario.roster.groups()) {
+    if (!group.plan) continue;
+    const PlanBudget budget = plan_budget(scenario, group, hosts_down);
+    const bool attacked =
+        group.name == attacked_group(scenario, options.group).name && !options.leaves_out(SearchedFault::byzantine);
+    const std::uint32_t stated = std::max(crashes[group.name], attacked ? options.byzantine.value_or(0) : 0);
+    if (!budget.tolerates(0, stated))
+      return fmt::format("the lasting faults can exceed the bound of a configuration of `{}`", group.name);
+    if ((budget.awaited() & (stated > 0 ? ~AgentSet{0} : budget.faulty)) != 0)
+      return fmt::format("a change of `{}` can wait for a newcomer that has failed for good", group.name);
+  }
+  return std::nullopt;
+}
+
 Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options, AgentSet hosts_down) {
   const GroupSection& group = attacked_group(scenario, options.group);
   Adversary adversary;
@@ -435,6 +477,7 @@ Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options
   adversary.byzantine = std::min(options.byzantine.value_or(tolerated - std::min(tolerated, adversary.faulty)),
                                  static_cast<std::uint32_t>(adversary.candidates.size()));
   if (adversary.stake) limit_stake(options, adversary);
+  if (adversary.plan) limit_to_plan(options, adversary);
   adversary.crashes = crash_budgets(scenario, options, hosts_down);
   exclude_faults(scenario, options, adversary);
   return adversary;

@@ -9,6 +9,7 @@
 
 #include "explorer/deviation.hpp"
 #include "explorer/fault_kind.hpp"
+#include "explorer/plan_budget.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -40,6 +41,7 @@ struct CrashBudget {
   /// Of the crashed and the Byzantine members together; without stake each weighs 1. Nothing if the user gave
   /// `members`; no member is Byzantine in a schedule with crashes then.
   std::optional<std::uint64_t> weight;
+  std::optional<PlanBudget> plan{};  ///< in place of `weight`, if the group has a plan
 };
 
 /// A time in the scenario that ordinary faults seldom or never outlast.
@@ -59,6 +61,8 @@ struct Adversary {
   std::vector<AgentId> candidates;  ///< the agents that may become Byzantine
   /// Set if the group has stake. `f` is then the largest number of members within the tolerated stake.
   std::optional<StakeBudget> stake;
+  /// Set instead if the group has a plan, unless the user gave the number of Byzantine agents.
+  std::optional<PlanBudget> plan;
   AgentSet restartable = 0;
   AgentSet with_disk = 0;   ///< the agents that may lose power, in any number
   AgentSet with_clock = 0;  ///< the agents whose clocks may be put at their declared bounds
@@ -111,6 +115,10 @@ std::optional<std::string> needs_timely_gossip(const Scenario& scenario);
 /// The group with that name. Without a name: servers before clients, consensus before other families, then the largest.
 /// Throws UserError if there is no such group.
 const GroupSection& attacked_group(const Scenario& scenario, const std::string& name);
+
+/// Set, with the reason, if a correct protocol may stall because the lasting faults exceed what a plan tolerates.
+std::optional<std::string> plan_may_stall(const Scenario& scenario, const AdversaryOptions& options,
+                                          AgentSet hosts_down);
 
 /// `hosts_down` are the agents whose hosts are off at some time from `heal_at` on. Throws UserError.
 Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options, AgentSet hosts_down);

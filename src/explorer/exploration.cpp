@@ -110,11 +110,17 @@ class Exploration {
     const std::vector<LongDuration> durations =
         long_durations(first.written, searched.concurrent.quick.heal_at, timers->timeouts);
     const OutagePlan outages = plan_outages(first.written, durations, *timers);
-    loading.long_outage = outages.time;
-    if (outages.excluded.empty() && planned.allows(SearchedFault::long_outages))
+    if (outages.excluded.empty() && planned.allows(SearchedFault::long_outages)) {
+      loading.long_outage = outages.time;
       searched = load_for_search(request_.file, loading);
-    const std::optional<Survey> survey = observe(searched.concurrent, *written);
+    }
+    std::optional<Survey> survey = observe(searched.concurrent, *written);
     if (!survey) return std::nullopt;
+    if (const auto reason = plan_may_stall(searched.concurrent.quick, request_.faults, survey->hosts_down)) {
+      loading.safety_only = true;
+      searched = load_for_search(request_.file, loading);
+      survey->warnings.push_back("only safety was checked, because " + *reason);
+    }
 
     Adversary adversary = adversary_of(searched.concurrent.quick, request_.faults, survey->hosts_down);
     adversary.timeouts = timers->timeouts;

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/member_plan.hpp"
 #include "explorer/adversary.hpp"
 #include "explorer/deviation.hpp"
 #include "scenario/load.hpp"
@@ -72,20 +73,28 @@ Duration default_heal_at(const Scenario& scenario) {
   return std::min(heal, kLongestDuration / 5);
 }
 
-/// The time by which all workloads have begun. One that begins after the run does not count.
+/// The time by which all workloads and changes of members have begun. One that begins after the run does not count.
 Duration latest_start(const Scenario& scenario) {
   Duration latest{};
   for (const GroupSection& group : scenario.groups)
     if (group.workload && group.workload->start < scenario.stop_at) latest = std::max(latest, group.workload->start);
+  for (const Group& group : scenario.roster.groups())
+    if (group.plan)
+      latest = std::max(latest, group.plan->due(group.plan->due_at(Time(scenario.stop_at))) - kStartOfRun);
   return std::min(latest, kLongestDuration / 10);
+}
+
+bool is_searched(std::string_view check, bool safety_only) {
+  const CheckerTraits& traits = traits_of(CheckerKind::kName, check).checker;
+  return traits.searched && !(safety_only && traits.property == PropertyKind::liveness);
 }
 
 /// Adds an override without the checks that are not searched, if the scenario has those and others. Returns whether it
 /// did.
-bool leave_out_unsearched(const Scenario& scenario, std::vector<std::string>& set) {
+bool leave_out_unsearched(const Scenario& scenario, bool safety_only, std::vector<std::string>& set) {
   Value checks = *scenario.resolved.find("checks");
-  const auto unsearched = [](const Value& check) {
-    return !traits_of(CheckerKind::kName, check.is_map() ? check.entries.front().key : check.text).checker.searched;
+  const auto unsearched = [safety_only](const Value& check) {
+    return !is_searched(check.is_map() ? check.entries.front().key : check.text, safety_only);
   };
   if (std::erase_if(checks.items, unsearched) == 0 || checks.items.empty()) return false;
   set.push_back("checks=" + flow_text(checks));
@@ -252,14 +261,14 @@ std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Dura
   return set;
 }
 
-std::vector<std::string> relaxed_checks(const Scenario& given) {
+std::vector<std::string> relaxed_checks(const Scenario& given, bool safety_only) {
   std::vector<std::string> relaxed;
   const auto traits = [](const CheckerCatalog::Chosen& check) -> const CheckerTraits& {
     return traits_of(CheckerKind::kName, check.name).checker;
   };
   const bool any_searched = std::ranges::any_of(given.checks, &CheckerTraits::searched, traits);
   for (const CheckerCatalog::Chosen& check : given.checks) {
-    if (any_searched && !traits(check).searched) {
+    if (any_searched && !is_searched(check.name, safety_only)) {
       relaxed.push_back(fmt::format("all of `{}`", check.name));
       continue;
     }
@@ -330,9 +339,15 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
   std::vector<std::string> common = options.set;
   Scenario given = loaded_with(file, common);
   require_searchable(given, file);
+  const auto remains = [](const CheckerCatalog::Chosen& check) {
+    return check.name != kExceptionCheck && is_searched(check.name, true);
+  };
+  if (options.safety_only && std::ranges::none_of(given.checks, remains))
+    throw UserError(file +
+                    ": its lasting faults can stall a change of members, and it has no check of safety to search for");
   Scenario written = given;
-  std::vector<std::string> relaxed = relaxed_checks(given);
-  if (leave_out_unsearched(given, common)) given = loaded_with(file, common);
+  std::vector<std::string> relaxed = relaxed_checks(given, options.safety_only);
+  if (leave_out_unsearched(given, options.safety_only, common)) given = loaded_with(file, common);
   // The shortened workload would send its last messages during losses that the scenario's own workload outlasts.
   // Gossip survives losses only with some probability, and each schedule would sample them anew.
   const bool losses_removed =

@@ -91,6 +91,7 @@ struct SearchScenarioOptions {
   bool paced = false;            ///< load the variants with later requests too
   Duration least_heal_at{};      ///< after the start of the workloads, unless the scenario sets `heal_at`
   Duration long_outage{};        ///< if positive, load the variants with time for such an outage too
+  bool safety_only = false;      ///< leave out the checks of liveness
 };
 
 /// Throws UserError if the scenario is invalid or cannot be searched.

@@ -6,6 +6,7 @@
 
 #include "core/estimate.hpp"
 #include "core/join_text.hpp"
+#include "core/member_plan.hpp"
 #include "explorer/named_faults.hpp"
 #include "observe/fault_timeline.hpp"
 #include "process/interrupt.hpp"
@@ -187,12 +188,17 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
     const auto allows = [&](const CrashBudget& each) {
       return each.group.name == budget.group.name && each.members >= budget.members;
     };
-    if (!budget.weight && replica_traits(budget.group).quorum != QuorumRule::undeclared &&
+    if (!budget.weight && !budget.group.plan && replica_traits(budget.group).quorum != QuorumRule::undeclared &&
         std::ranges::none_of(tolerated, allows))
       warnings.push_back(
           fmt::format("--crashes lets `{}` lose more members than its quorum tolerates", budget.group.name));
   }
   if (result.found) return warnings;
+  for (const Group& group : scenario.roster.groups())
+    if (const Time last = group.plan ? group.plan->due(group.plan->due_at(Time(scenario.stop_at))) : kStartOfRun;
+        last >= adversary.heal_at)
+      warnings.push_back(fmt::format("no fault was tried during the change of `{}` at {}; set a later `heal_at`",
+                                     group.name, rounded(last - kStartOfRun)));
   if (result.state.schedules == 0) warnings.emplace_back("the search ended before its first schedule");
   if (result.state.schedules >= kManySchedules && result.state.entries.size() == 1)
     warnings.push_back(fmt::format(

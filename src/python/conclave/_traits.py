@@ -48,6 +48,8 @@ class Traits(NamedTuple):
     serves: str = ""
     idle_when_silent: bool | None = None
     suspects_after: str = ""
+    changes_members: bool = False
+    change_delay: int = 0
 
     def _check(self) -> None:
         for name, value in self._asdict().items():

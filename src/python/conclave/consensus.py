@@ -3,6 +3,7 @@
 from typing import Any, Iterable
 
 from ._native import native
+from ._plan import Plan as Plan  # noqa: F401
 from ._records import BuiltIn
 from ._types import Digest, Record
 
@@ -58,6 +59,18 @@ class Decided(BuiltIn, kind="decided"):
     view: int
     sequence: int
     digest: Digest
+
+
+class StageConfigured(BuiltIn, kind="stage_configured"):
+    """A replica counts votes by this stage of the Plan from now on. `sequence` is the slot that holds the stage."""
+    stage: int
+    sequence: int
+
+
+class ChangeDecided(BuiltIn, kind="change_decided"):
+    """A replica has decided the slot that holds this stage. Emit it after that slot's Decided."""
+    stage: int
+    sequence: int
 
 
 class Executed(BuiltIn, kind="executed"):
