@@ -1,0 +1,16 @@
+# The leader crashes after it has sent the joint stage, and before it has committed it.
+edition: 2
+seed: 1
+platform: { star: { hosts: 6, latency: 1ms } }
+agents:
+  - group: replica
+    count: 5
+    stack: [raft]
+    raft: { first_leader: 0 }
+    members: "replica[0..2]"
+    changes: [{ at: 500ms, add: "replica[3..4]", remove: "replica[0..1]" }]
+  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 8, every: 300ms } }
+faults:
+  - { behaviour: crash, agents: "replica[0]", at: 511ms }
+stop_at: 8s
+checks: [agreement, certificates, configuration, { progress: { within: 5s } }]
