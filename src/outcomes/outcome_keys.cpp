@@ -38,6 +38,8 @@ std::vector<ResultKeys> consensus_result_keys() {
       {"stake{GROUP{total quorum tolerated witness faulty faulty_share byzantine byzantine_share accused accused_share "
        "weights[]}}",
        "stake of a group, and its thresholds"},
+      {"changes[]{group change added[] removed[] reweighted[] awaits[] total quorum at_ns slot latency_ns}",
+       "each change of members"},
       {"definitions{NAME$}", "how these figures are counted"},
   };
 }
@@ -252,7 +254,7 @@ std::vector<ResultKeys> voting_result_keys() {
 }
 
 const bool registered = declare_outcome_keys({
-    {"consensus", {"requests", "transactions"}, &consensus_result_keys, {"offered_requests"}},
+    {"consensus", {"requests", "transactions", "member_changes"}, &consensus_result_keys, {"offered_requests"}},
     {"broadcast", {"broadcasts"}, &broadcast_result_keys},
     {"auction", {"auctioned_tasks"}, &auction_result_keys},
     {"bundles", {"bundle_tasks"}, &bundles_result_keys, {"bundles"}},

@@ -33,11 +33,11 @@ struct Side {
   Agents voters;
 };
 
-/// Empty if their group has no stake. Requires a voter.
+/// Empty if their group has no fixed stake. Requires a voter.
 std::string stake_of_voters(const Agents& voters, const Roster& roster) {
   if (*voters.begin() >= roster.size()) return {};
   const Group& group = roster.group_of(agent(*voters.begin()));
-  if (!group.stake) return {};
+  if (!group.stake || group.plan) return {};
   const std::uint64_t weight = weight_where(group, [&](AgentId id) { return voters.contains(index(id)); });
   return ", with a stake of " + stake_text(weight, group.stake->total());
 }
@@ -100,6 +100,17 @@ std::string lie_of(const CausalTrace& trace, std::uint32_t agent, std::size_t un
     if (fault_class_of(behaviour) == FaultClass::byzantine) return std::string(behaviour);
   }
   return {};
+}
+
+/// The row at which the replica that counted the votes last changed its configuration.
+std::optional<std::size_t> last_configured(const CausalTrace& trace, std::size_t counted) {
+  for (std::size_t i = counted; i-- > 0;) {
+    const CausalTraceRow& row = trace.rows()[i];
+    if (row.agent == trace.rows()[counted].agent && row.kind == EventKind::emitted &&
+        trace.subject(row) == "stage_configured")
+      return i;
+  }
+  return std::nullopt;
 }
 
 /// The messages by which the proposal reached the voters, and the votes that the one who counted them had taken up.
@@ -178,6 +189,8 @@ Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::
   }
   for (std::uint32_t i = 0; i < 2; i++) {
     const Side& side = sides[i];
+    if (const auto row = last_configured(trace, side.certified.value_or(side.decided)))
+      story.steps.push_back({*row, in_words(trace, rows[*row], names), {}});
     if (side.proposed) {
       const CausalTraceRow& row = rows[*side.proposed];
       story.steps.push_back({*side.proposed, in_words(trace, row, names), lie_of(trace, row.agent, *side.proposed)});

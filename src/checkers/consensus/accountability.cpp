@@ -71,11 +71,11 @@ class Accountability final : public Checker {
   }
 
  private:
-  /// Empty if no group has stake.
+  /// Empty if no group has fixed stake.
   std::string stake_caught() const {
     std::string text;
     for (const Group& group : roster_.groups()) {
-      if (!group.stake) continue;
+      if (!group.stake || group.plan) continue;
       std::uint64_t weight = 0;
       for (const AgentId id : caught_)
         if (group.agents.contains(id)) weight += group.stake->weight(group.agents.rank(id));

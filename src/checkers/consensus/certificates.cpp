@@ -1,7 +1,8 @@
 // Certificates: what an honest replica takes for the vote of a quorum is one. A certificate names at least a quorum of
 // voters of the group, and every honest one of them has cast that very vote. And an honest replica casts one vote for
 // each phase, view and slot, unless it has lost its state since the first. A restart from disk is no excuse.
-// In a group with stake, a quorum is a weight.
+// In a group with stake, a quorum is a weight. If members change, it is one of the stage that applies to the slot.
+// Without a `change_delay` a later stage can commit a slot, so the stage of the certifying replica counts.
 
 #include <fmt/core.h>
 
@@ -20,7 +21,9 @@
 #include "core/estimate.hpp"
 #include "core/quorum.hpp"
 #include "core/stake.hpp"
+#include "observe/consensus/member_changes.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/work_recorder.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/recovery.hpp"
@@ -54,7 +57,8 @@ class Certificates final : public Checker {
     }
   };
 
-  Certificates(const Options& options, const RunFacts& facts) : roster_(facts.roster), options_(options) {
+  Certificates(const Options& options, const RunFacts& facts)
+      : roster_(facts.roster), options_(options), changes_(facts) {
     for (const Group& group : roster_.groups())
       if (const auto f = configured_option<std::uint32_t>(facts.estimate, group, "f"))
         configured_f_[group.agents.first] = *f;
@@ -67,9 +71,14 @@ class Certificates final : public Checker {
         diagnostics.error(key ? key->at : written.at,
                           fmt::format("`f` counts replicas, but the group `{}` has `stake`", group.name),
                           "remove `f`: a quorum is more than two thirds of the stake");
+      else if (options.f && group.plan)
+        diagnostics.error(key ? key->at : written.at,
+                          fmt::format("`f` is fixed, but the group `{}` has `members` or `changes`", group.name),
+                          "remove `f`: each configuration has its own quorum");
   }
 
   void observe(const Event& event) override {
+    changes_.observe(event);
     if (!scope_.covers(event.agent) || violation_) return;
     if (const auto* voted = event.record->as<Voted>()) {
       on_voted(event, *voted);
@@ -142,7 +151,9 @@ class Certificates final : public Checker {
     const std::uint64_t weight = group.stake ? group.stake->weight_of(certified.voters) : count;
     const std::uint64_t quorum = quorum_of(group);
     const Place place{group.agents.first, certified.phase, certified.view, certified.sequence};
-    if (weight < quorum)
+    if (group.plan)
+      check_planned_quorum(event, certified, group, place);
+    else if (weight < quorum)
       return fail(event, place,
                   fmt::format("took {} votes{} for a quorum of {} in phase {} of view {}, slot {}", count,
                               group.stake ? fmt::format(" with a stake of {}", weight) : "", quorum, certified.phase,
@@ -151,6 +162,24 @@ class Certificates final : public Checker {
     if (votes.at.agent == kNobody) votes.at = event;
     votes.named.resize(std::max(votes.named.size(), certified.voters.size()));
     for (std::size_t i = 0; i < certified.voters.size(); i++) votes.named[i] |= certified.voters[i];
+  }
+
+  void check_planned_quorum(const Event& event, const Certified& certified, const Group& group, const Place& place) {
+    const bool by_slot =
+        !group.agents.contains(event.agent) || (certified.sequence > 0 && replica_traits(group).change_delay > 0);
+    const PlanStage stage =
+        (by_slot ? changes_->stage_for(group, certified.sequence) : changes_->used_by(event.agent)).stage;
+    for (std::uint32_t number = stage / 2; number <= (stage + 1) / 2; number++) {
+      const Stake& stake = group.plan->stake(2 * number);
+      const std::uint64_t weight = stake.weight_of(certified.voters);
+      const std::uint64_t quorum = !options_.quorum                          ? group.plan->quorum(stake)
+                                   : options_.quorum == QuorumKind::majority ? stake.total() / 2 + 1
+                                                                             : stake.quorum();
+      if (weight < quorum)
+        fail(event, place,
+             fmt::format("took {} of {} votes of configuration {} for a quorum of {} in phase {} of view {}, slot {}",
+                         weight, stake.total(), number, quorum, certified.phase, certified.view, certified.sequence));
+    }
   }
 
   /// The fewest votes that the group's protocol takes for enough: not every one takes the least that is safe.
@@ -213,6 +242,7 @@ class Certificates final : public Checker {
   const Roster& roster_;
   const SafetyScope scope_{roster_};
   const Options options_;
+  WorkView<MemberChanges> changes_;
   std::map<AgentId, std::uint32_t> configured_f_;        ///< by the first agent of each group whose protocol sets `f`
   std::map<Statement, Votes> statements_;
   std::map<AgentId, std::uint64_t> checkpoints_;  ///< the highest of each replica

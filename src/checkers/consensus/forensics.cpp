@@ -1,7 +1,8 @@
 // Forensics: when agreement is broken because more than t of 3t + 1 replicas lie, what honest replicas have received
 // names at least t + 1 of them, with evidence that convinces a third party, and nobody honest. With 2t + 1 liars and
 // more nothing can be promised. What cannot be proven is reported as that. A replica that has lost its state counts as
-// Byzantine here, because it can contradict itself. In a group with stake, all these numbers are weights.
+// Byzantine here, because it can contradict itself. In a group with stake, all these numbers are weights. If
+// members change, they are those of the disputed slot.
 //
 // It knows no protocol: each says itself how to read its messages (words/consensus/forensics.hpp).
 
@@ -24,7 +25,9 @@
 #include "core/fault_traits.hpp"
 #include "core/quorum.hpp"
 #include "core/stake.hpp"
+#include "observe/consensus/member_changes.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/work_recorder.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/recovery.hpp"
 
@@ -36,7 +39,8 @@ class Forensics final : public Checker {
   Forensics(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
         keys_(facts.signatures, facts.seed, facts.roster.size()),
-        court_(keys_, facts.roster, facts.estimate) {
+        court_(keys_, facts.roster, facts.estimate),
+        changes_(facts) {
     for (const Group& group : roster_.groups()) {
       std::unique_ptr<Investigation> case_of_group = investigation(group.protocol, court_, group.agents);
       if (case_of_group)
@@ -49,6 +53,7 @@ class Forensics final : public Checker {
   }
 
   void observe(const Event& event) override {
+    changes_.observe(event);
     const auto found = groups_.find(roster_.group_of(event.agent).agents.first);
     if (found == groups_.end()) return;
     Case& group = found->second;
@@ -152,7 +157,8 @@ class Forensics final : public Checker {
 
   Verdict judge(Case& group) {
     const Dispute& dispute = *group.dispute;
-    const Stake stake(*group.group);
+    const auto& plan = group.group->plan;
+    const Stake stake = plan ? plan->stake(changes_->stage_for(*group.group, dispute.slot).stage) : Stake(*group.group);
     const auto weight = [&](AgentId replica) { return stake.weight(group.replicas().rank(replica)); };
     const std::uint64_t t = stake.most_faulty();
     std::uint64_t liars = 0, convicted = 0;
@@ -192,6 +198,7 @@ class Forensics final : public Checker {
   const Roster& roster_;
   const KeyRing keys_;
   Court court_;
+  WorkView<MemberChanges> changes_;
   std::set<AgentId> lost_state_;
   std::map<AgentId, Case> groups_;  ///< by the first replica
 };

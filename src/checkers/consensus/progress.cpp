@@ -2,7 +2,8 @@
 // offers it (request_work.hpp), or from heal_at when the network was still broken then. It starts again when the
 // client is back from being down, and nothing is owed for a request that a crash has lost. Requests whose bound lies
 // beyond the end of the run are not judged, and that is said; a run in which nothing could be judged does not hold, for
-// it has shown nothing. If replicas have a workload of their own, its units are judged instead of their bundles.
+// it has shown nothing. If replicas have a workload of their own, its units are judged instead of their bundles. Each
+// planned change of members has the same bound.
 //
 // Theory counts such bounds in Δ, the longest that a message takes once the network is well. With `delta` and `deltas`
 // the bound is their product, and the premise is checked too: a message that was sent after heal_at and took longer
@@ -20,6 +21,7 @@
 #include "core/component.hpp"
 #include "core/fault_traits.hpp"
 #include "core/join_text.hpp"
+#include "observe/consensus/member_changes.hpp"
 #include "observe/consensus/request_work.hpp"
 #include "observe/served_work.hpp"
 #include "observe/user_work.hpp"
@@ -53,7 +55,8 @@ class Progress final : public Checker {
         heal_at_(facts.heal_at),
         delta_(options.delta),
         within_(options.deltas > 0 ? options.delta * std::int64_t{options.deltas} : options.within),
-        requests_(facts) {
+        requests_(facts),
+        changes_(facts) {
     for (const Group& group : roster_.groups()) {
       const bool bundles = bundles_its_work(group) && offered_load(facts.estimate, group.agents);
       bundling_.insert(bundling_.end(), group.agents.count, bundles);
@@ -76,6 +79,7 @@ class Progress final : public Checker {
   void observe(const Event& event) override {
     if (event.kind == EventKind::delivered) return note_delay(event);
     requests_.observe(event);
+    changes_.observe(event);
     if (bundled_) bundled_->observe(event);
   }
 
@@ -134,6 +138,9 @@ class Progress final : public Checker {
       (*bundled_)->account(kind)->each_listed(end, [&](const WorkUnit& unit) { judge(kind, unit, end); });
       if (judged_ > before) kinds.emplace_back(kind);
     }
+    const std::uint64_t others = judged_;
+    changes_->account().each(end, [&](const WorkUnit& unit) { judge(kMemberChangesWork, unit, end); });
+    if (judged_ > others) kinds.emplace_back("member changes");
     return join_text(kinds, " and ");
   }
 
@@ -151,7 +158,32 @@ class Progress final : public Checker {
     worst_ = std::max(worst_, (open ? end : unit.ended) - (due - within_));
     if (unit.ended <= due) return;
     late_ += unit.count;
-    if (!violation_) report(kind, unit, due);
+    if (!violation_) kind == kMemberChangesWork ? report_change(unit, due, end) : report(kind, unit, due);
+  }
+
+  NamedValues values_of(std::string_view kind, const WorkUnit& unit, Time due) const {
+    NamedValues values{{"work", kind}, {"within_ns", within_}, {"deadline_ns", due}};
+    if (unit.state != WorkState::open) values.emplace_back("latency_ns", unit.ended - unit.offered);
+    return values;
+  }
+
+  void report_change(const WorkUnit& change, Time due, Time end) {
+    const Group& group = changes_->group_of(change);
+    const bool open = change.state == WorkState::open;
+    std::string text = fmt::format("change {} of `{}`, planned for {:.6f} s, had not completed by {:.6f} s",
+                                   change.number, group.name, seconds(change.offered), seconds(due));
+    Subject subject{{}, {{"change", change.number}}, {}};
+    if (const auto* decision = changes_->decision_of(group, static_cast<PlanStage>(2 * change.number)))
+      subject.events.push_back(decision->at);
+    else if (const auto& last = changes_->last_decision(group))
+      subject.events.push_back(last->at);
+    if (open) {
+      const MemberChanges::Wait wait = changes_->wait_of(change, end);
+      text += "; it awaits " + wait.text;
+      subject.agents = wait.replicas;
+    }
+    violation_.note(std::move(text), std::move(subject), open ? kUnfinishedWork : kLateWork,
+                    values_of(kMemberChangesWork, change, due));
   }
 
   void report(std::string_view kind, const WorkUnit& unit, Time due) {
@@ -163,11 +195,9 @@ class Progress final : public Checker {
             : fmt::format("offered at {:.6f} s, was never taken up", seconds(unit.offered));
     Subject subject{{unit.owner}, {{"request", unit.number}}, {}};
     if (has_event) subject.events.push_back(unit.event);
-    NamedValues values{{"work", kind}, {"within_ns", within_}, {"deadline_ns", due}};
-    if (!open) values.emplace_back("latency_ns", unit.ended - unit.offered);
     const std::string_view unfinished = has_event ? kUnfinishedWork : kUnstartedWork;
     violation_.note(fmt::format("request {} of {}, {}", unit.number, roster_.name(unit.owner), fate),
-                    std::move(subject), open ? unfinished : kLateWork, std::move(values));
+                    std::move(subject), open ? unfinished : kLateWork, values_of(kind, unit, due));
   }
 
   static std::string history(const WorkUnit& unit) {
@@ -182,6 +212,7 @@ class Progress final : public Checker {
   const Duration delta_;  ///< zero where the bound is not in Δ
   const Duration within_;
   WorkView<RequestWork> requests_;
+  WorkView<MemberChanges> changes_;
   std::vector<bool> bundling_;  ///< by agent: its requests are bundles of its own workload
   std::set<std::string_view> bundled_kinds_;
   std::optional<WorkView<UserWork>> bundled_;  ///< has those kinds

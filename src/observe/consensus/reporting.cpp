@@ -13,6 +13,7 @@ const bool registered = add_phrases({
     {"broadcast_refused", "rejects broadcast {number} of {@origin}: {reason}"},
     {"broadcast_started", "begins broadcast {number}"},
     {"certified", "has seen a quorum for {digest} ({phase}, slot {sequence}, view {view})"},
+    {"change_decided", "decides stage {stage} of the members in slot {sequence}"},
     {"decided", "decides {digest} for slot {sequence} in view {view}"},
     {"executed", "executes request {request} of {@client} at slot {sequence}"},
     {"log_recovered", "recovers its log up to slot {sequence}"},
@@ -22,6 +23,7 @@ const bool registered = add_phrases({
     {"read_served", "answers read {request} of {@client} from its state at slot {sequence} (view {view}, {basis})"},
     {"request_completed", "completes request {request}"},
     {"request_issued", "issues request {request}"},
+    {"stage_configured", "counts votes by stage {stage} of the members, from slot {sequence} of its log"},
     {"view_entered", "enters view {view}"},
     {"voted", "votes for {digest} ({phase}, slot {sequence}, view {view})"},
 });

@@ -28,7 +28,6 @@
 #include <vector>
 
 #include "core/component.hpp"
-#include "core/group_stake.hpp"
 #include "core/join_text.hpp"
 #include "core/packed_table.hpp"
 #include "core/percentile.hpp"
@@ -38,6 +37,8 @@
 #include "core/units.hpp"
 #include "core/wording.hpp"
 #include "observe/consensus/short_digest.hpp"
+#include "observe/work_recorder.hpp"
+#include "outcomes/consensus/change_results.hpp"
 #include "outcomes/consensus/diagnosis.hpp"
 #include "outcomes/consensus/issued_requests.hpp"
 #include "outcomes/consensus/leader_slots.hpp"
@@ -63,7 +64,11 @@ constexpr std::size_t kAccusationsListed = 1000;
 class ConsensusOutcome final : public StreamedOutcome {
  public:
   ConsensusOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), workload_(facts), diagnosis_(facts, workload_.timeline()), timers_(facts) {}
+      : roster_(facts.roster),
+        workload_(facts),
+        changes_(facts),
+        diagnosis_(facts, workload_.timeline(), *changes_),
+        timers_(facts) {}
 
   EventKinds interests() const override {
     return RequestLedger::kInterests | EventKinds{EventKind::dropped} |
@@ -73,6 +78,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   void observe(const Event& event) override {
     if (event.kind == EventKind::timer || event.kind == EventKind::dropped) return timers_.observe(event);
     workload_.observe(event);
+    changes_.observe(event);
     if (event.kind != EventKind::emitted) return;
     const Record& record = *event.record;
     if (const auto* issued = record.as<RequestIssued>()) {
@@ -89,7 +95,9 @@ class ConsensusOutcome final : public StreamedOutcome {
     timers_.observe(event);
   }
 
-  bool empty() const override { return requests_.issued() == 0 && figures_.empty(); }
+  bool empty() const override {
+    return requests_.issued() == 0 && figures_.empty() && changes_->account().count(kNever).offered == 0;
+  }
 
   void write(const RunEnd& end, JsonSink& sink) const override {
     OrderedJson out{{"requests_offered", workload_.account().count(end.at).offered},
@@ -106,8 +114,10 @@ class ConsensusOutcome final : public StreamedOutcome {
     out["timers"] = timers_.value();
     out["accusations"] = accused_total_;
     out["recall"] = recall();
-    if (OrderedJson stake = stake_results(roster_, caught_, result_detail()); !stake.empty())
+    if (OrderedJson stake = stake_results(roster_, *changes_, caught_, result_detail()); !stake.empty())
       out["stake"] = std::move(stake);
+    if (OrderedJson changes = change_results(*changes_, roster_, end.at); !changes.empty())
+      out["changes"] = std::move(changes);
     OrderedJson accusations = OrderedJson::array();
     for (const Accusation& each : accusations_) accusations.push_back(accusation_json(each));
     put_list(out, "byzantine_detected", std::move(accusations), accused_total_);
@@ -150,6 +160,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     } else if (const DurationSummary slots = round_latency(true); slots.count > 0) {  // empty ones wait for others
       figures.add_key(fmt::format("slot latency {} median, {} worst", rounded(slots.p50), rounded(slots.max)));
     }
+    add_change_figures(*changes_, end.at, figures);
     if (rounds_split_ > 0) figures.add_key(counted(rounds_split_, "slot") + " with conflicting decisions");
     const bool rotates = std::ranges::any_of(roster_.groups(), [](const Group& group) {
       return replica_traits(group).rotates_leader && !replica_traits(group).rounds_per_slot;
@@ -162,7 +173,9 @@ class ConsensusOutcome final : public StreamedOutcome {
     return figures;
   }
 
-  std::vector<const WorkAccount*> work_accounts() const override { return {&workload_.account()}; }
+  std::vector<const WorkAccount*> work_accounts() const override {
+    return {&workload_.account(), &changes_->account()};
+  }
 
   std::vector<Advisory> notes(const RunEnd& end) const override {
     if (std::optional<Advisory> note = timers_.note(end.at)) return {std::move(*note)};
@@ -170,7 +183,9 @@ class ConsensusOutcome final : public StreamedOutcome {
   }
 
   std::vector<std::string> delay_causes(const RunEnd& end) const override {
-    return diagnosis_.late_first_leaders(workload_.account(), end.at);
+    std::vector<std::string> causes = diagnosis_.late_first_leaders(workload_.account(), end.at);
+    for (std::string& cause : stuck_changes(*changes_, end.at)) causes.push_back(std::move(cause));
+    return causes;
   }
 
   std::vector<std::string> causes(const RunEnd& end) const override {
@@ -393,13 +408,17 @@ class ConsensusOutcome final : public StreamedOutcome {
     for (const Group& group : roster_.groups()) {
       const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
       if (!protocol || !figures_.contains(group.agents.first)) continue;
-      const std::uint64_t borne = diagnosis_.tolerated(group);
-      const std::uint64_t faulty = weight_where(group, [&](AgentId id) {
-        return !roster_.honest(id) && (!workload_.timeline().live(id, end) || workload_.timeline().lost_state(id, {}));
-      });
-      if (faulty > borne)
-        figures.add_key(
-            fmt::format("{} are faulty, and {} tolerates {}", replicas_text(group, faulty), group.protocol, borne));
+      for (const ConfigurationPeriod& members : changes_->periods(group)) {
+        if (members.window.until != kNever) continue;
+        const std::uint64_t borne = diagnosis_.tolerated(group, members);
+        const std::uint64_t faulty = weight_in(group, members, [&](AgentId id) {
+          return !roster_.honest(id) &&
+                 (!workload_.timeline().live(id, end) || workload_.timeline().lost_state(id, members.window));
+        });
+        if (faulty > borne)
+          figures.add_key(fmt::format("{} are faulty, and {} tolerates {}", replicas_text(group, members, faulty),
+                                      group.protocol, borne));
+      }
     }
   }
 
@@ -415,11 +434,15 @@ class ConsensusOutcome final : public StreamedOutcome {
     return DurationSummary(std::move(latencies));
   }
 
-  double confidence(AgentRange group, const Round& round, Time end) const {
+  double confidence(const Group& replicas, std::uint64_t slot, const Round& round, Time end) const {
     if (!round.decision) return 0;
     const VoteSet& deciders = round.deciders.at(*round.decision);
+    const AgentRange group = replicas.agents;
+    const PlanStage stage = replicas.plan ? changes_->stage_for(replicas, slot).stage : 0;
     const auto expected = std::count_if(group.begin(), group.end(), [&](AgentId id) {
-      return deciders.contains(group.rank(id)) || roster_.honest(id) || workload_.timeline().live(id, end);
+      const bool member = !replicas.plan || replicas.plan->is_member(group.rank(id), stage);
+      return deciders.contains(group.rank(id)) ||
+             (member && (roster_.honest(id) || workload_.timeline().live(id, end)));
     });
     return static_cast<double>(deciders.count()) / static_cast<double>(expected);
   }
@@ -452,7 +475,7 @@ class ConsensusOutcome final : public StreamedOutcome {
       all["reason"] = failure(round);
     }
     add_accusations(all, sequence);
-    all["confidence"] = confidence(group.agents, round, end);
+    all["confidence"] = confidence(group, sequence, round, end);
     return all;
   }
 
@@ -531,6 +554,7 @@ class ConsensusOutcome final : public StreamedOutcome {
 
   const Roster& roster_;
   RequestSummary workload_;
+  WorkView<MemberChanges> changes_;
   ConsensusDiagnosis diagnosis_;
   TimerCosts timers_;
   LeaderSlots leaders_;

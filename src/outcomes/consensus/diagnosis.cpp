@@ -15,8 +15,13 @@
 
 namespace conclave {
 
-ConsensusDiagnosis::ConsensusDiagnosis(const RunFacts& facts, const FaultTimeline& timeline)
-    : roster_(facts.roster), estimate_(facts.estimate), timeline_(timeline), reached_(facts.roster.size()) {
+ConsensusDiagnosis::ConsensusDiagnosis(const RunFacts& facts, const FaultTimeline& timeline,
+                                       const MemberChanges& changes)
+    : roster_(facts.roster),
+      estimate_(facts.estimate),
+      timeline_(timeline),
+      changes_(changes),
+      reached_(facts.roster.size()) {
   for (const Group& group : roster_.groups())
     if (replica_traits(group).quorum != QuorumRule::undeclared && group.agents.count > 0)
       groups_.try_emplace(group.agents.first);
@@ -58,7 +63,8 @@ void ConsensusDiagnosis::observe(const Event& event) {
       });
 }
 
-std::uint64_t ConsensusDiagnosis::tolerated(const Group& group) const {
+std::uint64_t ConsensusDiagnosis::tolerated(const Group& group, const ConfigurationPeriod& members) const {
+  if (group.plan) return group.plan->tolerated(members.stake);
   const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
   if (group.stake) return tolerated_stake(group);
   const std::uint32_t n = group.agents.count;
@@ -70,7 +76,7 @@ std::vector<std::string> ConsensusDiagnosis::causes(Time end) const {
   std::vector<std::string> causes;
   for (const auto& [first, replicas] : groups_) {
     const Group& group = roster_.group_of(first);
-    add_excess_faults(group, causes);
+    for (const ConfigurationPeriod& members : changes_.periods(group)) add_excess_faults(group, members, causes);
     add_leader_changes(group, replicas, causes);
     add_laggards(group, replicas, end, causes);
   }
@@ -99,9 +105,10 @@ std::vector<std::string> ConsensusDiagnosis::late_first_leaders(const WorkAccoun
   return causes;
 }
 
-bool ConsensusDiagnosis::returned_with_state(const Group& group, Time at) const {
+bool ConsensusDiagnosis::returned_with_state(const Group& group, const Stake& stake, Time at) const {
   for (const AgentId id : group.agents)
     for (const Downtime& downtime : timeline_.downtimes(id)) {
+      if (group.plan && stake.weight(group.agents.rank(id)) == 0) continue;
       const bool kept = downtime.window.until != kNever && !downtime.state_lost;
       if (downtime.window.contains(at) && roster_.truthful(id) && !kept &&
           !disk_recoveries_.contains({id, downtime.window.until}))
@@ -110,26 +117,27 @@ bool ConsensusDiagnosis::returned_with_state(const Group& group, Time at) const 
   return true;
 }
 
-void ConsensusDiagnosis::add_excess_faults(const Group& group, std::vector<std::string>& causes) const {
-  const Stake stake(group);
+void ConsensusDiagnosis::add_excess_faults(const Group& group, const ConfigurationPeriod& members,
+                                           std::vector<std::string>& causes) const {
+  const Stake& stake = members.stake;
   std::uint64_t byzantine = 0;
-  std::map<Time, std::int64_t> changes{{kStartOfRun, 0}};  // of the weight that is down
+  std::map<Time, std::int64_t> changes{{members.window.from, 0}};  // of the weight that is down
   for (const AgentId id : group.agents) {
     const std::uint64_t weight = stake.weight(group.agents.rank(id));
     if (!roster_.truthful(id)) {
       byzantine += weight;
       continue;
     }
-    Time counted_until = kStartOfRun;  // an agent's periods can overlap
+    Time counted_until = members.window.from;  // an agent's periods can overlap
     for (const Downtime& downtime : timeline_.downtimes(id)) {
-      if (downtime.window.until <= counted_until) continue;
+      if (downtime.window.until <= counted_until || downtime.window.from >= members.window.until) continue;
       changes[std::max(downtime.window.from, counted_until)] += static_cast<std::int64_t>(weight);
       changes[downtime.window.until] -= static_cast<std::int64_t>(weight);
       counted_until = downtime.window.until;
     }
   }
   std::int64_t down = 0, most_down = 0;
-  Time since = kStartOfRun;
+  Time since = members.window.from;
   for (const auto& [at, change] : changes) {
     down += change;
     if (down <= most_down) continue;
@@ -138,28 +146,32 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, std::vector<std::
   }
   const std::uint64_t faulty = byzantine + static_cast<std::uint64_t>(most_down);
   // Replicas that return with their state can delay decisions, but they do not excuse a violation of safety.
-  if (faulty > tolerated(group) && byzantine <= tolerated(group) && returned_with_state(group, since))
+  if (faulty > tolerated(group, members) && byzantine <= tolerated(group, members) &&
+      returned_with_state(group, stake, since))
     causes.push_back(fmt::format("{} were {} at {}, so {} had no quorum{} until they returned",
-                                 replicas_text(group, faulty), byzantine == 0 ? "down" : "Byzantine or down",
+                                 replicas_text(group, members, faulty), byzantine == 0 ? "down" : "Byzantine or down",
                                  rounded(since - kStartOfRun), group.protocol,
                                  byzantine == 0 ? "" : " of honest replicas"));
-  else if (faulty > tolerated(group))
-    causes.push_back(fmt::format("{} were {} at {}, and {} tolerates {} ({})", replicas_text(group, faulty),
+  else if (faulty > tolerated(group, members))
+    causes.push_back(fmt::format("{} were {} at {}, and {} tolerates {} ({})", replicas_text(group, members, faulty),
                                  byzantine == 0   ? "down"
                                  : most_down == 0 ? "Byzantine"
                                                   : "Byzantine or down",
-                                 rounded(since - kStartOfRun), group.protocol, tolerated(group),
-                                 group.stake ? "`stake`" : "`count`, `f`"));
-  add_lost_states(group, byzantine, causes);
+                                 rounded(since - kStartOfRun), group.protocol, tolerated(group, members),
+                                 group.plan    ? "`members`, `changes`"
+                                 : group.stake ? "`stake`"
+                                               : "`count`, `f`"));
+  add_lost_states(group, members, byzantine, causes);
 }
 
-void ConsensusDiagnosis::add_lost_states(const Group& group, std::uint64_t byzantine,
-                                         std::vector<std::string>& causes) const {
+void ConsensusDiagnosis::add_lost_states(const Group& group, const ConfigurationPeriod& members,
+                                         std::uint64_t byzantine, std::vector<std::string>& causes) const {
   const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
-  const std::uint64_t amnesiacs = weight_where(group, [&](AgentId id) { return timeline_.lost_state(id, {}); });
-  if (amnesiacs > 0 && ((protocol && protocol->crash_faults_only) || byzantine + amnesiacs > tolerated(group)))
+  const std::uint64_t amnesiacs =
+      weight_in(group, members, [&](AgentId id) { return timeline_.lost_state(id, members.window); });
+  if (amnesiacs > 0 && ((protocol && protocol->crash_faults_only) || byzantine + amnesiacs > tolerated(group, members)))
     causes.push_back(fmt::format("{} restarted without state, which exceeds the fault model of {} (`state`)",
-                                 replicas_text(group, amnesiacs), group.protocol));
+                                 replicas_text(group, members, amnesiacs), group.protocol));
 }
 
 void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& replicas,
@@ -186,14 +198,16 @@ void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& 
   add(won > 0 ? won - 1 : 0, "replaced a leader", option);
 }
 
-/// A replica is behind if it has been up, and has lacked a slot that others executed, for two leader timeouts.
+/// A member is behind if it has been up, and has lacked a slot that others executed, for two leader timeouts.
 void ConsensusDiagnosis::add_laggards(const Group& group, const Replicas& replicas, Time end,
                                       std::vector<std::string>& causes) const {
   const auto& slots = replicas.first_executed;
   const Duration grace = std::max<Duration>(2 * leader_timeout(estimate_, group), std::chrono::seconds(1));
+  const Stake stake = changes_.periods(group).back().stake;
   std::uint32_t behind = 0;
   AgentId last = kNobody;
   for (const AgentId id : group.agents) {
+    if (group.plan && stake.weight(group.agents.rank(id)) == 0) continue;
     const auto had = [&](const Execution& execution) { return execution.slot <= reached_[index(id)]; };
     const std::optional<Execution> lacked = slots.get(slots.partition_point(0, slots.size(), had));
     if (!lacked || !timeline_.live(id, end)) continue;

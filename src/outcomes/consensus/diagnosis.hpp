@@ -11,6 +11,7 @@
 #include "core/checker.hpp"
 #include "core/digest.hpp"
 #include "core/packed_table.hpp"
+#include "observe/consensus/member_changes.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/work_account.hpp"
 
@@ -18,8 +19,8 @@ namespace conclave {
 
 class ConsensusDiagnosis {
  public:
-  /// Borrows the timeline, which its owner keeps up to date.
-  ConsensusDiagnosis(const RunFacts& facts, const FaultTimeline& timeline);
+  /// Borrows the timeline and the changes, which its owner keeps up to date.
+  ConsensusDiagnosis(const RunFacts& facts, const FaultTimeline& timeline, const MemberChanges& changes);
 
   /// Requires an event that a truthful agent has emitted.
   void observe(const Event& event);
@@ -28,7 +29,7 @@ class ConsensusDiagnosis {
   /// Names each group whose first election took at least half as long as the longest wait of a request.
   std::vector<std::string> late_first_leaders(const WorkAccount& requests, Time end) const;
   /// The weight of faulty replicas that the group is configured to tolerate. Without stake that is their number.
-  std::uint64_t tolerated(const Group& group) const;
+  std::uint64_t tolerated(const Group& group, const ConfigurationPeriod& members) const;
 
  private:
   struct Election {
@@ -47,10 +48,12 @@ class ConsensusDiagnosis {
     Time led_from = kNever;  ///< the first sign of a leader
   };
 
-  void add_excess_faults(const Group& group, std::vector<std::string>& causes) const;
-  void add_lost_states(const Group& group, std::uint64_t byzantine, std::vector<std::string>& causes) const;
-  /// True if every replica that was down at that time has returned with its state or from its disk.
-  bool returned_with_state(const Group& group, Time at) const;
+  void add_excess_faults(const Group& group, const ConfigurationPeriod& members,
+                         std::vector<std::string>& causes) const;
+  void add_lost_states(const Group& group, const ConfigurationPeriod& members, std::uint64_t byzantine,
+                       std::vector<std::string>& causes) const;
+  /// True if every member that was down at that time has returned with its state or from its disk.
+  bool returned_with_state(const Group& group, const Stake& stake, Time at) const;
   void add_leader_changes(const Group& group, const Replicas& replicas, std::vector<std::string>& causes) const;
   void add_laggards(const Group& group, const Replicas& replicas, Time end, std::vector<std::string>& causes) const;
   Replicas& replicas_of(AgentId id) { return groups_[roster_.group_of(id).agents.first]; }
@@ -58,6 +61,7 @@ class ConsensusDiagnosis {
   const Roster& roster_;
   const NetworkEstimate& estimate_;
   const FaultTimeline& timeline_;
+  const MemberChanges& changes_;
   std::map<AgentId, Replicas> groups_;  ///< by their first agents
   std::vector<std::uint64_t> reached_;  ///< by agent: the last slot that its state includes
   std::set<std::pair<AgentId, Time>> disk_recoveries_;

@@ -15,16 +15,16 @@ namespace {
 /// Weights written out at most; the resolved scenario has all.
 constexpr std::size_t kWeightsListed = 10'000;
 
-nlohmann::ordered_json stake_of_group(const Group& group, const Roster& roster, const std::set<AgentId>& accused,
-                                      const ResultDetail& detail) {
-  const Stake& stake = *group.stake;
+nlohmann::ordered_json stake_of_group(const Group& group, const ConfigurationPeriod& members, const Roster& roster,
+                                      const std::set<AgentId>& accused, const ResultDetail& detail) {
+  const Stake& stake = members.stake;
   const bool crashes = tolerates_only_crashes(group);
   nlohmann::ordered_json out{{"total", stake.total()},
                              {"quorum", crashes ? stake.total() / 2 + 1 : stake.quorum()},
-                             {"tolerated", tolerated_stake(group)}};
+                             {"tolerated", group.plan ? group.plan->tolerated(stake) : tolerated_stake(group)}};
   if (!crashes) out["witness"] = stake.witness();
   const auto add = [&](const std::string& name, const auto& predicate) {
-    const std::uint64_t weight = weight_where(group, predicate);
+    const std::uint64_t weight = weight_in(group, members, predicate);
     out[name] = weight;
     out[name + "_share"] = static_cast<double>(weight) / static_cast<double>(stake.total());
   };
@@ -40,17 +40,19 @@ nlohmann::ordered_json stake_of_group(const Group& group, const Roster& roster, 
 
 }  // namespace
 
-nlohmann::ordered_json stake_results(const Roster& roster, const std::set<AgentId>& accused,
-                                     const ResultDetail& detail) {
+nlohmann::ordered_json stake_results(const Roster& roster, const MemberChanges& changes,
+                                     const std::set<AgentId>& accused, const ResultDetail& detail) {
   nlohmann::ordered_json all = nlohmann::ordered_json::object();
   for (const Group& group : roster.groups())
-    if (group.stake) all[group.name] = stake_of_group(group, roster, accused, detail);
+    if (group.stake) all[group.name] = stake_of_group(group, changes.periods(group).back(), roster, accused, detail);
   return all;
 }
 
-std::string replicas_text(const Group& group, std::uint64_t weight) {
-  if (!group.stake) return fmt::format("{} of {} `{}`", weight, group.agents.count, group.name);
-  return fmt::format("members of `{}` with a stake of {}", group.name, stake_text(weight, group.stake->total()));
+std::string replicas_text(const Group& group, const ConfigurationPeriod& members, std::uint64_t weight) {
+  const Stake& stake = members.stake;
+  const std::string which = group.plan ? fmt::format(" in configuration {}", members.number) : "";
+  if (!group.stake) return fmt::format("{} of {} `{}`{}", weight, stake.total(), group.name, which);
+  return fmt::format("members of `{}` with a stake of {}{}", group.name, stake_text(weight, stake.total()), which);
 }
 
 }  // namespace conclave

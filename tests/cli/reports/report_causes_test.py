@@ -105,6 +105,12 @@ class Causes(Pages):
         self.assertEqual(["crash of replica[0]: from 50 ms until the end", "crash of replica[1]: from 70 ms until the end"],
                          self.timeline())
 
+    def test_the_timeline_marks_each_change_of_members(self):
+        self.open(self.report(PROJECT / "scenarios/consensus/tendermint_rotating_validators.yaml"))
+        changes = self.text("[aria-label='change timeline']").split("\n")
+        self.assertEqual(5, len(changes))
+        self.assertEqual("change 1 of replica (adds replica[4]; removes replica[0]): from 1 s until 1.06 s", changes[0])
+
     def test_a_lost_message_ends_at_its_receiver(self):
         self.expect(OK, self.conclave("report", self.write("a.yaml", CRASH), "-o", "why.svg", "--cause-runs", 0))
         drawing = ElementTree.parse(self.folder / "why.svg").getroot()

@@ -159,7 +159,7 @@ export function runReport(about) {
     causes(story, verdict.verdict === "pass", goTo),
     about.lost && noReturn(about.lost),
     failed && leading,
-    trace && faultTimeline(about.faults, trace),
+    trace && faultTimeline(about.faults, trace, about.outcome?.consensus?.changes),
     workSection(verdict),
     section("Reproduce this run", commandLine(about.command),
       failed && [h("p", {}, "Shrink the failure to a minimal scenario:"), commandLine(about.smaller)]),
