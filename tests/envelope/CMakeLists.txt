@@ -16,10 +16,13 @@ add_test(NAME "envelope: lasting faults"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/degraded.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
 add_test(NAME "envelope: outages"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/outages.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
+add_test(NAME "envelope: replacement"
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/replacement.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
 # Seed 65 cuts off the last PBFT replicas, which then change views alone.
 add_test(NAME "envelope: zones"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/zones.py $<TARGET_FILE:conclave> --size 10 --first 65 --count 13 --jobs 1)
 add_test(NAME "envelope: late protocols"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 30)
 set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws" "envelope: sustained load"
-                     "envelope: lasting faults" "envelope: outages" "envelope: zones" PROPERTIES ENVIRONMENT "${environment}")
+                     "envelope: lasting faults" "envelope: outages" "envelope: replacement" "envelope: zones"
+                     PROPERTIES ENVIRONMENT "${environment}")
