@@ -58,7 +58,7 @@ const LeaderChoice& AgentBehaviours::choose_leader(const BehaviourFault& fault, 
   const auto position = static_cast<std::size_t>(&group - roster.groups().data());
   const ProtocolCatalog::Chosen& protocol = simulation.options->stack(position).protocol;
   LeaderChoice& choice = *simulation.leader_choices.emplace_back(std::make_unique<LeaderChoice>(
-      group.agents, leader_order(protocol.name, protocol.options, group), fault.behaviour.window.from,
+      group, leader_order(protocol.name, protocol.options, group), fault.behaviour.window.from,
       std::min(simulation.routes.smallest_latency, kLookaheadMax)));
   choices_[position].push_back(&choice);
   return choice;

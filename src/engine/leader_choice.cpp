@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "core/assert.hpp"
+#include "core/component.hpp"
+#include "core/roster.hpp"
 
 namespace conclave {
 
@@ -24,14 +26,15 @@ class LeaderObserver final : public Layer {
 
 }  // namespace
 
-LeaderChoice::LeaderChoice(AgentRange group, std::unique_ptr<const LeaderOrder> order, Time at, Duration lookahead)
-    : group_(group),
+LeaderChoice::LeaderChoice(const Group& group, std::unique_ptr<const LeaderOrder> order, Time at, Duration lookahead)
+    : group_(group.agents),
       order_(std::move(order)),
-      by_slot_(order_ && order_->by_slot()),
+      by_slot_(order_ ? order_->by_slot()
+                      : group.plan && traits_of(ProtocolKind::kName, group.protocol).replica.rounds_per_slot),
       at_(at),
       observed_until_(at - lookahead),
-      latest_(group.count) {
-  CONCLAVE_ASSERT(group.count > 0 && lookahead >= Duration::zero());
+      latest_(group_.count) {
+  CONCLAVE_ASSERT(group_.count > 0 && lookahead >= Duration::zero());
 }
 
 void LeaderChoice::note_sent(const View& sender, const Meaning& meaning) {

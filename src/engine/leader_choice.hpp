@@ -22,8 +22,8 @@ namespace conclave {
 
 class LeaderChoice final : public LayerGate {
  public:
-  /// `order` is null if the group elects its leaders. Requires a lookahead no shorter than the executor's windows.
-  LeaderChoice(AgentRange group, std::unique_ptr<const LeaderOrder> order, Time at, Duration lookahead);
+  /// `order` is null unless it is known before the run. Requires a lookahead no shorter than the executor's windows.
+  LeaderChoice(const Group& group, std::unique_ptr<const LeaderOrder> order, Time at, Duration lookahead);
 
   /// Requires that the sender is in the group.
   void note_sent(const View& sender, const Meaning& meaning);

@@ -98,6 +98,16 @@ def with_stake(scenario: Callable[[int, int], dict]) -> Callable[[int, int], dic
     return staked
 
 
+def with_change(make: Callable[[int, int], dict]) -> Callable[[int, int], dict]:
+    def changing(size: int, length: int) -> dict:
+        content = make(size, length)
+        change = {"at": "450ms", "add": f"replica[{size - 1}]", "remove": "replica[0]"}
+        content["agents"][0] |= {"members": f"replica[0..{size - 2}]", "changes": [change]}
+        content["checks"] = [*content["checks"], "configuration"]
+        return content
+    return changing
+
+
 def consensus(protocol: str, requests: int, **options: object) -> Callable[[int, int], dict]:
     checks = ["agreement", "validity", "integrity", "total_order", "certificates", "accountability", "belief", "progress",
               "deadlock", "durability"] + ([] if protocol == "raft" else ["forensics"])
@@ -116,6 +126,8 @@ CASES["consensus/hotstuff"] = Case(consensus("hotstuff", 10), (80, 640), (7, 15)
 CASES["consensus/raft"] = Case(consensus("raft", 20), (100, 800), (7, 20))
 CASES["consensus/tendermint_stake"] = Case(with_stake(consensus("tendermint", 8)), (40, 120), (7, 12))
 CASES["consensus/hotstuff_stake"] = Case(with_stake(consensus("hotstuff", 10)), (80, 640), (7, 15))
+CASES["consensus/tendermint_change"] = Case(with_change(consensus("tendermint", 8)), (40, 120), (7, 12))
+CASES["consensus/raft_change"] = Case(with_change(consensus("raft", 20)), (100, 800), (7, 20))
 CASES["consensus/bracha"] = Case(
     lambda size, length: world([group("member", size, "bracha", workload=workload(4 * length, 500))], 2000 * length + 5000,
                                ["reliable_broadcast"]), (25, 50), (7, 25))

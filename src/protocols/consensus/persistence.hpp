@@ -14,6 +14,7 @@
 #include "core/disk.hpp"
 #include "core/protocol.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/reconfiguration.hpp"
 
 namespace conclave {
 
@@ -37,8 +38,8 @@ inline void put_unheld(const View& view, const Outbox& effects, Outbox& out) {
 }
 
 /// Calls replay(view, outbox) with a view that has no disk, so that it can use the protocol's ordinary handlers. Of
-/// their effects only votes, decisions and executions are emitted. Their signatures cost no time, because a real
-/// replica neither verifies its own log nor answers the requests in it again.
+/// their effects only votes, decisions, executions and stages are emitted. Their signatures cost no time, because a
+/// real replica neither verifies its own log nor answers the requests in it again.
 template <class Replay>
 void replay_without_output(const View& view, Outbox& out, const Replay& replay) {
   View diskless = view;
@@ -49,7 +50,8 @@ void replay_without_output(const View& view, Outbox& out, const Replay& replay) 
   view.crypto.take_spent();
   for (const Effect& effect : effects.effects())
     if (const auto* emit = std::get_if<Emit>(&effect))
-      dispatch<Voted, Decided, Executed, Checkpointed>(*emit->event, [&](const auto&) { out.put(effect); });
+      dispatch<Voted, Decided, Executed, Checkpointed, StageConfigured, ChangeDecided>(
+          *emit->event, [&](const auto&) { out.put(effect); });
 }
 
 /// A replica's own votes, from their write until the end of their sync.

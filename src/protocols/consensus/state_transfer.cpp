@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/estimate.hpp"
+#include "core/member_plan.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "words/consensus/events.hpp"
 
@@ -35,7 +36,11 @@ bool snapshot_is_faster(std::uint64_t decision_bytes, ByteCount state, const Ret
 }
 
 StateTransfer::StateTransfer(const Settings& settings, const RetransmitPacing& pacing, const Deployment& deployment)
-    : settings_(settings), stake_(deployment.group), pacing_(pacing), fetch_timeout_(pacing.period()) {
+    : settings_(settings),
+      stake_(deployment.group),
+      plan_(deployment.group.plan),
+      pacing_(pacing),
+      fetch_timeout_(pacing.period()) {
   if (settings.state.bytes == 0) return;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const std::uint64_t fitting = bytes_within(peers.bandwidth, pacing.period() / kChunksPerPeriod);
@@ -181,6 +186,7 @@ void StateTransfer::on_offer(const View& view, AgentId from, const StateOffer& o
 }
 
 bool StateTransfer::includes_honest(const WeightedVotes& peers) const {
+  if (plan_) return plan_->has_witness(peers.voters().words());
   return peers.weight() >= stake_.witness(settings_.f);
 }
 

@@ -17,7 +17,7 @@
 // It still gets the decisions that it has asked for, so it does not depend on that snapshot.
 //
 // Safety: one of f + 1 replicas is honest, and the digest covers the whole snapshot.
-// If members change, the replicas that offer it must exceed the fault bound of some planned configuration.
+// If members change, the replicas that offer it must have more than a third of some planned configuration.
 // Liveness: f + 1 honest replicas have voted for the latest decision, so they lack at most that one, which its holders
 // keep. A peer that does not send the snapshot is replaced after a timeout.
 // Traffic: a replica sends at most one query per period and fetches from one peer at a time, whatever Byzantine peers

@@ -26,9 +26,9 @@ void Tendermint::announce_round(const View& view, Outbox& out) const {
 /// Lines 14 to 21. Round 0 begins when there is a request; a proposer that has nothing to propose waits like the rest.
 /// The pause after a decision delays only this rule: as in CometBFT, a proposal that arrives earlier gets a prevote.
 bool Tendermint::begin_round(const View& view, Outbox& out) {
-  if (begun_ || step_ != Step::propose || (round_ == 0 && (pausing_ || !service_.waiting()))) return false;
+  if (begun_ || step_ != Step::propose || (round_ == 0 && (pausing_ || !has_work()))) return false;
   begun_ = true;
-  const bool proposes = proposer(view, height_, round_) == view.self && (valid_value_ || service_.waiting());
+  const bool proposes = proposer(view, height_, round_) == view.self && (valid_value_ || has_work());
   proposes ? propose(view, out) : out.set_timer({kPropose}, patience(options_.timeout_propose));
   return true;
 }
@@ -37,7 +37,7 @@ void Tendermint::propose(const View& view, Outbox& out) {
   TendermintValuePtr value = valid_value_;
   if (!value) {
     Batch batch{.requests = service_.batch(options_.batch, {}, ByteBudget(options_.batch_bytes))};
-    value = share(TendermintValue{.height = height_, .batch = share(std::move(batch))});
+    value = share(TendermintValue{.height = height_, .batch = share(std::move(batch)), .stage = wanted_stage()});
   }
   const TendermintProposalPtr proposal = view.crypto.sign(
       TendermintProposal{.height = height_, .round = round_, .valid_round = valid_round_, .value = value});
@@ -59,6 +59,7 @@ Duration Tendermint::patience(std::optional<Duration> of_phase) const {
 /// Without a value it is a vote for nil, announced with a digest of zeros.
 void Tendermint::vote(const View& view, TendermintPhase phase, std::optional<Digest> value, Outbox& out) {
   step_ = phase == TendermintPhase::prevote ? Step::prevote : Step::precommit;
+  if (only_follows(view)) return;
   const TendermintVotePtr vote =
       view.crypto.sign(TendermintVote{.phase = phase, .height = height_, .round = round_, .value = std::move(value)});
   if (const auto* proposed = vote->value ? current().find(*vote->value) : nullptr)
@@ -179,12 +180,14 @@ bool Tendermint::decide_precommitted(const View& view, Outbox& out) {
 
 void Tendermint::decide(const View& view, TendermintPast past, const Digest& digest, Outbox& out) {
   out.emit(Decided{.view = past.round, .sequence = height_, .digest = digest});
+  decide_change(*past.value, out);
   const TendermintRound::Proposed* proposed = current().find(digest);
   too_late_ = proposed ? proposed->tally(TendermintPhase::precommit) : 0;
   Outbox replies;
   service_.execute(view, past.round, height_, digest, past.value->batch->requests, view.disk ? replies : out);
   put_unheld(view, replies, out);
-  transfer_.executed(height_, 0, digest, service_);  // replicas may decide one value in different rounds
+  // The view is 0, because replicas may decide one value in different rounds.
+  transfer_.executed(height_, 0, digest, service_, validators_ ? validators_->changes() : std::vector<std::uint64_t>());
   history_.push_back(std::move(past));
   // The last decision stays: fewer than f + 1 replicas may know it, so no snapshot can replace it.
   const std::uint64_t kept = std::max<std::uint64_t>(transfer_.decisions_to_keep(view.now, height_), 1);
@@ -197,6 +200,7 @@ void Tendermint::decide(const View& view, TendermintPast past, const Digest& dig
 
 void Tendermint::start_height(const View& view, std::uint64_t height, Outbox& out) {
   height_ = height;
+  if (validators_) apply_validators(out);
   later_.erase(later_.begin(), later_.lower_bound(height_));
   auto next = later_.extract(height_);
   rounds_ = next ? std::move(next.mapped()) : TendermintRounds{};
@@ -246,6 +250,7 @@ std::uint32_t Tendermint::furthest_witnessed() const {
 void Tendermint::on_timer(const View& view, Timer timer, Outbox& out) {
   if (timer == kAsk) return ask(view, out);
   if (timer == kCommitPause) return void(pausing_ = false);
+  if (timer == kChange) return await_change(view, out);
   if (timer == kTransfer) return transfer_.on_timer(view, height_ - 1, out);
   const bool late = (timer == kPropose && step_ == Step::propose) || (timer == kPrevote && step_ == Step::prevote) ||
                     timer == kPrecommit;

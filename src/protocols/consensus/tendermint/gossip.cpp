@@ -32,7 +32,7 @@ std::size_t statements_in(const TendermintRounds& rounds) {
 }  // namespace
 
 void Tendermint::keep_asking(Outbox& out) {
-  const bool wanted = (service_.waiting() && !pausing_) || behind_ || lacks_decided_value();
+  const bool wanted = (has_work() && !pausing_) || behind_ || lacks_decided_value();
   if (wanted == asking_) return;
   asking_ = wanted;
   if (!wanted) return out.cancel_timer({kAsk});
@@ -161,6 +161,7 @@ void Tendermint::on_decisions(const View& view, AgentId from, const TendermintDe
 /// Continues after the height of the snapshot, where it has not voted yet.
 void Tendermint::install(const View& view, const StateSnapshot& snapshot, AgentId from, Outbox& out) {
   service_.restore(*snapshot.state);
+  restore_changes(snapshot);
   history_.clear();
   if (view.disk) Disk(view, out).compact({transfer_.stored_snapshot(true)});
   start_height(view, snapshot.height + 1, out);

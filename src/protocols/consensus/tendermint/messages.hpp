@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/digest.hpp"
+#include "core/optional_part.hpp"
 #include "core/quorum_proof.hpp"
 #include "core/record.hpp"
 #include "core/signature.hpp"
@@ -26,18 +27,21 @@ struct TendermintValue : RecordOf<TendermintValue> {
   static constexpr std::string_view kName = "tendermint_value";
   std::uint64_t height = 0;
   BatchPtr batch;
+  std::optional<std::uint32_t> stage{};  ///< to which the members change; see reconfiguration.cpp
   static void fields(auto& self, auto& field) {
     field("height", self.height);
     field("batch", self.batch);
+    optional_part(field, "stage", self.stage);
   }
-  /// True if it has requests, and all of them are there.
-  bool complete() const { return batch && batch->complete() && !batch->requests.empty(); }
+  /// True if it has requests or a stage, and all requests are there.
+  bool complete() const { return batch && batch->complete() && (stage || !batch->requests.empty()); }
   /// The paper's id(v). Requires that the requests are there.
   Digest digest() const {
     Encoding content;
     codec::Encoder encoder(content, false);
     encoder.put(height);
     encoder.put(batch->digest());
+    if (stage) encoder.put(*stage);
     return Digest::of(content.bytes);
   }
 };

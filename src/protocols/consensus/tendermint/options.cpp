@@ -66,7 +66,11 @@ void Tendermint::check(const Options& options, const Deployment& deployment, con
                        Diagnostics& diagnostics) {
   check_resilience(options.f, deployment, written, diagnostics);
   check_leaders(options.leaders, deployment, written, diagnostics);
-  check_first_leader(options.first_leader, deployment, written, diagnostics);
+  if (const Value* key = written.find("first_leader"); key && options.first_leader && deployment.group.plan)
+    diagnostics.error(key->at, "proposers follow their priorities in a group with `members` or `changes`",
+                      "remove `first_leader`");
+  else
+    check_first_leader(options.first_leader, deployment, written, diagnostics);
   options.context.check(deployment, diagnostics);
 }
 

@@ -57,6 +57,7 @@ void Tendermint::store_decision(const View& view, const Digest& digest, Outbox& 
   } else {
     disk.write(decision);
   }
+  if (only_follows(view)) disk.barrier();  // it makes no statement that would sync the decision
 }
 
 // Recovery.
@@ -110,6 +111,7 @@ bool Tendermint::restore_height(const View& view, const RecordPtr& record, Outbo
   if (const auto* stored = record->as<StateContent>()) {
     transfer_.restore(stored->snapshot, out);
     service_.restore(*stored->snapshot->state);
+    restore_changes(*stored->snapshot);
     start_height(view, stored->snapshot->height + 1, out);
     return true;
   }

@@ -23,6 +23,7 @@
 #include "protocols/consensus/tendermint/options.hpp"
 #include "protocols/consensus/tendermint/persistence.hpp"
 #include "protocols/consensus/tendermint/round.hpp"
+#include "protocols/consensus/tendermint/validators.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/events.hpp"
 
@@ -41,7 +42,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   std::size_t absorb(std::span<const Ballot> run) override;
   std::uint32_t verifications(std::uint32_t tally) const override { return tally == too_late_ ? 0 : 1; }
 
-  enum Timer : std::uint32_t { kPropose, kPrevote, kPrecommit, kAsk, kTransfer, kCommitPause };
+  enum Timer : std::uint32_t { kPropose, kPrevote, kPrecommit, kAsk, kTransfer, kCommitPause, kChange };
 
  private:
   enum class Step { propose, prevote, precommit };
@@ -53,7 +54,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   // tendermint.cpp
   void hear(const View& view, const Message& message, Outbox& out);
   void on_request(const View& view, const ClientRequestPtr& request, Outbox& out);
-  void on_restart();
+  void on_restart(const View& view, Outbox& out);
   bool too_far_ahead(std::uint64_t height, std::uint32_t round) const;
   TendermintRound* place(const View& view, std::uint64_t height, std::uint32_t round, AgentId signer);
   void on_proposal(const View& view, const TendermintProposalPtr& proposal, Outbox& out);
@@ -67,8 +68,12 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   };
   Count count_of(std::uint32_t tally);
   AgentId proposer(const View& view, std::uint64_t height, std::uint32_t round) const {
-    return view.peers[options_.proposer(height, round, stake_)];
+    return view.peers[validators_ ? validators_->proposer(height, round) : options_.proposer(height, round, stake_)];
   }
+  const Stake& stake_at(std::uint64_t height) const { return validators_ ? validators_->stake(height) : stake_; }
+  bool only_follows(const View& view) const { return validators_ && stake_.weight(view.peers.rank(view.self)) == 0; }
+  /// True if a height is needed.
+  bool has_work() const { return service_.waiting() || wanted_stage(); }
   TendermintRound& current() { return rounds_[round_]; }
   template <class Statement>
   // NOLINTNEXTLINE(performance-unnecessary-value-param): `evidence` is moved
@@ -124,12 +129,22 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   bool restore_height(const View& view, const RecordPtr& record, Outbox& out);
   void restore_valid_value();
 
+  // reconfiguration.cpp
+  void await_change(const View& view, Outbox& out);
+  std::optional<PlanStage> wanted_stage() const;
+  bool is_planned(const TendermintValue& value) const;
+  void decide_change(const TendermintValue& value, Outbox& out);
+  void restore_changes(const StateSnapshot& snapshot);
+  void add_change(std::uint64_t height);
+  void apply_validators(Outbox& out);
+
   const AgentRange replicas_;
   const std::uint32_t n_;
   const std::uint32_t f_;
-  const Stake stake_;
-  const std::uint64_t quorum_;   ///< a weight: more than two thirds, whatever f is
-  const std::uint64_t witness_;  ///< the weight that includes an honest replica
+  const std::unique_ptr<TendermintValidators> validators_;  ///< null without a plan of members
+  Stake stake_;                                             ///< of the current height, like both thresholds
+  std::uint64_t quorum_;                                    ///< a weight: more than two thirds, whatever f is
+  std::uint64_t witness_;                                   ///< the weight that includes an honest replica
   const Options options_;
   const std::shared_ptr<const DataContext> context_;
   RetransmitPacing pacing_;
@@ -168,6 +183,10 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   StateTransfer transfer_;
   RequestRelay relay_;
   SourceChoice source_;  ///< of large proposals and decisions
+
+  // With a plan of members.
+  PlanStage stage_ = 0;  ///< of the current height
+  PlanStage due_stage_ = 0;
 
   // With a disk.
   TendermintStoredMessages stored_;

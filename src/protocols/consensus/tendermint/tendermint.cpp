@@ -35,6 +35,7 @@
 //   algorithm.cpp    what follows from it: the rules of algorithm 1, in the paper's order
 //   gossip.cpp       what a replica lacks
 //   persistence.cpp  what a replica writes to its disk, and how it restarts from it
+//   reconfiguration.cpp  how the validators change
 //   evidence.cpp     what proves that somebody lies
 
 #include <algorithm>
@@ -52,7 +53,8 @@ Tendermint::Tendermint(const Options& options, const Deployment& deployment)
     : replicas_(deployment.group.agents),
       n_(replicas_.count),
       f_(options.f.value_or(most_faulty(n_))),
-      stake_(deployment.group),
+      validators_(deployment.group.plan ? std::make_unique<TendermintValidators>(deployment.group.plan) : nullptr),
+      stake_(validators_ ? validators_->stake(1) : Stake(deployment.group)),
       quorum_(stake_.quorum()),
       witness_(stake_.witness(f_)),
       options_(options),
@@ -71,13 +73,14 @@ void Tendermint::step(const View& view, const Input& input, Outbox& out) {
         if (restarts_from_disk(view)) recover(view, out);
         behind_ = view.now > kStartOfRun;  // the others may have started without it
         announce_round(view, out);
+        await_change(view, out);
       },
       [&](const Message& message) { hear(view, message, out); },
       [&](const TimerFired& timer) { on_timer(view, static_cast<Timer>(timer.key.name), out); },
       [&](const WorkFinished& sync) {
         on_vote(view, std::static_pointer_cast<const TendermintVote>(unsynced_.take(sync)), out);
       },
-      [&](const Restarted&) { on_restart(); });
+      [&](const Restarted&) { on_restart(view, out); });
   while (apply_a_rule(view, out)) continue;
   keep_asking(out);
   pacing_.record(view, out);
@@ -121,13 +124,14 @@ void Tendermint::on_request(const View& view, const ClientRequestPtr& request, O
 }
 
 /// Votes, locks and proposals are kept; timers are set again as the rules find their conditions again.
-void Tendermint::on_restart() {
+void Tendermint::on_restart(const View& view, Outbox& out) {
   TendermintRound& round = current();
   round.prevote_waited = round.precommit_waited = false;
   begun_ = begun_ && !round.proposals.empty();
   asking_ = pausing_ = false;
   behind_ = true;
   transfer_.restart();
+  await_change(view, out);
 }
 
 // What arrives is kept, if it is not too old or too far ahead; the rules look at it.
@@ -148,7 +152,7 @@ TendermintRound* Tendermint::place(const View& view, std::uint64_t height, std::
   }
   if (too_far_ahead(height, round)) return nullptr;
   TendermintRound& found = height == height_ ? rounds_[round] : later_[height][round];
-  found.hear(view.peers.rank(signer), n_, stake_.weight(view.peers.rank(signer)));
+  found.hear(view.peers.rank(signer), n_, stake_at(height).weight(view.peers.rank(signer)));
   return &found;
 }
 
@@ -169,7 +173,9 @@ void Tendermint::on_proposal(const View& view, const TendermintProposalPtr& prop
   if (!round->proposals.empty()) {
     accuse(signer, Offence::equivocation, *proposal, {round->proposals.front().proposal, proposal}, true, out);
     // An honest replica has voted for it: it may be the one that is decided.
-    if (std::max(round->prevotes.weight(digest), round->precommits.weight(digest)) < witness_) return;
+    if (std::max(round->prevotes.weight(digest), round->precommits.weight(digest)) <
+        stake_at(proposal->height).witness(f_))
+      return;
   }
   std::string fault = fault_of(view, proposal, out);
   if (fault.empty())
@@ -185,6 +191,7 @@ std::string Tendermint::fault_of(const View& view, const TendermintProposalPtr& 
   });
   std::string fault = !signed_all                        ? "a request that its client has not signed"
                       : requests.size() > options_.batch ? "more requests than a value may hold"
+                      : !is_planned(*proposal->value)    ? "a change of members that is not planned"
                                                          : refusal(context_, *proposal->value->batch);
   if (!fault.empty())
     accuse(proposer(view, proposal->height, proposal->round), Offence::invalid_proposal, *proposal, {proposal},
@@ -201,7 +208,7 @@ void Tendermint::on_vote(const View& view, const TendermintVotePtr& vote, Outbox
   if (!round) return;
   TendermintTally& tally = round->tally(vote->phase);
   const bool again = tally.contains(view.peers.rank(signer));
-  tally.add(view.peers.rank(signer), n_, vote, stake_.weight(view.peers.rank(signer)));
+  tally.add(view.peers.rank(signer), n_, vote, stake_at(vote->height).weight(view.peers.rank(signer)));
   if (!again || !tally.voted_otherwise(view.peers.rank(signer), vote->value)) return;
   if (const TendermintVotePtr first = tally.conflicting(*vote))
     accuse(signer, Offence::equivocation, *vote, {first, vote}, true, out);
@@ -268,22 +275,26 @@ class Order final : public LeaderOrder {
 constexpr SizeOption kTendermintSizeOptions[] = {{TendermintProposal::kName, "batch_bytes"},
                                                  {StateChunk::kName, "state"}};
 
-const bool registered = ProtocolCatalog::add<Tendermint>({.name = "tendermint",
-                                                          .family = "consensus",
-                                                          .summary = "Tendermint with full-mesh gossip (2018)",
-                                                          .persists = true,
-                                                          .traits = {.reads = "crypto",
-                                                                     .replica = {.quorum = QuorumRule::two_thirds,
-                                                                                 .leader_timeout = "timeout",
-                                                                                 .rotates_leader = true,
-                                                                                 .rounds_per_slot = true,
-                                                                                 .orders_reads = true,
-                                                                                 .counts_stake = true},
-                                                                     .idle_when_silent = true,
-                                                                     .retry_timer = {"gossip", Tendermint::kAsk},
-                                                                     .size_options = kTendermintSizeOptions}});
+const bool registered =
+    ProtocolCatalog::add<Tendermint>({.name = "tendermint",
+                                      .family = "consensus",
+                                      .summary = "Tendermint with full-mesh gossip (2018)",
+                                      .persists = true,
+                                      .traits = {.reads = "crypto",
+                                                 .replica = {.quorum = QuorumRule::two_thirds,
+                                                             .leader_timeout = "timeout",
+                                                             .rotates_leader = true,
+                                                             .rounds_per_slot = true,
+                                                             .orders_reads = true,
+                                                             .counts_stake = true,
+                                                             .changes_members = true,
+                                                             .change_delay = TendermintValidators::kDelay},
+                                                 .idle_when_silent = true,
+                                                 .retry_timer = {"gossip", Tendermint::kAsk},
+                                                 .size_options = kTendermintSizeOptions}});
 const bool leads = declare_weighted_leader_order(
     "tendermint", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {
+      if (replicas.plan) return nullptr;  // the order depends on the heights of the changes
       return std::make_unique<Order>(resolved_options<TendermintOptions>(written), replicas);
     });
 
