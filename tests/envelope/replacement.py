@@ -60,7 +60,10 @@ class ReplacementTrial(sustained.Trial):
         self.system = System(f"{protocol}, {n} members{features}", [node, clients], "requests", CHECKS, "progress",
                              shutdown + INTERVAL, service, unqueued=0, timeout=1, victims=[self.victim], disk=disk)
         self.outage = laws.Outage(stream.randint(1, n) * INTERVAL + stream.uniform(-0.5, 1), stream.choice([1, 4]))
-        self.shutdown = {"behaviour": "crash", "agents": node["members"], "at": f"{shutdown}s"}
+        leaving = [f"node[{rank}]" for rank in range(n)]
+        if fault in ("crash", *BYZANTINE):
+            leaving.remove(self.victim)
+        self.shutdown = {"behaviour": "crash", "agents": leaving, "at": f"{shutdown}s"}
         self.stop_at = shutdown + INTERVAL + WITHIN
         self.title = f"{self.system.title}, {network}, " + (f"{LOSS:.0%} loss" if fault == "loss" else f"{fault} of {self.victim}")
 

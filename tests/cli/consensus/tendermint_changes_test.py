@@ -29,7 +29,7 @@ class KnownAnswers(StakeTest):
         self.assertEqual(GROWING_PROPOSERS, proposers(result))
         change, = result["consensus"]["changes"]
         self.assertEqual((3, 101, ["replica[4]"]), (change["slot"], change["quorum"], change["added"]))
-        self.assertAlmostEqual(6e6, change["latency_ns"], delta=1e5)  # two heights of three message delays
+        self.assertAlmostEqual(5e6, change["latency_ns"], delta=1e5)  # 3 + 2 delays: ranks 2 and 3 are a quorum
 
     def test_the_quorum_is_67_up_to_height_4_and_101_from_height_5(self):
         for down in (["replica[4]"], ["replica[2]", "replica[4]"]):  # they leave 100 and 70
