@@ -41,17 +41,20 @@ class ReplacementTrial(sustained.Trial):
         fault = stream.choice([*sustained.TRANSIENT, "loss", "crash", *[stream.choice(BYZANTINE)] * byzantine])
         self.given = given = Conditions(stream, *sustained.NETWORKS[network], True, LOAD, fault)
         disk, snapshots, stake = stream.random() < 0.5, stream.random() < 0.5, byzantine and stream.random() < 0.5
+        # Raft's leader sends to the other members and one newcomer, and Tendermint's proposer to the whole group.
+        receivers, service = 2 * n - 1 if byzantine else n, LOAD * EVERY
+        growth = LOAD * given.link(receivers) / receivers  # of the log, in bytes per second
+        # Raft's last newcomer replays the whole log over one connection, for which a lossy WAN is too slow.
+        snapshots |= not byzantine and n * INTERVAL * growth / (given.link(1) - growth) > WITHIN
         node: Json = {"group": "node", "count": 2 * n, "stack": [protocol], "members": f"node[0..{n - 1}]",
                       "changes": replacements(n, stream.random() < 0.5)}
         node |= {"disk": {"sync": "1ms"}} if disk else {}
         node |= {"stake": [stream.randint(10, 14) for _ in range(2 * n)]} if stake else {}
         node |= {protocol: {"history": 10, "state": f"{int(given.link(1) / 4)}B"}} if snapshots else {}
 
-        # Raft's leader sends to the other members and one newcomer, and Tendermint's proposer to the whole group.
-        receivers, service = 2 * n - 1 if byzantine else n, LOAD * EVERY
         shutdown = n * INTERVAL + WITHIN
         clients = {"group": "client", "count": 4, "stack": ["consensus_client"], "consensus_client": {"replicas": "node"},
-                   "workload": poisson(4 * EVERY, shutdown + INTERVAL, service * given.link(receivers) / receivers)}
+                   "workload": poisson(4 * EVERY, shutdown + INTERVAL, growth * EVERY)}
         # A lasting fault hits one of the first members, so the plan repairs it.
         self.victim = f"node[{stream.randrange(2 * n if fault in sustained.TRANSIENT else n)}]"
         if fault in ("restart", "pause") and stream.random() < 0.5:
