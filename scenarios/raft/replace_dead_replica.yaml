@@ -13,7 +13,7 @@ agents:
     changes:
       - { at: 2s, add: "replica[3]" }
       - { at: 8s, remove: "replica[2]" }
-  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 200, every: 50ms } }
+  - { group: client, count: 1, stack: [consensus_client], consensus_client: { outstanding: 4 }, workload: { requests: 200, every: 50ms } }
 faults:
   - { behaviour: crash, agents: "replica[2]", at: 1s }
 stop_at: 20s

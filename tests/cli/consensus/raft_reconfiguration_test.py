@@ -62,8 +62,10 @@ class JointConsensus(ConsensusTest):
         self.events = [json.loads(line) for line in (self.folder / "traced/trace.jsonl").read_text().splitlines()[1:]]
 
     def records(self, name, agent):
-        return [{"t": event["t"], **event["record"]} for event in self.events
-                if event.get("agent") == agent and event.get("record", {}).get("name") == name]
+        """The events or messages of one kind from an agent, with their times."""
+        own = [{"t": event["t"], **event.get("record", event.get("body", {}))} for event in self.events
+               if event.get("agent") == agent]
+        return [record for record in own if record.get("name") == name]
 
     def test_a_removal_takes_two_slots_and_four_message_delays(self):
         self.trace(planned([{"at": "1013ms", "remove": "replica[3..4]"}], "replica", star={"latency": "5ms"}))
