@@ -20,8 +20,11 @@ constexpr std::string_view kModifiers =
     " other sealed ";
 
 using WordForms = std::pair<std::string_view, std::string_view>;  ///< plural and singular
-constexpr WordForms kIrregularNouns[] = {
-    {"copies of messages", "copy of a message"}, {"copies", "copy"}, {"deliveries", "delivery"}, {"tallies", "tally"}};
+constexpr WordForms kIrregularNouns[] = {{"copies of messages", "copy of a message"},
+                                         {"copies", "copy"},
+                                         {"deliveries", "delivery"},
+                                         {"tallies", "tally"},
+                                         {"member changes", "member change"}};
 constexpr WordForms kVerbs[] = {{" are ", " is "},      {" were ", " was "}, {" have their ", " has its "},
                                 {" have ", " has "},    {" lie ", " lies "}, {" follow their ", " follows its "},
                                 {" agree,", " agrees,"}};

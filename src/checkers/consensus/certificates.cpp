@@ -21,6 +21,7 @@
 #include "core/estimate.hpp"
 #include "core/quorum.hpp"
 #include "core/stake.hpp"
+#include "core/wording.hpp"
 #include "observe/consensus/member_changes.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/work_recorder.hpp"
@@ -104,6 +105,16 @@ class Certificates final : public Checker {
       return {true, "nothing was judged: no honest replica has voted", certificates_ + votes_};
     return {true, fmt::format("{} certificates, {} votes of honest replicas", certificates_, votes_),
             certificates_ + votes_};
+  }
+
+  Advisories advisories() const override {
+    Advisories found;
+    if (const std::uint64_t changes = changes_->account().count(kNever).completed; changes > 0 && certificates_ == 0)
+      found.note("unjudged_cases",
+                 fmt::format("could not judge the quorums of {}; emit `Certified` when a replica has seen a quorum",
+                             counted(changes, "member change")),
+                 {{"cases", changes}});
+    return found;
   }
 
  private:

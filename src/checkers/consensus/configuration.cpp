@@ -5,12 +5,15 @@
 //     configurations have disjoint quorums.
 //   - A replica that decides or installs slot i uses the last stage decided up to i, or a later one from a later slot.
 //     With a `change_delay` d, it decides slot i with exactly the last stage decided up to i - d.
+//   - No change starts before it is due, unless a Byzantine replica or a wrong clock can explain that.
 //   - Rotating leaders follow from the members, so no two replicas propose in the same view of a slot.
 //
 // An event can precede the decision that justifies it in the same instant. So a suspect is judged again at the end.
 
 #include <fmt/core.h>
 
+#include <algorithm>
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -21,6 +24,8 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/estimate.hpp"
+#include "core/fault_traits.hpp"
 #include "core/wording.hpp"
 #include "observe/consensus/member_changes.hpp"
 #include "observe/work_recorder.hpp"
@@ -45,7 +50,8 @@ bool finds_disjoint_quorums(const MemberPlan& plan, const Stake& before, const S
 
 class ConfigurationOrder final : public Checker {
  public:
-  ConfigurationOrder(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), changes_(facts) {
+  ConfigurationOrder(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster), perfect_clocks_(facts.estimate.perfect_clocks()), changes_(facts) {
     for (const Group& group : roster_.groups())
       if (group.plan) traits_.emplace(group.agents.first, replica_traits(group));
   }
@@ -124,11 +130,23 @@ class ConfigurationOrder final : public Checker {
                          group.plan->last_stage());
     if (claim.act == Act::reaches) return fault_of_slot(group, claim.stage, claim.slot);
     if (claim.stage.stage == 0) return {};
+    constexpr Duration kRounding = std::chrono::microseconds(1);  // Python counts time in floating point
+    if (const Time due = group.plan->due(claim.stage.stage); claim.at.time + kRounding < due && keeps_time(group))
+      return fmt::format("reported {}, which is not due until {:.6f} s", stage_text(claim.stage.stage), seconds(due));
     return claim.act == Act::uses ? fault_of_use(group, claim.stage.stage, claim.at.time)
                                   : fault_of_decision(group, claim.stage);
   }
 
+  bool keeps_time(const Group& group) const {
+    const auto of_clock = [](const PlannedFault& fault) { return benign_fault(fault.behaviour) == BenignFault::clock; };
+    return perfect_clocks_ && std::all_of(group.agents.begin(), group.agents.end(), [&](AgentId id) {
+             return roster_.truthful(id) && std::ranges::none_of(roster_.planned_faults(id), of_clock);
+           });
+  }
+
   std::string fault_of_decision(const Group& group, StageInLog decided) const {
+    if (const auto& last = changes_->last_decision(group); !last || last->slot < decided.slot)
+      return fmt::format("decided {}, but no replica has emitted `Decided` for that slot", described(decided));
     if (const std::uint64_t first = changes_->decision_of(group, decided.stage)->slot; first != decided.slot)
       return fmt::format("decided {}, which was already decided in slot {}", described(decided), first);
     const PlanStage previous = (decided.stage - 1) / 2 * 2;
@@ -173,6 +191,7 @@ class ConfigurationOrder final : public Checker {
 
   const Roster& roster_;
   const SafetyScope scope_{roster_};
+  const bool perfect_clocks_;
   WorkView<MemberChanges> changes_;
   std::map<AgentId, ReplicaTraits> traits_;  ///< by the first agent of each group with a plan
   std::vector<Claim> suspects_;

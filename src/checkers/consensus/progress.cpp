@@ -181,6 +181,7 @@ class Progress final : public Checker {
       const MemberChanges::Wait wait = changes_->wait_of(change, end);
       text += "; it awaits " + wait.text;
       subject.agents = wait.replicas;
+      if (!wait.events.empty()) subject.events = wait.events;
     }
     violation_.note(std::move(text), std::move(subject), open ? kUnfinishedWork : kLateWork,
                     values_of(kMemberChangesWork, change, due));

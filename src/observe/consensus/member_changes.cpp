@@ -30,13 +30,14 @@ MemberChanges::MemberChanges(const RunFacts& facts)
 
 void MemberChanges::observe(const Event& event) {
   timeline_.observe(event);
+  replicas_[index(event.agent)].last_event = event;
   if (event.kind != EventKind::emitted) return;
   const Group& group = roster_.group_of(event.agent);
   if (!group.plan) return;
   GroupProgress& progress = groups_.at(group.agents.first);
   if (!progress.only_crashes && !roster_.truthful(event.agent)) return;
   Replica& replica = replicas_[index(event.agent)];
-  if (FaultTimeline::loses_state(event) || recovers_from_disk(event)) replica = {};
+  if (FaultTimeline::loses_state(event) || recovers_from_disk(event)) replica = {.uses = {}, .last_event = event};
   dispatch<Voted, Decided, Checkpointed, LogRecovered, StageConfigured>(
       *event.record, [&](const auto& record) { replica.reached = std::max(replica.reached, record.sequence); });
   dispatch<Decided, StageConfigured, ChangeDecided>(
@@ -126,6 +127,8 @@ MemberChanges::Wait MemberChanges::wait_of(const WorkUnit& change, Time end) con
   const Group& group = group_of(change);
   const auto number = static_cast<std::uint32_t>(change.number);
   if (number > 1 && completion(group, number - 1) == kNever) return {{}, fmt::format("change {}", number - 1)};
+  if (stage_for(group, last_decision(group).value_or(Decision{}).slot + 1).stage >= 2 * number)
+    return {{}, fmt::format("a replica that uses configuration {}, which is decided (`StageConfigured`)", number)};
   // A delayed change is decided by the old members alone. Any other may also wait for its newcomers to catch up.
   const PlanStage old = 2 * number - 2, deciding = progress_of(group).delay > 0 ? old : old + 1;
   const std::map<AgentId, std::string> absent = absences(group, end);
@@ -142,8 +145,11 @@ MemberChanges::Wait MemberChanges::wait_of(const WorkUnit& change, Time end) con
     };
     if (std::ranges::none_of(group.plan->of(deciding), needs)) continue;
     wait.replicas.push_back(id);
-    if (names.size() < kNamedMax) names.push_back(fmt::format("{} ({})", roster_.name(id), reason));
+    if (names.size() == kNamedMax) continue;
+    names.push_back(fmt::format("{} ({})", roster_.name(id), reason));
+    if (const EventPlace& last = replicas_[index(id)].last_event; last.agent == id) wait.events.push_back(last);
   }
+  std::ranges::stable_sort(wait.events, {}, &EventPlace::time);
   wait.text =
       names.empty() ? "a quorum of " + stage_text(change.started == kNever ? old : deciding) : join_text(names, ", ");
   if (wait.replicas.size() > kNamedMax) wait.text += fmt::format(" and {} more", wait.replicas.size() - kNamedMax);

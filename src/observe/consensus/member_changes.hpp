@@ -37,8 +37,9 @@ class MemberChanges final : public Observer {
     EventPlace at;
   };
   struct Wait {
-    std::vector<AgentId> replicas;  ///< that are missing; empty if the events single out none
-    std::string text;               ///< "replica[3] (down)"
+    std::vector<AgentId> replicas;     ///< that are missing; empty if the events single out none
+    std::string text;                  ///< "replica[3] (down)"
+    std::vector<EventPlace> events{};  ///< the last one of each replica that the text names
   };
 
   explicit MemberChanges(const RunFacts& facts);
@@ -67,6 +68,7 @@ class MemberChanges final : public Observer {
  private:
   struct Replica {
     StageInLog uses;
+    EventPlace last_event;
     std::uint64_t reached = 0;  ///< the highest slot that it has voted for, decided or installed
   };
   struct GroupProgress {

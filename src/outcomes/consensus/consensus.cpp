@@ -183,8 +183,10 @@ class ConsensusOutcome final : public StreamedOutcome {
   }
 
   std::vector<std::string> delay_causes(const RunEnd& end) const override {
-    std::vector<std::string> causes = diagnosis_.late_first_leaders(workload_.account(), end.at);
-    for (std::string& cause : stuck_changes(*changes_, end.at)) causes.push_back(std::move(cause));
+    std::vector<std::string> causes = stuck_changes(*changes_, end.at);
+    if (!causes.empty() && rounds_decided_ > 0) return causes;
+    for (std::string& cause : diagnosis_.late_first_leaders(workload_.account(), end.at))
+      causes.push_back(std::move(cause));
     return causes;
   }
 

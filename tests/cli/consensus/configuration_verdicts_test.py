@@ -43,12 +43,13 @@ FIRST_CHANGE = uses(1, 1) + decides(1, 1) + uses(2, 2) + decides(2, 2)
 
 
 class ScriptedEvents(ConsensusTest):
-    def judge(self, check, script, violation=None, delay=0):
+    def judge(self, check, script, violation=None, delay=0, **keys):
         self.write("scripted.py", SCRIPTED.format(script=script, delay=delay))
         content = {"seed": 1, "platform": {"star": {"hosts": 5}}, "python": ["scripted.py"], "stop_at": "1s", "checks": [check],
-                   "agents": [{"group": "replica", "count": 5, "stack": ["scripted"], **PLAN}]}
+                   "agents": [{"group": "replica", "count": 5, "stack": ["scripted"], **PLAN, **keys}]}
         result = self.simulate(content, CHECK_FAILED if violation else OK)
         self.assertIn(violation or "", next(each["detail"] for each in result["checks"] if each["name"] == check))
+        return result
 
     def test_only_a_change_with_overlapping_quorums_may_skip_the_joint_stage(self):
         self.judge("configuration", FIRST_CHANGE + uses(4, 4) + decides(3) + decides(4, 4))
@@ -58,6 +59,17 @@ class ScriptedEvents(ConsensusTest):
         self.judge("configuration", decides(1, 4), "no earlier slot holds configuration 1", delay=2)
         self.judge("configuration", decides(1, 2) + decides(2, 2), "already decided in slot 1", delay=2)
         self.judge("configuration", uses(5, 1), "the plan ends with stage 4")
+
+    def test_only_a_wrong_clock_excuses_an_early_change(self):
+        later = [{**PLAN["changes"][0], "at": "500ms"}]
+        self.judge("configuration", FIRST_CHANGE, "not due until 0.5", changes=later)
+        self.judge("configuration", FIRST_CHANGE, changes=later, clock={"drift": "1%"})
+
+    def test_missing_events_are_named(self):
+        self.judge("configuration", uses(1, 1) + decides(1, 1)[1:], "no replica has emitted `Decided`")
+        result = json.dumps(self.judge("certificates", certifies(1, 0)[:1] + FIRST_CHANGE + decides(3, 4)))
+        self.assertIn("could not judge the quorums of 1 member change", result)
+        self.assertIn("awaits a replica that uses configuration 2", result)
 
     def test_the_stage_matches_the_log(self):
         self.judge("configuration", uses(1, 1) + decides(1), "at slot 1, where configuration 0 applies")
@@ -88,7 +100,7 @@ class Diagnoses(ConsensusTest):
                             {"link": "partition", "between": ["replica[4]", "replica[0..3]"]})
         self.assertRegex(result["checks"][0]["detail"], r"change 1 of `replica`.* awaits replica\[4\] \(at slot 0 of \d+\)$")
         self.assertEqual({"offered": 2, "completed": 0, "failed": 0, "open": 2}, result["work"]["member_changes"])
-        self.assertNotIn("has executed only", json.dumps(result))
+        self.assertNotRegex(json.dumps(result), "has executed only|no leader of")
 
     def test_faults_count_in_each_configuration_while_it_is_in_force(self):
         for protocol in ("raft", "tendermint"):

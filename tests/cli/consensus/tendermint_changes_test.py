@@ -79,7 +79,8 @@ class Changes(StakeTest):
         self.assertIn("50 of 150 (33.3%) in configuration 1 were down", json.dumps(result))
 
     def test_first_leader_is_rejected(self):
-        self.assertIn("remove `first_leader`", self.rejected(changing(5, {"members": "replica[0..3]"}, options={"first_leader": 0})))
+        content = changing(5, {"members": "replica[0..3]"}, options={"first_leader": 0})
+        self.assertIn("remove `first_leader`", self.rejected(content))
 
 
 class Evidence(StakeTest):

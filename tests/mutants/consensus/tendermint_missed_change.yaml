@@ -1,4 +1,4 @@
-# The validator that leaves is down during the change, and so is the one that joins. Both return through a snapshot.
+# A validator is down during the change, and returns through a snapshot.
 include: tendermint_changing.yaml
 faults:
-  - { behaviour: crash_recover, agents: ["replica[0]", "replica[4]"], at: 450ms, lasts: 1s }
+  - { behaviour: crash_recover, agents: "replica[2]", at: 450ms, lasts: 900ms }
