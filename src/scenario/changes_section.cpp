@@ -89,6 +89,9 @@ class PlanBuilder {
       if (term.text.substr(0, term.text.find('[')) != group_.name)
         diagnostics_.error(term.at, fmt::format("`{}` is not in the group `{}`", term.text, group_.name),
                            fmt::format("expected such as `{0}[3]` or `{0}[0..2]`", group_.name));
+      else if (term.text.ends_with("[leader]"))
+        diagnostics_.error(term.at, "a plan is fixed before the run, when the leader is not known",
+                           "name a replica; where leaders are elected, `first_leader` makes it the first one");
     std::set<std::uint32_t> all;
     if (failed()) return all;
     for (const AgentRange range : select_agents(selection, roster_, diagnostics_))
@@ -167,12 +170,12 @@ class PlanBuilder {
   std::vector<PlannedConfiguration> configurations_;
 };
 
-void note_late_changes(const std::string& group, const std::vector<ChangeSection>& changes, Draft& draft) {
+void warn_of_late_changes(const std::string& group, const std::vector<ChangeSection>& changes, Draft& draft) {
   const Duration stop_at = draft.section.stop_at;
   const auto late = std::ranges::lower_bound(changes, stop_at, {}, &ChangeSection::at);
   if (late == changes.end()) return;
   const std::string option = fmt::format("agents.{}.changes[{}]", group, late - changes.begin());
-  draft.diagnostics.note(
+  draft.diagnostics.warn(
       kNoEffect,
       fmt::format("`{}` has no effect: it is due at {}, and the run ends at {}", option, text(late->at), text(stop_at)),
       {{"option", option}});
@@ -223,7 +226,7 @@ void complete_plan(const Value& entry, GroupSection& group, Draft& draft) {
   roster.set_plan(roster.groups().size() - 1, std::move(plan));
   if (const Value* options = entry.find(group.protocol.name))
     check_options_with_plan(*options, roster.groups().back(), draft.diagnostics);
-  note_late_changes(group.name, changes.entries, draft);
+  warn_of_late_changes(group.name, changes.entries, draft);
   if (group.changes) group.changes = std::make_shared<const ChangeList>(std::move(changes));
 }
 

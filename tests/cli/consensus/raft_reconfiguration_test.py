@@ -33,6 +33,7 @@ class Loader(ConsensusTest):
             (planned(change(remove="replica[3]")), "replica[3] is not a member"),
             (planned(change(add="replica[3]", remove="replica[3]")), "both added and removed"),
             (planned(change(add="replica[5]")), "there is no replica[5]"),
+            (planned(change(remove="replica[leader]")), "a plan is fixed before the run"),
             (planned(change(add="client[0]")), "is not in the group `replica`"),
             (planned([REPLACE_TWO, {"at": "500ms", "add": "replica[0]"}]), "a change at 500ms follows one at 1s"),
             (planned(change(stake={"replica[0]": 2})), "`raft` has no weighted votes"),
@@ -48,6 +49,9 @@ class Loader(ConsensusTest):
             with self.subTest(message):
                 result = self.expect(USAGE, self.conclave("validate", self.write("s.yaml", json.dumps(content))))
                 self.assertIn(message, result.stderr)
+
+    def test_a_change_after_the_end_of_the_run_is_a_warning(self):
+        self.assertIn("changes[0]` has no effect", " ".join(self.complete(planned([{**REPLACE_TWO, "at": "10s"}]))["warnings"]))
 
     def test_amounts_have_the_scale_of_the_group_and_the_resolved_scenario_repeats_the_run(self):
         result = self.complete(planned([{"at": "1s", "stake": {"replica[0..1]": 2.5}}], protocol="tendermint",

@@ -17,8 +17,10 @@ namespace conclave {
 namespace {
 
 Scenario planned_scenario(const std::string& group, const std::string& faults = "[]") {
-  const Loaded loaded = load_scenario_text(
-      "seed: 1\nplatform: { star: { hosts: 8 } }\nheal_at: 2s\nstop_at: 9s\nagents: [{ group: r, " + group + " }]\nfaults: " + faults, "plan.yaml");
+  const Loaded loaded =
+      load_scenario_text("seed: 1\nplatform: { star: { hosts: 8 } }\nheal_at: 2s\nstop_at: 9s\nagents: [{ group: r, " +
+                             group + " }]\nfaults: " + faults,
+                         "plan.yaml");
   REQUIRE_MESSAGE(loaded.scenario, loaded.errors);
   return *loaded.scenario;
 }
@@ -33,7 +35,8 @@ TEST_CASE("plan: a joint quorum is a majority of the old and of the new members"
   for (std::uint64_t voters = 0; voters < 32; voters++) {
     if (!plan->is_quorum({&voters, 1}, 1)) continue;
     quorums++;
-    if (std::ranges::none_of(minimal, [&](std::uint64_t each) { return (each & voters) == each; })) minimal.push_back(voters);
+    if (std::ranges::none_of(minimal, [&](std::uint64_t each) { return (each & voters) == each; }))
+      minimal.push_back(voters);
   }
   CHECK(quorums == 10);
   CHECK(minimal == std::vector<std::uint64_t>{0b01101, 0b01110, 0b10101, 0b10110, 0b11011});
