@@ -56,19 +56,23 @@ void TimerCosts::observe(const Event& event) {
   if (event.kind == EventKind::dropped) {
     const auto reason = static_cast<DropReason>(event.amount);
     if (is_cut(reason)) cut_at_ = event.time;
+    if (reason != DropReason::host_off) lost_at_ = event.time;
     disturbed_ = true;
     return;
   }
-  if (event.kind == EventKind::emitted && event.record->as<FaultInjected>()) disturbed_ = true;
+  if (event.kind == EventKind::emitted && event.record->as<FaultInjected>()) {
+    disturbed_ = true;
+    lost_at_ = event.time;
+  }
   if (!roster_.truthful(event.agent)) return;
   GroupCosts& costs = std::prev(groups_.upper_bound(event.agent))->second;
   if (event.kind == EventKind::emitted) return on_emitted(event, costs);
   if (event.kind != EventKind::timer || costs.retry.option.empty() || event.copy != 0 ||
       event.amount != costs.retry.name)
     return;
-  Cost& cost = cost_of(costs, costs.retry.option);
+  const Cost& cost = cost_of(costs, costs.retry.option);
   const bool progressed = event.time - executed_at_[index(event.agent)] < cost.length;
-  if (!costs.retry.periodic || !progressed) charge(cost, costs, event.time);
+  if (!costs.retry.periodic || !progressed) charge(costs, costs.retry.option, event.time);
 }
 
 void TimerCosts::set_open(bool open, Time now) {
@@ -85,7 +89,7 @@ void TimerCosts::on_emitted(const Event& event, GroupCosts& costs) {
   } else if (record.as<RequestCompleted>()) {
     costs.progressed_at = event.time;
   } else if (const auto* timeout = record.as<PhaseTimedOut>(); timeout && timeout->phase != "fetch") {
-    charge(cost_of(costs, option_of_phase(estimate_, *costs.group, timeout->phase)), costs, event.time);
+    charge(costs, option_of_phase(estimate_, *costs.group, timeout->phase), event.time);
   }
 }
 
@@ -95,13 +99,17 @@ TimerCosts::Cost& TimerCosts::cost_of(GroupCosts& costs, std::string_view option
   return costs.by_option[std::string(option)] = {.length = length};
 }
 
-void TimerCosts::charge(Cost& cost, const GroupCosts& costs, Time now) const {
+void TimerCosts::charge(GroupCosts& costs, std::string_view option, Time now) const {
+  Cost& cost = cost_of(costs, option);
   cost.expiries++;
   const Time stalled_since = std::max(costs.progressed_at, open_since_);
   if (!open_ || now == stalled_since || now - stalled_since < cost.length / 2) return;
   if (cost.stalls.empty() || cost.stalls.back().charged.until <= stalled_since)
     cost.stalls.push_back({.charged = {stalled_since, stalled_since}});
   Stall& stall = cost.stalls.back();
+  const Time charged_until = costs.is_retry(option) ? stall.charged.until : std::exchange(costs.timed_out_at, now);
+  stall.own += now - std::max(charged_until, stalled_since);
+  stall.after_loss = lost_at_ && *lost_at_ + cost.length >= stalled_since;
   cost.waited += now - std::exchange(stall.charged.until, now);
   stall.cut = cut_at_ > stalled_since;
 }
@@ -136,32 +144,46 @@ nlohmann::ordered_json TimerCosts::value() const {
   return all;
 }
 
+/// Agents retransmit in vain if nothing is missing, and while they wait for a leader's timeout. Only a client's retry
+/// helps long after a fault, because it goes to other replicas.
+TimerCosts::Blame TimerCosts::blame(const GroupCosts& costs, std::string_view option, const Cost& cost) const {
+  const bool of_replicas = costs.executed > 0;
+  Blame sum{.option = option};
+  for (const Stall& stall : cost.stalls) {
+    const bool missing = of_replicas ? stall.after_loss : disturbed_;
+    if (stall.cut || (costs.is_retry(option) && (!missing || overlaps_leader_timeout(stall.charged)))) continue;
+    sum.stalls++;
+    sum.waited += stall.own;
+  }
+  return sum;
+}
+
 std::optional<Advisory> TimerCosts::note(Time end) const {
   const Duration busy = busy_ + (open_ ? end - open_since_ : Duration::zero());
+  const auto percent = [&](Duration waited) {
+    return 100 * static_cast<double>(waited.count()) / static_cast<double>(busy.count());
+  };
   for (const bool of_retries : {false, true})
-    for (const auto& [first, costs] : groups_)
+    for (const auto& [first, costs] : groups_) {
+      Blame most;
+      Duration together{};
       for (const auto& [option, cost] : costs.by_option) {
-        // Agents retransmit in vain if nothing is missing, and while they wait for a leader's timeout.
-        if (of_retries != costs.is_retry(option) || (of_retries && !disturbed_)) continue;
-        std::uint64_t stalls = 0;
-        Duration waited{};
-        for (const Stall& stall : cost.stalls) {
-          if (stall.cut || (of_retries && overlaps_leader_timeout(stall.charged))) continue;
-          stalls++;
-          waited += stall.charged.until - stall.charged.from;
-        }
-        if (stalls < kStallsForNote) continue;
-        const double percent = 100 * static_cast<double>(waited.count()) / static_cast<double>(busy.count());
-        if (percent < kStalledPercentForNote) continue;
-        const std::string path = timer_path(*costs.group, option);
-        Advisory note("costly_timer",
-                      fmt::format("requests waited {} times for `{}`, {} in all, which is {:.0f}% of the time in "
-                                  "which any was open; the results depend on this timer",
-                                  stalls, path, rounded(waited), percent),
-                      {{"option", path}, {"stalls", stalls}, {"waited_ns", waited}, {"busy_ns", busy}});
-        if (!of_retries && disturbed_) suggest_skipping(estimate_, *costs.group, note);
-        return note;
+        if (of_retries != costs.is_retry(option)) continue;
+        const Blame each = blame(costs, option, cost);
+        if (each.stalls < kStallsForNote) continue;
+        together += each.waited;
+        if (each.waited > most.waited) most = each;
       }
+      if (most.stalls == 0 || percent(together) < kStalledPercentForNote) continue;
+      const std::string path = timer_path(*costs.group, most.option);
+      Advisory note("costly_timer",
+                    fmt::format("requests waited {} times for `{}`, {} in all, which is {:.0f}% of the time in "
+                                "which any was open; the results depend on this timer",
+                                most.stalls, path, rounded(most.waited), percent(most.waited)),
+                    {{"option", path}, {"stalls", most.stalls}, {"waited_ns", most.waited}, {"busy_ns", busy}});
+      if (!of_retries && disturbed_) suggest_skipping(estimate_, *costs.group, note);
+      return note;
+    }
   return std::nullopt;
 }
 

@@ -4,6 +4,7 @@
 // result. A timer is charged with a stall up to its last expiry in it, if the stall had lasted for half the timer by
 // then. Shorter gaps show that only some agent was waiting. Several timers can be charged with the same stall.
 // An expiry need not have ended the stall, so the note leaves out the stalls that have another explanation.
+// It divides a stall among the leader timeouts that expire in it one after the other.
 #pragma once
 
 #include <cstdint>
@@ -39,8 +40,16 @@ class TimerCosts {
 
  private:
   struct Stall {
-    TimeWindow charged;  ///< from its start to the timer's last expiry in it
-    bool cut = false;    ///< a partition or link outage dropped a message meanwhile
+    TimeWindow charged;       ///< from its start to the timer's last expiry in it
+    bool cut = false;         ///< a partition or link outage dropped a message meanwhile
+    bool after_loss = false;  ///< something was lost in it, or within one timer before it
+    Duration own{};           ///< the part of `charged` that no other leader timeout was charged with before
+  };
+  /// The stalls that only one timer explains.
+  struct Blame {
+    std::string_view option;
+    std::uint64_t stalls = 0;
+    Duration waited{};
   };
   struct Cost {
     Duration length{};  ///< of the timer before any backoff
@@ -53,6 +62,7 @@ class TimerCosts {
     RetryTimerTraits retry{};
     std::uint64_t executed = 0;  ///< the highest slot
     Time progressed_at{};
+    Time timed_out_at{};  ///< when a leader timeout was last charged
     std::map<std::string, Cost, std::less<>> by_option{};
 
     bool is_retry(std::string_view option) const;
@@ -60,7 +70,8 @@ class TimerCosts {
 
   void on_emitted(const Event& event, GroupCosts& costs);
   Cost& cost_of(GroupCosts& costs, std::string_view option) const;
-  void charge(Cost& cost, const GroupCosts& costs, Time now) const;
+  void charge(GroupCosts& costs, std::string_view option, Time now) const;
+  Blame blame(const GroupCosts& costs, std::string_view option, const Cost& cost) const;
   bool overlaps_leader_timeout(TimeWindow window) const;
 
   const Roster& roster_;
@@ -69,6 +80,7 @@ class TimerCosts {
   std::vector<Time> executed_at_;         ///< by agent
   bool disturbed_ = false;                ///< a message was dropped, or a fault has acted on an agent
   Time cut_at_{};                         ///< when a partition or link outage last dropped a message
+  std::optional<Time> lost_at_;           ///< the last disturbance, apart from drops at a host that was off
   bool open_ = false;
   Time open_since_{};
   Duration busy_{};  ///< the time with open requests before `open_since_`

@@ -168,8 +168,8 @@ class StateTransfer {
   void on_timer(const View& view, std::uint64_t height, Outbox& out);
   /// The timer is gone.
   void restart() { search_.reset(); }
-  /// True from the first chunk of a snapshot until the transfer ends or is given up.
-  bool receiving() const { return search_ && search_->received > 0; }
+  /// True from the choice of a snapshot until its transfer ends or is given up.
+  bool receiving() const { return search_ && search_->chosen; }
 
   // For a protocol that takes and proves its own checkpoints.
 

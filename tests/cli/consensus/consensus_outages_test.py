@@ -1,5 +1,7 @@
 """Replicas catch up after long outages under load, and the results of such runs name their causes."""
 
+import csv
+import json
 import unittest
 
 from consensus_protocols import PROTOCOLS
@@ -70,6 +72,28 @@ class Stalls(OutageTest):
                 self.assertEqual([1, timeouts[2]], timeouts[:2])
                 self.assertLessEqual(max(timeouts), 2.2)
 
+    def test_the_same_largest_block_has_the_same_timeout_at_any_load(self):
+        for protocol in ROTATING:
+            with self.subTest(protocol):
+                timeouts = []
+                for load in (0.5, 0.85):
+                    self.simulate(loaded(protocol, load, 3, latency="20ms", options={"batch_bytes": "2MB"}))
+                    timeouts.append(self.recorded("timeout"))
+                self.assertGreater(timeouts[0], 1)
+                self.assertAlmostEqual(*timeouts, delta=0.11)  # timers are rounded up to two digits
+
+    def test_the_longest_of_successive_timeouts_is_named_with_its_own_time(self):
+        options = {"timeout": "2s", "timeout_precommit": "1s"}
+        content = scenario("tendermint", 4, {"requests": 12, "every": "1us"}, options=options, faults=[crash(1, 0)])
+        self.assertRegex(" ".join(self.drain(content)["notes"]), r"3 times for `[\w.]+\.timeout`, 6[.\d]* s")
+        content["agents"][0]["tendermint"]["timeout_precommit"] = "3s"
+        self.assertRegex(" ".join(self.drain(content)["notes"]), r"3 times for `[\w.]+\.timeout_precommit`, 9[.\d]* s")
+
+    def test_slow_views_long_after_a_fault_are_not_blamed_on_retransmission(self):
+        content = scenario("pbft", 4, {"requests": 10, "every": "1s"}, star={"latency": "50ms"}, options={"resend": "80ms"},
+                           faults=[restart(3, 0.6, 0.1)])
+        self.assertNotIn("depend on this timer", " ".join(self.drain(content)["notes"]))
+
     def test_retries_add_little_to_the_load(self):
         result = self.drain(loaded("tendermint", 0.6, 40, restart(1, 5, 20)))
         self.assertLess(result["sent"]["request"], 1.25 * 4 * result["work"]["requests"]["offered"])
@@ -107,6 +131,35 @@ class Mysticeti(ConsensusTest):
         committed, skipped = (outcome["leader_slots"][key]["total"] for key in ("committed", "skipped"))
         self.assertEqual((outcome["rounds_decided"], committed), (committed + skipped, outcome["round_latency_ns"]["count"]))
         self.assertAlmostEqual(3, committed / skipped, delta=0.2)
+
+
+class MysticetiReturns(ConsensusTest):
+    def worst(self, state, *faults, **group):
+        """Each validator's worst latency from 80 s on, when their own transactions use 75% of links of 10 Mbit/s."""
+        workload = {"arrivals": "poisson", "every": "200ms", "duration": "200s", "payload": "62500B"}
+        group = {"group": "replica", "count": 4, "stack": ["mysticeti"], "mysticeti": {"state": state}, "workload": workload,
+                 **group}
+        content = scenario("mysticeti", 4, {}, star={"latency": "5ms", "bandwidth": "10Mbps"}, agents=[group], edition=2,
+                           faults=list(faults), stop_at="500s", checks=["agreement", "total_order", "integrity", "certificates"])
+        result = self.run_json(self.write("s.yaml", json.dumps(content)), "--tables", "--out", self.folder / "run")
+        self.assertEqual(0, result["work"]["transactions"]["open"])
+        units = [unit for unit in csv.DictReader((self.folder / "run/work_units.csv").read_text().splitlines())
+                 if (unit["kind"], unit["state"]) == ("transactions", "completed") and int(unit["offered_ns"]) > 80e9]
+        return [max(int(unit["latency_ns"]) for unit in units if unit["owner"] == f"replica[{rank}]") / 1e9 for rank in range(4)]
+
+    def test_a_snapshot_replaces_the_executed_transactions(self):
+        for state in ("kept", "lost"):
+            with self.subTest(state):
+                self.assertLess(max(self.worst("1MB", restart(1, 20, 60, state))), 12)
+
+    def test_a_replay_outlasts_the_history_and_delays_the_others_little(self):
+        returned, *others = self.worst("1GB", restart(0, 20, 60))
+        self.assertLess(returned, 60 * 0.75 / 0.25)
+        self.assertLess(max(others), 20)
+
+    def test_a_validator_restarts_from_the_headers_on_its_disk(self):
+        faults = restart(1, 20, 60, "disk"), restart(1, 86, 0.5, "disk"), restart(2, 88, 5, "disk")
+        self.assertLess(max(self.worst("0B", *faults, disk={"sync": "5ms"})), 12)
 
 
 if __name__ == "__main__":

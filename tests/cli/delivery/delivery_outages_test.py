@@ -26,6 +26,16 @@ class Outages(CliTest):
                 self.assertLess(result["work_timing"]["messages"]["latency_ns"]["max"], 4e9 if name == "loss" else 25e9)
                 self.assertLess(result["metrics"]["bytes_sent"], 1.1 * PAYLOAD * result["work"]["messages"]["completed"])
 
+    def test_the_leader_loses_its_state_while_another_member_is_rejoining(self):
+        group = {"group": "node", "count": 3, "stack": ["exactly_once", "fifo", "atomic_broadcast", "traffic"],
+                 "traffic": {"pattern": "all"},
+                 "workload": {"arrivals": "poisson", "every": "100ms", "duration": "60s", "payload": f"{PAYLOAD}B"}}
+        faults = [{"behaviour": "crash_recover", "agents": agents, "at": at, "lasts": "20s", "state": "lost"}
+                  for agents, at in (("node[2]", "5s"), ("node[0]", "27s"))]
+        result = self.simulate({"star": {"hosts": 3, "latency": "250us", "bandwidth": "100Mbps"}}, [group], faults=faults,
+                               stop_at="200s", checks=["common_order"])
+        self.assertEqual(0, result["work"]["messages"]["open"])
+
     def test_a_cause_counts_no_control_messages(self):
         stack = ["exactly_once", "fifo", "traffic"]
         agents = [{"group": "producer", "count": 1, "stack": stack, "traffic": {"to": "consumer"},

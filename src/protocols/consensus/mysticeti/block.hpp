@@ -43,6 +43,8 @@ struct MysticetiBlock : RecordOf<MysticetiBlock> {
   Signature signature;
   Memo<Digest> digest_memo{};  ///< not fields: they follow from them
   Memo<bool> well_formed_memo{};
+  /// Not a field. Its holder lacks the operations, and may send or store only its header (header.hpp).
+  bool header_only = false;
   static void fields(auto& self, auto& field) {
     field("round", self.round);
     field("author", self.author);

@@ -14,6 +14,10 @@ namespace {
 
 /// It limits an answer where the bandwidth does not.
 constexpr std::size_t kBlocksPerAnswerMax = 4096;
+/// A whole answer takes about a round. At 75% load, a quarter of that is spare.
+constexpr std::uint64_t kBackloggedAnswerDivisor = 4;
+/// A replaying validator asks its peers in turn, and waits up to this many retry periods for each.
+constexpr std::uint64_t kReplayPeriodsPerPeer = 8;
 
 /// Returns false if the peer has not reached the stored rounds, so that it could accept none of their blocks.
 bool add_newer_blocks(const MysticetiDag& dag, const MysticetiFetch& fetch,
@@ -34,10 +38,11 @@ std::uint64_t subject_of(MysticetiFetch fetch) {
 
 }  // namespace
 
-bool MysticetiBlockServer::answer(const View& view, const MysticetiDag& dag, AgentId peer, const MysticetiFetch& fetch,
-                                  Outbox& out) {
+MysticetiBlockServer::Remainder MysticetiBlockServer::answer(const View& view, const MysticetiDag& dag, AgentId peer,
+                                                             const MysticetiFetch& fetch, std::uint64_t executed,
+                                                             bool backlogged, Outbox& out) {
   const std::uint64_t request = subject_of(fetch);
-  if (answers_.withholds(view, peer, request, pacing_)) return true;
+  if (answers_.withholds(view, peer, request, pacing_)) return {};
   std::vector<const MysticetiDag::Vertex*> found;
   const bool ranges = fetch.above.size() == view.peers.count && fetch.below.size() == view.peers.count;
   bool kept = !ranges || add_newer_blocks(dag, fetch, found);
@@ -50,25 +55,53 @@ bool MysticetiBlockServer::answer(const View& view, const MysticetiDag& dag, Age
   found.erase(std::unique(found.begin(), found.end()), found.end());
   MysticetiBlocks answer;
   answer.asked_ns = fetch.asked_ns;
-  ByteBudget budget(pacing_.answer_bytes());
+  std::vector<MysticetiHeader> headers;
+  Remainder remainder{.discarded = !kept};
+  ByteBudget budget(pacing_.answer_bytes() / (ranges && backlogged ? kBackloggedAnswerDivisor : 1));
   for (const MysticetiDag::Vertex* vertex : found) {
-    answer.more = answer.blocks.size() == kBlocksPerAnswerMax || !budget.take(vertex->block->bytes());
-    if (answer.more) break;
-    answer.blocks.push_back(vertex->block);
+    const MysticetiBlock& block = *vertex->block;
+    const bool whole = vertex->executed_in > executed;
+    if (whole && block.header_only) {
+      remainder.discarded = true;
+      continue;
+    }
+    const std::uint64_t bytes = whole ? block.bytes() : MysticetiHeader::bytes_of(block);
+    answer.more = answer.more || answer.blocks.size() + headers.size() == kBlocksPerAnswerMax || !budget.take(bytes);
+    if (answer.more) {
+      remainder.bytes += whole ? bytes : 0;
+    } else {
+      whole ? answer.blocks.push_back(vertex->block) : headers.push_back(MysticetiHeader::of(block));
+    }
   }
-  out.send(peer, share(std::move(answer)));
+  if (ranges && kept && answer.more) {
+    const Duration turn = repeated(pacing_.period(), kReplayPeriodsPerPeer * view.peers.count);
+    const auto* oldest = std::ranges::min(found, {}, [](const auto* vertex) { return vertex->block->round; });
+    replays_[peer] = {std::min(fetch.reached, oldest->block->round - 1), view.now + turn};
+  }
+  RecordPtr message = share(std::move(answer));
+  if (!headers.empty()) message = share(MysticetiHeaders{.headers = std::move(headers), .body = message});
+  out.send(peer, message);
   answers_.note(view, peer, request, budget.taken(), pacing_);
-  return kept;
+  return remainder;
 }
 
 void MysticetiBlockServer::repeat(const View& view, AgentId peer, const MysticetiBlockPtr& block, Time sent_at,
                                   Outbox& out) {
+  if (block->header_only) return;
   // The status of a peer can cross the block, and says nothing about it then.
   const Duration crossing = round_trip_ + repeated(pacing_.transmission(block->bytes()), view.peers.count - 1);
   if (pacing_.paced() && view.now >= sent_at && view.now - sent_at < crossing) return;
   if (pacing_.queued(view, peer, sent_at) || repetitions_.withholds(view, peer, block->round, pacing_)) return;
   out.send(peer, block);
   repetitions_.note(view, peer, block->round, block->bytes(), pacing_);
+}
+
+std::uint64_t MysticetiBlockServer::discardable(Time now, std::uint64_t wanted, std::uint64_t lag_max) {
+  std::erase_if(replays_, [&](const auto& entry) {
+    return entry.second.abandoned_at < now || entry.second.reached + lag_max < wanted;
+  });
+  for (const auto& [peer, replay] : replays_) wanted = std::min(wanted, replay.reached);
+  return wanted;
 }
 
 }  // namespace conclave

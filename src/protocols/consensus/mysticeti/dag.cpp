@@ -120,6 +120,11 @@ const MysticetiDag::Vertex* MysticetiDag::mark_ordered(const MysticetiRef& ref) 
   return &vertex;
 }
 
+void MysticetiDag::mark_executed(const MysticetiRef& ref, std::uint64_t slot) {
+  std::uint64_t& executed_in = stored(ref).executed_in;
+  executed_in = std::min(executed_in, slot);
+}
+
 std::vector<MysticetiBlockPtr> MysticetiDag::collect(std::uint64_t through) {
   std::vector<MysticetiBlockPtr> unordered;
   for (std::uint64_t number = collected_ + 1; number <= std::min(through, highest()); number++)

@@ -22,6 +22,8 @@ class MysticetiDag {
     MysticetiBlockPtr block;    ///< null while the author has no block in this round
     std::uint64_t arrival = 0;  ///< counts accepted blocks, from 1
     std::uint64_t first_child_round = std::numeric_limits<std::uint64_t>::max();
+    /// All its requests are executed after this slot. The maximum while that is unknown.
+    std::uint64_t executed_in = std::numeric_limits<std::uint64_t>::max();
     bool ordered = false;
   };
 
@@ -64,6 +66,8 @@ class MysticetiDag {
   std::vector<MysticetiRef> take_parents(std::uint64_t number, std::uint64_t floor);
   /// Marks a stored block above collected() as ordered. Returns it, or nullptr if it was marked before.
   const Vertex* mark_ordered(const MysticetiRef& ref);
+  /// Notes that all requests of a stored block are executed after this slot.
+  void mark_executed(const MysticetiRef& ref, std::uint64_t slot);
   /// Gives up the rounds up to this one. Returns their blocks with requests that were never ordered.
   std::vector<MysticetiBlockPtr> collect(std::uint64_t through);
   /// Frees the rounds up to this one. Requires that they are collected.

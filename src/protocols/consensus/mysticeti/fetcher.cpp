@@ -37,7 +37,7 @@ MysticetiFetcher::MysticetiFetcher(const MysticetiOptions& options, const Retran
       timers_(timers),
       fetch_delay_(options.fetch_delay),
       n_(n),
-      suspended_max_(std::uint64_t{2} * options.gc_depth + options.history),
+      suspended_max_(options.replay_lag_max()),
       rotation_(n - 1),
       suspended_of_(n),
       received_(n),
@@ -160,6 +160,15 @@ MysticetiFetcher::Query MysticetiFetcher::new_query(const View& view, std::uint3
   return {peer, view.now, view.now + std::min(leaving, patience_) + patience_};
 }
 
+void MysticetiFetcher::send(const View& view, const MysticetiDag& dag, std::uint32_t peer, MysticetiFetch fetch,
+                            Outbox& out) const {
+  fetch.asked_ns = fetch_stamp(view.now);
+  RecordPtr message = share(std::move(fetch));
+  if (installed_.round > dag.collected())
+    message = share(MysticetiHeaderFetch{.executed = installed_.slot, .body = message});
+  out.send(view.peers[peer], message);
+}
+
 std::uint32_t MysticetiFetcher::next_peer(const View& view) {
   return (view.peers.rank(view.self) + 1 + rotation_.at(peers_asked_++)) % n_;
 }
@@ -224,8 +233,8 @@ void MysticetiFetcher::add_ranges(const View& view, const MysticetiDag& dag, Mys
 
 /// Asks for the gaps and all newer blocks. It replaces an open query for them.
 void MysticetiFetcher::fetch_newer(const View& view, const MysticetiDag& dag, std::uint32_t source, Outbox& out) {
-  if (view.peers[source] == view.self) return;
-  MysticetiFetch fetch{.reached = dag.highest(), .asked_ns = fetch_stamp(view.now)};
+  if (paused_ || view.peers[source] == view.self) return;
+  MysticetiFetch fetch{.reached = dag.highest()};
   add_ranges(view, dag, fetch);
   // Awaited parents are named too. They can lie in later gaps, or be further versions of an equivocator's blocks. A
   // name also tells the peer if the validator needs a block that has been discarded.
@@ -233,13 +242,13 @@ void MysticetiFetcher::fetch_newer(const View& view, const MysticetiDag& dag, st
     if (fetch.blocks.size() == kRequestsPerValidator * n_) break;
     if (!under_way(view, child->first) && !requested(view, child->first)) fetch.blocks.push_back(child->first);
   }
-  out.send(view.peers[source], share(std::move(fetch)));
+  send(view, dag, source, std::move(fetch), out);
   gaps_query_ = new_query(view, source);
   newly_due_.reset();
 }
 
 void MysticetiFetcher::fetch_due(const View& view, const MysticetiDag& dag, Outbox& out) {
-  if (gaps_query_ && gaps_query_->open(view.now)) return;
+  if (paused_ || (gaps_query_ && gaps_query_->open(view.now))) return;
   const std::uint64_t near = dag.highest() + kRoundsFetchedByParents;
   const auto ahead = newly_due_ && newly_due_->round > near ? suspended_.find(*newly_due_) : suspended_.end();
   // Only a retry replaces an overdue query. Otherwise a peer that never answers could attract one after the other.
@@ -254,10 +263,8 @@ void MysticetiFetcher::fetch_due(const View& view, const MysticetiDag& dag, Outb
     if (view.peers[child->second.source] != view.self)
       request_parents(view, dag, child->second, fetches[child->second.source]);
   }
-  for (auto& [source, fetch] : fetches) {
-    fetch.asked_ns = fetch_stamp(view.now);
-    if (!fetch.blocks.empty()) out.send(view.peers[source], share(std::move(fetch)));
-  }
+  for (auto& [source, fetch] : fetches)
+    if (!fetch.blocks.empty()) send(view, dag, source, std::move(fetch), out);
 }
 
 void MysticetiFetcher::request_parents(const View& view, const MysticetiDag& dag, const Suspended& child,
@@ -283,6 +290,7 @@ void MysticetiFetcher::on_stalled_peer() {
 
 void MysticetiFetcher::on_retry_timer(const View& view, const MysticetiDag& dag, std::uint64_t made, Outbox& out) {
   retry_timer_set_ = false;
+  if (paused_) return;
   attempts_++;
   const bool left_to_tcp = pacing_.paced() && view.has_connections() && attempts_ <= kRetriesLeftToTcp &&
                            retries_after_restart_ == 0 && !gaps_query_;

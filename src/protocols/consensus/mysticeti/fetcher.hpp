@@ -55,6 +55,10 @@ class MysticetiFetcher {
                  bool useful, Outbox& out);
   /// Asks the peer that has sent a snapshot for the later blocks, which the others may have discarded.
   void on_snapshot(const View& view, const MysticetiDag& dag, std::uint32_t source, Outbox& out);
+  /// A snapshot has executed this slot of this round. Until that round is collected, queries accept headers.
+  void on_installed(std::uint64_t slot, std::uint64_t round) { installed_ = {slot, round}; }
+  /// No blocks are requested while a snapshot arrives that will replace them.
+  void set_paused(bool paused) { paused_ = paused; }
   /// A peer cannot go on, perhaps for lack of this validator's next block.
   void on_stalled_peer();
   void on_fetch_timer(const View& view, const MysticetiDag& dag, Outbox& out);
@@ -86,6 +90,10 @@ class MysticetiFetcher {
     std::uint64_t round = 0;
     Time arrived{};
   };
+  struct Installed {
+    std::uint64_t slot = 0;
+    std::uint64_t round = 0;
+  };
   using SuspendedBlocks = std::map<MysticetiRef, Suspended>;
 
   void wait_or_release(const MysticetiDag& dag, SuspendedBlocks::iterator entry);
@@ -98,6 +106,7 @@ class MysticetiFetcher {
   Query new_query(const View& view, std::uint32_t peer) const;
   std::uint32_t next_peer(const View& view);
   std::uint32_t next_peer_ahead(const View& view, const MysticetiDag& dag, std::uint32_t otherwise);
+  void send(const View& view, const MysticetiDag& dag, std::uint32_t peer, MysticetiFetch fetch, Outbox& out) const;
   void fetch_newer(const View& view, const MysticetiDag& dag, std::uint32_t source, Outbox& out);
   void fetch_due(const View& view, const MysticetiDag& dag, Outbox& out);
   void request_parents(const View& view, const MysticetiDag& dag, const Suspended& child, MysticetiFetch& fetch);
@@ -132,6 +141,8 @@ class MysticetiFetcher {
   Duration patience_;                ///< until a query is overdue; it follows the time that answers take
   std::uint64_t peers_asked_ = 0;
   std::optional<std::uint32_t> snapshot_source_;  ///< until it has sent all that follows the snapshot
+  Installed installed_;
+  bool paused_ = false;
 
   bool fetch_timer_set_ = false;
   bool retry_timer_set_ = false;

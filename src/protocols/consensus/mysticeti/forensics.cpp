@@ -25,6 +25,10 @@ class MysticetiInvestigation final : public Investigation {
     if (message->as<MysticetiBlock>()) note(std::static_pointer_cast<const MysticetiBlock>(message));
     if (const auto* answer = message->as<MysticetiBlocks>())
       for (const MysticetiBlockPtr& block : answer->blocks) note(block);
+    if (const auto* answer = message->as<MysticetiHeaders>()) {
+      for (const MysticetiHeader& header : answer->headers) note(header.block());
+      if (answer->body) read(answer->body);
+    }
   }
 
   void settle(std::uint64_t slot, const Digest&) override { statements_.forget_up_to(slot); }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "protocols/consensus/mysticeti/block.hpp"
+#include "protocols/consensus/mysticeti/header.hpp"
 
 namespace conclave {
 
@@ -57,6 +58,28 @@ struct MysticetiBlocks : RecordOf<MysticetiBlocks> {
     field("asked_ns", self.asked_ns);
   }
   const Record* forwarded_at(std::size_t at) const { return at < blocks.size() ? blocks[at].get() : nullptr; }
+};
+
+/// A fetch by a validator whose snapshot has executed some of the blocks that it lacks.
+struct MysticetiHeaderFetch : RecordOf<MysticetiHeaderFetch> {
+  static constexpr std::string_view kName = "mysticeti_header_fetch";
+  std::uint64_t executed = 0;  ///< headers suffice for the blocks that the slots up to this one have ordered
+  RecordPtr body;              ///< a MysticetiFetch
+  static void fields(auto& self, auto& field) {
+    field("executed", self.executed);
+    field("body", self.body);
+  }
+};
+
+/// The answer to that.
+struct MysticetiHeaders : RecordOf<MysticetiHeaders> {
+  static constexpr std::string_view kName = "mysticeti_headers";
+  std::vector<MysticetiHeader> headers;
+  RecordPtr body;  ///< a MysticetiBlocks with the other blocks
+  static void fields(auto& self, auto& field) {
+    field("headers", self.headers);
+    field("body", self.body);
+  }
 };
 
 }  // namespace conclave

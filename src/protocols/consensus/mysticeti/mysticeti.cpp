@@ -26,12 +26,14 @@
 //   linearizer.hpp    the order of blocks, and the horizon of garbage collection
 //   dag.cpp           the accepted blocks
 //   fetcher.cpp       blocks with missing parents; block_server.cpp answers their requests
+//   header.cpp        blocks without their operations, for a validator that has installed a snapshot
 //   transactions.cpp  the validator's own workload
 //   persistence.cpp   the disk
 //   options.cpp       the options, and the defaults that follow from the deployment
 //   forensics.cpp     the evidence after a violation of agreement
 
 #include <algorithm>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -80,6 +82,7 @@ void Mysticeti::step(const View& view, const Input& input, Outbox& out) {
       [&](const TimerFired& timer) { on_timer(view, static_cast<Timer>(timer.key.name), out); },
       [&](const WorkFinished& sync) { on_synced(view, sync, out); }, [&](const Restarted&) { on_restart(view, out); });
   while (try_new_block(view, out)) continue;
+  fetcher_.set_paused(transfer_.receiving());
   fetcher_.keep_retrying(busy(), out);
   pacing_.record(view, out);
 }
@@ -93,23 +96,28 @@ void Mysticeti::hear(const View& view, const Message& message, Outbox& out) {
   }
   const AgentId from = message.from;
   if (!validators_.contains(from)) return;
-  const bool handled = dispatch<MysticetiBlock, MysticetiBlocks, MysticetiFetch, MysticetiStatus>(
-      *message.body,
-      Overload{
-          [&](const MysticetiBlock&) {
-            on_block(view, std::static_pointer_cast<const MysticetiBlock>(message.body), from, false, out);
-          },
-          [&](const MysticetiBlocks& answer) { on_blocks(view, from, answer, out); },
-          [&](const MysticetiFetch& fetch) {
-            if (!server_.answer(view, dag_, from, fetch, out)) return transfer_.refer(from, out);
-            // After a snapshot, the peer still needs the blocks of `gc_depth` rounds.
-            if (!fetch.above.empty())
-              transfer_.refer_if_faster(from, schedule_.last_slot(fetch.reached + options_.gc_depth), out);
-          },
-          [&](const MysticetiStatus& status) { on_status(view, from, status, out); },
-      });
+  const bool handled = dispatch<MysticetiBlock, MysticetiBlocks, MysticetiHeaders, MysticetiFetch, MysticetiHeaderFetch,
+                                MysticetiStatus>(
+      *message.body, Overload{
+                         [&](const MysticetiBlock&) {
+                           on_block(view, std::static_pointer_cast<const MysticetiBlock>(message.body), from, false,
+                                    out);
+                         },
+                         [&](const MysticetiBlocks& answer) { on_blocks(view, from, {}, answer, out); },
+                         [&](const MysticetiHeaders& answer) {
+                           if (const auto* rest = answer.body ? answer.body->as<MysticetiBlocks>() : nullptr)
+                             on_blocks(view, from, answer.headers, *rest, out);
+                         },
+                         [&](const MysticetiFetch& fetch) { on_fetch(view, from, fetch, 0, out); },
+                         [&](const MysticetiHeaderFetch& asked) {
+                           if (const auto* fetch = asked.body ? asked.body->as<MysticetiFetch>() : nullptr)
+                             on_fetch(view, from, *fetch, asked.executed, out);
+                         },
+                         [&](const MysticetiStatus& status) { on_status(view, from, status, out); },
+                     });
   if (handled) return;
   if (const StateSnapshotPtr snapshot = transfer_.hear(view, message, height(), out)) {
+    fetcher_.set_paused(false);
     install(view, *snapshot, out);
     accept_and_decide(view, out);
     fetcher_.on_snapshot(view, dag_, validators_.rank(from), out);
@@ -148,10 +156,24 @@ void Mysticeti::on_status(const View& view, AgentId from, const MysticetiStatus&
     out.send(from, share(MysticetiStatus{.made = own_round_, .received = received, .reply = true}));
 }
 
+/// The bytes that the peer lacks decide on a snapshot, because it may hold many blocks that it cannot accept yet.
+void Mysticeti::on_fetch(const View& view, AgentId from, const MysticetiFetch& fetch, std::uint64_t executed,
+                         Outbox& out) {
+  const auto remainder = server_.answer(view, dag_, from, fetch, executed, backlogged_, out);
+  if (remainder.discarded) return transfer_.refer(from, out);
+  if (!fetch.above.empty() && snapshot_is_faster(remainder.bytes, options_.state, pacing_))
+    transfer_.refer_if_faster(from, std::max(executed, schedule_.last_slot(fetch.reached)), out);
+}
+
 // From the network into the DAG.
 
-void Mysticeti::on_blocks(const View& view, AgentId from, const MysticetiBlocks& answer, Outbox& out) {
+void Mysticeti::on_blocks(const View& view, AgentId from, std::span<const MysticetiHeader> headers,
+                          const MysticetiBlocks& answer, Outbox& out) {
   const std::uint64_t before = dag_.arrivals();
+  const auto executed = [&](const ClientRequestPtr& request) { return service_.executed(*request); };
+  for (const MysticetiHeader& header : headers)
+    if (const MysticetiBlockPtr block = header.block(); std::ranges::all_of(block->requests, executed))
+      on_block(view, block, from, true, out);
   for (const MysticetiBlockPtr& block : answer.blocks)
     if (block) on_block(view, block, from, true, out);
   fetcher_.on_answer(view, dag_, validators_.rank(from), answer, dag_.arrivals() > before, out);
@@ -210,14 +232,16 @@ void Mysticeti::admit(const View& view, const MysticetiBlockPtr& block, AgentId 
 void Mysticeti::accept_and_decide(const View& view, Outbox& out) {
   while (const MysticetiBlockPtr block = fetcher_.take_ready(dag_)) {
     if (view.disk && block != own_) unstored_.push_back(block);
-    accept(block);
+    accept(view, block);
     while (const auto decision = committer_.take_decision()) output(view, *decision, out);
   }
 }
 
-void Mysticeti::accept(const MysticetiBlockPtr& block) {
-  if (block->round > dag_.latest(block->author)) absent_.on_message(validators_[block->author]);
+void Mysticeti::accept(const View& view, const MysticetiBlockPtr& block) {
+  if (block->round > dag_.latest(block->author) && timely(view, block->round))
+    absent_.on_message(validators_[block->author]);
   dag_.add(block);
+  if (block->header_only) dag_.mark_executed(block->ref(), height());
   committer_.count(dag_, *block);
   if (block->author == self_ && block->round > own_round_ && !unsynced_) {  // made before it lost its state
     own_ = block;
@@ -253,6 +277,7 @@ void Mysticeti::output(const View& view, const MysticetiCommitter::Decision& dec
   Outbox replies;
   for (const MysticetiBlockPtr& block : blocks) {
     if (block->author == self_) lagging_ = false;
+    dag_.mark_executed(block->ref(), slot);
     service_.execute(view, round, slot, digest, block->requests, view.disk ? replies : out);
     for (const ClientRequestPtr& request : block->requests) in_blocks_.erase({request->client, request->number});
   }
@@ -274,7 +299,9 @@ void Mysticeti::collect_garbage(const View& view) {
   }
   committer_.collect(dag_.collected());
   fetcher_.collect(dag_);
-  dag_.discard(horizon(height() - std::min(height(), transfer_.decisions_to_keep(view.now, height()))));
+  const std::uint64_t outdated =
+      horizon(height() - std::min(height(), transfer_.decisions_to_keep(view.now, height())));
+  dag_.discard(server_.discardable(view.now, outdated, options_.replay_lag_max()));
 }
 
 /// A snapshot does not say which blocks were ordered. Ordering them again changes nothing, because the service executes
@@ -283,6 +310,7 @@ void Mysticeti::install(const View& view, const StateSnapshot& snapshot, Outbox&
   service_.restore(*snapshot.state);
   transactions_.complete(service_, out);
   committer_.skip_past(snapshot.height);
+  fetcher_.on_installed(snapshot.height, schedule_.round_of(snapshot.height));
   collect_garbage(view);
   dag_.discard(dag_.collected());
   if (view.disk) compact_log(view, true, out);

@@ -28,6 +28,9 @@ struct MysticetiOptions {
   DataContextChoice context;
   ByteCount reply;
   static const ParamTable& params();
+  /// The rounds by which a validator may lag while it replays. It gets only the spare capacity, so its lag grows until
+  /// it reaches the blocks that have arrived since its return.
+  std::uint64_t replay_lag_max() const { return std::uint64_t{2} * gc_depth + std::uint64_t{4} * history; }
 };
 
 }  // namespace conclave

@@ -30,6 +30,22 @@ struct MysticetiStoredBlocks : RecordOf<MysticetiStoredBlocks> {
   }
 };
 
+struct MysticetiStoredHeaders : RecordOf<MysticetiStoredHeaders> {
+  static constexpr std::string_view kName = "mysticeti_stored_headers";
+  std::vector<MysticetiHeader> headers;
+  static void fields(auto& self, auto& field) { field("headers", self.headers); }
+};
+
+/// Removes the blocks whose operations the validator lacks, and returns their headers; nullptr if there are none.
+RecordPtr take_headers(MysticetiStoredBlocks& blocks) {
+  MysticetiStoredHeaders stored;
+  for (const MysticetiBlockPtr& block : blocks.accepted)
+    if (block->header_only) stored.headers.push_back(MysticetiHeader::of(*block));
+  std::erase_if(blocks.accepted, [](const MysticetiBlockPtr& block) { return block->header_only; });
+  if (blocks.own && blocks.own->header_only) blocks.own = nullptr;
+  return stored.headers.empty() ? nullptr : share(std::move(stored));
+}
+
 }  // namespace
 
 // Writing. Each function requires a disk.
@@ -37,7 +53,9 @@ struct MysticetiStoredBlocks : RecordOf<MysticetiStoredBlocks> {
 void Mysticeti::store_own_block(const View& view, const MysticetiBundle* bundle, Outbox& out) {
   MysticetiStoredBlocks stored{.accepted = std::exchange(unstored_, {}), .own = own_};
   if (bundle) stored.bundles.push_back(*bundle);
-  Disk(view, out).write(std::move(stored));
+  Disk disk(view, out);
+  if (const RecordPtr headers = take_headers(stored)) disk.write(headers);
+  disk.write(std::move(stored));
 }
 
 /// A compaction writes the last `gc_depth` rounds again, so it waits until it frees at least as many.
@@ -45,10 +63,12 @@ void Mysticeti::compact_log(const View& view, bool transferred, Outbox& out) {
   if (!transferred && dag_.collected() < compacted_round_ + options_.gc_depth) return;
   compacted_round_ = dag_.collected();
   unstored_.clear();
-  Disk(view, out).compact(
-      {transfer_.stored_snapshot(transferred),
-       share(MysticetiStoredBlocks{
-           .accepted = dag_.uncollected_blocks(), .own = own_, .bundles = transactions_.open_bundles()})});
+  MysticetiStoredBlocks stored{
+      .accepted = dag_.uncollected_blocks(), .own = own_, .bundles = transactions_.open_bundles()};
+  std::vector<RecordPtr> records{transfer_.stored_snapshot(transferred)};
+  if (RecordPtr headers = take_headers(stored)) records.push_back(std::move(headers));
+  records.push_back(share(std::move(stored)));
+  Disk(view, out).compact(std::move(records));
 }
 
 /// Holds all later messages back until the latest block is durable.
@@ -78,6 +98,9 @@ void Mysticeti::recover(const View& view, Outbox& out) {
         transfer_.restore(stored->snapshot, effects);
         install(diskless, *stored->snapshot, effects);
         compacted_round_ = dag_.collected();
+      } else if (const auto* headers = record->as<MysticetiStoredHeaders>()) {
+        for (const MysticetiHeader& header : headers->headers)
+          admit(diskless, header.block(), validators_[header.author], true, effects);
       } else if (const auto* blocks = record->as<MysticetiStoredBlocks>()) {
         if (last_own) admit(diskless, last_own, view.self, true, effects);
         for (const MysticetiBlockPtr& block : blocks->accepted)
@@ -92,7 +115,7 @@ void Mysticeti::recover(const View& view, Outbox& out) {
     own_round_ = last_own->round;
   }
   out.emit(LogRecovered{.sequence = std::max(height(), schedule_.last_slot(std::max(dag_.highest(), own_round_)))});
-  if (own_) publish(view, out);
+  if (own_ && !own_->header_only) publish(view, out);
 }
 
 }  // namespace conclave

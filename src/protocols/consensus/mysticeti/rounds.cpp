@@ -54,6 +54,14 @@ std::optional<std::uint64_t> Mysticeti::awaited_slot(std::uint64_t round) const 
   return std::nullopt;
 }
 
+/// True if a block of this round arrives within `timeout` after the validator has left that round. Waiting for the
+/// author of a later one would only time out again.
+bool Mysticeti::timely(const View& view, std::uint64_t round) {
+  for (; !recent_.empty() && view.now - recent_.front().at >= options_.timeout; recent_.pop_front())
+    overdue_round_ = recent_.front().round;
+  return round >= overdue_round_;
+}
+
 /// True if it has made a block.
 bool Mysticeti::try_new_block(const View& view, Outbox& out) {
   const std::uint64_t round = next_round();
@@ -97,6 +105,8 @@ void Mysticeti::make_block(const View& view, std::uint64_t round, Outbox& out) {
                      .parents = dag_.take_parents(round, last_collected_round(round, options_.gc_depth)),
                      .requests = service_.batch(lagging_ ? 0 : options_.batch, in_blocks_, budget)});
   own_round_ = round;
+  backlogged_ = transactions_.waiting();
+  recent_.push_back({round, view.now});
   out.emit(ViewEntered{.view = round, .leader = validators_[schedule_.leader(schedule_.first_slot(round))]});
   delaying_ = options_.round_delay > Duration::zero();
   if (delaying_) out.set_timer({kRoundDelay}, options_.round_delay);

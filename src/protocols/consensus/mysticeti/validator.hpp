@@ -2,9 +2,11 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <optional>
 #include <set>
+#include <span>
 #include <vector>
 
 #include "core/derivation.hpp"
@@ -33,6 +35,10 @@ class Mysticeti final : public Protocol {
 
  private:
   enum class LeaderWait : std::uint8_t { not_begun, running, expired };
+  struct MadeBlock {
+    std::uint64_t round;
+    Time at;
+  };
 
   // mysticeti.cpp
   void hear(const View& view, const Message& message, Outbox& out);
@@ -40,11 +46,13 @@ class Mysticeti final : public Protocol {
   void on_timer(const View& view, Timer timer, Outbox& out);
   void on_restart(const View& view, Outbox& out);
   void on_status(const View& view, AgentId from, const MysticetiStatus& status, Outbox& out);
-  void on_blocks(const View& view, AgentId from, const MysticetiBlocks& answer, Outbox& out);
+  void on_fetch(const View& view, AgentId from, const MysticetiFetch& fetch, std::uint64_t executed, Outbox& out);
+  void on_blocks(const View& view, AgentId from, std::span<const MysticetiHeader> headers,
+                 const MysticetiBlocks& answer, Outbox& out);
   void on_block(const View& view, const MysticetiBlockPtr& block, AgentId from, bool fetched, Outbox& out);
   bool valid(const View& view, const MysticetiBlockPtr& block, Outbox& out);
   void admit(const View& view, const MysticetiBlockPtr& block, AgentId from, bool fetched, Outbox& out);
-  void accept(const MysticetiBlockPtr& block);
+  void accept(const View& view, const MysticetiBlockPtr& block);
   void accept_and_decide(const View& view, Outbox& out);
   void output(const View& view, const MysticetiCommitter::Decision& decision, Outbox& out);
   void collect_garbage(const View& view);
@@ -57,6 +65,7 @@ class Mysticeti final : public Protocol {
   std::uint64_t next_round() const;
   bool far_behind(std::uint64_t round) const;
   std::optional<std::uint64_t> awaited_slot(std::uint64_t round) const;
+  bool timely(const View& view, std::uint64_t round);
   bool try_new_block(const View& view, Outbox& out);
   void make_block(const View& view, std::uint64_t round, Outbox& out);
   void publish(const View& view, Outbox& out);
@@ -89,11 +98,14 @@ class Mysticeti final : public Protocol {
   MysticetiBlockPtr own_;  ///< its latest block
   std::uint64_t own_round_ = 0;
   Time own_sent_at_{};
+  std::deque<MadeBlock> recent_;     ///< its blocks of the last `timeout`
+  std::uint64_t overdue_round_ = 0;  ///< of its last block before those
   std::set<RequestName> in_blocks_;  ///< requests that recent blocks carry, and that need no further one
   bool lagging_ = false;             ///< its blocks have been collected instead of ordered
+  bool backlogged_ = false;          ///< its latest block could not hold all its transactions
   LeaderWait wait_ = LeaderWait::not_begun;
   bool delaying_ = false;  ///< `round_delay` has not passed since its latest block
-  AbsentLeaders absent_;   ///< only a new block shows that a validator is back
+  AbsentLeaders absent_;   ///< only a new and timely block shows that a validator is back
 
   // With a disk.
   bool unsynced_ = false;                    ///< its latest block is not durable, and not in the DAG

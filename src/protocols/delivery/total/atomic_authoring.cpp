@@ -69,6 +69,8 @@ void AtomicBroadcast::submit(const View& view, Outbox& out) {
   asked_.push_back(view.crypto.sign(ClientRequest{.client = view.self, .number = number_}));
   out.emit(RequestIssued{.request = number_, .digest = asked_.back()->digest()});
   request_due_ = true;
+  // The leader's messages can wait behind a long backlog, and a second loss of state must find the barrier ordered.
+  if (rejoining_ && number_ == rejoining_->first_number) out.broadcast(view.peers, open_requests());
   if (asked_.size() == 1) out.set_timer_after_send(timer(kRetry), options_.retry);
 }
 

@@ -83,6 +83,7 @@ void AtomicBroadcast::start(const View& view, Outbox& out) {
   if (replaces_instance_ && true_time(view) > kStartOfRun && view.peers.count > 1) {
     rejoining_ = Rejoining();
     rejoining_->since = view.now;
+    rejoining_->first_number = number_ + 1;
     ask_to_rejoin(view, out);
   }
   // The group needs no election timeout to find out that it has no leader yet.
@@ -173,6 +174,10 @@ void AtomicBroadcast::on_message(const View& view, const Message& message, Outbo
     on_rejoin(from, *rejoin, out);
   } else if (const auto* answer = body.as<RejoinAnswer>()) {
     on_rejoin_answer(view, from, *answer);
+  } else if (body.as<BarrierQuery>()) {
+    out.send(from, share(BarrierAnswer{.executed = member(view, from).executed}));
+  } else if (const auto* barrier = body.as<BarrierAnswer>()) {
+    if (rejoining_ && barrier->executed >= rejoining_->first_number) rejoining_->electable.insert(from);
   } else if (const auto* reply = body.as<ClientReply>()) {
     on_reply(*reply, out);
   } else {

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "core/catalog.hpp"
@@ -52,6 +53,7 @@ class AtomicBroadcast final : public Layer {
     std::uint64_t served_after = 0;
     std::optional<Time> served_at;  ///< when it was last sent the history after `served_after`
     std::uint64_t proposed = 0;     ///< its last bundle that this member has proposed in this term
+    std::uint64_t executed = 0;     ///< its last bundle that the replica has executed
     std::uint64_t streamed = 0;     ///< its last bundle that has come from itself
     bool streams_large = false;     ///< one of those was worth not sending twice
     Time streamed_at{};
@@ -83,8 +85,10 @@ class AtomicBroadcast final : public Layer {
     Census positions, terms;
     Position position;
     std::uint64_t term = 0;
-    std::uint64_t barrier = 0;  ///< the index of its first new bundle
-    std::uint64_t matched = 0;  ///< the replica's log equals the leader's up to here
+    std::uint64_t barrier = 0;       ///< the index of its first new bundle
+    std::uint64_t matched = 0;       ///< the replica's log equals the leader's up to here
+    std::uint64_t first_number = 0;  ///< of its new bundles
+    std::set<AgentId> electable;     ///< candidates whose logs hold the barrier
   };
 
   // atomic_broadcast.cpp
@@ -110,7 +114,7 @@ class AtomicBroadcast final : public Layer {
   // atomic_ordering.cpp
   static std::unique_ptr<Protocol> make_replica(const Options& options, const Deployment& deployment);
   void consult(const View& view, const Input& input, Outbox& out);
-  void on_replica_event(const Record& event);
+  void on_replica_event(const View& view, const Record& event);
   void on_replica_send(const View& view, const Send& send, bool answers_request, Outbox& out);
   void follow(AgentId leader);
   void on_reply(const ClientReply& reply, Outbox& out);
@@ -145,6 +149,7 @@ class AtomicBroadcast final : public Layer {
   void ask_to_rejoin(const View& view, Outbox& out);
   void on_rejoin(AgentId from, const Rejoin& rejoin, Outbox& out) const;
   void on_rejoin_answer(const View& view, AgentId from, const RejoinAnswer& answer);
+  bool admits_while_rejoining(AgentId from, const Record& message, Outbox& out) const;
   void finish_rejoining();
 
   const Options options_;

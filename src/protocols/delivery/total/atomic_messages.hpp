@@ -157,4 +157,16 @@ struct RejoinAnswer : RecordOf<RejoinAnswer> {
   }
 };
 
+/// A rejoining member asks a candidate whether its replica has executed one of the member's new bundles.
+struct BarrierQuery : RecordOf<BarrierQuery> {
+  static constexpr std::string_view kName = "atomic_barrier_query";
+  static void fields(auto&, auto&) {}
+};
+
+struct BarrierAnswer : RecordOf<BarrierAnswer> {
+  static constexpr std::string_view kName = "atomic_barrier_answer";
+  std::uint64_t executed = 0;  ///< the number of the receiver's last bundle that the sender's replica has executed
+  static void fields(auto& self, auto& field) { field("executed", self.executed); }
+};
+
 }  // namespace conclave::atomic

@@ -55,18 +55,22 @@ void AtomicBroadcast::consult(const View& view, const Input& input, Outbox& out)
     } else if (const auto* send = std::get_if<Send>(&effect)) {
       on_replica_send(view, *send, request, out);
     } else {
-      if (const auto* emit = std::get_if<Emit>(&effect)) on_replica_event(*emit->event);
+      if (const auto* emit = std::get_if<Emit>(&effect)) on_replica_event(view, *emit->event);
       out.put(effect);
     }
   }
 }
 
-void AtomicBroadcast::on_replica_event(const Record& event) {
+void AtomicBroadcast::on_replica_event(const View& view, const Record& event) {
   if (const auto* decided = event.as<Decided>()) {
     log_.decide(decided->sequence);
     committed_ = std::max(committed_, decided->sequence);
   } else if (const auto* executed = event.as<Executed>()) {
     log_.assign(executed->sequence, {executed->client, executed->request}, executed->result);
+    if (view.peers.contains(executed->client)) member(view, executed->client).executed = executed->request;
+    if (rejoining_ && rejoining_->barrier == 0 && executed->client == view.self &&
+        executed->request >= rejoining_->first_number)
+      rejoining_->barrier = executed->sequence;
   } else if (const auto* entered = event.as<ViewEntered>()) {
     term_ = entered->view;
     if (entered->leader != kNobody)
@@ -128,9 +132,7 @@ void AtomicBroadcast::to_replica(const View& view, AgentId from, const RecordPtr
     return;
   }
   if (const auto* list = body->as<OrderRequests>()) return propose(view, from, *list, out);
-  if (rejoining_ &&
-      (!rejoining_->terms.complete || body->as<RaftRequestVote>() || body->meaning().view < rejoining_->term))
-    return;
+  if (rejoining_ && !admits_while_rejoining(from, *body, out)) return;
   consult(view, Message{from, body}, out);
 }
 

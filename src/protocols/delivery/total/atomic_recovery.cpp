@@ -16,14 +16,20 @@
 //   2. When every election in which it may have voted is over, it asks for their terms. The answers overlap every
 //      majority. From then on its replica follows leaders of at least the highest term.
 //   3. It has a new bundle ordered. Every entry that it acknowledged before the crash precedes that bundle or is void.
-//   4. When it has delivered that bundle and its log holds it, it votes again.
+//   4. When that bundle, the barrier, is committed and its log holds it, it is a full member again.
+//
+// Under load, step 4 waits behind all that a reliable layer has kept for the member, and meanwhile the leader can fail.
+// So after step 2 it votes in later terms for a candidate that has executed the barrier, whose log therefore holds all
+// that the member has forgotten.
 
 #include <algorithm>
 #include <limits>
 #include <map>
+#include <optional>
 #include <utility>
 
 #include "core/quorum.hpp"
+#include "protocols/consensus/raft/messages.hpp"
 #include "protocols/delivery/total/atomic_broadcast.hpp"
 
 namespace conclave::atomic {
@@ -276,6 +282,17 @@ void AtomicBroadcast::on_rejoin_answer(const View& view, AgentId from, const Rej
   if (rejoining_->terms.complete || !elections_over) return;
   rejoining_->term = std::max(rejoining_->term, answer.term);
   count(rejoining_->terms);
+}
+
+/// True if the replica of a rejoining member may see this message.
+bool AtomicBroadcast::admits_while_rejoining(AgentId from, const Record& message, Outbox& out) const {
+  const bool asks_for_vote = message.as<RaftRequestVote>() != nullptr;
+  if (asks_for_vote && !rejoining_->electable.contains(from)) {
+    out.send(from, share(BarrierQuery{}));
+    return false;
+  }
+  const std::optional<std::uint64_t> term = message.meaning().view;
+  return rejoining_->terms.complete && (asks_for_vote ? term > rejoining_->term : term >= rejoining_->term);
 }
 
 void AtomicBroadcast::finish_rejoining() {
