@@ -116,6 +116,13 @@ class Faults(MysticetiTest):
         self.assertGreater(retries, 10)
         self.assertLess(sum(bool(body.get("above")) for body in sent), 30 / 0.2 + retries)  # a round trip takes 0.2 s
 
+    def test_blocks_with_invented_parents_do_not_keep_their_receivers_behind(self):
+        workload = {"arrivals": "poisson", "every": "200ms", "duration": "40s", "payload": "4kB"}
+        result = self.simulate(generating(7, workload, star={"latency": "40ms", "bandwidth": "10Mbps"}, seed=3, stop_at="55s",
+                                          faults=[{"behaviour": "equivocate", "agents": "replica[6]"}]))
+        self.assertEqual(0, result["work"]["transactions"]["open"])
+        self.assertLess(result["work_timing"]["transactions"]["latency_ns"]["max"], 8e9)
+
     def test_two_blocks_of_one_round_convict_their_author(self):
         for behaviour in ("twins", "equivocate"):
             with self.subTest(behaviour):

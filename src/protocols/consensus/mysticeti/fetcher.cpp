@@ -176,13 +176,16 @@ std::uint32_t MysticetiFetcher::next_peer(const View& view) {
 /// Peers take turns, so that catching up slows none of them down much.
 std::uint32_t MysticetiFetcher::next_peer_ahead(const View& view, const MysticetiDag& dag, std::uint32_t otherwise) {
   for (std::uint32_t tried = 1; tried < n_; tried++)
-    if (const std::uint32_t peer = next_peer(view); received_[peer] > dag.highest() + kRoundsFetchedByParents)
+    if (const std::uint32_t peer = next_peer(view);
+        received_[peer] > dag.highest() + kRoundsFetchedByParents && !equivocators_.contains(peer))
       return peer;
   return otherwise;
 }
 
 void MysticetiFetcher::make_due(const MysticetiRef& ref) {
-  if (suspended_.contains(ref) && due_.insert(ref).second) newly_due_ = std::max(newly_due_.value_or(ref), ref);
+  const auto entry = suspended_.find(ref);
+  if (entry != suspended_.end() && due_.insert(ref).second && !doubtful(entry->second))
+    newly_due_ = std::max(newly_due_.value_or(ref), ref);
 }
 
 void MysticetiFetcher::on_fetch_timer(const View& view, const MysticetiDag& dag, Outbox& out) {
@@ -226,9 +229,10 @@ void MysticetiFetcher::add_ranges(const View& view, const MysticetiDag& dag, Mys
     if (!fetch.spans(ref.round, ref.author)) return;
     (ref.round == fetch.above[ref.author] + 1 ? fetch.above : fetch.below)[ref.author] = ref.round;
   };
-  for (const auto& [ref, child] : suspended_) exclude(ref);
+  for (const auto& [ref, child] : suspended_)
+    if (!doubtful(child)) exclude(ref);
   for (const auto& [ref, query] : requested_)
-    if (query.open(view.now) && !dag.find(ref)) exclude(ref);
+    if (query.open(view.now) && !dag.find(ref) && !equivocators_.contains(query.peer)) exclude(ref);
 }
 
 /// Asks for the gaps and all newer blocks. It replaces an open query for them.
@@ -238,9 +242,12 @@ void MysticetiFetcher::fetch_newer(const View& view, const MysticetiDag& dag, st
   add_ranges(view, dag, fetch);
   // Awaited parents are named too. They can lie in later gaps, or be further versions of an equivocator's blocks. A
   // name also tells the peer if the validator needs a block that has been discarded.
-  for (auto child = children_.begin(); child != children_.end(); child = children_.upper_bound(child->first)) {
+  for (const auto& [parent, child] : children_) {
     if (fetch.blocks.size() == kRequestsPerValidator * n_) break;
-    if (!under_way(view, child->first) && !requested(view, child->first)) fetch.blocks.push_back(child->first);
+    if (!fetch.blocks.empty() && fetch.blocks.back() == parent) continue;
+    const Suspended& waiting = suspended_.at(child);
+    if (doubtful(waiting) && waiting.source != source) continue;
+    if (!under_way(view, parent) && !requested(view, parent)) fetch.blocks.push_back(parent);
   }
   send(view, dag, source, std::move(fetch), out);
   gaps_query_ = new_query(view, source);
@@ -307,7 +314,7 @@ void MysticetiFetcher::on_retry_timer(const View& view, const MysticetiDag& dag,
   // The sender of a block has its history, unless it is faulty. So it is asked alternately with the other peers.
   const std::uint32_t self = view.peers.rank(view.self);
   const std::uint32_t sender = suspended_.empty() ? self : suspended_.begin()->second.source;
-  const bool fails = sender == self || (gaps_query_ && gaps_query_->peer == sender);
+  const bool fails = sender == self || equivocators_.contains(sender) || (gaps_query_ && gaps_query_->peer == sender);
   for (std::uint32_t tried = 0; tried < n_; tried++) {
     const std::uint32_t peer = tried == 0 && attempts_ % 2 == 1 && !fails ? sender : next_peer(view);
     if (!pacing_.congested_to(view, view.peers[peer])) return fetch_newer(view, dag, peer, out);

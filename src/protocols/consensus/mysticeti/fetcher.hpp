@@ -59,6 +59,9 @@ class MysticetiFetcher {
   void on_installed(std::uint64_t slot, std::uint64_t round) { installed_ = {slot, round}; }
   /// No blocks are requested while a snapshot arrives that will replace them.
   void set_paused(bool paused) { paused_ = paused; }
+  /// The author has signed two blocks of one round. Its blocks may name parents that do not exist, so those that only
+  /// it has sent no longer decide what is fetched from other peers.
+  void on_equivocation(std::uint32_t author) { equivocators_.insert(author); }
   /// A peer cannot go on, perhaps for lack of this validator's next block.
   void on_stalled_peer();
   void on_fetch_timer(const View& view, const MysticetiDag& dag, Outbox& out);
@@ -99,6 +102,7 @@ class MysticetiFetcher {
   void wait_or_release(const MysticetiDag& dag, SuspendedBlocks::iterator entry);
   void evict_oldest(std::uint32_t author);
   SuspendedBlocks::iterator erase(SuspendedBlocks::iterator entry);
+  bool doubtful(const Suspended& child) const { return equivocators_.contains(child.source); }
   void make_due(const MysticetiRef& ref);
   bool streaming(const View& view, std::uint32_t author) const;
   bool under_way(const View& view, const MysticetiRef& ref) const;
@@ -141,6 +145,7 @@ class MysticetiFetcher {
   Duration patience_;                ///< until a query is overdue; it follows the time that answers take
   std::uint64_t peers_asked_ = 0;
   std::optional<std::uint32_t> snapshot_source_;  ///< until it has sent all that follows the snapshot
+  std::set<std::uint32_t> equivocators_;
   Installed installed_;
   bool paused_ = false;
 

@@ -67,7 +67,11 @@ Mysticeti::Mysticeti(const Options& options, const Deployment& deployment)
       fetcher_(options, pacing_, validators_.count, {{kFetch}, {kRetry}}),
       server_(pacing_, deployment.estimate.between(validators_, validators_).round_trip()),
       service_(options.reply),
-      transfer_({most_faulty(validators_.count), options.history, options.state, {kTransfer}}, pacing_, deployment),
+      transfer_({most_faulty(validators_.count), options.history, options.state, {kTransfer}},
+                RetransmitPacing(options.retransmit,
+                                 std::max(options.resend, retry_period(options.timeout, options.resend, deployment)),
+                                 deployment, deployment.group),
+                deployment),
       absent_(options.skip_absent_leaders, validators_, deployment.self) {}
 
 void Mysticeti::step(const View& view, const Input& input, Outbox& out) {
@@ -191,6 +195,7 @@ void Mysticeti::on_block(const View& view, const MysticetiBlockPtr& block, Agent
   fetcher_.add_versions(block->round, block->author, versions);
   if (!versions.empty() && author != view.self) {
     accusations_.accuse(author, Offence::equivocation, block->round, block->slot, {versions.front(), block}, true, out);
+    fetcher_.on_equivocation(block->author);
     if (versions.size() == 1) out.emit(DagEquivocationSeen{.round = block->round, .author = author});
   }
   if (versions.size() < kUnsolicitedVersionsMax || fetcher_.awaits(ref)) admit(view, block, from, fetched, out);
