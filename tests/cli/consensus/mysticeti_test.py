@@ -117,9 +117,11 @@ class Faults(MysticetiTest):
         self.assertLess(sum(bool(body.get("above")) for body in sent), 30 / 0.2 + retries)  # a round trip takes 0.2 s
 
     def test_blocks_with_invented_parents_do_not_keep_their_receivers_behind(self):
-        workload = {"arrivals": "poisson", "every": "200ms", "duration": "40s", "payload": "4kB"}
-        result = self.simulate(generating(7, workload, star={"latency": "40ms", "bandwidth": "10Mbps"}, seed=3, stop_at="55s",
-                                          faults=[{"behaviour": "equivocate", "agents": "replica[6]"}]))
+        workload = {"arrivals": "poisson", "every": "200ms", "duration": "60s", "payload": "4166B"}
+        content = generating(7, workload, star={"latency": "40ms", "bandwidth": "10Mbps"}, edition=2, seed=3, stop_at="75s",
+                             faults=[{"behaviour": "equivocate", "agents": "replica[6]"}])
+        content["agents"][0]["disk"] = {"sync": "3ms"}
+        result = self.simulate(content)
         self.assertEqual(0, result["work"]["transactions"]["open"])
         self.assertLess(result["work_timing"]["transactions"]["latency_ns"]["max"], 8e9)
 
