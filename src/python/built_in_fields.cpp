@@ -52,6 +52,16 @@ void integer_from_python(Py object, FieldReference field) {
   std::memcpy(field.address, &bits, field.type->shape.size);
 }
 
+/// Names and values in turn.
+std::vector<Object> named_values_of(Py object) {
+  if (object->type != api.PyDict_Type) return elements_of(runtime("named_values")(object).get());
+  std::vector<Object> entries;
+  Py name = nullptr, value = nullptr;
+  for (PySize position = 0; api.PyDict_Next(object, &position, &name, &value);)
+    entries.insert(entries.end(), {Object::borrow(name), Object::borrow(value)});
+  return entries;
+}
+
 /// Sets named members. `show` shows all members to a visitor.
 template <class Show>
 void members_from_python(Py object, const Show& show) {
@@ -62,7 +72,7 @@ void members_from_python(Py object, const Show& show) {
     members.push_back(member);
   });
   show(collect);
-  const std::vector<Object> given = elements_of(runtime("named_values")(Object::borrow(object)).get());
+  const std::vector<Object> given = named_values_of(object);
   for (std::size_t i = 0; i + 1 < given.size(); i += 2) {
     const auto name = given[i].as<std::string>();
     const auto position = static_cast<std::size_t>(std::find(names.begin(), names.end(), name) - names.begin());

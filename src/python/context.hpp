@@ -14,7 +14,9 @@
 namespace conclave::python {
 
 struct Component;
+class EventLoop;
 class ModelCalls;
+class OpenQuestions;
 
 /// The two ways in which a layer lets a message through.
 class LayerPassage {
@@ -49,6 +51,8 @@ struct Context {
   LayerPassage* passage = nullptr;
   std::shared_ptr<void>* family_state = nullptr;  ///< what a family's helpers keep for this agent
   ModelCalls* model_calls = nullptr;
+  OpenQuestions* questions = nullptr;
+  EventLoop* loop = nullptr;
   KnownRecord input{};
   KnownRecord last_signed{};
 
@@ -78,6 +82,9 @@ class ContextScope {
   inline static std::uint64_t entries_ = 0;
   Context* const outer_;
 };
+
+/// True during a garbage collection, whose time depends on earlier runs in this process.
+inline bool collecting_garbage = false;
 
 /// The current context. Throws UserError unless it is that of a step of a protocol or a layer.
 Context& current_step();

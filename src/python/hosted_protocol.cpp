@@ -1,8 +1,11 @@
 // A protocol whose steps are those of a Python object.
 
 #include "core/catalog.hpp"
+#include "python/asks.hpp"
 #include "python/families/model_calls.hpp"
 #include "python/instance.hpp"
+#include "python/loop/event_loop.hpp"
+#include "python/native_effects.hpp"
 #include "python/progress_guard.hpp"
 
 namespace conclave::python {
@@ -25,7 +28,8 @@ class HostedProtocol final : public Protocol {
                     .view = &view,
                     .out = &out,
                     .family_state = &family_state_,
-                    .model_calls = model_calls_.get()};
+                    .model_calls = model_calls_.get(),
+                    .questions = &questions_};
     if (!model_calls_ || !model_calls_->handle(view, input, out))
       instance_.run(context, [&](const Object& self) { handle(self, input, context); });
     if (!model_calls_) return;
@@ -41,9 +45,21 @@ class HostedProtocol final : public Protocol {
  private:
   void handle(const Object& self, const Input& input, Context& context) {
     progress_.note_step(*context.view);
+    if (!loop_object_) {
+      loop_object_ = self["_conclave_loop"];
+      loop_ = EventLoop::of(loop_object_.get());
+    }
+    context.loop = loop_;
+    if (loop_) return loop_->step([&] { return dispatch(self, input, context); });
+    dispatch(self, input, context);
+  }
+
+  /// Returns the handler's result, or null if there is no handler.
+  Object dispatch(const Object& self, const Input& input, Context& context) {
     const Entry& entry = instance_.entry();
+    Object result;
     const auto call = [&](const Object& hook, const auto&... arguments) {
-      if (hook) hook(self, arguments...);
+      if (hook) result = hook(self, arguments...);
     };
     match(
         input,
@@ -51,18 +67,25 @@ class HostedProtocol final : public Protocol {
           const Object& handler = entry.handler(*message.body->type);
           if (!handler) return;
           context.input = {to_python(message.body), message.body};
-          handler(self, message.from, context.input.object);
+          result = handler(self, message.from, context.input.object);
         },
-        [&](const TimerFired& timer) { call(entry.timer, timer.key.name, timer.key.id); },
+        [&](const TimerFired& timer) {
+          if (loop_ && timer.key.name == kAwaited) return loop_->fire_timer(timer.key.id);
+          call(entry.timer, timer.key.name, timer.key.id);
+        },
         [&](const Start&) { call(entry.start); }, [&](const Restarted&) { call(entry.restart); },
         [&](const Request& request) { call(entry.request, request.number, request.payload_bytes); },
         [&](const WorkFinished& work) { call(entry.work, work.key.name, work.key.id, work.completed); });
+    return result;
   }
 
   Instance instance_;
+  Object loop_object_;  ///< None if the agent has no event loop; null before the first input
+  EventLoop* loop_ = nullptr;
   ProgressGuard progress_;
   std::shared_ptr<void> family_state_;
   std::unique_ptr<ModelCalls> model_calls_;
+  OpenQuestions questions_;
 };
 
 const bool registered = add_binding<ProtocolKind, HostedProtocol>();

@@ -29,6 +29,12 @@ void create_native_module() {
   }
 }
 
+Object Call::keyword_dict() const {
+  Object dict = Object::own(api.PyDict_New());
+  for_keywords([&](Py name, Py value) { check_status(api.PyDict_SetItem(dict.get(), name, value)); });
+  return dict;
+}
+
 void translate_exception() {
   try {
     throw;

@@ -1,9 +1,10 @@
 // Functions of `_conclave` for a step: messages, timers, work, events and signatures.
 
+#include "python/native_effects.hpp"
+
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "core/disk.hpp"
 #include "core/run_end.hpp"
@@ -17,38 +18,9 @@ namespace conclave::python {
 
 namespace {
 
-AgentId receiver_of(Py object) {
-  const auto number = as<std::int64_t>(object);
-  const std::uint32_t agents = current_step().roster->size();
-  if (number >= 0 && number < agents) return agent(static_cast<std::size_t>(number));
-  throw UserError(fmt::format("there is no agent {}: the ids are 0 to {}", number, agents - 1));
-}
-
-/// Signs a message whose kind is declared with `signed=True`, unless it has a signature.
-RecordPtr outgoing_record(Py object) {
-  Context& step = current_step();
-  if (RecordPtr known = unchanged_record(object)) return known;
-  std::shared_ptr<DeclaredRecord> record = declared_from_python(object);
-  if (!record) return known_record(object);
-  if (const DeclaredKind& kind = record->kind(); kind.signed_on_send && kind.signature_field) {
-    auto& signature = std::get<Signature>(record->values[*kind.signature_field].content);
-    if (signature == Signature()) step.view->crypto.sign(*record, signature);
-  }
-  return record;
-}
-
 const Signature& required_signature(const Record& record) {
   if (const Signature* signature = signature_field(record)) return *signature;
   throw UserError(fmt::format("`{}` has no signature: declare it with `signed=True`", record.type->name));
-}
-
-Object sign_message(Py object) {
-  Context& step = current_step();
-  const RecordPtr given = known_record(object);
-  const std::shared_ptr<Record> copy = given->type->make(given.get());
-  step.view->crypto.sign(*copy, const_cast<Signature&>(required_signature(*copy)));
-  step.last_signed = {to_python(copy), copy};
-  return step.last_signed.object;
 }
 
 void multicast_message(Py receivers, Py message) {
@@ -71,19 +43,6 @@ Duration delay_of(Py seconds) {
 template <class Key>
 Key key_of(Arguments given) {
   return {.name = as<std::uint32_t>(given[0]), .layer = current_step().layer, .id = as<std::uint64_t>(given[1])};
-}
-
-/// Sets a timer of the event loop for a deadline in seconds. With `must_advance` it takes at least 1 ns, because code
-/// that waits for a deadline relies on a clock that advances. Returns when it is due, in nanoseconds; that can be in
-/// the past.
-std::int64_t set_loop_timer(TimerKey key, double deadline, bool must_advance) {
-  constexpr double kNanosecondsPerSecond = 1e9, kSecondsMax = 1e9;
-  Context& step = current_step();
-  const std::int64_t now = nanoseconds(step.view->now);
-  const double wait = std::isnan(deadline) ? 0 : deadline - static_cast<double>(now) / kNanosecondsPerSecond;
-  const Duration delay(std::llround(std::clamp(wait, -kSecondsMax, kSecondsMax) * kNanosecondsPerSecond));
-  if (wait < kSecondsMax) step.out->set_timer(key, std::clamp(delay, Duration(must_advance ? 1 : 0), kLongestDuration));
-  return now + (step.out->spent() + delay).count();
 }
 
 Outbox& outbox_for_work() {
@@ -130,10 +89,6 @@ const bool registered =
     add_native<3>(
         "set_timer",
         [](Arguments given) { current_step().out->set_timer(key_of<TimerKey>(given), delay_of(given[2])); }) &&
-    add_native<4>("set_loop_timer",
-                  [](Arguments given) {
-                    return set_loop_timer(key_of<TimerKey>(given), as<double>(given[2]), as<bool>(given[3]));
-                  }) &&
     add_native<0>("end_run", [](Arguments) { current_step().out->emit(RunEndRequested{}); }) &&
     add_native<2>("cancel_timer", [](Arguments given) { current_step().out->cancel_timer(key_of<TimerKey>(given)); }) &&
     add_native<1>("spend", [](Arguments given) { current_step().out->spend(delay_of(given[0])); }) &&
@@ -170,5 +125,33 @@ const bool registered =
     add_native<1>("forward", [](Arguments given) { current_passage().forward(outgoing_record(given[0])); });
 
 }  // namespace
+
+AgentId receiver_of(Py object) {
+  const auto number = as<std::int64_t>(object);
+  const std::uint32_t agents = current_step().roster->size();
+  if (number >= 0 && number < agents) return agent(static_cast<std::size_t>(number));
+  throw UserError(fmt::format("there is no agent {}: the ids are 0 to {}", number, agents - 1));
+}
+
+RecordPtr outgoing_record(Py object) {
+  Context& step = current_step();
+  if (RecordPtr known = unchanged_record(object)) return known;
+  std::shared_ptr<DeclaredRecord> record = declared_from_python(object);
+  if (!record) return known_record(object);
+  if (const DeclaredKind& kind = record->kind(); kind.signed_on_send && kind.signature_field) {
+    auto& signature = std::get<Signature>(record->values[*kind.signature_field].content);
+    if (signature == Signature()) step.view->crypto.sign(*record, signature);
+  }
+  return record;
+}
+
+Object sign_message(Py object) {
+  Context& step = current_step();
+  const RecordPtr given = known_record(object);
+  const std::shared_ptr<Record> copy = given->type->make(given.get());
+  step.view->crypto.sign(*copy, const_cast<Signature&>(required_signature(*copy)));
+  step.last_signed = {to_python(copy), copy};
+  return step.last_signed.object;
+}
 
 }  // namespace conclave::python

@@ -52,6 +52,15 @@ void wrong_type(Py found, std::string_view expected) {
   throw WrongType(fmt::format("expected {}, found {}", expected, type));
 }
 
+void raise_exception(const Object& exception) {
+  api.PyErr_SetObject(exception.get()->type, exception.get());
+  throw Raised();
+}
+
+void raise_runtime_error(std::string_view text) {
+  raise_exception(Object::own(api.PyImport_ImportModule("builtins"))["RuntimeError"](text));
+}
+
 Object runtime(const char* name) {
   static Py module = Object::own(api.PyImport_ImportModule("conclave._runtime")).release();
   return Object::own(api.PyObject_GetAttrString(module, name));
@@ -153,6 +162,12 @@ void from_python(Py object, Time& value) {
 
 void from_python(Py object, std::string& value) {
   if (!is_instance(object, api.PyUnicode_Type)) wrong_type(object, "a str");
+  PySize size = 0;
+  if (const char* text = api.PyUnicode_AsUTF8AndSize(object, &size)) {
+    value.assign(text, static_cast<std::size_t>(size));
+    return;
+  }
+  api.PyErr_Clear();
   value = bytes_of(Object::own(api.PyUnicode_AsEncodedString(object, "utf-8", kKeepBytes)).get(), "a str");
 }
 

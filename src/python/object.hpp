@@ -1,10 +1,13 @@
 // References to Python objects, calls, and the conversion of simple values in both directions.
 #pragma once
 
+#include <algorithm>
+#include <array>
 #include <concepts>
 #include <cstdint>
 #include <limits>
 #include <optional>
+#include <span>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -26,20 +29,41 @@ struct WrongType : std::runtime_error {
 /// Throws WrongType with the expected type and the type found.
 [[noreturn]] void wrong_type(Py found, std::string_view expected);
 
+/// For the functions of the C API that return 0 or -1.
+inline void check_status(int status) {
+  if (status != 0) throw Raised();
+}
+
+/// A string literal as the argument of a template.
+template <std::size_t Size>
+struct Literal {
+  constexpr Literal(const char (&given)[Size]) { std::copy_n(given, Size, text); }
+  char text[Size]{};
+};
+/// A str that is made once. Python finds an attribute by it without hashing or comparing text.
+template <Literal Text>
+Py interned() {
+  static Py text = api.PyUnicode_InternFromString(Text.text);
+  return text;
+}
+
 /// Owns one reference, or none.
 class Object {
  public:
   Object() = default;
   /// Takes over the result of a call of the C API. Throws Raised if it is null.
   static Object own(Py object) { return object ? Object(object) : throw Raised(); }
-  static Object borrow(Py object) { return api.Py_IncRef(object), own(object); }
-  Object(const Object& other) : object_(other.object_) {
-    if (object_) api.Py_IncRef(object_);
-  }
+  static Object borrow(Py object) { return own(retained(object)); }
+  Object(const Object& other) : object_(retained(other.object_)) {}
   Object(Object&& other) noexcept : object_(std::exchange(other.object_, nullptr)) {}
   Object& operator=(Object other) noexcept { return std::swap(object_, other.object_), *this; }
   ~Object() {
-    if (object_) api.Py_DecRef(object_);
+    if (!object_) return;
+    if (references(object_) > 1) {
+      object_->references--;
+    } else {
+      api.Py_DecRef(object_);
+    }
   }
 
   Py get() const { return object_; }
@@ -52,12 +76,28 @@ class Object {
   /// Calls the object. Arguments are converted with to_python().
   template <class... Arguments>
   Object operator()(const Arguments&... arguments) const;
+  /// The faster forms for hot paths: an attribute, and the call of a method.
+  template <Literal Name>
+  Object attribute() const {
+    return own(api.PyObject_GetAttr(object_, interned<Name>()));
+  }
+  template <Literal Name, class T>
+  void set_attribute(const T& value) const;
+  template <Literal Name, class... Arguments>
+  Object call(const Arguments&... arguments) const;
   /// Converts with from_python().
   template <class T>
   T as() const;
 
  private:
   explicit Object(Py object) : object_(object) {}
+  /// The stable ABI of version 3.10 allows counting in place. The count is negative for an immortal object.
+  static std::int32_t references(Py object) { return static_cast<std::int32_t>(object->references); }
+  static Py retained(Py object) {
+    if (object && references(object) >= 0) object->references++;
+    return object;
+  }
+
   Py object_ = nullptr;
 };
 
@@ -67,6 +107,28 @@ inline Object none() {
 inline bool is_instance(Py object, Py type) {
   return object->type == type || api.PyType_IsSubtype(object->type, type) != 0;
 }
+
+inline bool is_coroutine(Py object) {
+  return object->type == api.PyCoro_Type;
+}
+
+/// Takes over a new tuple of the right size.
+inline Object filled_tuple(Py blank, std::span<const Py> items) {
+  Object tuple = Object::own(blank);
+  for (PySize i = 0; i < std::ssize(items); i++)
+    check_status(api.PyTuple_SetItem(blank, i, Object::borrow(items[i]).release()));
+  return tuple;
+}
+inline Object tuple_of(std::span<const Py> items) {
+  return filled_tuple(api.PyTuple_New(std::ssize(items)), items);
+}
+inline Object tuple_item(Py tuple, PySize position) {
+  return Object::borrow(api.PyTuple_GetItem(tuple, position));
+}
+
+/// Both set the error indicator, and throw Raised.
+[[noreturn]] void raise_exception(const Object& exception);
+[[noreturn]] void raise_runtime_error(std::string_view text);
 
 /// A function of the module `conclave._runtime`. Requires a started interpreter.
 Object runtime(const char* name);
@@ -80,6 +142,9 @@ std::string take_exception_text();
 
 inline const Object& to_python(const Object& object) {
   return object;
+}
+inline Object to_python(Py object) {
+  return Object::borrow(object);
 }
 template <std::integral T>
 Object to_python(T value) {
@@ -104,6 +169,10 @@ Object to_python(const RecordPtr& record);
 template <class T>
 Object to_python(const std::optional<T>& value) {
   return value ? Object(to_python(*value)) : none();
+}
+template <class First, class Second>
+Object to_python(const std::pair<First, Second>& pair) {
+  return tuple_of(std::array{to_python(pair.first).get(), to_python(pair.second).get()});
 }
 template <class T>
 Object to_python(const std::vector<T>& values) {
@@ -168,6 +237,16 @@ T Object::as() const {
 template <class... Arguments>
 Object Object::operator()(const Arguments&... arguments) const {
   return own(api.PyObject_CallFunctionObjArgs(object_, to_python(arguments).get()..., Py{}));
+}
+template <Literal Name, class T>
+void Object::set_attribute(const T& value) const {
+  check_status(api.PyObject_SetAttr(object_, interned<Name>(), to_python(value).get()));
+}
+template <Literal Name, class... Arguments>
+Object Object::call(const Arguments&... arguments) const {
+  constexpr std::size_t kCount = 1 + sizeof...(arguments);
+  return own(api.PyObject_VectorcallMethod(
+      interned<Name>(), std::array<Py, kCount>{object_, to_python(arguments).get()...}.data(), kCount, nullptr));
 }
 
 }  // namespace conclave::python

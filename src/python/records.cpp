@@ -2,9 +2,11 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <map>
 
 #include "core/user_error.hpp"
+#include "python/record_objects.hpp"
 
 namespace conclave::python {
 
@@ -107,18 +109,16 @@ bool is_canonical(Py object, Form form) {
 std::uint64_t mutable_instances = 0;
 
 Object instance_of(const DeclaredRecord& record) {
-  using New = Py (*)(Py type, Py arguments, Py keywords);
-  static const auto new_tuple = reinterpret_cast<New>(api.PyType_GetSlot(api.PyTuple_Type, kNewSlot));
-  Object values = Object::own(api.PyTuple_New(static_cast<PySize>(record.values.size())));
-  for (std::size_t i = 0; i < record.values.size(); i++)
-    api.PyTuple_SetItem(values.get(), static_cast<PySize>(i), declared_to_python(record.values[i]).release());
+  std::vector<Object> values;
+  values.reserve(record.values.size());
+  for (const DeclaredValue& value : record.values) values.push_back(declared_to_python(value));
   if (record.kind().converted) {
-    values = record.kind().python_class["_from_wire"](values);
+    values = elements_of(record.kind().python_class.call<"_from_wire">(values).get());
     mutable_instances++;
   }
-  const Object arguments = Object::own(api.PyTuple_New(1));
-  api.PyTuple_SetItem(arguments.get(), 0, values.release());
-  return Object::own(new_tuple(record.kind().python_class.get(), arguments.get(), nullptr));
+  std::vector<Py> items(values.size());
+  std::transform(values.begin(), values.end(), items.begin(), [](const Object& value) { return value.get(); });
+  return new_record_object(record.kind().python_class.get(), items);
 }
 
 }  // namespace
@@ -126,13 +126,19 @@ Object instance_of(const DeclaredRecord& record) {
 void bind_class(DeclaredKind& kind, Object python_class) {
   kinds_by_class().erase(kind.python_class.get());
   kinds_by_class()[python_class.get()] = &kind;
+  shorten_construction(python_class);
   kind.python_class = std::move(python_class);
 }
 
+const DeclaredKind* kind_of_class(Py python_class) {
+  const auto known = kinds_by_class().find(python_class);
+  return known == kinds_by_class().end() ? nullptr : known->second;
+}
+
 std::shared_ptr<DeclaredRecord> declared_from_python(Py object) {
-  const auto known = kinds_by_class().find(object->type);
-  if (known == kinds_by_class().end()) return nullptr;
-  const DeclaredKind& kind = *known->second;
+  const DeclaredKind* known = kind_of_class(object->type);
+  if (!known) return nullptr;
+  const DeclaredKind& kind = *known;
   auto record = std::make_shared<DeclaredRecord>(static_cast<const DeclaredRecord&>(*kind.blank));
   bool canonical = !kind.signature_field && !kind.converted;  // a signature may still be filled in
   const Object converted = kind.converted ? Object::borrow(object)["_to_wire"]() : Object();
@@ -189,7 +195,7 @@ Object to_python(const RecordPtr& record) {
 void from_python(Py object, RecordPtr& value) {
   value = object == api.none ? nullptr : declared_from_python(object);
   if (value || object == api.none) return;
-  Py handle = api.PyObject_GetAttrString(object, "_handle");
+  Py handle = api.PyObject_GetAttr(object, interned<"_handle">());
   const void* held = handle ? api.PyCapsule_GetPointer(Object::own(handle).get(), nullptr) : nullptr;
   if (!held) wrong_type(object, "an instance of a class with @conclave.message or @conclave.event");
   value = *static_cast<const RecordPtr*>(held);

@@ -12,6 +12,8 @@ namespace conclave::python {
 
 /// From now on, instances of the class are records of this kind.
 void bind_class(DeclaredKind& kind, Object python_class);
+/// Null if the class is not bound.
+const DeclaredKind* kind_of_class(Py python_class);
 
 /// A new record that is not shared yet, or nullptr if the object is not of a declared kind.
 std::shared_ptr<DeclaredRecord> declared_from_python(Py object);

@@ -1,20 +1,19 @@
 """Protocols: agents with callbacks, coroutines or both."""
 
-import collections
 import functools
 import types
 from typing import TYPE_CHECKING, Any, Callable, Coroutine, Hashable, Mapping, TypeVar
 
 from . import _registry, _threads, _warnings
+from ._asks import Answer, Ask
 from ._component import (AWAITED, NAMED, NUMBERED, SYNCED, Component, Entry, Hook, Participant, coroutine_methods, hook, is_async,
                          overrides, place_of)
 from ._disk import Disk
 from ._native import native
 from ._packets import PACKETS
-from ._records import message
+from ._records import kind_of
 from ._registry import ClassT
 from ._traits import Traits
-from ._types import Record, Unsigned
 
 if TYPE_CHECKING:
     import asyncio
@@ -22,20 +21,7 @@ if TYPE_CHECKING:
     from ._event_loop import AgentLoop
 
 T = TypeVar("T")
-OPEN_QUESTIONS_MAX = 1 << 20  # of one agent; beyond it, the oldest can no longer be answered
 _HANDLERS = ("main", "on_start", "on_message", "on_invalid", "on_request", "on_restart", "on_timer", "on_work")
-
-
-@message(name="python_ask")
-class Ask:
-    number: Unsigned
-    body: Record
-
-
-@message(name="python_answer")
-class Answer:
-    number: Unsigned
-    body: Record
 
 
 class InvalidSignature(Exception):
@@ -66,10 +52,6 @@ class Agent(Participant):
     _conclave_loop: "AgentLoop | None" = None
     _conclave_own_disk: Disk | None = None
     _conclave_recovered_records: tuple[Any, ...] = ()
-
-    @functools.cached_property
-    def _conclave_questions(self) -> "_OpenQuestions":
-        return _OpenQuestions()
 
     @functools.cached_property
     def disk(self) -> Disk:
@@ -119,11 +101,16 @@ class Agent(Participant):
 
         Raises asyncio.TimeoutError after `timeout` seconds, and InvalidSignature.
         """
-        loop = self._conclave_own_loop()
-        number = loop.new_number()
-        native.send(receiver, _envelope(Ask, number, message))
-        answer = await loop.answer_to(receiver, number, timeout)
-        if not _is_valid(answer, receiver):
+        loop = self._conclave_loop or self._conclave_own_loop()
+        number, future = loop.begin_ask(receiver, message, timeout)
+        try:
+            answer = await future
+        finally:
+            loop.end_ask(number)
+        if answer is None:
+            import asyncio
+            raise asyncio.TimeoutError(f"{native.name(receiver)} has not answered within {timeout} s")
+        if answer._signed and not native.verify(answer, receiver):
             raise InvalidSignature(receiver, answer)
         return answer
 
@@ -146,15 +133,12 @@ class Agent(Participant):
 
         `question` is that object. If it has not come from ask(), or is answered already, the answer is an ordinary message.
         """
-        ask = self._conclave_questions.take(asker, question)
-        if ask is None:
-            native.send(asker, answer)
-        else:
-            _send_answer(self, asker, ask, answer)
+        native.reply(asker, question, answer)
 
     def spawn(self, coroutine: Coroutine[Any, Any, T]) -> "asyncio.Task[T]":
         """Starts a background task. Unlike with asyncio.create_task(), its exception stops the agent at once."""
-        return self._conclave_own_loop().create_critical_task(coroutine)
+        task: "asyncio.Task[T]" = self._conclave_own_loop().create_critical_task(coroutine)
+        return task
 
     def block_on(self, coroutine: Coroutine[Any, Any, T]) -> T:
         """`await` for blocking code, as in `self.block_on(self.ask(...))`."""
@@ -193,42 +177,10 @@ def _may_block(cls: type[Agent]) -> bool:
                                          for each in _registry.declared if isinstance(each, _registry.Component))
 
 
-class _OpenQuestions:
-    """The calls of ask() that have arrived and are not answered. Several can share one message object."""
-
-    def __init__(self) -> None:
-        self._asks: collections.OrderedDict[tuple[int, int], list[Ask]] = collections.OrderedDict()
-
-    def add(self, asker: int, ask: Ask) -> None:
-        self._asks.setdefault((asker, id(ask.body)), []).append(ask)
-        if len(self._asks) > OPEN_QUESTIONS_MAX:
-            self._asks.popitem(last=False)
-
-    def take(self, asker: int, question: object, ask: Ask | None = None) -> Ask | None:
-        """Removes this call, or else the oldest one with the question."""
-        key = asker, id(question)
-        asks = self._asks.get(key, [])
-        position = next((at for at, each in enumerate(asks) if ask is None or each is ask), None)
-        if position is None:
-            return None
-        if len(asks) == 1:
-            del self._asks[key]
-        return asks.pop(position)
-
-
 def _warn_of_no_handler(agent: Agent) -> None:
     _warnings.note("no_handler",
                    f"the protocol class {type(agent).__name__} has no handler, so its agents do nothing: expected a method with "
                    f"@conclave.on, or one of {', '.join(_HANDLERS)}")
-
-
-def _envelope(kind: Any, number: int, body: Any) -> Any:
-    unsigned = getattr(body, "_signed", False) and body.signature is None
-    return kind(number, native.sign(body) if unsigned else body)
-
-
-def _is_valid(record: Any, sender: int) -> bool:
-    return not getattr(record, "_signed", False) or bool(native.verify(record, sender))
 
 
 def _verifying(handler: Hook | None) -> Hook:
@@ -261,12 +213,13 @@ class _AgentEntry(Entry):
         super().__init__(cls)
         self.start, self.restart, self.request = hook(cls, "on_start"), _restarted, hook(cls, "on_request")
         self.timer, self.work = cls._conclave_timer_fired, _work_ended
-        self.message = self._default = hook(cls, "on_message") or default_handler
-        self._own = _registry.handlers_of(cls)
+        self.message = hook(cls, "on_message") or default_handler
+        own = _registry.handlers_of(cls)
         for kind in _registry.declared:
-            if isinstance(kind, _registry.Kind) and kind.signed and (kind.name in self._own or self._default):
-                self._own[kind.name] = _verifying(self._own.get(kind.name, self._default))
-        self.handlers = self._own | {"python_ask": self._asked, "python_answer": self._answered}
+            if isinstance(kind, _registry.Kind) and kind.signed and (kind.name in own or self.message):
+                own[kind.name] = _verifying(own.get(kind.name, self.message))
+        self.handlers = own | {kind_of(Ask): functools.partial(native.take_question, own, self.message),
+                               kind_of(Answer): native.take_answer}
 
     def _configured(self, options: Mapping[str, object], agent: int | None, peers: range) -> Component:
         instance = super()._configured(options, agent, peers)
@@ -274,69 +227,21 @@ class _AgentEntry(Entry):
             setattr(instance, "_conclave_recovered_records", tuple(records))
         return instance
 
-    def _asked(self, agent: Agent, sender: int, ask: Ask) -> Any:
-        handler = self._own.get(ask.body._kind, self._default) if ask.body else None
-        agent._conclave_questions.add(sender, ask)
-        if (sender, agent.id, ask.number) in _warnings.waiting_asks:
-            _warnings.unanswered_asks.add((sender, agent.id, ask.number))
-        result = handler(agent, sender, ask.body) if handler else None
-        if isinstance(result, types.CoroutineType):
-            return _answer_later(agent, sender, ask, result)
-        return _answer(agent, sender, ask, result)
-
-    def _answered(self, agent: Agent, sender: int, answer: Answer) -> None:
-        if agent._conclave_loop and answer.body:
-            agent._conclave_loop.take_answer(sender, answer.number, answer.body)
-
-
-def _send_answer(agent: Agent, asker: int, ask: Ask, answer: object) -> None:
-    native.send(asker, _envelope(Answer, ask.number, answer))
-    key = asker, agent.id, ask.number
-    _warnings.unanswered_asks.discard(key)
-    if key in _warnings.waiting_asks:
-        _warnings.waiting_asks[key] = None
-
-
-def _answer(agent: Agent, asker: int, ask: Ask, result: object) -> None:
-    """Takes what the handler has returned."""
-    if isinstance(result, Record):
-        agent._conclave_questions.take(asker, ask.body, ask)
-        _send_answer(agent, asker, ask, result)
-    elif result is not None:
-        raise TypeError(f"{_responder(agent, asker, ask.body)} returned {type(result).__name__} as the answer to ask(): expected "
-                        "an instance of a class with @conclave.message")
-    elif ask.body and (asker, agent.id, ask.number) in _warnings.unanswered_asks:
-        _warnings.waiting_asks[asker, agent.id, ask.number] = (
-            f"{_responder(agent, asker, ask.body)} returned no answer to `{ask.body._kind}`, so ask() never returned: return a "
-            "message from the handler, call self.reply(), or give ask() a timeout")
-
-
-async def _answer_later(agent: Agent, asker: int, ask: Ask, result: Coroutine[Any, Any, object]) -> None:
-    _answer(agent, asker, ask, await result)
-
-
-def _responder(agent: Agent, asker: int, question: Record) -> str:
-    """The handler of a question, for error messages."""
-    cls = type(agent)
-    handler = _registry.handlers_of(cls).get(question._kind, hook(cls, "on_message"))
-    if not _is_valid(question, asker):
-        handler = hook(cls, "on_invalid")
-    return place_of(handler) if handler else f"{cls.__name__}, which has no handler for it,"
-
 
 class _AsyncEntry(_AgentEntry):
-    """Runs each call inside the agent's event loop, and then the loop until it is idle."""
+    """The simulator runs each call inside the agent's event loop, and then the loop until it is idle."""
 
     def __init__(self, cls: type[Agent]) -> None:
-        super().__init__(cls, lambda agent, sender, received: agent._conclave_loop.put_in_inbox(sender, received))
+        super().__init__(cls, _to_inbox)
         from ._event_loop import AgentLoop
         self._new_loop: Callable[[int], AgentLoop] = AgentLoop
         self._has_main = overrides(cls, "main")
         self.start, self.restart = self._as_step(self._start), self._as_step(self._restart)
-        self.timer, self.work, self.request = _timer_in_loop, self._as_step(self._work), self._as_step(cls.on_request)
+        self.timer = self._as_step(cls._conclave_timer_fired)
+        self.work, self.request = self._as_step(self._work), self._as_step(cls.on_request)
         self.message = self._as_step(cls.on_message) if overrides(cls, "on_message") else _to_inbox
         self.handlers = {kind: self._as_step(handler) for kind, handler in self.handlers.items()}
-        self.handlers |= {kind._kind: _in_loop(_to_network) for kind in PACKETS}
+        self.handlers |= {kind._kind: _to_network for kind in PACKETS}
         self.close = lambda agent: agent._conclave_loop.shut_down()
 
     def create(self, options: Any, agent: int | None, peers: range) -> Agent:
@@ -351,7 +256,7 @@ class _AsyncEntry(_AgentEntry):
         return created
 
     def _as_step(self, handler: Hook) -> Hook:
-        return _in_loop(handler)
+        return handler
 
     def _main(self, agent: Agent) -> Any:
         return agent.main()
@@ -382,14 +287,11 @@ class _BlockingEntry(_AsyncEntry):
         super().__init__(cls)
         from ._blocking_loop import BlockingLoop
         self._new_loop = BlockingLoop
-        own_timer = self._as_step(cls._conclave_timer_fired)
-        loop_timer: Hook = _timer_in_loop
-        self.timer = lambda agent, name, number: (loop_timer if name == AWAITED else own_timer)(agent, name, number)
 
     def _as_step(self, handler: Hook) -> Hook:
         def in_thread(agent: Any, *arguments: Any) -> None:
             agent._conclave_loop.call_in_thread(self._handlers_see_loop, handler, agent, *arguments)
-        return _in_loop(handler) if is_async(handler) else _in_loop(in_thread)
+        return handler if is_async(handler) else in_thread
 
     def _main(self, agent: Any) -> Any:
         return agent.main() if is_async(agent.main) else agent._conclave_loop.call_in_thread(False, agent.main)
@@ -404,22 +306,9 @@ async def _main_after(start: "asyncio.Task[Any]", agent: Agent, main: Hook) -> N
         await running
 
 
-def _timer_in_loop(agent: Any, name: int, number: int) -> None:
-    loop = agent._conclave_loop
-    if name == AWAITED:
-        loop.step(loop.fire_timer, number)
-    else:
-        loop.step(agent._conclave_timer_fired, name, number)
-
-
 def _to_inbox(agent: Any, sender: int, received: object) -> None:
-    loop = agent._conclave_loop
-    loop.step(loop.put_in_inbox, sender, received)
+    agent._conclave_loop.inbox.put(sender, received)
 
 
 def _to_network(agent: Any, sender: int, packet: object) -> None:
     agent._conclave_loop.call_soon(agent._conclave_loop.network.receive, sender, packet)
-
-
-def _in_loop(function: Hook) -> Hook:
-    return lambda agent, *arguments: agent._conclave_loop.step(function, agent, *arguments)

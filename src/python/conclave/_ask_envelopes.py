@@ -3,7 +3,6 @@
 import collections
 from typing import Any, Sequence
 
-from ._agent import _envelope
 from ._component import Hook
 from ._native import native
 
@@ -64,4 +63,4 @@ class Envelopes:
     def _wrap(self, envelope: Any, message: Any) -> Any:
         if message is envelope.body:
             return envelope  # the simulator recognises an unchanged message by its identity
-        return _envelope(type(envelope), envelope.number, message) if self.outgoing else envelope._replace(body=message)
+        return native.envelope(type(envelope), envelope.number, message) if self.outgoing else envelope._replace(body=message)

@@ -1,12 +1,11 @@
 """The event loop of an agent whose code may block. It runs that code on simulated threads, in the usual order."""
 
-import asyncio
 import contextvars
 import types
 from typing import Any, Callable
 
 from . import _threads
-from ._event_loop import AgentLoop, resume_directly
+from ._event_loop import AgentLoop
 from ._origins import begun_task
 from ._warnings import remark
 
@@ -18,7 +17,6 @@ class BlockingLoop(AgentLoop):
 
     def __init__(self, agent: int) -> None:
         super().__init__(agent)
-        self._run_handle, self._resume = self._run_or_hold, self._resume_or_hold
         self._main_thread = _threads.Thread(self, is_main=True)
         self._held: list[Any] = []  # while the main thread waits
         self._idle_threads: list[_threads.Thread] = []
@@ -48,24 +46,18 @@ class BlockingLoop(AgentLoop):
         if str(getattr(handle._callback, "__module__", "")).startswith(_OWN_MODULES):
             handle._run()
         elif self._main_thread.stack is None:
-            self._in_main_thread(asyncio.Handle._run, handle)
+            self._in_main_thread(handle)
         else:
             self._held.append(handle)
 
-    def _resume_or_hold(self, future: Any) -> None:
-        if self._main_thread.stack is None:
-            self._in_main_thread(resume_directly, future)
-        elif not future.done():
-            future.set_result(None)
-
-    def _in_main_thread(self, function: Callable[[Any], None], argument: object) -> None:
+    def _in_main_thread(self, handle: Any) -> None:
         def call() -> None:
             _threads.show_loop(self)
             began = self.time()
-            function(argument)
-            if self._held and self.time() > began and not self._closed:
+            handle._run()
+            if self._held and self.time() > began and not self.is_closed():
                 remark("blocked_event_loop", f"a coroutine has blocked in {self._main_thread.operation}, and held up the other "
                        "tasks of its agent: use asyncio.to_thread(), or a handler without `async`")
-            self._ready.extendleft(reversed(self._held))
+            self._run_first(self._held)
             self._held.clear()
         self._main_thread.run(call)

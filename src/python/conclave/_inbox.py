@@ -14,25 +14,21 @@ class Inbox:
         self.messages: collections.deque[tuple[int, Any]] = collections.deque()
         self.readers: collections.deque[asyncio.Future[None]] = collections.deque()
 
-    def put(self, sender: int, message: object) -> "asyncio.Future[None] | None":
-        """Returns the reader to wake."""
+    def put(self, sender: int, message: object) -> None:
         if len(self.messages) >= INBOX_MAX:
             raise RuntimeError(f"{INBOX_MAX} messages are waiting for receive(): read them, or define on_message()")
         self.messages.append((sender, message))
-        if self.readers and not self.readers[0].done():
-            return self.readers.popleft()
-        return self._next_reader()
+        self._wake_reader()
 
     def withdraw(self, reader: "asyncio.Future[None]") -> None:
         """For a reader that is cancelled. If a message has woken it, the next reader gets that."""
         if reader in self.readers:
             self.readers.remove(reader)
-        elif self.messages and not reader.cancelled() and (following := self._next_reader()):
-            following.set_result(None)
+        elif self.messages and not reader.cancelled():
+            self._wake_reader()
 
-    def _next_reader(self) -> "asyncio.Future[None] | None":
+    def _wake_reader(self) -> None:
         while self.readers:
             reader = self.readers.popleft()
             if not reader.done():
-                return reader
-        return None
+                return reader.set_result(None)

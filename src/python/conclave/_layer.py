@@ -4,8 +4,8 @@ import functools
 from typing import Any, Callable, Iterable
 
 from . import _registry
-from ._agent import Answer, Ask
 from ._ask_envelopes import Envelopes
+from ._asks import Answer, Ask
 from ._component import Entry, Hook, Participant, hook
 from ._native import native
 from ._registry import ClassT

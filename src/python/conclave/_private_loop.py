@@ -8,7 +8,8 @@ import weakref
 from typing import TYPE_CHECKING, Any, Callable
 
 from . import _threads
-from ._event_loop import _Future, _generator_abandoned, _generator_began, _Task
+from ._event_loop import _generator_abandoned, _generator_began
+from ._futures import _Future
 from ._http_clients import Destination
 from ._native import native
 from ._select import Poll
@@ -68,7 +69,10 @@ class PrivateLoop(_SelectorLoop):  # type: ignore[misc]
 
     def create_task(self, coroutine: Any, **options: Any) -> Any:
         self._check_closed()
-        task = super().create_task(coroutine, **options) if self._task_factory else _Task(coroutine, loop=self, **options)
+        if self._task_factory:
+            task = super().create_task(coroutine, **options)
+        else:
+            task = native.new_task(self, coroutine, self.new_hash(), options)
         if owner := _threads.agent_loop():
             owner.adopt_task(task)
         return task

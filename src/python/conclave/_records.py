@@ -27,7 +27,6 @@ else:
 class Declared(Record):
     """An immutable tuple of the fields, which all receivers of a message share."""
     __slots__ = ()
-    _signed = False
     __hash__ = tuple.__hash__
 
     def __eq__(self, other: Any) -> bool:

@@ -3,6 +3,7 @@
 import collections
 import functools
 import gc
+import importlib
 import operator
 import os
 import sys
@@ -29,6 +30,7 @@ def start() -> None:
     _determinism.install()
     _guards.install()
     _blocking.install()
+    _imports.after_import("asyncio", lambda module: importlib.import_module("._futures", __package__).install())
     _http_clients.install()
     _warnings.install()
     _guards.start_watchdog()
@@ -46,8 +48,8 @@ def begin_execution() -> None:
 
 
 def unobserved_exceptions() -> list[Any]:
-    event_loop = sys.modules.get(f"{__package__}._event_loop")
-    found = [*(event_loop.take_unobserved() if event_loop else []), *_warnings.lost_exceptions]
+    futures = sys.modules.get(f"{__package__}._futures")
+    found = [*(futures.take_unobserved() if futures else []), *_warnings.lost_exceptions]
     _warnings.lost_exceptions.clear()
     return found
 

@@ -27,6 +27,7 @@ class Record:
     """The base of all messages and events. As the type of a field, it stands for a message of any kind."""
     __slots__ = ()
     _kind: typing.ClassVar[str]
+    _signed = False
 
     if typing.TYPE_CHECKING:
         def __getattr__(self, name: str) -> Any: ...

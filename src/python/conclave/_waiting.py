@@ -7,9 +7,9 @@ import traceback
 import types
 from typing import Any, Iterable, Iterator, NamedTuple
 
-from . import _warnings
 from ._event_loop import AgentLoop
 from ._imports import is_installed
+from ._native import native
 
 STACKS_MAX = 10
 _LIBRARIES = tuple(os.path.dirname(file) + os.sep for file in (__file__, asyncio.__file__))
@@ -28,7 +28,7 @@ def report(loops: Iterable[AgentLoop], names: dict[int, str]) -> Report:
     deadlocked = _agents_in_cycles()
     found: dict[bool, dict[str, list[str]]] = {True: {}, False: {}}  # the agent of each task, by stack
     for loop in sorted((each for each in loops if each.agent in names), key=lambda each: each.agent):
-        stacks = [frames for task in loop.tasks
+        stacks = [frames for task in loop.tasks()
                   if task.get_loop().is_running() and not _waits_for_tasks(task) and (frames := list(_frames(task.get_coro())))]
         # If any task waits for something else, it may hold the lock, and a message may still release it.
         locked = not loop.waiting_threads and all(map(_enters_lock, stacks))
@@ -109,7 +109,7 @@ def _agents_in_cycles() -> set[int]:
     """Those whose unanswered questions have arrived, and lead to agents that wait for each other."""
     asked: dict[int, set[int]] = collections.defaultdict(set)
     askers: dict[int, set[int]] = collections.defaultdict(set)
-    for asker, receiver, _ in _warnings.unanswered_asks:
+    for asker, receiver in native.unanswered_asks():
         asked[asker].add(receiver)
         askers[receiver].add(asker)
     free = [agent for agent in askers if agent not in asked]

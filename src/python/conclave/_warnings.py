@@ -20,10 +20,6 @@ _remarks: dict[str, str] = {}
 # Installed modules that have drawn random numbers during their import. They are imported only once in a process.
 drawing_modules: set[str] = set()
 import_remarks: dict[str, str] = {}  # they last for the same reason
-# Calls of ask() without a timeout that are waiting, by asker, receiver and number. The text is set if no answer will come.
-waiting_asks: dict[tuple[int, int, int], str | None] = {}
-# Those of them whose question has arrived and has not been answered.
-unanswered_asks: set[tuple[int, int, int]] = set()
 delayed_mains: dict[int, str] = {}  # by agent, the on_start() that has not returned
 _collecting = False
 
@@ -54,6 +50,7 @@ def _keep_failed_assertion(unraisable: Any) -> None:
 def _collection_changed(phase: str, statistics: object) -> None:
     global _collecting
     _collecting = phase == "start"
+    native.set_collecting(_collecting)
 
 
 def is_collecting() -> bool:
@@ -64,8 +61,7 @@ def is_collecting() -> bool:
 def begin_execution() -> None:
     _noted.clear()
     _remarks.clear()
-    waiting_asks.clear()
-    unanswered_asks.clear()
+    native.forget_asks()
     delayed_mains.clear()
 
 
@@ -99,5 +95,5 @@ def run_notes() -> list[list[str]]:
 
 def run_warnings() -> list[list[str]]:
     """Likewise. Sorted, so that both executors give the same list."""
-    kinds = _noted | dict.fromkeys(filter(None, waiting_asks.values()), "unanswered_ask")
+    kinds = _noted | dict.fromkeys(native.ask_warnings(), "unanswered_ask")
     return sorted([text, kind] for text, kind in kinds.items())

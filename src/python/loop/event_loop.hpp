@@ -1,0 +1,140 @@
+// The core of an agent's event loop: its ready callbacks, its timers and its tasks. It is the base of the Python class
+// `AgentLoop` (`conclave/_event_loop.py`), which adds the rest of asyncio's interface.
+//
+// The garbage collector does not see its references. That is sound because a loop lives until its agent ends, drops
+// them all then, and takes no new ones.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <span>
+#include <vector>
+
+#include "python/asks.hpp"
+#include "python/loop/asyncio.hpp"
+#include "python/loop/timer_table.hpp"
+
+namespace conclave::python {
+
+/// What the exception of a task means.
+enum class TaskRole : std::uint8_t {
+  background,  ///< it fails the run unless somebody takes it
+  critical,    ///< it stops the agent
+  handler,     ///< so does a CancelledError, unless this task itself was cancelled
+};
+
+class EventLoop {
+ public:
+  static constexpr std::uint32_t kCallbacksPerStepMax = 1u << 22;
+  /// Of timers that set the next one without a delay. Later ones take 1 ns, so that time advances.
+  static constexpr std::uint32_t kInstantRoundsMax = 32;
+  /// Before other due timers catch up: a task that keeps yielding may wait for their effects.
+  static constexpr std::uint32_t kPrivateIterationsMax = 64;
+
+  /// `self` is the Python object that contains it. With `may_block`, that object's `_run_or_hold` runs the handles.
+  EventLoop(Py self, Asyncio& asyncio, AgentId agent, bool may_block)
+      : self_(self), asyncio_(asyncio), agent_(agent), may_block_(may_block) {}
+  /// The loop within a Python object, or nullptr.
+  static EventLoop* of(Py object);
+
+  Object object() const { return Object::borrow(self_); }
+  AgentId agent() const { return agent_; }
+
+  /// Calls `input`, and runs until nothing is ready. If the Object that it returns is a coroutine, that becomes a task.
+  template <class Input>
+  void step(const Input& input) {
+    const Running running(*this);
+    finish_step(input());
+  }
+  bool in_step() const { return in_step_; }
+  /// Ends the step with this exception, unless an earlier one does.
+  void fail(Object error);
+
+  Object call_soon(Py callback, std::span<const Py> arguments, Py context);
+  /// Puts handles before those that are ready.
+  void run_first(const std::vector<Object>& handles);
+
+  /// Seconds on the agent's clock. Timers are rounded to nanoseconds, but never see a time before their deadline.
+  double time() const;
+  static Object deadline_after(Py delay);
+  Object call_at(const Object& when, Py callback, std::span<const Py> arguments, Py context);
+  /// Gives the future the result None after the delay, and returns the timer's number. See LoopTimer for `owner`.
+  std::uint64_t resolve_later(Py delay, Object future, Object owner);
+  void cancel_timer(std::uint64_t number);
+  void fire_timer(std::uint64_t number);
+  /// After a crash, which has dropped the engine's timers.
+  void restore_timers();
+
+  /// Follows the clock, so that an agent that restarts without its state does not use a number again.
+  std::uint64_t new_number();
+  Object create_future() { return asyncio_.new_hashed_future(self_, new_hash()); }
+  /// One that never gets into a set. Tasks wait faster for the exact class.
+  Object create_private_future();
+  /// `options` is null or a dict of keywords for asyncio.Task.
+  Object create_task(Py coroutine, TaskRole role, Object options = {});
+  /// Keeps the task alive, because the garbage collector must not decide when it ends, and watches its end.
+  void adopt_task(const Object& task, TaskRole role);
+  void task_done(const Object& task, TaskRole role);
+  /// Those that have not ended, oldest first.
+  std::vector<Object> tasks() const;
+
+  bool is_closed() const { return closed_; }
+  void close() { closed_ = true; }
+  /// Drops all references. Requires a closed loop.
+  void release();
+
+  bool debug = false;
+  bool has_task_factory = false;
+  PendingAsks asks;
+
+ private:
+  /// Makes the loop asyncio's running one.
+  class Running {
+   public:
+    explicit Running(EventLoop& loop);
+    ~Running();
+    Running(const Running&) = delete;
+    Running& operator=(const Running&) = delete;
+
+   private:
+    EventLoop& loop_;
+  };
+
+  /// False in finalisers that must have no effects. Raises an error in the step of another agent.
+  bool can_act() const { return object().call<"can_act">().as<bool>(); }
+  Object new_hash();
+  const Object& done_callback(TaskRole role);
+
+  void finish_step(const Object& result);
+  void run_next();
+  /// Runs the handles that are ready now, like one iteration of asyncio's loop.
+  void iterate();
+
+  void arm(LoopTimer timer);
+  void count_instant_round(const LoopTimer& fired);
+  void make_ready(const LoopTimer& timer);
+  void run_before_due_timers(Py owner);
+  void catch_up(std::vector<LoopTimer> timers, std::uint32_t iterations);
+
+  Py self_;
+  Asyncio& asyncio_;
+  AgentId agent_;
+  bool may_block_;
+  bool in_step_ = false, closed_ = false, released_ = false;
+  Object error_;
+  std::deque<Object> ready_;
+
+  std::uint64_t last_number_ = 0, objects_ = 0, adopted_ = 0;
+  std::map<Py, std::pair<std::uint64_t, Object>> tasks_;  ///< each with its position in the order of adoption
+  std::array<Object, 3> done_callbacks_;                  ///< by role
+
+  double latest_deadline_seconds_ = 0;
+  std::int64_t instant_ns_ = 0;
+  std::uint64_t last_of_round_ = 0;  ///< a timer with a greater number begins the next round at this instant
+  std::uint32_t instant_rounds_ = 0;
+  TimerTable timers_;
+};
+
+}  // namespace conclave::python

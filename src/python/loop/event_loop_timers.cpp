@@ -1,0 +1,135 @@
+// The event loop's timers, which are timers of the engine.
+
+#include <algorithm>
+#include <cmath>
+
+#include "python/context.hpp"
+#include "python/loop/event_loop.hpp"
+#include "python/native_effects.hpp"
+
+namespace conclave::python {
+
+namespace {
+
+constexpr double kLoopTicksPerSecond = 1e9;
+/// A timer that is further away never fires.
+constexpr double kLoopWaitSecondsMax = 1e9;
+
+double seconds_on_clock() {
+  const Context* context = ContextScope::current();
+  return static_cast<double>(nanoseconds(context ? context->now.value_or(kStartOfRun) : kStartOfRun)) /
+         kLoopTicksPerSecond;
+}
+
+TimerKey loop_timer_key(std::uint64_t number) {
+  return {.name = kAwaited, .layer = current_step().layer, .id = number};
+}
+
+}  // namespace
+
+double EventLoop::time() const {
+  return std::max(seconds_on_clock(), latest_deadline_seconds_);
+}
+
+Object EventLoop::deadline_after(Py delay) {
+  return Object::own(api.PyNumber_Add(to_python(seconds_on_clock()).get(), delay));
+}
+
+Object EventLoop::call_at(const Object& when, Py callback, std::span<const Py> arguments, Py context) {
+  const std::uint64_t number = new_number();
+  Object handle = asyncio_.new_timer_handle(self_, callback, arguments, context, when, number);
+  if (in_step_ || can_act())
+    arm({.number = number,
+         .deadline_seconds = when.as<double>(),
+         .handle = handle,
+         .owner = asyncio_.current_task(self_)});
+  return handle;
+}
+
+std::uint64_t EventLoop::resolve_later(Py delay, Object future, Object owner) {
+  const auto deadline = deadline_after(delay).as<double>();
+  const std::uint64_t number = new_number();
+  if (in_step_ || can_act())
+    arm({.number = number, .deadline_seconds = deadline, .future = std::move(future), .owner = std::move(owner)});
+  return number;
+}
+
+void EventLoop::arm(LoopTimer timer) {
+  const Context& step = current_step();
+  const double wait = std::isnan(timer.deadline_seconds) ? 0 : timer.deadline_seconds - seconds_on_clock();
+  const Duration delay(std::llround(std::clamp(wait, -kLoopWaitSecondsMax, kLoopWaitSecondsMax) * kLoopTicksPerSecond));
+  const Duration shortest(instant_rounds_ >= kInstantRoundsMax ? 1 : 0);
+  if (wait < kLoopWaitSecondsMax)
+    step.out->set_timer(loop_timer_key(timer.number), std::clamp(delay, shortest, kLongestDuration));
+  timer.due_ns = nanoseconds(step.view->now) + (step.out->spent() + delay).count();  // it can be in the past
+  timers_.add(std::move(timer));
+}
+
+void EventLoop::cancel_timer(std::uint64_t number) {
+  if (closed_ || !timers_.contains(number) || ((collecting_garbage || !in_step_) && !can_act())) return;
+  current_step().out->cancel_timer(loop_timer_key(number));
+  timers_.take(number);
+}
+
+void EventLoop::restore_timers() {
+  for (LoopTimer& timer : timers_.take_all()) arm(std::move(timer));
+}
+
+void EventLoop::fire_timer(std::uint64_t number) {
+  std::optional<LoopTimer> fired = timers_.take(number);
+  if (!fired) return;
+  count_instant_round(*fired);
+  latest_deadline_seconds_ = std::max(latest_deadline_seconds_, fired->deadline_seconds);
+  timers_.advance(std::max(fired->due_ns, nanoseconds(current_step().view->now)));
+  if (fired->future && !timers_.any_due()) return resolve_future(fired->future, api.none);
+  make_ready(*fired);
+  if (timers_.any_due()) run_before_due_timers(fired->find_owner());
+}
+
+void EventLoop::count_instant_round(const LoopTimer& fired) {
+  const bool new_instant = fired.due_ns > instant_ns_ + 1;
+  if (!new_instant && fired.number <= last_of_round_) return;
+  instant_ns_ = std::max(instant_ns_, fired.due_ns);
+  instant_rounds_ = new_instant ? 0 : instant_rounds_ + 1;
+  last_of_round_ = last_number_;
+}
+
+void EventLoop::make_ready(const LoopTimer& timer) {
+  if (timer.handle) return ready_.push_back(timer.handle);
+  call_soon(asyncio_.helpers.attribute<"resolve">().get(), std::array{timer.future.get(), api.none}, api.none);
+}
+
+/// Each timer has its own step while it concerns only the task that has set it. Before any task can see the effects of
+/// only some timers, the others catch up: asyncio would have run them in the same iterations.
+void EventLoop::run_before_due_timers(Py owner) {
+  for (std::uint32_t iterations = 0; !ready_.empty() && !error_;) {
+    bool wakes_owner = false, wakes_other = false;
+    for (const Object& handle : std::vector(ready_.begin(), ready_.end())) {
+      const Object task = asyncio_.helpers.call<"woken_task">(handle);
+      if (task.is_none()) continue;
+      wakes_owner |= task.get() == owner;
+      wakes_other |= task.get() != owner && !asyncio_.helpers.call<"is_being_cancelled">(task).as<bool>();
+    }
+    if (wakes_other || iterations == kPrivateIterationsMax) return catch_up(timers_.take_due(), iterations);
+    if (auto own = wakes_owner ? timers_.take_due_of(owner) : std::vector<LoopTimer>(); !own.empty()) {
+      catch_up(std::move(own), iterations);
+    } else {
+      iterate();
+      iterations++;
+    }
+  }
+}
+
+void EventLoop::catch_up(std::vector<LoopTimer> timers, std::uint32_t iterations) {
+  const std::vector<Object> ahead(ready_.begin(), ready_.end());
+  ready_.clear();
+  for (const LoopTimer& timer : timers) {
+    latest_deadline_seconds_ = std::max(latest_deadline_seconds_, timer.deadline_seconds);
+    make_ready(timer);
+  }
+  timers.clear();
+  for (std::uint32_t i = 0; i < iterations; i++) iterate();
+  run_first(ahead);
+}
+
+}  // namespace conclave::python

@@ -1,0 +1,56 @@
+// Both shortcuts depend on layouts that are outside the stable ABI. Each checks its layout, and else takes the long
+// way.
+
+#include "python/record_objects.hpp"
+
+#include <cstddef>
+#include <limits>
+
+#include "python/native.hpp"
+#include "python/records.hpp"
+
+namespace conclave::python {
+
+namespace {
+
+using TypeFunction = Py(Py type, Py arguments, Py keywords);
+
+/// The end of PyTypeObject, as far as all supported versions share it.
+struct TypeLayout {
+  void* earlier[49];
+  void* finalize;
+  Py (*vectorcall)(Py type, Arguments given, std::size_t count_and_flag, Py keywords);
+};
+
+Py construct_record(Py type, Arguments given, std::size_t count_and_flag, Py keywords) {
+  return result_for_python([&] {
+    const Call call{{given, count_and_flag & std::numeric_limits<PySize>::max()}, keywords};
+    const DeclaredKind* kind = kind_of_class(type);
+    if (kind && !keywords && call.positional.size() == kind->field_names.size())
+      return new_record_object(type, call.positional);
+    return Object::own(slot_function<TypeFunction>(type->type, kCallSlot)(
+        type, tuple_of(call.positional).get(), keywords ? call.keyword_dict().get() : nullptr));
+  });
+}
+
+}  // namespace
+
+Object new_record_object(Py type, std::span<const Py> values) {
+  // Since Python 3.14 a tuple also caches its hash, which only its constructor initialises.
+  static const bool only_items =
+      Object::borrow(api.PyTuple_Type)["__basicsize__"].as<std::size_t>() == sizeof(PyObject) + sizeof(PySize);
+  if (only_items) return filled_tuple(api.PyType_GenericAlloc(type, std::ssize(values)), values);
+  const Object arguments = tuple_of(std::array{tuple_of(values).get()});
+  return Object::own(slot_function<TypeFunction>(api.PyTuple_Type, kNewSlot)(type, arguments.get(), nullptr));
+}
+
+void shorten_construction(const Object& type) {
+  void* finalize = api.PyType_GetSlot(api.PyCoro_Type, kFinalizeSlot);
+  if (!finalize || reinterpret_cast<TypeLayout*>(api.PyCoro_Type)->finalize != finalize) return;
+  const Object members = type["__dict__"];
+  for (Py name : {interned<"__new__">(), interned<"__init__">()})
+    if (members.call<"__contains__">(name).as<bool>()) return;
+  reinterpret_cast<TypeLayout*>(type.get())->vectorcall = &construct_record;
+}
+
+}  // namespace conclave::python
