@@ -146,7 +146,7 @@ foreach(target ${CONCLAVE_TOOLS})
   target_precompile_headers(${target} REUSE_FROM conclave_scenario)
   target_compile_definitions(${target} PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
 endforeach()
-foreach(target conclave_scenario conclave_plain_components conclave_explorer conclave_python ${CONCLAVE_TOOLS})
+foreach(target conclave_scenario conclave_plain_components conclave_explorer ${CONCLAVE_TOOLS})
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)  # little of a run is spent here
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     target_compile_options(${target} PRIVATE -Wno-maybe-uninitialized)  # GCC 12 alarms falsely on std::string with -O1

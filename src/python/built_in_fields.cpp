@@ -52,10 +52,14 @@ void integer_from_python(Py object, FieldReference field) {
   std::memcpy(field.address, &bits, field.type->shape.size);
 }
 
+/// Room for these avoids most reallocations.
+constexpr std::size_t kUsualMembers = 8;
+
 /// Names and values in turn.
 std::vector<Object> named_values_of(Py object) {
   if (object->type != api.PyDict_Type) return elements_of(runtime("named_values")(object).get());
   std::vector<Object> entries;
+  entries.reserve(2 * kUsualMembers);
   Py name = nullptr, value = nullptr;
   for (PySize position = 0; api.PyDict_Next(object, &position, &name, &value);)
     entries.insert(entries.end(), {Object::borrow(name), Object::borrow(value)});
@@ -67,6 +71,8 @@ template <class Show>
 void members_from_python(Py object, const Show& show) {
   std::vector<std::string> names;
   std::vector<FieldReference> members;
+  names.reserve(kUsualMembers);
+  members.reserve(kUsualMembers);
   FieldCallback collect([&](std::string_view name, FieldReference member) {
     names.emplace_back(name);
     members.push_back(member);

@@ -14,24 +14,44 @@ namespace conclave::python {
 namespace {
 
 using TypeFunction = Py(Py type, Py arguments, Py keywords);
+using Vectorcall = Py(Py type, Arguments given, std::size_t count_and_flag, Py keywords);
 
 /// The end of PyTypeObject, as far as all supported versions share it.
 struct TypeLayout {
   void* earlier[49];
   void* finalize;
-  Py (*vectorcall)(Py type, Arguments given, std::size_t count_and_flag, Py keywords);
+  Vectorcall* vectorcall;
 };
 
+/// Null unless the call has a positional argument for each field.
+Object construct_declared(Py type, const Call& call) {
+  const DeclaredKind* kind = kind_of_class(type);
+  const bool plain = kind && !call.keywords && call.positional.size() == kind->field_names.size();
+  return plain ? new_record_object(type, call.positional) : Object();
+}
+
+/// Null unless the call has only keywords.
+Object construct_built_in(Py type, const Call& call) {
+  const RecordType* kind = find_record_type(Object::borrow(type).attribute<"_kind">().as<std::string>());
+  if (!kind || DeclaredKind::of(*kind) || !call.positional.empty()) return {};
+  std::shared_ptr<Record> record = kind->make(nullptr);
+  fields_from_python(call.keyword_dict().get(), *record);
+  Object instance = Object::own(slot_function<TypeFunction>(type, kNewSlot)(type, tuple_of({}).get(), nullptr));
+  check_status(api.PyObject_GenericSetAttr(instance.get(), interned<"_handle">(), handle_of(std::move(record)).get()));
+  return instance;
+}
+
+template <Object (*Shortcut)(Py, const Call&)>
 Py construct_record(Py type, Arguments given, std::size_t count_and_flag, Py keywords) {
   return result_for_python([&] {
     const Call call{{given, count_and_flag & std::numeric_limits<PySize>::max()}, keywords};
-    const DeclaredKind* kind = kind_of_class(type);
-    if (kind && !keywords && call.positional.size() == kind->field_names.size())
-      return new_record_object(type, call.positional);
+    if (Object made = Shortcut(type, call)) return made;
     return Object::own(slot_function<TypeFunction>(type->type, kCallSlot)(
         type, tuple_of(call.positional).get(), keywords ? call.keyword_dict().get() : nullptr));
   });
 }
+
+const bool registered = add_native<1>("shorten_construction", [](Arguments given) { shorten_construction(Object::borrow(given[0])); });
 
 }  // namespace
 
@@ -50,7 +70,7 @@ void shorten_construction(const Object& type) {
   const Object members = type["__dict__"];
   for (Py name : {interned<"__new__">(), interned<"__init__">()})
     if (members.call<"__contains__">(name).as<bool>()) return;
-  reinterpret_cast<TypeLayout*>(type.get())->vectorcall = &construct_record;
+  reinterpret_cast<TypeLayout*>(type.get())->vectorcall = kind_of_class(type.get()) ? &construct_record<construct_declared> : &construct_record<construct_built_in>;
 }
 
 }  // namespace conclave::python

@@ -15,7 +15,7 @@ class Slot {
   /// Both require an instance of the class. An attribute that is not set reads as None.
   Py get(const Object& instance) const { return place(instance) ? place(instance) : api.none; }
   void set(const Object& instance, Object value) const {
-    if (Py old = std::exchange(place(instance), value.release())) Object::own(old);
+    if (Py old = std::exchange(place(instance), value.release())) const Object dropped = Object::own(old);
   }
 
  private:

@@ -58,12 +58,14 @@ struct PyTypeSpec {
   F(PyImport_AddModule, Py(const char*))                               \
   F(PyImport_ImportModule, Py(const char*))                            \
   F(PySys_GetObject, Py(const char*))                                  \
+  F(PyThreadState_GetDict, Py())                                       \
   F(PyCFunction_NewEx, Py(PyMethodDef*, Py, Py))                       \
   F(PyObject_CallFunctionObjArgs, Py(Py, ...))                         \
   F(PyObject_Call, Py(Py, Py, Py))                                     \
   F(PyObject_VectorcallMethod, Py(Py, const Py*, std::size_t, Py))     \
   F(PyObject_GetAttr, Py(Py, Py))                                      \
   F(PyObject_SetAttr, int(Py, Py, Py))                                 \
+  F(PyObject_GenericSetAttr, int(Py, Py, Py))                          \
   F(PyObject_GetAttrString, Py(Py, const char*))                       \
   F(PyObject_SetAttrString, int(Py, const char*, Py))                  \
   F(PyObject_Str, Py(Py))                                              \

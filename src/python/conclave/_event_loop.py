@@ -33,6 +33,8 @@ open_loops: dict["AgentLoop", None] = {}
 
 
 class AgentLoop(_BaseLoop):  # type: ignore[misc]
+    # Without a dict, a call of a method reads less memory.
+    __slots__ = ("agent", "inbox", "_computations", "_task_factory", "_exception_handler", "waiting_threads", "started_threads")
     slow_callback_duration = 0.1
     may_block = False
     threads_made = 0
@@ -279,7 +281,7 @@ def _generator_abandoned(generator: AsyncGenerator[Any, Any]) -> None:
 
 async def sleep(delay: float, result: Any = None) -> Any:
     """Completes after `delay` seconds of simulated time. It equals asyncio's own function, but needs no handle."""
-    loop = asyncio._get_running_loop()
+    loop = native.running_loop()
     if not isinstance(loop, AgentLoop) or not delay > 0:
         return await asyncio.tasks.sleep(delay, result)
     number, future = loop.begin_sleep(delay)

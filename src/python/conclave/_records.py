@@ -71,6 +71,8 @@ class BuiltIn(Record):
     def __init_subclass__(cls, kind: str) -> None:
         cls._kind = kind
         _built_in_classes[kind] = cls
+        if IN_SIMULATOR and cls.__bases__ == (BuiltIn,):
+            native.shorten_construction(cls)
 
     def __getattr__(self, name: str) -> Any:
         if name.startswith("_") or not IN_SIMULATOR:

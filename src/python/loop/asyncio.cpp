@@ -17,9 +17,18 @@ void Asyncio::fill(const Object& handle, Py loop, Py callback, std::span<const P
 }
 
 Object Asyncio::new_handle(Py loop, Py callback, std::span<const Py> arguments, Py context) {
-  Object handle = blank_instance(handle_class_);
+  if (spare_handles_.empty()) spare_handles_.push_back(blank_instance(handle_class_));
+  Object handle = std::move(spare_handles_.back());
+  spare_handles_.pop_back();
   fill(handle, loop, callback, arguments, context);
   return handle;
+}
+
+void Asyncio::recycle(Object handle) {
+  if (handle.get()->references != 1 || handle.get()->type != handle_class_.get() || spare_handles_.size() >= kSpareHandlesMax) return;
+  if (*reinterpret_cast<Py*>(reinterpret_cast<char*>(handle.get()) + weak_references_offset_)) return;
+  for (const Slot* slot : {&arguments_, &callback_, &context_, &loop_}) slot->set(handle, {});
+  spare_handles_.push_back(std::move(handle));
 }
 
 Object Asyncio::new_timer_handle(Py loop, Py callback, std::span<const Py> arguments, Py context, Object when,
@@ -47,10 +56,9 @@ void Asyncio::run(const Object& handle) const {
 }
 
 Object Asyncio::new_future(const Object& type, Py loop) const {
-  const Object options = Object::own(api.PyDict_New());
-  check_status(api.PyDict_SetItem(options.get(), interned<"loop">(), loop));
   Object future = blank_instance(type);
-  check_status(initialise_future_(future.get(), no_arguments_.get(), options.get()));
+  check_status(api.PyDict_SetItem(future_options_.get(), interned<"loop">(), loop));
+  check_status(initialise_future_(future.get(), no_arguments_.get(), future_options_.get()));
   return future;
 }
 
@@ -61,15 +69,15 @@ Object Asyncio::new_hashed_future(Py loop, Object hash) const {
 }
 
 Object Asyncio::new_task(Py loop, Py coroutine, Object hash, std::uint64_t number, Object options) const {
-  Py name = options ? api.PyDict_GetItem(options.get(), interned<"name">()) : nullptr;
-  if (!options) options = Object::own(api.PyDict_New());
-  check_status(api.PyDict_SetItem(options.get(), interned<"loop">(), loop));
-  if (!name || !as<bool>(name))
-    check_status(
-        api.PyDict_SetItem(options.get(), interned<"name">(), to_python("Task-" + std::to_string(number)).get()));
+  Py given_name = options ? api.PyDict_GetItem(options.get(), interned<"name">()) : nullptr;
+  const Object name = given_name && as<bool>(given_name) ? Object::borrow(given_name) : to_python("Task-" + std::to_string(number));
+  const Object arguments = tuple_of({&coroutine, 1});
   Object task = blank_instance(task_class_);
   task_hash_.set(task, std::move(hash));
-  check_status(initialise_task_(task.get(), tuple_of({&coroutine, 1}).get(), options.get()));
+  if (!options) options = task_options_;
+  check_status(api.PyDict_SetItem(options.get(), interned<"loop">(), loop));
+  check_status(api.PyDict_SetItem(options.get(), interned<"name">(), name.get()));
+  check_status(initialise_task_(task.get(), arguments.get(), options.get()));
   return task;
 }
 
@@ -79,8 +87,9 @@ void resolve_future(const Object& future, Py result) {
 
 namespace {
 
-/// For a private loop, whose hashes are its counts of objects.
-const bool registered = add_native<4>("new_task", [](Arguments given) {
+/// `new_task` is for a private loop, whose hashes are its counts of objects.
+const bool registered = add_native<0>("running_loop", [](Arguments) { return Asyncio::get().running_loop.get(); }) &&
+add_native<4>("new_task", [](Arguments given) {
   return Asyncio::get().new_task(given[0], given[1], Object::borrow(given[2]), as<std::uint64_t>(given[2]),
                                  Object::borrow(given[3]));
 });

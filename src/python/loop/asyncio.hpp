@@ -4,7 +4,9 @@
 
 #include <cstdint>
 #include <span>
+#include <vector>
 
+#include "python/loop/running_loop.hpp"
 #include "python/slot.hpp"
 
 namespace conclave::python {
@@ -24,6 +26,8 @@ class Asyncio {
   bool is_cancelled(const Object& handle) const { return cancelled_.get(handle) != false_.get(); }
   /// Calls the callback in its context, and gives an exception to the loop's handler.
   void run(const Object& handle) const;
+  /// Keeps the handle for new_handle(), if nothing else refers to it.
+  void recycle(Object handle);
 
   /// `type` is asyncio.Future or a subclass, whose own `__init__` is not called.
   Object new_future(const Object& type, Py loop) const;
@@ -36,14 +40,17 @@ class Asyncio {
   const Object module = helpers["asyncio"];
   const Object future_class = module["Future"];
   const Object current_task = helpers["current_task"];
-  const Object get_running_loop = module["_get_running_loop"], set_running_loop = module["_set_running_loop"];
+  RunningLoop running_loop{module};
 
  private:
+  static constexpr std::size_t kSpareHandlesMax = 64;
   using Initialiser = int(Py self, Py arguments, Py keywords);
 
   void fill(const Object& handle, Py loop, Py callback, std::span<const Py> arguments, Py context) const;
 
   const Object false_ = to_python(false), no_arguments_ = tuple_of({});
+  /// The keywords of constructors, which each call overwrites.
+  const Object future_options_ = Object::own(api.PyDict_New()), task_options_ = Object::own(api.PyDict_New());
   const Object handle_class_ = module["Handle"], timer_class_ = helpers["_TimerHandle"];
   const Object hashed_future_class_ = helpers["_Future"], task_class_ = helpers["_Task"];
   const Slot callback_{handle_class_, "_callback"}, arguments_{handle_class_, "_args"}, loop_{handle_class_, "_loop"};
@@ -53,6 +60,8 @@ class Asyncio {
   const Slot future_hash_{hashed_future_class_, "number"}, task_hash_{task_class_, "number"};
   Initialiser* const initialise_future_ = slot_function<Initialiser>(future_class.get(), kInitSlot);
   Initialiser* const initialise_task_ = slot_function<Initialiser>(task_class_.get(), kInitSlot);
+  const PySize weak_references_offset_ = handle_class_["__weakrefoffset__"].as<PySize>();
+  std::vector<Object> spare_handles_;
 };
 
 /// Sets the result, unless the future is done.

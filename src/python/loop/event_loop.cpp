@@ -22,16 +22,14 @@ PyMethodDef task_done_method() {
 }  // namespace
 
 EventLoop::Running::Running(EventLoop& loop) : loop_(loop) {
-  loop.asyncio_.set_running_loop(loop.self_);
+  loop.asyncio_.running_loop.set(loop.self_);
   loop.in_step_ = true;
 }
 
 EventLoop::Running::~Running() {
   loop_.in_step_ = false;
-  Py type = nullptr, value = nullptr, traceback = nullptr;
-  api.PyErr_Fetch(&type, &value, &traceback);
-  api.Py_DecRef(api.PyObject_CallFunctionObjArgs(loop_.asyncio_.set_running_loop.get(), api.none, Py{}));
-  api.PyErr_Restore(type, value, traceback);
+  loop_.asyncio_.running_loop.clear();
+  for (; !ready_.empty(); ready_.pop_front()) loop_.never_run_.push_back(std::move(ready_.front()));
 }
 
 void EventLoop::finish_step(const Object& result) {
@@ -46,7 +44,7 @@ void EventLoop::finish_step(const Object& result) {
 }
 
 void EventLoop::run_next() {
-  const Object handle = std::move(ready_.front());
+  Object handle = std::move(ready_.front());
   ready_.pop_front();
   if (asyncio_.is_cancelled(handle)) return;
   if (may_block_) {
@@ -54,6 +52,7 @@ void EventLoop::run_next() {
   } else {
     asyncio_.run(handle);
   }
+  asyncio_.recycle(std::move(handle));
 }
 
 void EventLoop::iterate() {
@@ -71,7 +70,7 @@ Object EventLoop::call_soon(Py callback, std::span<const Py> arguments, Py conte
 }
 
 void EventLoop::run_first(const std::vector<Object>& handles) {
-  ready_.insert(ready_.begin(), handles.begin(), handles.end());
+  if (in_step_) ready_.insert(ready_.begin(), handles.begin(), handles.end());
 }
 
 std::uint64_t EventLoop::new_number() {
@@ -138,7 +137,7 @@ void EventLoop::release() {
   released_ = true;
   asks.end_all(*this);
   timers_.take_all();
-  std::deque<Object>().swap(ready_);
+  std::vector<Object>().swap(never_run_);
   const std::vector<Object> ended = tasks();
   tasks_.clear();
   done_callbacks_ = {};

@@ -124,7 +124,8 @@ class EventLoop {
   bool may_block_;
   bool in_step_ = false, closed_ = false, released_ = false;
   Object error_;
-  std::deque<Object> ready_;
+  /// Only a loop in its step has ready handles, and steps do not nest. So all share one queue, which stays in the cache.
+  inline static std::deque<Object> ready_;
 
   std::uint64_t last_number_ = 0, objects_ = 0, adopted_ = 0;
   std::map<Py, std::pair<std::uint64_t, Object>> tasks_;  ///< each with its position in the order of adoption
@@ -135,6 +136,7 @@ class EventLoop {
   std::uint64_t last_of_round_ = 0;  ///< a timer with a greater number begins the next round at this instant
   std::uint32_t instant_rounds_ = 0;
   TimerTable timers_;
+  std::vector<Object> never_run_;  ///< the handles that were ready when an exception stopped the agent
 };
 
 }  // namespace conclave::python

@@ -39,7 +39,7 @@ class Gathering {
 Object future_of_awaitable(const Object& awaitable, Object& loop) {
   const Asyncio& asyncio = Asyncio::get();
   if (is_coroutine(awaitable.get())) {
-    if (loop.is_none()) loop = asyncio.get_running_loop();
+    if (loop.is_none()) loop = asyncio.running_loop.get();
     if (!loop.is_none()) return loop.call<"create_task">(awaitable);
   }
   const Object both = asyncio.helpers.call<"future_and_loop">(awaitable, loop);

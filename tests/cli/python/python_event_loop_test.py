@@ -116,6 +116,24 @@ class Interface(PythonTest):
         self.assertEqual(["True named ['task', 'ValueError']", "5 invalid literal for int() with base 10: 'x'", "3 4 [] 1.0"],
                          self.notes("--twice")[:3])
 
+    def test_handles_and_wrong_arguments(self):
+        self.define(in_main("""
+            import weakref
+            loop = asyncio.get_running_loop()
+            kept, dropped = loop.call_soon(abs, 1), weakref.ref(loop.call_soon(callback=int))
+            timer = loop.call_later(delay=2, callback=int)
+            await asyncio.sleep(1)
+            self.note(kept, dropped(), isinstance(timer, asyncio.TimerHandle), timer.when())
+            for call in (loop.call_soon, loop.create_task, lambda: loop.create_task(1), lambda: loop.call_at(callback=int),
+                         lambda: loop.call_later("1", int), lambda: loop.call_soon(int, base=2), Noted,
+                         lambda: conclave.WorkUnitEnded(1), lambda: asyncio.gather(asyncio.sleep(1), [])):
+                try:
+                    self.note("accepted", call())
+                except TypeError:
+                    pass
+            """), scenario=ALONE)
+        self.assertEqual(["<Handle abs(1)> None True 2.0"], self.notes())
+
     def test_an_abandoned_generator_finishes_its_cleanup(self):
         self.define(in_main("""
             async def words():

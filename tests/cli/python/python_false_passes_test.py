@@ -62,6 +62,19 @@ class FalsePasses(PythonTest):
             task.cancel()"""))
         self.assertEqual(["unhandled_timer", "discarded_exception"], self.kinds())
 
+    def test_gather_loses_no_exception_and_invents_no_failure(self):
+        second = "try: await asyncio.gather(later(KeyError), task := asyncio.create_task(later({})))\nexcept KeyError: pass\n"
+        held = "await asyncio.gather(later({}), asyncio.sleep(99), return_exceptions=True)"
+        cancelled = f"asyncio.get_running_loop().call_later(1, asyncio.current_task().cancel)\n{held}"
+        for body in (second, held, cancelled):
+            with self.subTest(body):
+                self.define(FAILING + in_main(body.format("AssertionError")))
+                self.assertIn("broken", self.failure())
+                self.define(FAILING + in_main(body.format("ValueError")))
+                self.assertEqual(["discarded_exception"], self.kinds())
+        self.define(FAILING + in_main(second.format("KeyError") + second.format("AssertionError") + "task.exception()"))
+        self.assertEqual([], self.kinds())
+
     def test_leaving_the_process_is_no_pass(self):
         self.define(FAILING + in_main("os._exit(0)"))
         self.assertIn("without a verdict", self.failure())

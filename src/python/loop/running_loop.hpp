@@ -1,0 +1,31 @@
+// asyncio's running loop, which changes twice in each step.
+//
+// Before Python 3.12, asyncio keeps it in a holder together with the id of the process, and makes a system call
+// whenever it is read or set. This class changes the current holder in place instead.
+#pragma once
+
+#include "python/object.hpp"
+
+namespace conclave::python {
+
+class RunningLoop {
+ public:
+  explicit RunningLoop(const Object& asyncio);
+
+  /// A loop or None.
+  Object get() const;
+  void set(Py loop);
+  /// Sets None. Unlike set(), it may be called while the error indicator is set.
+  void clear() noexcept;
+
+ private:
+  /// The loop within asyncio's holder; null if that is not known.
+  Py* held() const;
+  bool set_in_place(Py loop) const;
+
+  Object get_, set_;
+  Object holder_;
+  bool has_holders_ = true;
+};
+
+}  // namespace conclave::python
