@@ -48,6 +48,15 @@ Object in_envelope(const Object& type, std::uint64_t number, Object body) {
   return new_record_object(type.get(), std::array{to_python(number).get(), body.get()});
 }
 
+/// If the receiver can share the object of the body, it also gets that of the envelope.
+RecordPtr envelope_record(const Object& envelope) {
+  std::shared_ptr<DeclaredRecord> record = declared_from_python(envelope.get());
+  const RecordPtr& body = std::get<RecordPtr>(record->values.back().content);
+  if (body && DeclaredKind::of(*body->type) && static_cast<const DeclaredRecord&>(*body).object)
+    record->object = envelope;
+  return record;
+}
+
 OpenQuestions& own_questions() {
   OpenQuestions* questions = current_step().questions;
   return questions ? *questions : throw UserError("only a protocol can answer ask()");
@@ -55,7 +64,7 @@ OpenQuestions& own_questions() {
 
 void send_answer(AgentId asker, std::uint64_t number, const Object& answer) {
   const Context& step = current_step();
-  step.out->send(asker, outgoing_record(in_envelope(ask_helper<"Answer">(), number, answer).get()));
+  step.out->send(asker, envelope_record(in_envelope(ask_helper<"Answer">(), number, answer)));
   if (UntimedAsk* untimed = find_untimed(asker, step.self, number)) *untimed = {};
 }
 
@@ -138,7 +147,7 @@ std::pair<std::uint64_t, Object> PendingAsks::begin(EventLoop& loop, Py receiver
   const std::uint64_t number = loop.new_number();
   const Object envelope = in_envelope(ask_helper<"Ask">(), number, Object::borrow(question));
   const AgentId to = receiver_of(receiver);
-  current_step().out->send(to, outgoing_record(envelope.get()));
+  current_step().out->send(to, envelope_record(envelope));
   const Object future = loop.create_private_future();
   std::optional<std::uint64_t> timer;
   if (timeout == api.none) {

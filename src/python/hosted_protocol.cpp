@@ -21,6 +21,8 @@ class HostedProtocol final : public Protocol {
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
+    instance_.prefetch();
+    if (loop_) loop_->prefetch();
     Context context{.random = &view.random,
                     .roster = &view.roster,
                     .self = view.self,

@@ -52,8 +52,8 @@ class Object {
  public:
   Object() = default;
   /// Takes over the result of a call of the C API. Throws Raised if it is null.
-  static Object own(Py object) { return object ? Object(object) : throw Raised(); }
-  static Object borrow(Py object) { return own(retained(object)); }
+  [[gnu::always_inline]] static Object own(Py object) { return object ? Object(object) : throw Raised(); }
+  [[gnu::always_inline]] static Object borrow(Py object) { return own(retained(object)); }
   Object(const Object& other) : object_(retained(other.object_)) {}
   Object(Object&& other) noexcept : object_(std::exchange(other.object_, nullptr)) {}
   Object& operator=(Object other) noexcept { return std::swap(object_, other.object_), *this; }

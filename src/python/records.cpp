@@ -18,6 +18,9 @@ std::map<Py, const DeclaredKind*>& kinds_by_class() {
   return kinds;
 }
 
+/// The last lookup in it. A message is usually sent right after it is made.
+std::pair<Py, const DeclaredKind*> last_found;
+
 Object declared_to_python(const DeclaredValue& value);
 
 Object items_to_python(const DeclaredItems& value) {
@@ -124,15 +127,19 @@ Object instance_of(const DeclaredRecord& record) {
 }  // namespace
 
 void bind_class(DeclaredKind& kind, Object python_class) {
+  last_found = {};
   kinds_by_class().erase(kind.python_class.get());
   kinds_by_class()[python_class.get()] = &kind;
   shorten_construction(python_class);
+  shorten_field_access(python_class, kind.field_names);
   kind.python_class = std::move(python_class);
 }
 
 const DeclaredKind* kind_of_class(Py python_class) {
+  if (python_class == last_found.first) return last_found.second;
   const auto known = kinds_by_class().find(python_class);
-  return known == kinds_by_class().end() ? nullptr : known->second;
+  last_found = {python_class, known == kinds_by_class().end() ? nullptr : known->second};
+  return last_found.second;
 }
 
 std::shared_ptr<DeclaredRecord> declared_from_python(Py object) {
@@ -195,7 +202,8 @@ Object to_python(const RecordPtr& record) {
 void from_python(Py object, RecordPtr& value) {
   value = object == api.none ? nullptr : declared_from_python(object);
   if (value || object == api.none) return;
-  Py handle = api.PyObject_GetAttr(object, interned<"_handle">());
+  Py handle = api.PyObject_GenericGetAttr(object, interned<"_handle">());
+  if (!handle) handle = (api.PyErr_Clear(), api.PyObject_GetAttr(object, interned<"_handle">()));  // a proxy
   const void* held = handle ? api.PyCapsule_GetPointer(Object::own(handle).get(), nullptr) : nullptr;
   if (!held) wrong_type(object, "an instance of a class with @conclave.message or @conclave.event");
   value = *static_cast<const RecordPtr*>(held);

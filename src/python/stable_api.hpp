@@ -24,6 +24,15 @@ struct PyMethodDef {
   const char* documentation = nullptr;
 };
 
+/// A read-only attribute that is an object: Py_T_OBJECT_EX and Py_READONLY.
+struct PyMemberDef {
+  const char* name;
+  int type = 16;
+  PySize offset = 0;
+  int flags = 1;
+  const char* documentation = nullptr;
+};
+
 /// Py_tp_call and so on.
 inline constexpr int kCallSlot = 50, kDeallocSlot = 52, kInitSlot = 60, kMethodsSlot = 64, kNewSlot = 65,
                      kTraverseSlot = 71, kFreeSlot = 74, kFinalizeSlot = 80;
@@ -60,11 +69,14 @@ struct PyTypeSpec {
   F(PySys_GetObject, Py(const char*))                                  \
   F(PyThreadState_GetDict, Py())                                       \
   F(PyCFunction_NewEx, Py(PyMethodDef*, Py, Py))                       \
+  F(PyDescr_NewMethod, Py(Py, PyMethodDef*))                           \
+  F(PyDescr_NewMember, Py(Py, PyMemberDef*))                           \
   F(PyObject_CallFunctionObjArgs, Py(Py, ...))                         \
   F(PyObject_Call, Py(Py, Py, Py))                                     \
   F(PyObject_VectorcallMethod, Py(Py, const Py*, std::size_t, Py))     \
   F(PyObject_GetAttr, Py(Py, Py))                                      \
   F(PyObject_SetAttr, int(Py, Py, Py))                                 \
+  F(PyObject_GenericGetAttr, Py(Py, Py))                               \
   F(PyObject_GenericSetAttr, int(Py, Py, Py))                          \
   F(PyObject_GetAttrString, Py(Py, const char*))                       \
   F(PyObject_SetAttrString, int(Py, const char*, Py))                  \
@@ -96,10 +108,14 @@ struct PyTypeSpec {
   F(PyTuple_GetItem, Py(Py, PySize))                                   \
   F(PyTuple_SetItem, int(Py, PySize, Py))                              \
   F(PySequence_Tuple, Py(Py))                                          \
+  F(PySequence_Size, PySize(Py))                                       \
+  F(PySequence_GetItem, Py(Py, PySize))                                \
   F(PyList_New, Py(PySize))                                            \
   F(PyList_Append, int(Py, Py))                                        \
   F(PyList_Insert, int(Py, PySize, Py))                                \
   F(PyFrozenSet_New, Py(Py))                                           \
+  F(PySet_Add, int(Py, Py))                                            \
+  F(PyWeakref_NewRef, Py(Py, Py))                                      \
   F(PyDict_New, Py())                                                  \
   F(PyDict_GetItem, Py(Py, Py))                                        \
   F(PyDict_Next, int(Py, PySize*, Py*, Py*))                           \
@@ -112,7 +128,7 @@ struct PyTypeSpec {
 
 #define CONCLAVE_PYTHON_OBJECTS(F)                                                                   \
   F(PyBool_Type) F(PyLong_Type) F(PyFloat_Type) F(PyUnicode_Type) F(PyBytes_Type) F(PyTuple_Type)    \
-  F(PyList_Type) F(PyDict_Type) F(PyDictProxy_Type) F(PyCoro_Type)
+  F(PyList_Type) F(PyDict_Type) F(PyDictProxy_Type) F(PyRange_Type) F(PyCoro_Type)
 // clang-format on
 
 struct StableApi {

@@ -43,7 +43,8 @@ class BlockingLoop(AgentLoop):
 
     def _run_or_hold(self, handle: Any) -> None:
         """A coroutine that blocks holds up the loop, as in Python. This package stands for the kernel, and goes on."""
-        if str(getattr(handle._callback, "__module__", "")).startswith(_OWN_MODULES):
+        callback = handle._callback
+        if getattr(callback, "__self__", None) is self or str(getattr(callback, "__module__", "")).startswith(_OWN_MODULES):
             handle._run()
         elif self._main_thread.stack is None:
             self._in_main_thread(handle)

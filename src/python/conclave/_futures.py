@@ -17,13 +17,9 @@ current_task = asyncio.current_task if sys.version_info >= (3, 12) else getattr(
 
 
 class _Task(asyncio.Task[Any]):
-    """asyncio keeps tasks and futures in sets, whose order must not depend on addresses."""
+    """asyncio keeps tasks and futures in sets, whose order must not depend on addresses. The simulator adds __hash__()."""
     __slots__ = ("number",)
-    number: int
     cancel_requested = False  # Task.cancelling() needs Python 3.11
-
-    def __hash__(self) -> int:
-        return self.number
 
     def cancel(self, *arguments: Any, **options: Any) -> bool:
         self.cancel_requested = True
@@ -193,3 +189,7 @@ def _note_unless_taken(future: Any, note: str) -> None:
 def install() -> None:
     _GatheringFuture.set_exception = fail_watched
     setattr(asyncio, "gather", gather)
+    if sys.version_info < (3, 14):
+        # A WeakSet runs Python code when a task begins and ends. It does so to protect iterations, which all_tasks() retries.
+        tasks = getattr(asyncio.tasks, "_scheduled_tasks" if sys.version_info >= (3, 12) else "_all_tasks")
+        tasks.add = functools.partial(native.add_weakly, tasks.data, tasks.data.discard)

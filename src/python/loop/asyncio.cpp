@@ -6,6 +6,13 @@
 
 namespace conclave::python {
 
+Asyncio::Asyncio() {
+  static PyMethodDef hash{"__hash__", [](Py task, Arguments, PySize) {
+                            return result_for_python([&] { return get().task_hash_.get(Object::borrow(task)); });
+                          }};
+  task_class_.set_attribute<"__hash__">(Object::own(api.PyDescr_NewMethod(task_class_.get(), &hash)));
+}
+
 void Asyncio::fill(const Object& handle, Py loop, Py callback, std::span<const Py> arguments, Py context) const {
   callback_.set(handle, Object::borrow(callback));
   arguments_.set(handle, arguments.empty() ? no_arguments_ : tuple_of(arguments));
@@ -25,7 +32,9 @@ Object Asyncio::new_handle(Py loop, Py callback, std::span<const Py> arguments, 
 }
 
 void Asyncio::recycle(Object handle) {
-  if (handle.get()->references != 1 || handle.get()->type != handle_class_.get() || spare_handles_.size() >= kSpareHandlesMax) return;
+  if (handle.get()->references != 1 || handle.get()->type != handle_class_.get() ||
+      spare_handles_.size() >= kSpareHandlesMax)
+    return;
   if (*reinterpret_cast<Py*>(reinterpret_cast<char*>(handle.get()) + weak_references_offset_)) return;
   for (const Slot* slot : {&arguments_, &callback_, &context_, &loop_}) slot->set(handle, {});
   spare_handles_.push_back(std::move(handle));
@@ -70,7 +79,8 @@ Object Asyncio::new_hashed_future(Py loop, Object hash) const {
 
 Object Asyncio::new_task(Py loop, Py coroutine, Object hash, std::uint64_t number, Object options) const {
   Py given_name = options ? api.PyDict_GetItem(options.get(), interned<"name">()) : nullptr;
-  const Object name = given_name && as<bool>(given_name) ? Object::borrow(given_name) : to_python("Task-" + std::to_string(number));
+  const Object name =
+      given_name && as<bool>(given_name) ? Object::borrow(given_name) : to_python("Task-" + std::to_string(number));
   const Object arguments = tuple_of({&coroutine, 1});
   Object task = blank_instance(task_class_);
   task_hash_.set(task, std::move(hash));
@@ -87,12 +97,18 @@ void resolve_future(const Object& future, Py result) {
 
 namespace {
 
+void add_weakly(Py set, Py on_death, Py element) {
+  check_status(api.PySet_Add(set, Object::own(api.PyWeakref_NewRef(element, on_death)).get()));
+}
+
 /// `new_task` is for a private loop, whose hashes are its counts of objects.
-const bool registered = add_native<0>("running_loop", [](Arguments) { return Asyncio::get().running_loop.get(); }) &&
-add_native<4>("new_task", [](Arguments given) {
-  return Asyncio::get().new_task(given[0], given[1], Object::borrow(given[2]), as<std::uint64_t>(given[2]),
-                                 Object::borrow(given[3]));
-});
+const bool registered =
+    add_native<3>("add_weakly", [](Arguments given) { add_weakly(given[0], given[1], given[2]); }) &&
+    add_native<0>("running_loop", [](Arguments) { return Asyncio::get().running_loop.get(); }) &&
+    add_native<4>("new_task", [](Arguments given) {
+      return Asyncio::get().new_task(given[0], given[1], Object::borrow(given[2]), as<std::uint64_t>(given[2]),
+                                     Object::borrow(given[3]));
+    });
 
 }  // namespace
 

@@ -105,10 +105,8 @@ const Object& EventLoop::done_callback(TaskRole role) {
   static std::array methods{task_done_method<TaskRole::background>(), task_done_method<TaskRole::critical>(),
                             task_done_method<TaskRole::handler>()};
   const auto position = static_cast<std::size_t>(role);
-  // By its module, a loop that is blocked knows that it need not hold this callback.
   if (!done_callbacks_[position])
-    done_callbacks_[position] =
-        Object::own(api.PyCFunction_NewEx(&methods[position], self_, interned<"conclave._event_loop">()));
+    done_callbacks_[position] = Object::own(api.PyCFunction_NewEx(&methods[position], self_, nullptr));
   return done_callbacks_[position];
 }
 

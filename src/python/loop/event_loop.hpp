@@ -39,6 +39,13 @@ class EventLoop {
   /// The loop within a Python object, or nullptr.
   static EventLoop* of(Py object);
 
+  /// Among many agents, a loop has left the cache by its next step.
+  void prefetch() const {
+    constexpr std::size_t kLineBytes = 64;
+    const char* instance = reinterpret_cast<const char*>(this) - kLineBytes;  // with Python's headers
+    for (std::size_t offset = 0; offset <= sizeof *this + kLineBytes; offset += kLineBytes)
+      __builtin_prefetch(instance + offset);
+  }
   Object object() const { return Object::borrow(self_); }
   AgentId agent() const { return agent_; }
 
@@ -124,7 +131,8 @@ class EventLoop {
   bool may_block_;
   bool in_step_ = false, closed_ = false, released_ = false;
   Object error_;
-  /// Only a loop in its step has ready handles, and steps do not nest. So all share one queue, which stays in the cache.
+  /// Only a loop in its step has ready handles, and steps do not nest. So all share one queue, which stays in the
+  /// cache.
   inline static std::deque<Object> ready_;
 
   std::uint64_t last_number_ = 0, objects_ = 0, adopted_ = 0;

@@ -13,7 +13,7 @@ from python_support import PythonTest
 from support import PROGRAM, TIME_LIMIT_S
 
 # By seed, from release 0.4.0, whose loop was written in Python. They are the same for Python 3.10 to 3.14.
-RELEASED = {1: "", 2: ""}
+RELEASED = {1: "dbb758c182cfc277ab91672d37520e3a", 2: "44775b7c9aff0967e0cf879244a6d0cc"}
 
 
 def scenario(seed, **options):
@@ -23,7 +23,8 @@ def scenario(seed, **options):
             "agents": [{"group": name, "count": count, "stack": [name], name: options, "workload": load}
                        for name, count in (("awaiting", 5), ("blocking", 3))],
             "faults": [{"link": "loss", "probability": "3%"}, {"link": "duplicate", "probability": "5%"},
-                       *({"behaviour": "crash", "agents": f"{group}[{rank}]", "at": "125ms", "restart_at": "150ms", "state": state}
+                       *({"behaviour": "crash_recover", "agents": f"{group}[{rank}]", "at": "125ms", "until": "150ms",
+                          "state": state}
                          for group in ("awaiting", "blocking") for rank, state in enumerate(("kept", "lost")))]}
 
 
