@@ -146,8 +146,10 @@ foreach(target ${CONCLAVE_TOOLS})
   target_precompile_headers(${target} REUSE_FROM conclave_scenario)
   target_compile_definitions(${target} PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
 endforeach()
-foreach(target conclave_scenario conclave_plain_components conclave_explorer ${CONCLAVE_TOOLS})
-  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)  # little of a run is spent here
+foreach(target conclave_scenario conclave_plain_components conclave_explorer conclave_python ${CONCLAVE_TOOLS})
+  if(NOT target STREQUAL conclave_python)
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)  # little of a run is spent here
+  endif()
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     target_compile_options(${target} PRIVATE -Wno-maybe-uninitialized)  # GCC 12 alarms falsely on std::string with -O1
   endif()

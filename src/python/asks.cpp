@@ -1,5 +1,6 @@
 #include "python/asks.hpp"
 
+#include <array>
 #include <string>
 #include <vector>
 

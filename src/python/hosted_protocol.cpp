@@ -23,15 +23,16 @@ class HostedProtocol final : public Protocol {
   void step(const View& view, const Input& input, Outbox& out) override {
     instance_.prefetch();
     if (loop_) loop_->prefetch();
-    Context context{.random = &view.random,
-                    .roster = &view.roster,
-                    .self = view.self,
-                    .now = view.now,
-                    .view = &view,
-                    .out = &out,
-                    .family_state = &family_state_,
-                    .model_calls = model_calls_.get(),
-                    .questions = &questions_};
+    Context context;  // with braces, GCC would first clear it with a slow string instruction
+    context.random = &view.random;
+    context.roster = &view.roster;
+    context.self = view.self;
+    context.now = view.now;
+    context.view = &view;
+    context.out = &out;
+    context.family_state = &family_state_;
+    context.model_calls = model_calls_.get();
+    context.questions = &questions_;
     if (!model_calls_ || !model_calls_->handle(view, input, out))
       instance_.run(context, [&](const Object& self) { handle(self, input, context); });
     if (!model_calls_) return;

@@ -68,7 +68,8 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         open_loops.pop(self, None)
         while self.waiting_threads:
             next(iter(self.waiting_threads)).end()
-        for task in self.tasks():
+        self._abandoned = self.tasks()  # dropping one that awaits in `finally` would print an error
+        for task in self._abandoned:
             task._log_destroy_pending = False
             with contextlib.suppress(Exception):
                 task.get_coro().close()

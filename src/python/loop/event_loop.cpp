@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "python/context.hpp"
 #include "python/native_class.hpp"

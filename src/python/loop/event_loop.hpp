@@ -14,7 +14,7 @@
 
 #include "python/asks.hpp"
 #include "python/loop/asyncio.hpp"
-#include "python/loop/timer_table.hpp"
+#include "python/loop/timer_queue.hpp"
 
 namespace conclave::python {
 
@@ -143,7 +143,7 @@ class EventLoop {
   std::int64_t instant_ns_ = 0;
   std::uint64_t last_of_round_ = 0;  ///< a timer with a greater number begins the next round at this instant
   std::uint32_t instant_rounds_ = 0;
-  TimerTable timers_;
+  TimerQueue timers_;
   std::vector<Object> never_run_;  ///< the handles that were ready when an exception stopped the agent
 };
 

@@ -6,7 +6,7 @@ import textwrap
 import unittest
 
 from python_support import SCENARIO, PythonTest, in_main
-from support import CHECK_FAILED, PROGRAM, TIME_LIMIT_S
+from support import CHECK_FAILED, OK, PROGRAM, TIME_LIMIT_S
 
 ALONE = SCENARIO.replace("count: 3", "count: 1")
 
@@ -120,7 +120,7 @@ class Interface(PythonTest):
         self.define(in_main("""
             import weakref
             loop = asyncio.get_running_loop()
-            kept, dropped = loop.call_soon(abs, 1), weakref.ref(loop.call_soon(callback=int))
+            kept, dropped = loop.call_soon(list), weakref.ref(loop.call_soon(callback=int))
             timer = loop.call_later(delay=2, callback=int)
             await asyncio.sleep(1)
             self.note(kept, dropped(), isinstance(timer, asyncio.TimerHandle), timer.when())
@@ -132,7 +132,22 @@ class Interface(PythonTest):
                 except TypeError:
                     pass
             """), scenario=ALONE)
-        self.assertEqual(["<Handle abs(1)> None True 2.0"], self.notes())
+        self.assertEqual(["<Handle list()> None True 2.0"], self.notes())
+
+    def test_debug_mode_and_tasks_that_resist_their_end(self):
+        self.define("""
+            class Mine(Base):
+                def __init__(self):
+                    asyncio.get_running_loop().set_debug(True)
+
+                async def main(self):
+                    while True:
+                        try:
+                            await self.receive()
+                        except GeneratorExit:
+                            pass
+            """, scenario=ALONE)
+        self.assertEqual("", self.expect(OK, self.conclave("run", "mine.yaml", "--no-trace")).stderr)
 
     def test_an_abandoned_generator_finishes_its_cleanup(self):
         self.define(in_main("""

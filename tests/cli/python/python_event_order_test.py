@@ -12,8 +12,8 @@ import unittest
 from python_support import PythonTest
 from support import PROGRAM, TIME_LIMIT_S
 
-# By seed, from release 0.4.0, whose loop was written in Python. They are the same for Python 3.10 to 3.14.
-RELEASED = {1: "dbb758c182cfc277ab91672d37520e3a", 2: "44775b7c9aff0967e0cf879244a6d0cc"}
+# By seed, from an implementation of the loop in Python. They are the same for Python 3.10 to 3.14.
+RECORDED = {1: "dbb758c182cfc277ab91672d37520e3a", 2: "44775b7c9aff0967e0cf879244a6d0cc"}
 
 
 def scenario(seed, **options):
@@ -36,9 +36,9 @@ class EventOrder(PythonTest):
         self.assertTrue(done.stdout, done.stderr)
         return json.loads(done.stdout)
 
-    def test_the_fingerprints_are_those_of_the_release(self):
-        results = {seed: self.result(seed, portable=True) for seed in RELEASED}
-        self.assertEqual(RELEASED, {seed: result["fingerprint"] for seed, result in results.items()})
+    def test_the_fingerprints_are_the_recorded_ones(self):
+        results = {seed: self.result(seed, portable=True) for seed in RECORDED}
+        self.assertEqual(RECORDED, {seed: result["fingerprint"] for seed, result in results.items()})
         self.assertEqual([], [check for result in results.values() for check in result["checks"] if check["verdict"] != "pass"])
 
     def test_gather_equals_that_of_asyncio(self):

@@ -63,7 +63,8 @@ class FalsePasses(PythonTest):
         self.assertEqual(["unhandled_timer", "discarded_exception"], self.kinds())
 
     def test_gather_loses_no_exception_and_invents_no_failure(self):
-        second = "try: await asyncio.gather(later(KeyError), task := asyncio.create_task(later({})))\nexcept KeyError: pass\n"
+        second = ("tasks = [asyncio.create_task(later(error)) for error in (KeyError, {})]\n"
+                  "try: await asyncio.gather(*tasks)\nexcept KeyError: pass\n")
         held = "await asyncio.gather(later({}), asyncio.sleep(99), return_exceptions=True)"
         cancelled = f"asyncio.get_running_loop().call_later(1, asyncio.current_task().cancel)\n{held}"
         for body in (second, held, cancelled):
@@ -72,7 +73,7 @@ class FalsePasses(PythonTest):
                 self.assertIn("broken", self.failure())
                 self.define(FAILING + in_main(body.format("ValueError")))
                 self.assertEqual(["discarded_exception"], self.kinds())
-        self.define(FAILING + in_main(second.format("KeyError") + second.format("AssertionError") + "task.exception()"))
+        self.define(FAILING + in_main(second.format("KeyError") + second.format("AssertionError") + "tasks[1].exception()"))
         self.assertEqual([], self.kinds())
 
     def test_leaving_the_process_is_no_pass(self):

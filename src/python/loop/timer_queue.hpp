@@ -1,4 +1,4 @@
-// The timers of one event loop. The engine fires each in a step of its own; this table knows which others are due then.
+// The timers of one event loop. The engine fires each in a step of its own; this queue knows which others are due then.
 #pragma once
 
 #include <cstdint>
@@ -24,8 +24,8 @@ struct LoopTimer {
   Py find_owner();
 };
 
-/// Timers leave it by value: dropping a Python object can run code that uses the table.
-class TimerTable {
+/// Timers leave it by value: dropping a Python object can run code that uses the queue.
+class TimerQueue {
  public:
   void add(LoopTimer timer);
   bool contains(std::uint64_t number) const { return timers_.contains(number); }

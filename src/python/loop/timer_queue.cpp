@@ -1,4 +1,4 @@
-#include "python/loop/timer_table.hpp"
+#include "python/loop/timer_queue.hpp"
 
 #include "python/loop/asyncio.hpp"
 
@@ -9,13 +9,13 @@ Py LoopTimer::find_owner() {
   return owner.get();
 }
 
-void TimerTable::add(LoopTimer timer) {
+void TimerQueue::add(LoopTimer timer) {
   const std::uint64_t number = timer.number;
   pending_.emplace(timer.due_ns, number);
   timers_.emplace_hint(timers_.end(), number, Listed{std::move(timer)});
 }
 
-LoopTimer TimerTable::remove(std::uint64_t number) {
+LoopTimer TimerQueue::remove(std::uint64_t number) {
   Listed listed = std::move(timers_.extract(number).mapped());
   if (listed.due_rank == 0) {
     pending_.erase({listed.timer.due_ns, number});
@@ -26,17 +26,17 @@ LoopTimer TimerTable::remove(std::uint64_t number) {
   return std::move(listed.timer);
 }
 
-std::optional<LoopTimer> TimerTable::take(std::uint64_t number) {
+std::optional<LoopTimer> TimerQueue::take(std::uint64_t number) {
   return contains(number) ? std::optional(remove(number)) : std::nullopt;
 }
 
-std::vector<LoopTimer> TimerTable::take_all() {
+std::vector<LoopTimer> TimerQueue::take_all() {
   std::vector<LoopTimer> taken;
   while (!timers_.empty()) taken.push_back(remove(timers_.begin()->first));
   return taken;
 }
 
-void TimerTable::advance(std::int64_t now_ns) {
+void TimerQueue::advance(std::int64_t now_ns) {
   while (!pending_.empty() && pending_.begin()->first <= now_ns) {
     const std::uint64_t number = pending_.begin()->second;
     LoopTimer timer = remove(number);
@@ -47,13 +47,13 @@ void TimerTable::advance(std::int64_t now_ns) {
   }
 }
 
-std::vector<LoopTimer> TimerTable::take_due() {
+std::vector<LoopTimer> TimerQueue::take_due() {
   std::vector<LoopTimer> taken;
   while (any_due()) taken.push_back(remove(due_.begin()->second));
   return taken;
 }
 
-std::vector<LoopTimer> TimerTable::take_due_of(Py owner) {
+std::vector<LoopTimer> TimerQueue::take_due_of(Py owner) {
   std::vector<LoopTimer> taken;
   for (auto next = due_by_owner_.lower_bound({owner, 0}); next != due_by_owner_.end() && next->first == owner;)
     taken.push_back(remove(due_.at((next++)->second)));
