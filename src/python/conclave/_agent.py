@@ -291,7 +291,8 @@ class _BlockingEntry(_AsyncEntry):
     def _as_step(self, handler: Hook) -> Hook:
         def in_thread(agent: Any, *arguments: Any) -> None:
             agent._conclave_loop.call_in_thread(self._handlers_see_loop, handler, agent, *arguments)
-        return handler if is_async(handler) else in_thread
+        threaded: Hook = in_thread
+        return handler if is_async(handler) else threaded
 
     def _main(self, agent: Any) -> Any:
         return agent.main() if is_async(agent.main) else agent._conclave_loop.call_in_thread(False, agent.main)

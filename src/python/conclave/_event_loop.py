@@ -26,15 +26,14 @@ if TYPE_CHECKING:
     _BaseLoop = Any  # this loop implements only a part of the abstract interface
 else:
     class _BaseLoop(native.loop_class(), asyncio.AbstractEventLoop):
-        pass
+        # The attributes that every AgentLoop sets. While it needs no dict, a call of a method reads less memory.
+        __slots__ = ("agent", "inbox", "_computations", "_task_factory", "_exception_handler", "waiting_threads", "started_threads")
 
 # Until the end of their agents.
 open_loops: dict["AgentLoop", None] = {}
 
 
 class AgentLoop(_BaseLoop):  # type: ignore[misc]
-    # Without a dict, a call of a method reads less memory.
-    __slots__ = ("agent", "inbox", "_computations", "_task_factory", "_exception_handler", "waiting_threads", "started_threads")
     slow_callback_duration = 0.1
     may_block = False
     threads_made = 0

@@ -171,7 +171,8 @@ def held_by_gather(child: Any) -> None:
 def ended_after_gather(child: Any, outer: Any) -> None:
     """A further exception of the type that the caller has got, such as a second timeout, needs no note."""
     error = child._exception if getattr(child, "_log_traceback", False) else None
-    if isinstance(error, AssertionError) or (error is not None and type(error) is not type(outer and outer._exception)):
+    raised_type = type(outer and outer._exception)
+    if isinstance(error, AssertionError) or (error is not None and type(error) is not raised_type):
         _note_unless_taken(child, "gather() has discarded the {} of a failed task, because it raises only one exception")
     elif not child.cancelled():
         child.exception()
