@@ -21,8 +21,6 @@ class HostedProtocol final : public Protocol {
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
-    instance_.prefetch();
-    if (loop_) loop_->prefetch();
     Context context;  // with braces, GCC would first clear it with a slow string instruction
     context.random = &view.random;
     context.roster = &view.roster;

@@ -32,7 +32,6 @@ class ContextVariables {
    private:
     ContextVariables& variables_;
   };
-  void prefetch() const { __builtin_prefetch(context_.get()); }
 
  private:
   Object context_;
@@ -74,11 +73,6 @@ class Instance {
   const Entry& entry() const { return entry_ ? *entry_ : *configuration_->component.entry; }
   /// The description of the exception that has stopped this instance, or nullptr.
   const DescribedException* failure() const { return failure_.get(); }
-
-  void prefetch() const {
-    variables_.prefetch();
-    __builtin_prefetch(object_.get());
-  }
 
   /// Calls work(object) within the context. An exception of Python is recorded and stops the instance: this call and
   /// all later ones return false.

@@ -54,16 +54,16 @@ PyMethodDef native_method(const char* name, Body) {
           }};
 }
 
-/// A method with any arguments. `Body` takes the T and a Call.
+/// A method with any arguments. `Body` takes the T and a Call. `signature` is a docstring for `inspect`.
 template <class T, class Body>
-PyMethodDef variadic_method(const char* name, Body) {
+PyMethodDef variadic_method(const char* name, Body, const char* signature = nullptr) {
   const auto function = +[](Py self, Arguments given, PySize count, Py keywords) {
     return result_for_python([&] {
       return Body()(NativeInstance<T>::of(self), Call{{given, static_cast<std::size_t>(count)}, keywords});
     });
   };
   return {name, reinterpret_cast<decltype(PyMethodDef::function)>(reinterpret_cast<void*>(function)),
-          kFastCall | kWithKeywords};
+          kFastCall | kWithKeywords, signature};
 }
 
 }  // namespace conclave::python

@@ -1,10 +1,10 @@
-// These shortcuts depend on layouts that are outside the stable ABI, so they ask the running interpreter for them.
+// Both shortcuts depend on layouts that are outside the stable ABI. Each checks its layout, and else takes the long
+// way.
 
 #include "python/record_objects.hpp"
 
 #include <cstddef>
 #include <limits>
-#include <map>
 
 #include "python/native.hpp"
 #include "python/records.hpp"
@@ -51,16 +51,6 @@ Py construct_record(Py type, Arguments given, std::size_t count_and_flag, Py key
   });
 }
 
-bool has_own_constructor(const Object& type) {
-  const Object members = type["__dict__"];
-  return members.call<"__contains__">("__new__").as<bool>() || members.call<"__contains__">("__init__").as<bool>();
-}
-
-PySize first_item_offset() {
-  static const auto offset = Object::borrow(api.PyTuple_Type)["__basicsize__"].as<PySize>();
-  return offset;
-}
-
 const bool registered =
     add_native<1>("shorten_construction", [](Arguments given) { shorten_construction(Object::borrow(given[0])); });
 
@@ -68,8 +58,9 @@ const bool registered =
 
 Object new_record_object(Py type, std::span<const Py> values) {
   // Since Python 3.14 a tuple also caches its hash, which only its constructor initialises.
-  if (first_item_offset() == sizeof(PyObject) + sizeof(PySize))
-    return filled_tuple(api.PyType_GenericAlloc(type, std::ssize(values)), values);
+  static const bool only_items =
+      Object::borrow(api.PyTuple_Type)["__basicsize__"].as<std::size_t>() == sizeof(PyObject) + sizeof(PySize);
+  if (only_items) return filled_tuple(api.PyType_GenericAlloc(type, std::ssize(values)), values);
   const Object arguments = tuple_of(std::array{tuple_of(values).get()});
   return Object::own(slot_function<TypeFunction>(api.PyTuple_Type, kNewSlot)(type, arguments.get(), nullptr));
 }
@@ -77,22 +68,11 @@ Object new_record_object(Py type, std::span<const Py> values) {
 void shorten_construction(const Object& type) {
   void* finalize = api.PyType_GetSlot(api.PyCoro_Type, kFinalizeSlot);
   if (!finalize || reinterpret_cast<TypeLayout*>(api.PyCoro_Type)->finalize != finalize) return;
-  if (has_own_constructor(type)) return;
+  const Object members = type["__dict__"];
+  for (Py name : {interned<"__new__">(), interned<"__init__">()})
+    if (members.call<"__contains__">(name).as<bool>()) return;
   reinterpret_cast<TypeLayout*>(type.get())->vectorcall =
       kind_of_class(type.get()) ? &construct_record<construct_declared> : &construct_record<construct_built_in>;
-}
-
-void shorten_field_access(const Object& type, const std::vector<std::string>& field_names) {
-  static std::map<std::pair<std::string, PySize>, PyMemberDef> definitions;  // Python keeps pointers to them
-  if (has_own_constructor(type)) return;
-  const Object members = type["__dict__"];
-  for (std::size_t i = 0; i < field_names.size(); i++) {
-    if (members.call<"__contains__">(field_names[i]).as<bool>()) continue;
-    auto& [key, definition] = *definitions.try_emplace({field_names[i], first_item_offset() + i * sizeof(void*)}).first;
-    definition = {.name = key.first.c_str(), .offset = key.second};
-    const Object descriptor = Object::own(api.PyDescr_NewMember(type.get(), &definition));
-    check_status(api.PyObject_SetAttrString(type.get(), definition.name, descriptor.get()));
-  }
 }
 
 }  // namespace conclave::python

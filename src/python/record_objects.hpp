@@ -2,8 +2,6 @@
 #pragma once
 
 #include <span>
-#include <string>
-#include <vector>
 
 #include "python/object.hpp"
 
@@ -15,9 +13,5 @@ Object new_record_object(Py type, std::span<const Py> values);
 /// For the class of a declared kind, or a direct subclass of `BuiltIn`. From now on, its usual calls skip `__new__` and
 /// `__init__`. It has no effect on a class that defines one of them, nor on subclasses.
 void shorten_construction(const Object& type);
-
-/// Makes the fields of a declared kind's class read like `__slots__`, which the interpreter optimises. It has no effect
-/// on a class with its own constructor, whose instances might lack a field.
-void shorten_field_access(const Object& type, const std::vector<std::string>& field_names);
 
 }  // namespace conclave::python

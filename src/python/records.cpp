@@ -131,7 +131,6 @@ void bind_class(DeclaredKind& kind, Object python_class) {
   kinds_by_class().erase(kind.python_class.get());
   kinds_by_class()[python_class.get()] = &kind;
   shorten_construction(python_class);
-  shorten_field_access(python_class, kind.field_names);
   kind.python_class = std::move(python_class);
 }
 

@@ -24,15 +24,6 @@ struct PyMethodDef {
   const char* documentation = nullptr;
 };
 
-/// A read-only attribute that is an object: Py_T_OBJECT_EX and Py_READONLY.
-struct PyMemberDef {
-  const char* name;
-  int type = 16;
-  PySize offset = 0;
-  int flags = 1;
-  const char* documentation = nullptr;
-};
-
 /// Py_tp_call and so on.
 inline constexpr int kCallSlot = 50, kDeallocSlot = 52, kInitSlot = 60, kMethodsSlot = 64, kNewSlot = 65,
                      kTraverseSlot = 71, kFreeSlot = 74, kFinalizeSlot = 80;
@@ -69,8 +60,6 @@ struct PyTypeSpec {
   F(PySys_GetObject, Py(const char*))                                  \
   F(PyThreadState_GetDict, Py())                                       \
   F(PyCFunction_NewEx, Py(PyMethodDef*, Py, Py))                       \
-  F(PyDescr_NewMethod, Py(Py, PyMethodDef*))                           \
-  F(PyDescr_NewMember, Py(Py, PyMemberDef*))                           \
   F(PyObject_CallFunctionObjArgs, Py(Py, ...))                         \
   F(PyObject_Call, Py(Py, Py, Py))                                     \
   F(PyObject_VectorcallMethod, Py(Py, const Py*, std::size_t, Py))     \
@@ -108,14 +97,10 @@ struct PyTypeSpec {
   F(PyTuple_GetItem, Py(Py, PySize))                                   \
   F(PyTuple_SetItem, int(Py, PySize, Py))                              \
   F(PySequence_Tuple, Py(Py))                                          \
-  F(PySequence_Size, PySize(Py))                                       \
-  F(PySequence_GetItem, Py(Py, PySize))                                \
   F(PyList_New, Py(PySize))                                            \
   F(PyList_Append, int(Py, Py))                                        \
   F(PyList_Insert, int(Py, PySize, Py))                                \
   F(PyFrozenSet_New, Py(Py))                                           \
-  F(PySet_Add, int(Py, Py))                                            \
-  F(PyWeakref_NewRef, Py(Py, Py))                                      \
   F(PyDict_New, Py())                                                  \
   F(PyDict_GetItem, Py(Py, Py))                                        \
   F(PyDict_Next, int(Py, PySize*, Py*, Py*))                           \
@@ -128,7 +113,7 @@ struct PyTypeSpec {
 
 #define CONCLAVE_PYTHON_OBJECTS(F)                                                                   \
   F(PyBool_Type) F(PyLong_Type) F(PyFloat_Type) F(PyUnicode_Type) F(PyBytes_Type) F(PyTuple_Type)    \
-  F(PyList_Type) F(PyDict_Type) F(PyDictProxy_Type) F(PyRange_Type) F(PyCoro_Type)
+  F(PyList_Type) F(PyDict_Type) F(PyDictProxy_Type) F(PyCoro_Type)
 // clang-format on
 
 struct StableApi {

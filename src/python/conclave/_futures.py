@@ -1,6 +1,7 @@
 """Tasks, futures and handles, and the exceptions in them that nobody takes. The simulator (loop/) makes them, and calls this."""
 
 import asyncio
+import builtins
 import functools
 import gc
 import sys
@@ -12,14 +13,19 @@ from ._warnings import Unobserved, remark
 GATHERS_EAGERLY = sys.version_info >= (3, 12)  # it takes the result of a finished future without a callback
 _HAS_CALL_GRAPH = sys.version_info >= (3, 14)
 _GatheringFuture = getattr(asyncio.tasks, "_GatheringFuture")
+_standard_gather = asyncio.tasks.gather
 # It takes the loop. The public function is compiled only since Python 3.12.
 current_task = asyncio.current_task if sys.version_info >= (3, 12) else getattr(asyncio.tasks, "_current_tasks").get
 
 
 class _Task(asyncio.Task[Any]):
-    """asyncio keeps tasks and futures in sets, whose order must not depend on addresses. The simulator adds __hash__()."""
+    """asyncio keeps tasks and futures in sets, whose order must not depend on addresses."""
     __slots__ = ("number",)
+    number: int
     cancel_requested = False  # Task.cancelling() needs Python 3.11
+
+    def __hash__(self) -> int:
+        return self.number
 
     def cancel(self, *arguments: Any, **options: Any) -> bool:
         self.cancel_requested = True
@@ -75,15 +81,32 @@ def is_being_cancelled(task: Any) -> bool:
 
 # Of the current execution: failed tasks and futures that nobody has awaited yet.
 _failed_tasks: dict[Any, Unobserved] = {}
+_failures_kept = 0
 _any_task_failed = False
+
+
+def _has_assertion(error: Any) -> bool:
+    """Also within the exception group of a TaskGroup."""
+    members = error.exceptions if isinstance(error, getattr(builtins, "BaseExceptionGroup", ())) else ()
+    return isinstance(error, AssertionError) or any(map(_has_assertion, members))
+
+
+def _keep_failure(loop: Any, future: Any) -> None:
+    """Whenever their number has doubled, it forgets the failures that somebody has taken."""
+    global _failures_kept
+    if len(_failed_tasks) > 2 * _failures_kept + 64:
+        for each in list(_failed_tasks):
+            _forget_if_observed(each)
+        _failures_kept = len(_failed_tasks)
+    _failed_tasks[future] = Unobserved(loop.agent, native.true_ns(), future._exception)
 
 
 def take_unobserved() -> list[Unobserved]:
     """A future with a `_conclave_note` gives that note instead, unless an assertion has failed."""
-    global _any_task_failed
+    global _any_task_failed, _failures_kept
     found = []
     for task, failure in _failed_tasks.items():
-        harmless = hasattr(task, "_conclave_note") and not isinstance(failure.exception, AssertionError)
+        harmless = hasattr(task, "_conclave_note") and not _has_assertion(failure.exception)
         if task._log_traceback and harmless:
             remark("discarded_exception", task._conclave_note.format(type(failure.exception).__name__))
         elif task._log_traceback:
@@ -92,7 +115,7 @@ def take_unobserved() -> list[Unobserved]:
     _failed_tasks.clear()
     if _any_task_failed:
         gc.collect()  # any other future reports its unobserved exception when it is destroyed
-    _any_task_failed = False
+    _any_task_failed, _failures_kept = False, 0
     return found
 
 
@@ -102,7 +125,7 @@ def _watch_failure(future: Any) -> None:
     if hasattr(loop, "agent") and not loop.is_closed() and isinstance(future._exception, Exception):
         if _failed_tasks:
             _forget_if_observed(next(reversed(_failed_tasks)))
-        _failed_tasks[future] = Unobserved(loop.agent, native.true_ns(), future._exception)
+        _keep_failure(loop, future)
 
 
 def fail_watched(future: Any, error: Any) -> None:
@@ -113,7 +136,7 @@ def fail_watched(future: Any, error: Any) -> None:
 def task_failed(loop: Any, task: Any) -> None:
     global _any_task_failed
     _any_task_failed = True
-    _failed_tasks[task] = Unobserved(loop.agent, native.true_ns(), task._exception)
+    _keep_failure(loop, task)
     loop.call_soon(_forget_if_observed, task)
 
 
@@ -134,10 +157,10 @@ def callback_failed(handle: Any, error: BaseException) -> None:
 
 # The parts of gather() that loop/gather.cpp leaves to Python.
 
-@functools.wraps(asyncio.tasks.gather)
+@functools.wraps(_standard_gather)
 def gather(*awaitables: Any, return_exceptions: bool = False) -> Any:
     if not awaitables:
-        return asyncio.tasks.gather()
+        return _standard_gather()
     outer = native.gather(awaitables, return_exceptions)
     if _HAS_CALL_GRAPH and not outer.done():
         _add_to_call_graph(outer)
@@ -148,7 +171,7 @@ def _add_to_call_graph(outer: Any) -> None:
     def update(function: str, gathered: Any) -> None:
         for child in gathered._children:
             getattr(asyncio, function)(child, waiter)
-    if waiter := current_task(outer.get_loop()):
+    if waiter := native.running_loop() and asyncio.current_task():
         update("future_add_to_awaited_by", outer)
         outer.add_done_callback(functools.partial(update, "future_discard_from_awaited_by"))
 
@@ -172,8 +195,8 @@ def ended_after_gather(child: Any, outer: Any) -> None:
     """A further exception of the type that the caller has got, such as a second timeout, needs no note."""
     error = child._exception if getattr(child, "_log_traceback", False) else None
     raised_type = type(outer and outer._exception)
-    if isinstance(error, AssertionError) or (error is not None and type(error) is not raised_type):
-        _note_unless_taken(child, "gather() has discarded the {} of a failed task, because it raises only one exception")
+    if _has_assertion(error) or (error is not None and type(error) is not raised_type):
+        _note_unless_taken(child, "gather() has discarded the {} of a failed task, because it had failed or was cancelled")
     elif not child.cancelled():
         child.exception()
 
@@ -190,7 +213,4 @@ def _note_unless_taken(future: Any, note: str) -> None:
 def install() -> None:
     _GatheringFuture.set_exception = fail_watched
     setattr(asyncio, "gather", gather)
-    if sys.version_info < (3, 14):
-        # A WeakSet runs Python code when a task begins and ends. It does so to protect iterations, which all_tasks() retries.
-        tasks = getattr(asyncio.tasks, "_scheduled_tasks" if sys.version_info >= (3, 12) else "_all_tasks")
-        tasks.add = functools.partial(native.add_weakly, tasks.data, tasks.data.discard)
+    setattr(asyncio.tasks, "gather", gather)

@@ -61,9 +61,6 @@ class _FastStream(_Stream):
     random = staticmethod(native.random_float)
     _randbelow = staticmethod(native.random_below)
 
-    def sample(self, population: Any, k: int, *, counts: Any = None) -> Any:
-        return (counts is None and native.sample_few(population, k)) or super().sample(population, k, counts=counts)
-
 
 general_stream = _Stream()
 stream: random.Random = _FastStream()

@@ -6,13 +6,6 @@
 
 namespace conclave::python {
 
-Asyncio::Asyncio() {
-  static PyMethodDef hash{"__hash__", [](Py task, Arguments, PySize) {
-                            return result_for_python([&] { return get().task_hash_.get(Object::borrow(task)); });
-                          }};
-  task_class_.set_attribute<"__hash__">(Object::own(api.PyDescr_NewMethod(task_class_.get(), &hash)));
-}
-
 void Asyncio::fill(const Object& handle, Py loop, Py callback, std::span<const Py> arguments, Py context) const {
   callback_.set(handle, Object::borrow(callback));
   arguments_.set(handle, arguments.empty() ? no_arguments_ : tuple_of(arguments));
@@ -97,18 +90,12 @@ void resolve_future(const Object& future, Py result) {
 
 namespace {
 
-void add_weakly(Py set, Py on_death, Py element) {
-  check_status(api.PySet_Add(set, Object::own(api.PyWeakref_NewRef(element, on_death)).get()));
-}
-
 /// `new_task` is for a private loop, whose hashes are its counts of objects.
-const bool registered =
-    add_native<3>("add_weakly", [](Arguments given) { add_weakly(given[0], given[1], given[2]); }) &&
-    add_native<0>("running_loop", [](Arguments) { return Asyncio::get().running_loop.get(); }) &&
-    add_native<4>("new_task", [](Arguments given) {
-      return Asyncio::get().new_task(given[0], given[1], Object::borrow(given[2]), as<std::uint64_t>(given[2]),
-                                     Object::borrow(given[3]));
-    });
+const bool registered = add_native<0>("running_loop", [](Arguments) { return Asyncio::get().running_loop.get(); }) &&
+                        add_native<4>("new_task", [](Arguments given) {
+                          return Asyncio::get().new_task(given[0], given[1], Object::borrow(given[2]),
+                                                         as<std::uint64_t>(given[2]), Object::borrow(given[3]));
+                        });
 
 }  // namespace
 

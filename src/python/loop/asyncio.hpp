@@ -46,7 +46,6 @@ class Asyncio {
   static constexpr std::size_t kSpareHandlesMax = 64;
   using Initialiser = int(Py self, Py arguments, Py keywords);
 
-  Asyncio();
   void fill(const Object& handle, Py loop, Py callback, std::span<const Py> arguments, Py context) const;
 
   const Object false_ = to_python(false), no_arguments_ = tuple_of({});

@@ -39,13 +39,6 @@ class EventLoop {
   /// The loop within a Python object, or nullptr.
   static EventLoop* of(Py object);
 
-  /// Among many agents, a loop has left the cache by its next step.
-  void prefetch() const {
-    constexpr std::size_t kLineBytes = 64;
-    const char* instance = reinterpret_cast<const char*>(this) - kLineBytes;  // with Python's headers
-    for (std::size_t offset = 0; offset <= sizeof *this + kLineBytes; offset += kLineBytes)
-      __builtin_prefetch(instance + offset);
-  }
   Object object() const { return Object::borrow(self_); }
   AgentId agent() const { return agent_; }
 

@@ -55,6 +55,7 @@ Object Gathering::start(const std::vector<Object>& awaitables) {
   const Object futures = Object::own(api.PyDict_New());  // equal arguments share one
   std::vector<Object> done;
   for (const Object& awaitable : awaitables) {
+    if (api.PyObject_Hash(awaitable.get()) == -1) throw Raised();  // the lookup would hide it
     Py known = api.PyDict_GetItem(futures.get(), awaitable.get());
     const Object child = known ? Object::borrow(known) : future_of_awaitable(awaitable, loop);
     check_status(api.PyList_Append(children_.get(), child.get()));

@@ -61,15 +61,18 @@ std::vector<PyMethodDef> standard_loop_methods() {
     if (loop.has_task_factory) return loop.object().call<"_task_from_factory">(call.positional[0], call.keyword_dict());
     return loop.create_task(call.positional[0], TaskRole::background, call.keywords ? call.keyword_dict() : Object());
   };
-  return {variadic_method<EventLoop>("call_soon", call_soon),
-          variadic_method<EventLoop>("call_soon_threadsafe", call_soon),
-          variadic_method<EventLoop>("call_later", call_later),
-          variadic_method<EventLoop>("call_at", call_at),
-          variadic_method<EventLoop>("create_task", create_task),
-          loop_method<0>("create_future", [](EventLoop& loop, Arguments) { return loop.create_future(); }),
-          loop_method<0>("time", [](EventLoop& loop, Arguments) { return loop.time(); }),
-          loop_method<0>("get_debug", [](EventLoop& loop, Arguments) { return loop.debug; }),
-          loop_method<0>("is_closed", [](EventLoop& loop, Arguments) { return loop.is_closed(); })};
+  return {
+      variadic_method<EventLoop>("call_soon", call_soon, "call_soon($self, /, callback, *args, context=None)\n--\n\n"),
+      variadic_method<EventLoop>("call_soon_threadsafe", call_soon,
+                                 "call_soon_threadsafe($self, /, callback, *args, context=None)\n--\n\n"),
+      variadic_method<EventLoop>("call_later", call_later,
+                                 "call_later($self, /, delay, callback, *args, context=None)\n--\n\n"),
+      variadic_method<EventLoop>("call_at", call_at, "call_at($self, /, when, callback, *args, context=None)\n--\n\n"),
+      variadic_method<EventLoop>("create_task", create_task, "create_task($self, coro, /, **options)\n--\n\n"),
+      loop_method<0>("create_future", [](EventLoop& loop, Arguments) { return loop.create_future(); }),
+      loop_method<0>("time", [](EventLoop& loop, Arguments) { return loop.time(); }),
+      loop_method<0>("get_debug", [](EventLoop& loop, Arguments) { return loop.debug; }),
+      loop_method<0>("is_closed", [](EventLoop& loop, Arguments) { return loop.is_closed(); })};
 }
 
 /// Those that only the package `conclave` calls.

@@ -17,7 +17,8 @@ bool holder_is_inherited = false;
 
 }  // namespace
 
-RunningLoop::RunningLoop(const Object& asyncio) : get_(asyncio["_get_running_loop"]), set_(asyncio["_set_running_loop"]) {
+RunningLoop::RunningLoop(const Object& asyncio)
+    : get_(asyncio["_get_running_loop"]), set_(asyncio["_set_running_loop"]) {
   ::pthread_atfork(nullptr, nullptr, [] { holder_is_inherited = true; });
 }
 

@@ -209,7 +209,6 @@ class Agents(PythonTest):
             import random
             from conclave._randomness import general_stream
             self.note([(STREAM.randrange(bound), STREAM.random()) for bound in (1, 2, 3, 500, 2**32, 2**63 - 1, 2**63, 2**70) * 9])
-            self.note([STREAM.sample(kind(range(n)), k) for kind in (list, tuple) for n in (21, 22, 32, 500) for k in range(8)])
             """)
         self.define(code.replace("STREAM", "random"))
         fast = self.notes()

@@ -118,8 +118,9 @@ class Interface(PythonTest):
 
     def test_handles_and_wrong_arguments(self):
         self.define(in_main("""
-            import weakref
+            import inspect, weakref
             loop = asyncio.get_running_loop()
+            assert "context" in inspect.signature(loop.call_soon).parameters
             kept, dropped = loop.call_soon(list), weakref.ref(loop.call_soon(callback=int))
             timer = loop.call_later(delay=2, callback=int)
             await asyncio.sleep(1)
@@ -133,6 +134,17 @@ class Interface(PythonTest):
                     pass
             """), scenario=ALONE)
         self.assertEqual(["<Handle list()> None True 2.0"], self.notes())
+
+    def test_handled_failures_are_not_kept(self):
+        self.define(in_main("""
+            import contextlib, gc
+            for _ in range(500):
+                with contextlib.suppress(asyncio.TimeoutError):
+                    await asyncio.gather(*(self.ask(0, Noted(""), timeout=0.001) for _ in range(3)))
+            gc.collect()
+            self.note(sum(isinstance(each, asyncio.Task) for each in gc.get_objects()))
+            """), scenario=ALONE)
+        self.assertLess(int(*self.notes()), 300)
 
     def test_debug_mode_and_tasks_that_resist_their_end(self):
         self.define("""

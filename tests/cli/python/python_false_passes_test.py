@@ -73,6 +73,8 @@ class FalsePasses(PythonTest):
                 self.assertIn("broken", self.failure())
                 self.define(FAILING + in_main(body.format("ValueError")))
                 self.assertEqual(["discarded_exception"], self.kinds())
+        self.define(FAILING + in_main(second.format("lambda text: ExceptionGroup(text, [AssertionError()])")))
+        self.assertIn("broken", self.failure())
         self.define(FAILING + in_main(second.format("KeyError") + second.format("AssertionError") + "tasks[1].exception()"))
         self.assertEqual([], self.kinds())
 

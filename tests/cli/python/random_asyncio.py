@@ -6,6 +6,7 @@ fingerprint. Delays are multiples of the latency, so that timers and messages of
 
 import asyncio
 import contextvars
+import inspect
 import random
 import time
 
@@ -171,7 +172,7 @@ class Programs(conclave.Agent):
     # Operations with subprograms.
 
     async def gathered(self, awaitables):
-        gather = asyncio.tasks.gather if self.standard_gather else asyncio.gather
+        gather = inspect.unwrap(asyncio.gather) if self.standard_gather else asyncio.gather
         return list(map(outcome, await gather(*awaitables, return_exceptions=random.random() < 0.5)))
 
     async def gather(self, depth):
