@@ -130,6 +130,7 @@ void look_up_routes_later(Simulation& simulation, const std::vector<sg::Host*>& 
 void judge_links(const std::vector<std::string>& hosts, const std::vector<std::uint32_t>& placed,
                  Simulation& simulation) {
   simulation.link_faults = LinkFaults(simulation.scenario, hosts, placed);
+  simulation.mobility = make_mobility(simulation.scenario);
   for (std::uint32_t i = 0; !simulation.slow_times.empty() && i < placed.size(); i++)
     if (const auto own = simulation.slow_times.find(placed[i]); own != simulation.slow_times.end())
       simulation.link_faults.cut(AgentId{i}, own->second, simulation.scenario.roster.size());

@@ -15,6 +15,21 @@ namespace {
 /// worth.
 constexpr std::uint64_t kPollEvery = 4096;
 
+Wire::Copy next_copy(Wire& wire, AgentId to, const Fate& by_distance) {
+  Wire::Copy copy = wire.next(to, by_distance.delay);
+  if (by_distance.lost == DropReason::range || !copy.lost) copy.lost = by_distance.lost;
+  return copy;
+}
+
+/// A transfer retransmits what fades, so only the range stops it.
+void apply_distance(Mobility& mobility, Time now, Errand& flow) {
+  if (flow.kind == Errand::Kind::transfer) mobility.transmit(flow.agent, now, Recipients::one(flow.to));
+  const Fate fate = mobility.fate(flow.to);
+  flow.fate.delay += fate.delay;
+  if (fate.lost == DropReason::range || (!flow.fate.lost && flow.kind == Errand::Kind::message))
+    flow.fate.lost = fate.lost;
+}
+
 }  // namespace
 
 ExactExecutor::ExactExecutor(Simulation& simulation, Poll poll)
@@ -113,7 +128,7 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
   if (traffic) traffic->now = now_;
   Wire wire(simulation_, from, departure);
   departure.to.each(from.id, [&](AgentId id, std::uint32_t) {
-    const Wire::Copy first = wire.next(id);
+    const Wire::Copy first = simulation_.mobility ? next_copy(wire, id, simulation_.mobility->fate(id)) : wire.next(id);
     if (traffic && !first.lost) note_coming(departure.bytes, first.tail, from, agent(id));
     flight.arrivals.push_back({first.tail, id, 0, first.lost, wire.left_at()});
     each_further_copy(first, [&](std::uint32_t copy, Time tail) {
@@ -196,6 +211,7 @@ void ExactExecutor::begin_errand(Time at, Errand&& errand) {
              errand.request);
   const auto* flow = std::get_if<StartFlow>(&errand.request);
   const bool local = flow && flow->from == flow->to;
+  if (flow && simulation_.mobility) apply_distance(*simulation_.mobility, now_, errand);
   errands_[slot] = std::move(errand);
   if (local) return finished(slot, at + simulation_.routes.loopback, true, 0);  // never leaves the host
   queue_.push({.time = at, .agent = asked, .what = Occurrence::activity, .slot = slot, .number = number});

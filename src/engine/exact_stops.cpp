@@ -26,6 +26,8 @@ std::vector<Ticket> tickets_of(const std::set<std::pair<AgentId, Ticket>>& all, 
 
 void ExactExecutor::control_work(Agent& owner, Time at, const RecordPtr& record) {
   const WorkControl& control = *record->as<WorkControl>();
+  if (simulation_.mobility) simulation_.mobility->control(owner.id, now_, control);
+  if (control.action == WorkControl::Action::move) return;
   if (control.action == WorkControl::Action::annotate) {
     for (ComputationReader* reader : simulation_.computation_readers)
       if (control.note) reader->annotated(at, *control.note);

@@ -5,6 +5,7 @@
 
 #include "engine/idle_run.hpp"
 #include "engine/windowed/windowed.hpp"
+#include "observe/movement_log.hpp"
 
 namespace conclave {
 
@@ -21,6 +22,12 @@ std::optional<Time> last_platform_change(const Simulation& simulation) {
   for (const auto& [host, cuts] : simulation.slow_times)
     for (const BandwidthCut& cut : cuts) note(cut.until);
   return last;
+}
+
+bool has_open_legs(const Simulation& simulation, Time now) {
+  return simulation.mobility && std::ranges::any_of(simulation.mobility->log()->tracks, [now](const AgentTrack& track) {
+           return !track.points.empty() && track.points.back().time >= now;
+         });
 }
 
 }  // namespace
@@ -76,7 +83,7 @@ void PausingExecutor::pause_at(Time wanted) {
 PendingInputs PausingExecutor::pending_inputs(Time now) const {
   PendingInputs pending;
   pending.messages = has_messages_in_flight(simulation_.metrics);
-  pending.activities = inner_->has_activities();
+  pending.activities = inner_->has_activities() || has_open_legs(simulation_, now);
   pending.platform_changes = platform_changes_;
   Time until = kStartOfRun;
   for (const Agent& agent : simulation_.agents) {

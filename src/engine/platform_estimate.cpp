@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/assert.hpp"
+#include "core/geography.hpp"
 #include "engine/agent_clocks.hpp"
 #include "engine/processors.hpp"
 #include "host/clock_options.hpp"
@@ -72,6 +73,10 @@ PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers)
   const double factor = network.model == NetworkModel::flow && network.fluid == FluidModel::LV08 ? kLv08Latency : 1;
   path.worst = scaled_by(std::max(out.worst, back.worst), factor);
   if (out.pairs > 0) path.typical = capped_duration(out.total_ns / out.pairs * factor);
+  if (const Geography* world = scenario_.roster.geography()) {
+    path.worst += world->longest_propagation;
+    path.typical += world->longest_propagation / 2;
+  }
   path.bandwidth = least_known(share_of(slower(out.slowest, back.slowest), 1),
                                least_known(path.senders.bandwidth, path.receivers.bandwidth));
   path.header_bytes = network.header.bytes;

@@ -27,6 +27,7 @@
 #include "engine/platform/world.hpp"
 #include "engine/tcp/tcp_network.hpp"
 #include "engine/windowed/windowed.hpp"
+#include "observe/movement_log.hpp"
 
 namespace conclave {
 
@@ -111,7 +112,7 @@ struct Run::Parts {
     int major = 0, minor = 0, patch = 0;
     sg_version_get(&major, &minor, &patch);
     choose_executor(scenario.executor);
-    one_thread = !scenario.python.empty();
+    one_thread = !scenario.python.empty() || scenario.network.range;  // checkers read the tracks
     plan = {.executor = windowed ? "windowed" : "exact",
             .executor_reason = executor_reason,
             .simgrid_version = fmt::format("{}.{}.{}", major, minor, patch),
@@ -212,6 +213,9 @@ RunResult Run::start(const RunOptions& options) {
   if (aside) aside->finish();
 
   RunResult result;
+  if (simulation.mobility) result.movement = simulation.mobility->log();
+  for (Observer* observer : options.observers)
+    if (auto* reader = dynamic_cast<MovementReader*>(observer)) reader->set_movement(result.movement);
   result.end = end_of_run(simulation, executor);
   if (const EarlyEnd& early = simulation.early_end; early.by != kNobody) {
     const std::string by = simulation.scenario.roster.name(early.by);

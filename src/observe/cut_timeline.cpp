@@ -19,6 +19,7 @@ void CutTimeline::observe(const Event& event) {
   if (!drop) return;
   drops_.push_back(*drop);
   if (event.kind == EventKind::dropped) {
+    if (static_cast<DropReason>(event.amount) == DropReason::range) return;
     if (const auto cause = cause_of(*drop)) first_drops_.try_emplace(key_of(*cause), event.time);
     return;
   }
@@ -47,6 +48,7 @@ bool CutTimeline::is_isolated(AgentId id, TimeWindow during) const {
 }
 
 bool CutTimeline::cut(AgentId from, AgentId to, TimeWindow during) const {
+  if (out_of_range(from, to, during)) return true;
   if (first_drops_.empty()) return false;
   if (is_isolated(from, during) || is_isolated(to, during)) return true;
   return schedule_ && std::ranges::any_of(schedule_->cuts(from, to, during), [&](const CutSchedule::Cut& one) {
@@ -69,6 +71,7 @@ std::optional<Time> CutTimeline::end_of_cut(const Drop& drop) const {
 }
 
 bool CutTimeline::in_force(Time at) const {
+  if (limits_range()) return true;
   return std::ranges::any_of(first_drops_,
                              [at](const auto& cut) { return cut.second < at && at < std::get<2>(cut.first); });
 }

@@ -190,6 +190,15 @@ std::vector<ResultKeys> overlay_result_keys() {
   };
 }
 
+std::vector<ResultKeys> movement_result_keys() {
+  return {
+      {"distance{total mean max} agents[]{agent distance}", "distance travelled"},
+      {"transmissions copies out_of_range", "send calls, and their receivers in and out of range"},
+      {"degree connected_pairs samples[]{time_ns degree connected_pairs}",
+       "agents in range, and the share of pairs that a path connects"},
+  };
+}
+
 std::vector<ResultKeys> membership_result_keys() {
   const std::string times = "{count mean median max}";
   return {
@@ -263,6 +272,7 @@ const bool registered = declare_outcome_keys({
     {"gossip", {"gossip_messages"}, &gossip_result_keys, {"gossip_receipts"}},
     {"coded", {}, &coded_result_keys},
     {"overlay", {}, &overlay_result_keys},
+    {"movement", {}, &movement_result_keys},
     {"membership", {"detections", "rejoins"}, &membership_result_keys, {"suspicions"}},
     {"maelstrom", {"operations"}, &maelstrom_result_keys},
     {"models", {"model_requests"}, &models_result_keys, {"conversations"}, "cost"},

@@ -22,6 +22,7 @@
 #include "report/down_periods.hpp"
 #include "report/explanation.hpp"
 #include "report/fault_periods.hpp"
+#include "report/map_data.hpp"
 #include "report/phrases.hpp"
 #include "report/report_page.hpp"
 #include "report/space_time_svg.hpp"
@@ -406,6 +407,7 @@ ReportPage report_of_run(const RunResults& run) {
   }
   about["work_plots"] = work_plots(run.folder, about["verdict"], trace ? &*trace : nullptr);
   about["story"] = story_json(explained, trace, places);
+  about["map"] = map_data(run.folder);
   about["effects"] = fault_effects(resolved);
   add_console_texts(about["verdict"], resolved);
   return {about["verdict"].at("title"), story.sentence, columns.pack(std::move(about))};

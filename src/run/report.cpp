@@ -8,6 +8,7 @@
 #include "core/json.hpp"
 #include "core/units.hpp"
 #include "run/advisory_json.hpp"
+#include "run/movement_file.hpp"
 #include "run/stored_scenario.hpp"
 #include "run/streamed_run.hpp"
 #include "run/work_summary.hpp"
@@ -176,6 +177,8 @@ void write_results_but_outcome(Report& report, const Value& resolved, const RunF
   report.scenario_hash = scenario_hash(scenario + "\n");
   write_file(folder.path() / "metrics.json", json_line(metrics_value(report)));
   if (!report.over_time.is_null()) write_file(folder.path() / "over_time.json", json_line(report.over_time));
+  if (const auto& log = report.result.movement)
+    write_movement_file(*log, report.scenario.roster, report.result.end.at, folder.path() / kMovementFile);
   write_file(folder.path() / kVerdictFile, json_line(verdict_value(report)));
 }
 

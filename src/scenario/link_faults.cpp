@@ -149,6 +149,11 @@ std::optional<Value> read_link_fault(const Value& entry, Draft& draft) {
   LinkFaultSection::params().read(keys, &section, draft.diagnostics);
   const Value* named = keys.find("link");
   if (!named->is_scalar()) return std::nullopt;
+  if (!LinkCatalog::has(section.link) && section.link == "range") {
+    draft.diagnostics.error(named->at, "the range is a part of the network, not a fault",
+                            "write `network: { range: { within: … } }`");
+    return std::nullopt;
+  }
   if (!LinkCatalog::has(section.link)) {
     draft.diagnostics.error(named->at, fmt::format("unknown link rule `{}`", section.link),
                             BehaviourCatalog::has(section.link)

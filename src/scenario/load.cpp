@@ -13,6 +13,7 @@
 #include "scenario/known_results.hpp"
 #include "scenario/overlay_section.hpp"
 #include "scenario/override.hpp"
+#include "scenario/places.hpp"
 #include "scenario/python_files.hpp"
 #include "scenario/remedies.hpp"
 #include "scenario/scenario_text.hpp"
@@ -70,6 +71,7 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
   read_platform(draft);
   check_network(draft);
   read_agents(draft);
+  read_places(draft);
   read_overlays(draft);
   check_gossip_stacks(draft);
   read_swarm(draft, swarm);

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/geography.hpp"
+#include "core/plane_grid.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/import/edge_list.hpp"
 #include "scenario/overlay_generators.hpp"
@@ -12,7 +14,7 @@ namespace conclave {
 
 namespace {
 
-constexpr std::string_view kOverlayKinds = "random_regular, k_out, small_world, scale_free, file, join";
+constexpr std::string_view kOverlayKinds = "random_regular, k_out, small_world, scale_free, within, file, join";
 
 void check_overlay_kind(const Value& written, Diagnostics& diagnostics) {
   const Value::Entry* kind = nullptr;
@@ -27,6 +29,8 @@ void check_overlay_kind(const Value& written, Diagnostics& diagnostics) {
     return diagnostics.error(written.at, "no overlay is given", fmt::format("expected one of: {}", kOverlayKinds));
   if (const Value* seed = written.find("seed"); seed && (kind->key == "file" || kind->key == "join"))
     diagnostics.error(seed->at, fmt::format("`seed` beside `{}`", kind->key), "only a generated graph has a seed");
+  if (const Value* seed = written.find("seed"); seed && kind->key == "within")
+    diagnostics.error(seed->at, "`seed` beside `within`", "the graph follows from the agents' places");
   const Value* columns = written.find("columns");
   if (columns && kind->key != "file")
     diagnostics.error(columns->at, fmt::format("`columns` beside `{}`", kind->key), "only a file has columns");
@@ -34,6 +38,23 @@ void check_overlay_kind(const Value& written, Diagnostics& diagnostics) {
     if (const Value* column = columns ? columns->find(key) : nullptr)
       diagnostics.error(column->at, fmt::format("an overlay has no {}", key),
                         "name this column in `platform: { graph: { file: FILE, columns: … } }`");
+}
+
+/// The unit disk graph. It stops soon after `most` edges.
+std::vector<OverlayEdge> edges_within(const Roster& roster, const std::vector<AgentRange>& groups, double range,
+                                      std::uint64_t seed, std::uint64_t most = UINT64_MAX) {
+  std::vector<Point2> places;
+  for (const AgentRange group : groups)
+    for (const AgentId id : group) places.push_back(planned_track(roster, id, seed).at(kStartOfRun));
+  PlaneGrid grid(places.size(), range);
+  std::vector<OverlayEdge> edges;
+  for (std::uint32_t from = 0; from < places.size() && edges.size() <= most; from++) {
+    grid.each_near(places[from], range, [&](std::uint32_t to) {
+      if (places[from].squared_distance(places[to]) <= range * range) edges.push_back({from, to});
+    });
+    grid.put(from, places[from]);
+  }
+  return edges;
 }
 
 /// Builds the overlay that one group declares.
@@ -50,6 +71,7 @@ class OverlayBuilder {
   /// Null after an error.
   std::shared_ptr<const Overlay> build() {
     if (section_.file) return read_file();
+    if (section_.within) return connect_within(section_.within->value);
     if (!check_generator()) return nullptr;
     Overlay::Generator generate = [section = owner_.overlay, members = members_,
                                    name = "overlay " + owner_.name](std::uint64_t seed) {
@@ -101,6 +123,29 @@ class OverlayBuilder {
   }
 
   std::string size_text() const { return fmt::format("{} member{}", members_, members_ == 1 ? "" : "s"); }
+
+  std::shared_ptr<const Overlay> connect_within(double range) {
+    const Roster& roster = draft_.scenario.roster;
+    if (!draft_.diagnostics.empty()) return nullptr;  // the places may not have been read
+    const Location at = place_of(section_.written, "within");
+    for (const AgentRange group : groups_) {
+      const GroupPlaces* places = places_of(roster, group.first);
+      if (places && places->motion == GroupPlaces::Motion::fixed) continue;
+      draft_.diagnostics.error(
+          at,
+          fmt::format("the agents of `{}` {}", roster.group_of(group.first).name, places ? "move" : "have no `places`"),
+          "an overlay needs fixed places; `network.range` limits who hears a moving agent");
+      return nullptr;
+    }
+    if (edges_within(roster, groups_, range, draft_.section.seed, kOverlayEdgesMax).size() > kOverlayEdgesMax) {
+      draft_.diagnostics.error(at, fmt::format("`within: {}` gives more than {} edges", range, kOverlayEdgesMax));
+      return nullptr;
+    }
+    const auto generate = [roster, groups = groups_, range](std::uint64_t seed) {
+      return edges_within(roster, groups, range, seed);
+    };
+    return std::make_shared<const Overlay>(owner_.name, groups_, generate, draft_.section.seed);
+  }
 
   std::shared_ptr<const Overlay> read_file() {
     const Value& name = *section_.written.find("file");
@@ -223,6 +268,7 @@ const ParamTable& OverlaySection::params() {
           .add("k_out", &OverlaySection::k_out, "each member connects to k random others")
           .add("small_world", &OverlaySection::small_world, "Watts-Strogatz graph: a ring with random shortcuts")
           .add("scale_free", &OverlaySection::scale_free, "Barabási-Albert graph: preferential attachment creates hubs")
+          .add("within", &OverlaySection::within, "connects members whose fixed `places` are at most this far apart")
           .add("file", &OverlaySection::file,
                "edge list, Matrix Market, GraphML or GML file, relative to the scenario; the group's `count` may be "
                "omitted")

@@ -8,6 +8,7 @@
 
 #include "core/params.hpp"
 #include "core/random.hpp"
+#include "scenario/places.hpp"
 #include "scenario/platform_graph.hpp"
 
 namespace conclave {
@@ -44,6 +45,7 @@ struct OverlaySection {
   std::optional<KOutSection> k_out;
   std::optional<SmallWorldSection> small_world;
   std::optional<ScaleFreeSection> scale_free;
+  std::optional<Magnitude> within;
   std::optional<std::string> file;
   std::optional<GraphColumnsSection> columns;
   std::optional<std::string> join;

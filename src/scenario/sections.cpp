@@ -11,6 +11,7 @@
 #include "scenario/disk_settings.hpp"
 #include "scenario/edition.hpp"
 #include "scenario/overlay_section.hpp"
+#include "scenario/places.hpp"
 #include "scenario/stake_section.hpp"
 
 namespace conclave {
@@ -146,6 +147,7 @@ const ParamTable& NetworkSection::params() {
                "with `model: message`, send messages larger than this as flows", {.least = ByteCount{1}})
           .add("header", &NetworkSection::header, "header size added to each message", {.most = kHeaderMax})
           .add("loopback", &NetworkSection::loopback, "latency between two agents on the same host")
+          .add("range", &NetworkSection::range, "radio range between agents that have `places`")
           .add("transport", &NetworkSection::transport,
                "none: each message travels by itself and can be lost; tcp: each pair of agents has a connection with a "
                "congestion window, in-order delivery and retransmission, and senders share core links")
@@ -208,6 +210,7 @@ const ParamTable& GroupSection::params() {
           .add("hosts", &GroupSection::hosts,
                "hosts on which the agents are placed round-robin; `*` is a wildcard, and the name of a region stands "
                "for its next host; all hosts if empty")
+          .add("places", &GroupSection::places, "where the group's agents are, and how they move")
           .add("access_link", &GroupSection::access_link,
                "the access link of the group's hosts, where it differs from that of a generated platform or a graph")
           .add("workload", &GroupSection::workload, "requests that each agent of the group is given");

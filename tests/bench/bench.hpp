@@ -98,6 +98,7 @@ std::vector<Row> thousands_rows();
 std::vector<Row> realistic_rows();
 std::vector<Row> steady_rows();
 std::vector<Row> gossip_rows();
+std::vector<Row> movement_rows();
 std::vector<Row> model_rows();
 std::vector<Row> tcp_rows();
 std::vector<Row> peer_rows();

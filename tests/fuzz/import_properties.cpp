@@ -15,6 +15,7 @@
 #include "scenario/import/round_trip_table.hpp"
 #include "scenario/import/stake_table.hpp"
 #include "scenario/import/table_options.hpp"
+#include "scenario/import/track_table.hpp"
 #include "scenario/import/workflow.hpp"
 #include "scenario/natural_order.hpp"
 
@@ -240,6 +241,18 @@ std::string meaning_as_stake(std::string_view text) {
   return diagnostics.empty() ? meaning : "";
 }
 
+std::string meaning_as_tracks(std::string_view text) {
+  FileReport report;
+  std::string meaning;
+  for (const AgentTrack& track : read_track_table(text, {"robot", {agent(0), 2}, ""}, report)) {
+    require_import(track.points.at(0).time == kStartOfRun && std::ranges::is_sorted(track.points, {}, &Waypoint::time),
+                   "a track begins at 0 and ascends in time");
+    for (const Waypoint& point : track.points)
+      meaning += fmt::format(" {}:{},{}", nanoseconds(point.time), point.place.x, point.place.y);
+  }
+  return meaning;
+}
+
 bool accepted_as_table(std::string_view text, std::string (*meaning)(std::string_view)) {
   const auto read = [&](std::string_view variant) {
     try {
@@ -289,7 +302,7 @@ ImportResult check_imports(std::string_view text) {
     result.accepted += accepted_as_workflow(text);
     for (const auto meaning :
          {meaning_as_round_trips, meaning_as_costs, meaning_as_records, meaning_as_arrivals, meaning_as_jobs,
-          meaning_as_edges, meaning_as_graph, meaning_as_calls<RecordingUse::timing>,
+          meaning_as_edges, meaning_as_graph, meaning_as_tracks, meaning_as_calls<RecordingUse::timing>,
           meaning_as_calls<RecordingUse::tokens>, meaning_as_calls<RecordingUse::replies>})
       result.accepted += accepted_as_table(text, meaning);
   } catch (const ImportViolation& violation) {

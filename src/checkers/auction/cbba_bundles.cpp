@@ -24,6 +24,8 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/geography.hpp"
+#include "observe/fault_recorder.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/auction/best_bundles.hpp"
 #include "words/auction/events.hpp"
@@ -34,7 +36,9 @@ namespace {
 class CbbaBundles final : public Checker, public TcpStalls {
  public:
   CbbaBundles(const NoOptions&, const RunFacts& facts)
-      : TcpStalls(facts), roster_(facts.roster), faults_(facts), streams_(facts.roster) {}
+      : TcpStalls(facts), roster_(facts.roster), faults_(facts), streams_(facts.roster) {
+    if (facts.faults && has_radio_range(roster_)) range_cuts_ = &facts.faults->cuts();
+  }
 
   EventKinds interests() const override { return FaultTimeline::kInterests | EventKinds{EventKind::dropped}; }
 
@@ -132,10 +136,13 @@ class CbbaBundles final : public Checker, public TcpStalls {
       if (const auto cut = cut_off_.find(id); (cut != cut_off_.end() && cut->second < agreed) ||
                                               (roster_.truthful(id) && faults_.was_down(id, {kStartOfRun, agreed})))
         return true;
-    if (!stalling_cuts()) return false;
+    // In a complete graph, tables are broadcasts, which leave no dropped copies out of range.
+    const auto& begun = members.begin()->second.begun;
+    const LinkCuts* cuts = range_cuts_ && begun && begun->diameter == 1 ? range_cuts_ : stalling_cuts();
+    if (!cuts) return false;
     for (const auto& [id, member] : members)
       for (const AgentId other : roster_.group_of(id).agents)
-        if (other != id && stalling_cuts()->cut(other, id, {kStartOfRun, agreed})) return true;
+        if (other != id && cuts->cut(other, id, {kStartOfRun, agreed})) return true;
     return false;
   }
 
@@ -192,6 +199,7 @@ class CbbaBundles final : public Checker, public TcpStalls {
   FaultTimeline faults_;
   std::map<AgentId, Time> cut_off_;  ///< when a partition first kept a message from each agent
   std::map<AgentId, Time> last_cut_;  ///< by the first agent of the group
+  const LinkCuts* range_cuts_ = nullptr;
   Time end_;
   BundleStreamLog streams_;
   std::map<AgentId, Members> groups_;                     ///< by the first agent of the group

@@ -6,8 +6,10 @@
 #include <utility>
 #include <vector>
 
+#include "core/geography.hpp"
 #include "engine/simulation.hpp"
 #include "observe/fault_recorder.hpp"
+#include "observe/movement_log.hpp"
 
 namespace conclave {
 namespace {
@@ -16,6 +18,7 @@ class ScheduledCuts final : public CutSchedule {
  public:
   ScheduledCuts(const Simulation& simulation, std::vector<LinkScope> partitions)
       : partitions_(std::move(partitions)), outages_(simulation.outages), loopback_(simulation.routes.loopback) {
+    if (has_radio_range(simulation.scenario.roster)) movement_ = simulation.mobility->log();
     std::map<std::uint32_t, std::uint32_t> residents;
     for (const Agent& placed : simulation.agents) residents[placed.host]++;
     std::map<std::vector<std::uint32_t>, std::uint32_t> sides;
@@ -25,17 +28,29 @@ class ScheduledCuts final : public CutSchedule {
       std::vector<std::uint32_t> key{own_outage ? host + 1 : 0, outages_.core_links.empty() ? 0 : zone};
       for (const LinkScope& partition : partitions_)
         key.insert(key.end(), {partition.directions_from(placed.id), partition.directions_to(placed.id)});
+      const GroupPlaces* located = movement_ ? places_of(simulation.scenario.roster, placed.id) : nullptr;
+      if (located) key.push_back(index(placed.id));
       const auto next = static_cast<std::uint32_t>(sides.size());
       const auto& access = simulation.routes.access[host];
       // A profile may lower any latency.
       const bool fixed = !simulation.changing_links.any();
       places_.push_back({host, zone, sides.try_emplace(std::move(key), next).first->second, residents[host] > 1,
-                         fixed ? access.up_latency : Duration{}, fixed ? access.down_latency : Duration{}});
+                         fixed ? access.up_latency : Duration{}, fixed ? access.down_latency : Duration{},
+                         located ? located->range : 0});
       least_up_ = std::min(least_up_, places_.back().up);
     }
   }
 
-  bool cut(AgentId from, AgentId to, TimeWindow during) const override { return !cuts(from, to, during).empty(); }
+  bool cut(AgentId from, AgentId to, TimeWindow during) const override {
+    return !cuts(from, to, during).empty() || out_of_range(from, to, during);
+  }
+
+  bool limits_range() const override { return movement_ != nullptr; }
+  bool out_of_range(AgentId from, AgentId to, TimeWindow during) const override {
+    const double range = places_[index(from)].range;
+    return range > 0 && places_[index(to)].range > 0 &&
+           movement_->tracks[index(from)].strays_from(movement_->tracks[index(to)], range, during);
+  }
 
   std::vector<Cut> cuts(AgentId from, AgentId to, TimeWindow during) const override {
     std::vector<Cut> found;
@@ -68,7 +83,7 @@ class ScheduledCuts final : public CutSchedule {
     return std::min(least_up_ + receiver.down, receiver.shares_host ? loopback_ : kLongestDuration);
   }
 
-  bool any() const { return !partitions_.empty() || !outages_.links.empty(); }
+  bool any() const { return !partitions_.empty() || !outages_.links.empty() || limits_range(); }
   std::uint32_t side(AgentId id) const override { return places_[index(id)].side; }
 
  private:
@@ -79,11 +94,13 @@ class ScheduledCuts final : public CutSchedule {
     bool shares_host;
     Duration up;  ///< the latency of its access link
     Duration down;
+    double range;  ///< 0 if none applies
   };
 
   const std::vector<LinkScope> partitions_;
   const OutageSchedule outages_;
   const Duration loopback_;
+  std::shared_ptr<const MovementLog> movement_;  ///< null without `network.range`
   Duration least_up_ = kLongestDuration;
   std::vector<Place> places_;  ///< by agent
 };

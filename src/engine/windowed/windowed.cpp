@@ -35,6 +35,7 @@ std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulatio
     if (find_component(ProtocolKind::kName, group.protocol.name)->uses_host)
       return "`" + group.protocol.name + "` computes or transfers with SimGrid";
   }
+  if (simulation.mobility) return "agents have positions";
   if (!simulation.processors.own()) return "agents share the processors of their hosts";
   if (simulation.routes.on_demand()) return "routes are looked up when agents first write to each other";
   if (simulation.routes.smallest_latency < kLookaheadMin) return "the smallest latency is below " + text(kLookaheadMin);

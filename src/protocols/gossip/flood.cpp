@@ -2,9 +2,12 @@
 //
 // On a connected overlay with n members and E edges, a message therefore costs exactly 2E - (n - 1) copies, and
 // reaches each member along the fastest path.
+//
+// Under a radio range and without an overlay, it sends one broadcast, which the previous hop hears too.
 
 #include <fmt/core.h>
 
+#include "core/geography.hpp"
 #include "core/relay_estimate.hpp"
 #include "protocols/gossip/dissemination.hpp"
 #include "protocols/gossip/sizing.hpp"
@@ -15,6 +18,11 @@ namespace {
 /// Without an overlay, one message among this many agents takes 4 million copies.
 constexpr std::uint32_t kCompleteFloodMax = 2000;
 
+bool floods_by_radio(const Deployment& deployment) {
+  const GroupPlaces* places = places_of(deployment.roster, deployment.self);
+  return places && places->range > 0 && !overlay_of(deployment.roster, deployment.self);
+}
+
 class Flood final : public Dissemination {
  public:
   struct Options : DisseminationOptions {
@@ -23,11 +31,12 @@ class Flood final : public Dissemination {
       return table;
     }
   };
-  Flood(const Options& options, const Deployment& deployment) : Dissemination(options, deployment) {}
+  Flood(const Options& options, const Deployment& deployment)
+      : Dissemination(options, deployment), by_radio_(floods_by_radio(deployment)) {}
 
   static void check(const Options&, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
     const GossipPeers peers(deployment);
-    if (peers.overlay() || peers.members() <= kCompleteFloodMax) return;
+    if (peers.overlay() || floods_by_radio(deployment) || peers.members() <= kCompleteFloodMax) return;
     diagnostics.error(
         written.at,
         fmt::format("flooding {} agents without an overlay sends each message between all pairs", peers.members()),
@@ -42,8 +51,11 @@ class Flood final : public Dissemination {
 
  protected:
   void spread(const View&, AgentId from, const GossipCopy& copy, Outbox& out) override {
-    out.put(Send{peers().all_except(from), copy});
+    out.put(Send{peers().all_except(by_radio_ ? kNobody : from), copy});
   }
+
+ private:
+  bool by_radio_;
 };
 
 const bool registered =

@@ -5,6 +5,7 @@ import importlib
 from typing import TYPE_CHECKING, Any, Callable, Hashable, Iterable, Mapping, TypeVar
 
 from ._addresses import address_of, agent_at
+from ._movement import Mobile
 from ._native import native
 from ._warnings import remark
 
@@ -165,7 +166,7 @@ class Component:
         return int(native.run_seed())
 
 
-class Participant(Component):
+class Participant(Component, Mobile):
     """What protocols, layers and behaviours can do during a step."""
     id: int
     peers: range  # the agent's group, itself included

@@ -21,6 +21,7 @@
 
 #include "core/catalog.hpp"
 #include "protocols/auction/cbba/agents.hpp"
+#include "protocols/auction/cbba/places.hpp"
 
 namespace conclave {
 namespace {
@@ -48,6 +49,7 @@ class Cbba final : public Protocol {
 };
 
 const bool registered =
+    protocols_with_places().emplace("cbba", add_cbba_places).second &&
     ProtocolCatalog::add<Cbba>({.name = "cbba",
                                 .family = "auction",
                                 .summary = "agents share out tasks without an auctioneer",

@@ -42,6 +42,7 @@ class ContinuousCbba final : public Protocol {
                              : repeated(options.round + options.board_delay(deployment), 2 * graph_.diameter() + 2)),
         tasks_(options, deployment),
         peers_(group_.count, group_.rank(self_), options.silence),
+        work_(tasks_.source(), deployment.instance > 0),
         recovering_(deployment.instance > 0) {
     if (const std::optional<Journey>& journey = tasks_.builder().worth().journey) route_end_.place = journey->home;
     if (rules_.quorum) witnesses_.emplace(group_.count, group_.rank(self_));
@@ -58,8 +59,8 @@ class ContinuousCbba final : public Protocol {
         [&](const Message& message) {
           if (const auto* board = message.body->as<BundleBoard>()) on_board(view, message.from, *board, out);
         },
-        [&](const TimerFired& timer) { timer.key.name == kRound ? run_round(view, out) : work_.on_arrival(out); },
-        [&](const WorkFinished& work) { work_.on_finished(work, out); },
+        [&](const TimerFired& timer) { timer.key.name == kRound ? run_round(view, out) : work_.on_arrival(view, out); },
+        [&](const WorkFinished& work) { work_.on_finished(view, work, out); },
         [&](const Restarted&) {
           next_round_ = kNever;
           rejoin(view, "it was down", out);
@@ -88,6 +89,7 @@ class ContinuousCbba final : public Protocol {
   };
 
   void begin(const View& view, Outbox& out) {
+    for (const auto& [task, entry] : tasks_.entries()) work_.mark(view, task, false, out);
     const Duration within = repeated(rules_.silence, 3) + repeated(quiet_, 4 * kQuietPeriodsMax);
     out.emit(BundleStreamBegun{.reallocates = reallocates(), .quorum = rules_.quorum, .allocates_within = within});
     out.emit(BundlesBegun{.worth = {tasks_.builder().worth().scores, std::nullopt},
@@ -187,11 +189,14 @@ class ContinuousCbba final : public Protocol {
     const bool alone = graph_.degree() == 0 || (!rules_.quorum && running > rules_.silence);
     if (recovering_ && !alone && !(has_heard_ && running >= quiet_)) return;
     recovering_ = false;
-    for (const std::uint64_t request : std::exchange(requests_, {}))
+    for (const std::uint64_t request : std::exchange(requests_, {})) {
+      const std::uint64_t task = tasks_.numbering().task(group_.rank(self_), request);
+      work_.mark(view, task, false, out);
       if (tasks_.entries().size() < kBundleTasksMax)
         tasks_.issue(request, out);
       else
-        out.emit(BundleTaskRefused{.task = tasks_.numbering().task(group_.rank(self_), request)});
+        out.emit(BundleTaskRefused{.task = task});
+    }
   }
 
   void allocate(const View& view, Outbox& out) {
@@ -208,7 +213,7 @@ class ContinuousCbba final : public Protocol {
     }
     for (; !claims_.empty() && is_confirmed(claims_.front().confirm_after); claims_.erase(claims_.begin()))
       hold(view, claims_.front().won, out);
-    work_.proceed(out);
+    work_.proceed(view, out);
   }
 
   bool is_confirmed(Time stamp) const {
@@ -285,8 +290,8 @@ class ContinuousCbba final : public Protocol {
     };
     std::erase_if(claims_, [&](const OwnClaim& claim) { return !is_own(claim.won.task, false); });
     for (const BundleWork::Item& item : std::deque(work_.items()))
-      if (!is_own(item.task, true)) work_.drop(item.task, "it was allocated again", out);
-    work_.proceed(out);
+      if (!is_own(item.task, true)) work_.drop(view, item.task, "it was allocated again", out);
+    work_.proceed(view, out);
     note_ended_work(view, out);
     for (const auto& [task, entry] : tasks_.entries()) {  // claims from before a loss of its state
       if (entry.claim.holder != self_) continue;
@@ -306,8 +311,9 @@ class ContinuousCbba final : public Protocol {
     const bool is_heard = group_.count == 1 || view.now - witnessed_at_ <= peers_.lease();
     if (rules_.quorum && (is_heard && peers_.hears_majority(view.now)) != has_quorum_) {
       has_quorum_ = !has_quorum_;
-      has_quorum_ ? rejoin(view, {}, out)
-                  : release(peers_.hears_majority(view.now) ? "no majority hears it" : "it hears no majority", out);
+      has_quorum_
+          ? rejoin(view, {}, out)
+          : release(view, peers_.hears_majority(view.now) ? "no majority hears it" : "it hears no majority", out);
     }
     for (std::uint32_t rank = 0; rank < group_.count; rank++)
       if (peers_.suspected(rank)) tasks_.forget_bids_of(group_[rank]);
@@ -319,10 +325,10 @@ class ContinuousCbba final : public Protocol {
       }
   }
 
-  void release(std::string_view reason, Outbox& out) {
+  void release(const View& view, std::string_view reason, Outbox& out) {
     while (!work_.items().empty()) {
       const std::uint64_t task = work_.items().back().task;
-      work_.drop(task, reason, out);
+      work_.drop(view, task, reason, out);
       tasks_.reopen(task, out);
     }
     tasks_.builder().withdraw();
@@ -330,7 +336,7 @@ class ContinuousCbba final : public Protocol {
 
   /// The others may have suspected this agent, and its own suspicions may be due to its absence.
   void rejoin(const View& view, std::string_view reason, Outbox& out) {
-    release(reason, out);
+    release(view, reason, out);
     peers_.trust_all(view.now);
     // Until the others have heard of its return, they would not wait for it before they hold a task.
     for (OwnClaim& claim : claims_) claim.confirm_after = tasks_.tick(view.now) + quiet_;

@@ -33,6 +33,7 @@ class StaticCbba final : public Protocol {
         builder_(deployment.self, source_.worth(), group_.count),
         quiet_(options, graph_.diameter()),
         finals_(options.tasks.count),
+        work_(source_, deployment.instance > 0),
         latest_tables_(group_.count),
         sends_receipts_(graph_.diameter() > 1) {
     if (options.quorum) witnesses_.emplace(group_.count, group_.rank(deployment.self));
@@ -47,10 +48,10 @@ class StaticCbba final : public Protocol {
           if (message.body->as<BundleQuery>()) on_query(message.from, out);
         },
         [&](const TimerFired& timer) {
-          timer.key.name == BundleWork::kArrival ? work_.on_arrival(out) : end_round(view, timer.key.name, out);
+          timer.key.name == BundleWork::kArrival ? work_.on_arrival(view, out) : end_round(view, timer.key.name, out);
         },
-        [&](const WorkFinished& work) { work_.on_finished(work, out); },
-        [&](const Restarted&) { agreed_ ? work_.begin_again(out) : restart(view, out); });
+        [&](const WorkFinished& work) { work_.on_finished(view, work, out); },
+        [&](const Restarted&) { agreed_ ? work_.begin_again(view, out) : restart(view, out); });
   }
 
  private:
@@ -61,6 +62,7 @@ class StaticCbba final : public Protocol {
   static constexpr std::uint64_t kQueriesPerTable = 8;
 
   void begin(const View& view, Outbox& out) {
+    for (std::uint64_t task = 1; task <= builder_.worth().scores.size(); task++) work_.mark(view, task, false, out);
     BundlesBegun event;
     event.worth = builder_.worth();
     event.capacity = source_.capacity();
@@ -104,7 +106,7 @@ class StaticCbba final : public Protocol {
     if (is_table_due(view)) tell(out);
     if (rejoined_ && is_query_due()) ask_neighbours(out);
     if (quiet()) {
-      if (has_quorum()) return agree(out);
+      if (has_quorum()) return agree(view, out);
       sends_receipts_ |= hears_majority();
       rejoined_ = true;
       waiting_rounds_ = std::clamp<std::int64_t>(2 * waiting_rounds_, 1, kWaitingRoundsMost);
@@ -270,7 +272,7 @@ class StaticCbba final : public Protocol {
     if (waiting_rounds_ > 0 && (has_quorum() || quiet_.has_other_winners(builder_.beliefs()))) rejoin(view, out);
   }
 
-  void agree(Outbox& out) {
+  void agree(const View& view, Outbox& out) {
     agreed_ = true;
     const TaskRoute& route = builder_.route();
     BundleAgreed event;
@@ -286,7 +288,7 @@ class StaticCbba final : public Protocol {
                  builder_.worth().journey ? std::optional(travel) : std::nullopt},
                 out);
     }
-    work_.proceed(out);
+    work_.proceed(view, out);
   }
 
   const CbbaRules options_;

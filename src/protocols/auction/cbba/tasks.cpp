@@ -6,15 +6,6 @@
 
 namespace conclave {
 
-namespace {
-
-Place random_place(const Stream& draws) {
-  return {static_cast<Millionths>(draw_below(draws.at(0), kOne)),
-          static_cast<Millionths>(draw_below(draws.at(1), kOne))};
-}
-
-}  // namespace
-
 BundleTaskSource::BundleTaskSource(const CbbaOptions& options, const Deployment& deployment)
     : rules_(options),
       tasks_(options.tasks),
@@ -23,6 +14,11 @@ BundleTaskSource::BundleTaskSource(const CbbaOptions& options, const Deployment&
       cost_draws_(Stream(deployment.seed, "bundle costs").child(deployment.roster.random_key(deployment.self))),
       place_draws_(deployment.seed, "places"),
       home_(random_place(place_draws_.child(0).child(deployment.roster.random_key(deployment.self)))) {
+  if (const GroupPlaces* places = places_of(deployment.roster, deployment.self); places && travel() != Travel::none) {
+    places_.area = places->area;
+    home_ = to_place(planned_track(deployment.roster, deployment.self, deployment.seed).at(kStartOfRun));
+    rules_.crossing = Duration(std::llround(1e9 / places->speed));
+  }
   const std::uint32_t own = deployment.group.agents.rank(deployment.self);
   if (own >= options.members.size()) return;
   capacity_ = options.members[own].capacity.value_or(capacity_);

@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "protocols/auction/cbba/options.hpp"
+#include "protocols/auction/cbba/places.hpp"
 #include "words/auction/events.hpp"
 
 namespace conclave {
@@ -14,6 +15,8 @@ class BundleTaskSource {
   BundleTaskSource(const CbbaOptions& options, const Deployment& deployment);
 
   std::uint32_t capacity() const { return capacity_; }
+  Place home() const { return home_; }
+  Travel travel() const { return rules_.travel; }
   /// Of the initial tasks.
   BundleWorth worth() const;
 
@@ -26,6 +29,7 @@ class BundleTaskSource {
   Duration work(std::uint64_t task) const;
 
  private:
+  Place random_place(const Stream& draws) const { return to_place(places_.random_point(draws)); }
   const BundleTask& row(std::uint64_t task) const;
 
   CbbaRules rules_;
@@ -34,6 +38,7 @@ class BundleTaskSource {
   KnownCosts known_;
   Stream cost_draws_;
   Stream place_draws_;
+  GroupPlaces places_;  ///< only its area
   Place home_;
 };
 

@@ -2,7 +2,7 @@
 import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
 
-const COLOURS = ["#0072b2", "#c25400", "#008a65", "#b35c90", "#a87400", "#2a93cc", "#777"];
+export const COLOURS = ["#0072b2", "#c25400", "#008a65", "#b35c90", "#a87400", "#2a93cc", "#777"];
 
 export function routeMap(trace) {
   const journeys = new Map();

@@ -5,6 +5,7 @@ import { failureCause, possibleCauses, stuckWork } from "./failure.js";
 import { families } from "./families.js";
 import { faultIntervals, faultTimeline } from "./fault_intervals.js";
 import { latencyBreakdown } from "./latency_breakdown.js";
+import { movement } from "./movement.js";
 import { legendOf, picture } from "./picture.js";
 import { SpaceTime } from "./space_time.js";
 import { table } from "./table.js";
@@ -146,7 +147,9 @@ export function runReport(about) {
     pick(row);
     view.canvas.scrollIntoView({ block: "center" });
   };
-  const { leading, others } = families(about.outcome, trace, faults, about.work_plots);
+  const { movement: travel, ...outcomes } = about.outcome;
+  const { leading, others } = families(about.map ? outcomes : about.outcome, trace, faults, about.work_plots);
+  if (about.map && travel) leading.push(movement(travel, about.map, faults));
   return [
     h("p", { class: "title" }, verdict.title),
     h("h1", {}, h("span", { class: `verdict ${verdict.verdict === "pass" ? "good" : "bad"}` }, WORDS[verdict.verdict] || verdict.verdict), " ", story.sentence),

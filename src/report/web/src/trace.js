@@ -5,7 +5,7 @@ export const NOBODY = 4294967295;
 export const BENIGN = "benign fault";
 export const KINDS = ["started", "stopped", "restarted", "requested", "sent", "delivered", "dropped", "timer", "worked", "emitted"];
 const KIND = Object.fromEntries(KINDS.map((name, i) => [name, i]));
-const REASONS = ["its host is down", "a link is down", "lost in transit", "blocked by a partition", "corrupted", "the receiver has crashed"];
+const REASONS = ["its host is down", "a link is down", "lost in transit", "blocked by a partition", "corrupted", "out of range", "the receiver has crashed"];
 
 const decoder = new TextDecoder();
 

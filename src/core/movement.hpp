@@ -1,0 +1,64 @@
+// How a protocol reads its position and moves (docs/movement.md). Lengths have the scenario's unit.
+//
+//   out.set_timer({.name = kArrival}, move_to(view, {120, 40}, out));
+//
+// Moves and marks travel as WorkControl records, so they are no events and change no fingerprint.
+#pragma once
+
+#include <cmath>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/protocol.hpp"
+
+namespace conclave {
+
+inline constexpr double kCoordinateMax = 1e12;
+
+struct Point2 {
+  double x = 0;
+  double y = 0;
+  bool operator==(const Point2&) const = default;
+
+  double squared_distance(Point2 to) const { return (x - to.x) * (x - to.x) + (y - to.y) * (y - to.y); }
+  double distance(Point2 to) const { return std::sqrt(squared_distance(to)); }
+};
+
+/// An agent at the beginning of its step.
+class BodyView {
+ public:
+  Point2 position;
+  double speed = 0;  ///< per second; 0 if its protocol cannot move it
+};
+
+struct MoveRequest : RecordOf<MoveRequest> {
+  static constexpr std::string_view kName = "move_request";
+  Point2 to;
+  double speed = 0;
+  bool appended = false;  ///< it follows the current leg, instead of replacing it
+  static void fields(auto&, auto&) {}
+};
+
+struct MarkRequest : RecordOf<MarkRequest> {
+  static constexpr std::string_view kName = "mark_request";
+  std::string name;
+  Point2 place;
+  bool done = false;
+  static void fields(auto&, auto&) {}
+};
+
+/// Rounded up, so that no agent exceeds its speed.
+Duration travel_time(Point2 from, Point2 to, double speed);
+
+// These throw UserError if the agent has no position, or if it cannot do what is asked.
+
+Point2 position_of(const View& view);
+/// Replaces the current leg, and returns the true time until the arrival. `speed` may be below the group's.
+Duration move_to(const View& view, Point2 to, Outbox& out, std::optional<double> speed = std::nullopt);
+/// Adds a leg after those that the agent has.
+void then_move_to(const View& view, Point2 to, Outbox& out);
+/// Shows a task on the report's map from now on. Calls with the same name and place mean the same task.
+void mark_task(const View& view, std::string name, Point2 place, bool done, Outbox& out);
+
+}  // namespace conclave

@@ -1,0 +1,204 @@
+// Keeps the agents' tracks, and decides who hears a transmission.
+//
+// A track changes only from the current instant on, and a transmission is judged once, at the beginning of its step.
+// Broadcasts find their receivers in a grid. An agent's entry there is renewed only when the agent begins another leg,
+// or may have moved further than a margin, so an agent out of range costs a broadcast nothing.
+
+#include "engine/mobility.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "core/distribution.hpp"
+#include "core/geography.hpp"
+#include "core/plane_grid.hpp"
+#include "engine/ended_processes.hpp"
+#include "observe/movement_log.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+namespace {
+
+class PlaneMobility final : public Mobility {
+ public:
+  explicit PlaneMobility(const Scenario& scenario)
+      : roster_(scenario.roster),
+        world_(*roster_.geography()),
+        reach_factor_(world_.reach_factor()),
+        margin_(world_.range * reach_factor_ / 8),
+        grid_(roster_.size(), world_.range * reach_factor_ + margin_),
+        fading_draws_(scenario.seed, "fading"),
+        legs_(roster_.size()) {
+    for (const AgentId id : AgentRange{agent(0), roster_.size()}) {
+      log_->tracks.push_back(planned_track(roster_, id, scenario.seed, Time(scenario.stop_at)));
+      bodies_.push_back({.places = places_of(roster_, id)});
+      if (bodies_.back().places) renew(id, kStartOfRun);
+    }
+  }
+
+  const BodyView* body(AgentId id, Time now) override {
+    const GroupPlaces* places = bodies_[index(id)].places;
+    if (!places) return nullptr;
+    view_ = {position(id, now), places->motion == GroupPlaces::Motion::steered ? places->speed : 0};
+    return &view_;
+  }
+
+  void control(AgentId id, Time now, const WorkControl& control) override {
+    if (control.action != WorkControl::Action::move) {
+      ended_.apply(id, control);
+      follow_downtime(id, now);
+    } else if (const auto* mark = control.note->as<MarkRequest>()) {
+      TimeWindow& open =
+          log_->tasks.try_emplace({mark->name, mark->place.x, mark->place.y}, TimeWindow{now, kNever}).first->second;
+      if (mark->done) open.until = std::min(open.until, now);
+    } else if (control.twins != WorkControl::kSecond) {  // twins share a body, and the first one steers it
+      const MoveRequest& move = *control.note->as<MoveRequest>();
+      AgentTrack& track = log_->tracks[index(id)];
+      if (!move.appended || track.points.back().time < now) track.stop(now);
+      track.append(move.to, move.speed);
+      renew(id, now);
+    }
+  }
+
+  void switch_host(AgentId id, Time now, bool on) override {
+    bodies_[index(id)].host_on = on;
+    follow_downtime(id, now);
+  }
+
+  const Recipients& transmit(AgentId from, Time now, const Recipients& to) override {
+    Body& sender = bodies_[index(from)];
+    const std::uint32_t addressed = to.count(from);
+    sent_.range = 0;
+    if (!sender.places || addressed == 0 || (to.is_one() && to.only() == from)) return to;
+    log_->transmissions++;
+    log_->addressed += addressed;
+    sent_ = {now, position(from, now), sender.places->range,
+             fading_draws_.child(index(from)).child(sender.transmissions++)};
+    if (sent_.range == 0 || to.is_one() || to.as_list()) return to;
+    find_hearers(from, to.as_range());
+    log_->out_of_range += addressed - hearers_.size();
+    if (hearers_.size() == addressed) return to;
+    std::ranges::sort(hearers_);
+    return narrowed_ = Recipients::list(hearers_);
+  }
+
+  Fate fate(AgentId to) override {
+    if (sent_.range == 0 || !bodies_[index(to)].places) return {};
+    const Point2 place = position(to, sent_.time);
+    Fate fate{.lost = loss_at(to, place)};
+    if (fate.lost == DropReason::range) {
+      log_->out_of_range++;
+    } else if (world_.signal_speed > 0) {
+      fate.delay = std::min(travel_time(sent_.origin, place, world_.signal_speed), kLongestDuration);
+    }
+    return fate;
+  }
+
+  std::shared_ptr<const MovementLog> log() const override { return log_; }
+
+ private:
+  struct Body {
+    const GroupPlaces* places = nullptr;
+    std::uint64_t transmissions = 0;
+    Time expires = kNever;  ///< its entry in the grid
+    bool host_on = true;
+    Time down_since = kNever;
+    std::vector<Waypoint> postponed{};  ///< while it is down
+  };
+  struct Transmission {
+    Time time;
+    Point2 origin;
+    double range = 0;  ///< 0 if it has no limit
+    Stream draws;
+  };
+
+  Point2 position(AgentId id, Time now) {
+    if (now >= legs_[index(id)].to.time) renew(id, now);
+    return legs_[index(id)].at(now);
+  }
+
+  void renew(AgentId id, Time now) {
+    const TrackLeg& leg = legs_[index(id)] = log_->tracks[index(id)].leg(now);
+    if (world_.range == 0) return;
+    const Point2 here = leg.at(now);
+    grid_.put(index(id), here);
+    Time& expires = bodies_[index(id)].expires;
+    expiries_.erase({expires, id});
+    expires = leg.to.time;
+    if (const double left = here.distance(leg.to.place); left > margin_) {
+      const double valid_ns = static_cast<double>((expires - now).count()) * margin_ / left;
+      expires = now + std::max(Duration(1), Duration(static_cast<std::int64_t>(valid_ns)));
+    }
+    if (expires != kNever) expiries_.emplace(expires, id);
+  }
+
+  /// An agent stops while it is down. Unless it steers, it then continues its track, late by that time.
+  void follow_downtime(AgentId id, Time now) {
+    Body& body = bodies_[index(id)];
+    const bool down = !body.host_on || ended_.is_down(id);
+    if (!body.places || down == (body.down_since != kNever)) return;
+    AgentTrack& track = log_->tracks[index(id)];
+    std::vector<Waypoint> ahead = track.stop(now);
+    for (const Waypoint& point : body.postponed)
+      track.points.push_back({point.time + (now - body.down_since), point.place});
+    if (body.places->motion != GroupPlaces::Motion::steered) body.postponed = std::move(ahead);
+    body.down_since = down ? now : kNever;
+    renew(id, now);
+  }
+
+  void find_hearers(AgentId from, AgentRange addressed) {
+    while (!expiries_.empty() && expiries_.begin()->first <= sent_.time) renew(expiries_.begin()->second, sent_.time);
+    hearers_.clear();
+    grid_.each_near(sent_.origin, sent_.range * reach_factor_ + margin_, [&](std::uint32_t number) {
+      const AgentId id = agent(number);
+      if (id != from && addressed.contains(id) && loss_at(id, legs_[number].at(sent_.time)) != DropReason::range)
+        hearers_.push_back(id);
+    });
+    for (std::size_t i = 0; i < world_.groups.size(); i++) {  // no range applies to an agent without a position
+      if (world_.groups[i]) continue;
+      const AgentRange group = roster_.groups()[i].agents;
+      for (AgentId id = std::max(group.first, addressed.first); group.contains(id) && addressed.contains(id);
+           id = agent(index(id) + 1))
+        hearers_.push_back(id);
+    }
+  }
+
+  /// A copy that fades within the range is a random loss, which excuses nobody.
+  std::optional<DropReason> loss_at(AgentId to, Point2 place) const {
+    const double squared = sent_.origin.squared_distance(place), reach = sent_.range * reach_factor_;
+    if (squared > reach * reach) return DropReason::range;
+    if (world_.fading == 0 || squared == 0) return std::nullopt;
+    // An exponential variable exceeds (d / R) ^ fading with probability exp(-(d / R) ^ fading).
+    const double ratio = std::sqrt(squared) / sent_.range;
+    if (natural_log(draw_exponential(sent_.draws.at(index(to)))) > world_.fading * natural_log(ratio))
+      return std::nullopt;
+    return ratio > 1 ? DropReason::range : DropReason::loss;
+  }
+
+  const Roster& roster_;
+  const Geography& world_;
+  const double reach_factor_;
+  const double margin_;
+  PlaneGrid grid_;
+  const Stream fading_draws_;
+  const std::shared_ptr<MovementLog> log_ = std::make_shared<MovementLog>();
+  std::vector<TrackLeg> legs_;  ///< by agent, as of its last renewal
+  std::vector<Body> bodies_;
+  std::set<std::pair<Time, AgentId>> expiries_;
+  EndedProcesses ended_;
+  BodyView view_;
+  Transmission sent_{};
+  std::vector<AgentId> hearers_;
+  Recipients narrowed_ = Recipients::range({});
+};
+
+}  // namespace
+
+std::unique_ptr<Mobility> make_mobility(const Scenario& scenario) {
+  return scenario.roster.geography() ? std::make_unique<PlaneMobility>(scenario) : nullptr;
+}
+
+}  // namespace conclave

@@ -1,0 +1,12 @@
+# Each peer has about 16 neighbours.
+title: flooding among 1,000 fixed peers
+seed: 1
+platform: { star: { hosts: 1000 } }
+crypto: { signatures: modelled }
+agents:
+  - group: peer
+    count: 1000
+    stack: [flood, gossip_peer]
+    overlay: { random_regular: { degree: 16 } }
+    gossip_peer: { messages: 200 }
+stop_at: 200s
