@@ -14,3 +14,4 @@ stop_at: 5min
 checks: [coverage]
 expect:
   verdict: pass
+  warnings: [incomplete_work]

@@ -168,7 +168,7 @@ class MovementTest(CliTest):
 
     def test_a_courier_is_an_m_g_1_queue(self):
         self.simulate(group("courier", 1, {"at": [[0.5, 0.5]], "speed": 1}), stop_at="20000s")
-        self.assertAlmostEqual(1.802, statistics.mean(event["record"]["after"] for event in self.events("reached")), delta=0.2)
+        self.assertAlmostEqual(1.802, statistics.mean(event["record"]["after"] for event in self.events("after")), delta=0.2)
 
     def test_coverage_excuses_the_range_but_not_loss_and_causes_keep_the_range(self):
         peers = group("gossip_peer", 4, {"at": [[0, 0], [9, 0], [18, 0], [99, 0]]}, layers=["flood"], messages=1)
@@ -178,13 +178,14 @@ class MovementTest(CliTest):
         # Without the range, a[2] would hear a[0], and the loss would cause nothing.
         self.simulate(peers, radio={"within": 10}, checks=["coverage"], code=1,
                       faults=[{"link": "loss", "senders": "a[1]"}, {"link": "duplicate"}])
-        self.assertEqual(1, len(json.loads(self.conclave("shrink", "s.yaml", "--json").stdout)["faults"]))
+        self.assertEqual(1, json.loads(self.conclave("shrink", "s.yaml", "--json").stdout)["faults"])
 
     def test_cbba_does_each_task_at_its_place(self):
         restart = {"behaviour": "crash_recover", "agents": "a[0]", "at": "1s", "until": "3s"}
         for travel, reallocate, state in itertools.product(("tour", "shuttle"), (False, True), (None, "kept", "lost")):
             with self.subTest(travel=travel, reallocate=reallocate, state=state):
-                self.simulate(group("cbba", 2, {"area": [300, 200], "speed": 70}, tasks=6, travel=travel, reallocate=reallocate),
+                self.simulate(group("cbba", 2, {"area": [300, 200], "speed": 70}, tasks=6, capacity=3, travel=travel,
+                                    reallocate=reallocate),
                               faults=[{**restart, "state": state}] if state else [])
                 self.check_speed_and_tasks(70, 6)
         self.assertGreater(max(task["x"] for task in self.movement()["tasks"]), 100)
