@@ -55,8 +55,8 @@ class Rover(conclave.Agent):
         own: dict[int, float] = {}
         worth = 1.0
         while len(own) < BUNDLE and (offers := [
-                (bid, task) for task in best if task not in own
-                and (bid := worth * 0.999 ** (math.dist(at, self.places[task]) / SPEED + self.durations[task])) > best[task]]):
+                (bid, task) for task, rival in best.items() if task not in own
+                and (bid := round(worth * 0.999 ** (math.dist(at, self.places[task]) / SPEED + self.durations[task]), 9)) > rival]):
             worth, task = max(offers)
             own[task], at = worth, self.places[task]
             self.mark_task(task, at)

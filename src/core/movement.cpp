@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/reporting.hpp"
 #include "core/user_error.hpp"
 #include "core/work_control.hpp"
 
@@ -23,18 +24,7 @@ Point2 checked_point(Point2 point) {
                               kCoordinateMax));
 }
 
-/// Returns the speed of the leg.
-double request_move(const View& view, Point2 to, std::optional<double> wanted, bool appended, Outbox& out) {
-  const double most = required_body(view).speed, speed = wanted.value_or(most);
-  if (most == 0)
-    throw UserError(fmt::format("{} cannot steer: its `places` need a `speed`, and no waypoints or recorded times",
-                                view.roster.name(view.self)));
-  if (!(speed > 0 && speed <= most))
-    throw UserError(fmt::format("the speed is {}: expected more than 0, and at most the group's {}", speed, most));
-  out.emit(WorkControl{.action = WorkControl::Action::move,
-                       .note = share(MoveRequest{.to = checked_point(to), .speed = speed, .appended = appended})});
-  return speed;
-}
+const bool registered = add_phrases({{AgentMoved::kName, "sets out for ({x}, {y})"}});
 
 }  // namespace
 
@@ -48,11 +38,21 @@ Point2 position_of(const View& view) {
 }
 
 Duration move_to(const View& view, Point2 to, Outbox& out, std::optional<double> speed) {
-  return travel_time(position_of(view), to, request_move(view, to, speed, false, out));
+  request_move(view, {.to = to, .speed = speed}, out);
+  const double chosen = speed.value_or(view.body->speed);
+  out.emit(AgentMoved{.x = to.x, .y = to.y, .speed = chosen});
+  return travel_time(view.body->position, to, chosen);
 }
 
-void then_move_to(const View& view, Point2 to, Outbox& out) {
-  request_move(view, to, std::nullopt, true, out);
+void request_move(const View& view, const MoveRequest& move, Outbox& out) {
+  const double most = required_body(view).speed, speed = move.speed.value_or(most);
+  if (most == 0)
+    throw UserError(fmt::format("{} cannot steer: its `places` need a `speed`, and no waypoints or recorded times",
+                                view.roster.name(view.self)));
+  if (!(speed > 0 && speed <= most))
+    throw UserError(fmt::format("the speed is {}: expected more than 0, and at most the group's {}", speed, most));
+  checked_point(move.to);
+  out.emit(WorkControl{.action = WorkControl::Action::move, .note = share(move)});
 }
 
 void mark_task(const View& view, std::string name, Point2 place, bool done, Outbox& out) {

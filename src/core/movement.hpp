@@ -1,8 +1,6 @@
 // How a protocol reads its position and moves (docs/movement.md). Lengths have the scenario's unit.
 //
 //   out.set_timer({.name = kArrival}, move_to(view, {120, 40}, out));
-//
-// Moves and marks travel as WorkControl records, so they are no events and change no fingerprint.
 #pragma once
 
 #include <cmath>
@@ -32,11 +30,26 @@ class BodyView {
   double speed = 0;  ///< per second; 0 if its protocol cannot move it
 };
 
+/// The agent has set out for this place.
+struct AgentMoved : RecordOf<AgentMoved> {
+  static constexpr std::string_view kName = "agent_moved";
+  double x = 0;
+  double y = 0;
+  double speed = 0;
+  static void fields(auto& self, auto& field) {
+    field("x", self.x);
+    field("y", self.y);
+    field("speed", self.speed);
+  }
+};
+
+// These two reach the engine in a WorkControl, so they are no events.
+
 struct MoveRequest : RecordOf<MoveRequest> {
   static constexpr std::string_view kName = "move_request";
   Point2 to;
-  double speed = 0;
-  bool appended = false;  ///< it follows the current leg, instead of replacing it
+  std::optional<double> speed{};  ///< the group's by default
+  bool appended = false;          ///< it follows the current leg, instead of replacing it
   static void fields(auto&, auto&) {}
 };
 
@@ -54,10 +67,10 @@ Duration travel_time(Point2 from, Point2 to, double speed);
 // These throw UserError if the agent has no position, or if it cannot do what is asked.
 
 Point2 position_of(const View& view);
-/// Replaces the current leg, and returns the true time until the arrival. `speed` may be below the group's.
+/// Replaces the current leg, emits AgentMoved, and returns the true time until the arrival.
 Duration move_to(const View& view, Point2 to, Outbox& out, std::optional<double> speed = std::nullopt);
-/// Adds a leg after those that the agent has.
-void then_move_to(const View& view, Point2 to, Outbox& out);
+/// Moves without an event.
+void request_move(const View& view, const MoveRequest& move, Outbox& out);
 /// Shows a task on the report's map from now on. Calls with the same name and place mean the same task.
 void mark_task(const View& view, std::string name, Point2 place, bool done, Outbox& out);
 

@@ -34,7 +34,7 @@ class PlaneMobility final : public Mobility {
         legs_(roster_.size()) {
     for (const AgentId id : AgentRange{agent(0), roster_.size()}) {
       log_->tracks.push_back(planned_track(roster_, id, scenario.seed, Time(scenario.stop_at)));
-      bodies_.push_back({.places = places_of(roster_, id)});
+      bodies_.push_back({.places = places_of(roster_, id), .random_key = roster_.random_key(id)});
       if (bodies_.back().places) renew(id, kStartOfRun);
     }
   }
@@ -58,7 +58,7 @@ class PlaneMobility final : public Mobility {
       const MoveRequest& move = *control.note->as<MoveRequest>();
       AgentTrack& track = log_->tracks[index(id)];
       if (!move.appended || track.points.back().time < now) track.stop(now);
-      track.append(move.to, move.speed);
+      track.append(move.to, move.speed.value_or(bodies_[index(id)].places->speed));
       renew(id, now);
     }
   }
@@ -76,7 +76,7 @@ class PlaneMobility final : public Mobility {
     log_->transmissions++;
     log_->addressed += addressed;
     sent_ = {now, position(from, now), sender.places->range,
-             fading_draws_.child(index(from)).child(sender.transmissions++)};
+             fading_draws_.child(sender.random_key).child(sender.transmissions++)};
     if (sent_.range == 0 || to.is_one() || to.as_list()) return to;
     find_hearers(from, to.as_range());
     log_->out_of_range += addressed - hearers_.size();
@@ -102,6 +102,7 @@ class PlaneMobility final : public Mobility {
  private:
   struct Body {
     const GroupPlaces* places = nullptr;
+    std::uint64_t random_key = 0;
     std::uint64_t transmissions = 0;
     Time expires = kNever;  ///< its entry in the grid
     bool host_on = true;
@@ -173,7 +174,8 @@ class PlaneMobility final : public Mobility {
     if (world_.fading == 0 || squared == 0) return std::nullopt;
     // An exponential variable exceeds (d / R) ^ fading with probability exp(-(d / R) ^ fading).
     const double ratio = std::sqrt(squared) / sent_.range;
-    if (natural_log(draw_exponential(sent_.draws.at(index(to)))) > world_.fading * natural_log(ratio))
+    if (natural_log(draw_exponential(sent_.draws.at(bodies_[index(to)].random_key))) >
+        world_.fading * natural_log(ratio))
       return std::nullopt;
     return ratio > 1 ? DropReason::range : DropReason::loss;
   }

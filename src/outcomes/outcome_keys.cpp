@@ -192,7 +192,7 @@ std::vector<ResultKeys> overlay_result_keys() {
 
 std::vector<ResultKeys> movement_result_keys() {
   return {
-      {"distance{total mean max} agents[]{agent distance}", "distance travelled"},
+      {"period_ns distance{total mean max} agents[]{agent distance}", "the period, and the distance travelled in it"},
       {"transmissions copies out_of_range", "send calls, and their receivers in and out of range"},
       {"degree connected_pairs samples[]{time_ns degree connected_pairs}",
        "agents in range, and the share of pairs that a path connects"},

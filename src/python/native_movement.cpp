@@ -14,7 +14,7 @@ namespace {
 
 Point2 point_from_python(Py object) {
   const auto coordinates = as<std::vector<double>>(object);
-  if (coordinates.size() != 2) wrong_type(object, "a place with two coordinates");
+  if (coordinates.size() != 2) throw WrongType("expected 2 coordinates, found " + std::to_string(coordinates.size()));
   return {coordinates[0], coordinates[1]};
 }
 

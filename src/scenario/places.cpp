@@ -169,7 +169,7 @@ void read_places(Draft& draft) {
                               "give a group `places`, such as `places: { area: [1000, 1000] }`");
     if (draft.section.network.tcp())
       draft.diagnostics.error(at, "`range` beside `transport: tcp`",
-                              "the TCP model has no radio links; the layer `reliable` retransmits messages");
+                              "the TCP model has no radio links; the layer `at_least_once` retransmits messages");
   }
   if (world.signal_speed > 0) world.longest_propagation = longest_propagation_in(world);
   if (any) draft.scenario.roster.set_geography(std::make_shared<const Geography>(std::move(world)));

@@ -107,7 +107,9 @@ class CoverageChecker final : public Checker, public TcpStalls {
     }
     std::string detail;
     if (down_ > 0) detail += fmt::format("; {} receipts excused because the peer was down", down_);
-    if (cut_off_ > 0) detail += fmt::format("; {} receipts excused because faults cut the peer off", cut_off_);
+    if (cut_off_ > 0)
+      detail += fmt::format("; {} receipts excused because {} cut the peer off", cut_off_,
+                            cuts_->limits_range() ? "the range or faults" : "faults");
     if (before_healing_ > 0) detail += fmt::format("; {} messages were published before `heal_at`", before_healing_);
     if (too_late_ > 0) detail += fmt::format("; {} messages were published too late to judge", too_late_);
     if (lost_with_origin_ > 0) detail += fmt::format("; {} messages were lost with their origin", lost_with_origin_);
@@ -118,14 +120,20 @@ class CoverageChecker final : public Checker, public TcpStalls {
   }
 
   Advisories advisories() const override {
-    if (too_late_ == 0) return {};
-    return {
-        .warnings = {
-            {"unjudged_cases",
-             fmt::format("{} incomplete messages were not judged, because their bound of {} ends after the run; raise "
-                         "`stop_at` or lower `within`",
-                         too_late_, rounded(options_.within)),
-             {{"cases", too_late_}}}}};
+    Advisories found;
+    if (too_late_ > 0)
+      found.warn(
+          "unjudged_cases",
+          fmt::format("{} incomplete messages were not judged, because their bound of {} ends after the run; raise "
+                      "`stop_at` or lower `within`",
+                      too_late_, rounded(options_.within)),
+          {{"cases", too_late_}});
+    if (cuts_->limits_range() && cut_off_ > reached_)
+      found.notes.push_back(
+          {"mostly_excused",
+           fmt::format("most receipts ({}) were excused, because no path to the peer stayed in range", cut_off_),
+           {{"cases", cut_off_}}});
+    return found;
   }
 
  private:

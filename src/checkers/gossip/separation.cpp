@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <iterator>
 
+#include "core/geography.hpp"
+
 namespace conclave {
 namespace {
 
@@ -12,8 +14,11 @@ class PathSearch {
  public:
   /// Without `faults`, all paths are intact.
   PathSearch(const Roster& roster, const CoverageLedger::Publication& publication, TimeWindow period,
-             const GossipFaults* faults)
-      : overlay_(overlay_of(roster, publication.published->agent)), faults_(faults), found_(roster.size()) {
+             const GossipFaults* faults, bool through_byzantine = false)
+      : overlay_(overlay_of(roster, publication.published->agent)),
+        faults_(faults),
+        through_byzantine_(through_byzantine),
+        found_(roster.size()) {
     std::vector<std::pair<AgentId, Time>> holders{{publication.published->agent, publication.published->time}};
     for (const CoverageLedger::Receipt& receipt : publication.receipts)
       if (receipt.time < period.until && roster.truthful(receipt.agent))
@@ -21,7 +26,7 @@ class PathSearch {
     for (const auto& [holder, since] : holders) found_[index(holder)] = true;
     if (!overlay_)
       for (const AgentId id : roster.group_of(publication.published->agent).agents)
-        if (!found(id) && roster.truthful(id)) remaining_.push_back(id);
+        if (!found(id) && relays(roster, id)) remaining_.push_back(id);
     // The latest holder comes first. Its period is the shortest, so no other holder gets further from the same agent.
     for (auto holder = holders.rbegin(); holder != holders.rend(); ++holder)
       search_from(roster, holder->first, {std::max(holder->second, period.from), period.until});
@@ -30,6 +35,8 @@ class PathSearch {
   bool found(AgentId id) const { return found_[index(id)]; }
 
  private:
+  bool relays(const Roster& roster, AgentId id) const { return through_byzantine_ || roster.truthful(id); }
+
   void search_from(const Roster& roster, AgentId holder, TimeWindow period) {
     if (!stays_up(holder, period)) return;
     for (std::vector<AgentId> pending{holder}; !pending.empty();) {
@@ -37,7 +44,7 @@ class PathSearch {
       pending.pop_back();
       bool blocked = false;
       const auto visit = [&](AgentId to) {
-        if (found(to) || !roster.truthful(to) || !stays_up(to, period) || is_cut(from, to, period)) return false;
+        if (found(to) || !relays(roster, to) || !stays_up(to, period) || is_cut(from, to, period)) return false;
         if (faults_ && faults_->blocked && faults_->blocked->contains({from, to})) {
           blocked = true;
           return false;
@@ -70,6 +77,7 @@ class PathSearch {
 
   const Overlay* overlay_;
   const GossipFaults* faults_;
+  bool through_byzantine_;
   std::vector<bool> found_;  ///< by agent
   // Without an overlay, all agents are neighbours. One agent of each side is enough, which avoids quadratic time.
   std::vector<AgentId> remaining_;
@@ -83,7 +91,9 @@ std::vector<AgentId> separated_receivers(const Roster& roster, const CoverageLed
   std::vector<AgentId> separated;
   if (missed.empty()) return separated;
   const PathSearch any(roster, publication, faults.period, nullptr);
-  const PathSearch intact(roster, publication, faults.period, &faults);
+  // A range takes the place of an overlay, so it does not excuse a peer that is in reach through Byzantine ones.
+  const bool by_radio = has_radio_range(roster) && !overlay_of(roster, publication.published->agent);
+  const PathSearch intact(roster, publication, faults.period, &faults, by_radio);
   std::ranges::copy_if(missed, std::back_inserter(separated),
                        [&](AgentId id) { return any.found(id) && !intact.found(id); });
   return separated;

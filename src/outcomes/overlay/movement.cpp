@@ -11,6 +11,7 @@
 #include "core/outcome.hpp"
 #include "core/plane_grid.hpp"
 #include "core/result_detail.hpp"
+#include "core/units.hpp"
 #include "core/wording.hpp"
 #include "observe/movement_log.hpp"
 #include "outcomes/values.hpp"
@@ -31,8 +32,8 @@ class MovementOutcome final : public Outcome, public MovementReader {
   std::string summary(const RunEnd& end) const override {
     if (!movement_) return {};
     const OrderedJson& all = results(end.at);
-    std::string text = fmt::format("distance {:.7g} in total · {} for {}", all["distance"]["total"].get<double>(),
-                                   counted(movement_->transmissions, "transmission"),
+    std::string text = fmt::format("distance {:.7g} in {} · {} for {}", all["distance"]["total"].get<double>(),
+                                   rounded(end.at - kStartOfRun), counted(movement_->transmissions, "transmission"),
                                    counted(all["copies"].get<std::uint64_t>(), "copy", "copies"));
     if (all.contains("degree"))
       text += fmt::format(" · mean degree {:.1f} · {:.1f}% of pairs connected (sampled)", all["degree"].get<double>(),
@@ -86,6 +87,7 @@ class MovementOutcome final : public Outcome, public MovementReader {
         listed.push_back({{"agent", roster_.name(id)}, {"distance", distance}});
     }
     results_ = {
+        {"period_ns", nanoseconds(end)},
         {"distance", {{"total", total}, {"mean", total / static_cast<double>(placed.size())}, {"max", longest}}},
         {"transmissions", movement_->transmissions},
         {"copies", movement_->addressed - movement_->out_of_range},
@@ -102,7 +104,7 @@ class MovementOutcome final : public Outcome, public MovementReader {
     OrderedJson samples;
     Connectivity sum;
     for (int i = 0; i < count; i++) {
-      const Time time = kStartOfRun + (end - kStartOfRun) * (2 * i + 1) / (2 * count);
+      const Time time = kStartOfRun + (end - kStartOfRun) / (2 * count) * (2 * i + 1);
       const Connectivity now = connectivity(placed, time);
       samples.push_back(
           {{"time_ns", nanoseconds(time)}, {"degree", now.degree}, {"connected_pairs", now.connected_pairs}});

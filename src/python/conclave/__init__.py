@@ -12,6 +12,7 @@ from ._conversions import plain
 from ._disk import Disk
 from ._invariants import invariant
 from ._layer import Behaviour, Layer, behaviour, layer
+from ._movement import AgentMoved
 from ._observers import Checker, Outcome, checker, outcome
 from ._options import option
 from ._records import Record, built_in, digest, event, kind_of, message, replace, signer
@@ -31,6 +32,7 @@ __all__ = [
     "Exploration", "InvalidSignature", "Layer", "Outcome", "Payload", "Record", "Run", "ScenarioError", "Signature", "Sweep",
     "Unsigned", "behaviour", "built_in", "checker", "digest", "event", "explore", "kind_of", "layer", "message", "on", "option",
     "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits", "WorkUnitEnded", "WorkUnitStarted", "Json", "plain",
+    "AgentMoved",
     "History", "Operation", "invariant",
 ]
 

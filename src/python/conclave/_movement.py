@@ -3,6 +3,14 @@
 from typing import Any, Iterable
 
 from ._native import native
+from ._records import BuiltIn
+
+
+class AgentMoved(BuiltIn, kind="agent_moved"):
+    """The agent has set out for this place. move_to() emits it."""
+    x: float
+    y: float
+    speed: float
 
 
 class NoPosition(ValueError, AttributeError):

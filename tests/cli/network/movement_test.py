@@ -59,6 +59,7 @@ class Runner(conclave.Agent):
         self.position = 100, 0
         self.move_to(self.position, self.speed)
 """
+FAST_CLOCK = {"behaviour": "clock_drift", "agents": "a", "rate": 2}
 WAYPOINTS = {"area": [400, 400], "speed": 20, "random_waypoints": True}
 
 
@@ -109,8 +110,8 @@ class MovementTest(CliTest):
     def test_mean_degree_in_the_unit_square(self):
         degrees = []
         for seed in range(12):
-            outcome = self.simulate(group("gossip_peer", 100, {"area": [1, 1]}, layers=["flood"], keys={"overlay": {"within": 0.2}}),
-                                    radio={"within": 0.2}, seed=seed)["outcome"]
+            peers = group("gossip_peer", 100, {"area": [1, 1]}, layers=["flood"], keys={"overlay": {"within": 0.2}})
+            outcome = self.simulate(peers, radio={"within": 0.2}, seed=seed)["outcome"]
             degrees.append(outcome["movement"]["degree"])
             self.assertEqual(degrees[-1], outcome["overlay"]["a"]["degree"]["mean"])
         self.assertAlmostEqual(10.41, statistics.mean(degrees), delta=0.55)  # 3 standard errors
@@ -118,23 +119,27 @@ class MovementTest(CliTest):
     def test_two_passing_agents_have_contact_for_40_seconds(self):
         self.write("t.csv", "Node;Time (ms);x (m);y (m)\n1;100000;-100;60\n0;0;-100;0\n0;100000;100,0;0\n1;0;100;60\n")
         for how, network in (("broadcast", {}), ("broadcast", {"model": "flow"}), ("transfer", {})):
-            result = self.simulate(group("beacon", 2, {"file": "t.csv"}, how=how), radio={"within": 100}, network=network, heal_at="1s")
+            result = self.simulate(group("beacon", 2, {"file": "t.csv"}, how=how), radio={"within": 100},
+                                   network=network, heal_at="1s")
             self.assertEqual(2 * 40, result["metrics"]["messages_delivered"])
             outcome = result["outcome"]["movement"]
-            self.assertEqual([200, 80, 120, 0.4], [outcome[key] for key in ("transmissions", "copies", "out_of_range", "connected_pairs")])
+            self.assertEqual([200, 80, 120, 0.4],
+                             [outcome[key] for key in ("transmissions", "copies", "out_of_range", "connected_pairs")])
             self.assertEqual([200, 200], [agent["distance"] for agent in outcome["agents"]])
         (self.folder / "t.csv").unlink()
         self.assertEqual(result["fingerprint"], self.run_json("out/scenario.yaml")["fingerprint"])
 
     def test_fading(self):
         for distance, expected in ((50, 0.8825), (100, 0.3679), (130, 0.1111)):
-            result = self.simulate(group("beacon", 2, {"at": [[0, 0], [distance, 0]]}, every=0.02), radio={"within": 100, "fading": 3})
+            result = self.simulate(group("beacon", 2, {"at": [[0, 0], [distance, 0]]}, every=0.02),
+                                   radio={"within": 100, "fading": 3})
             self.assertAlmostEqual(expected, result["metrics"]["messages_delivered"] / 10000, delta=0.015)
 
     def test_signal_speed_a_groups_range_and_an_agent_without_a_position(self):
         for own, delays in (({}, {2: 0}), ({"range": 3000}, {1: 2, 2: 0})):
             result = self.simulate(group("beacon", 1, {"at": [[0, 0]], **own}, how="multicast", every=150),
-                                   group("beacon", 1, {"at": [[3000, 0]]}, "b", how="never"), group("beacon", 1, None, "c", how="never"),
+                                   group("beacon", 1, {"at": [[3000, 0]]}, "b", how="never"),
+                                   group("beacon", 1, None, "c", how="never"),
                                    radio={"within": 100, "signal_speed": 1500})
             self.assertEqual(delays, {event["agent"]: round(event["latency_ns"] / 1e9, 2) for event in self.events("delivered")})
             self.assertEqual(2 - len(delays), result["metrics"]["messages_dropped_by_reason"].get("range", 0))
@@ -152,7 +157,8 @@ class MovementTest(CliTest):
 
     def test_an_infinite_range_changes_no_fingerprint(self):
         def fingerprint(places, radio):
-            return self.simulate(group("beacon", 5, places), radio=radio, faults=[{"link": "loss", "probability": "10%"}])["fingerprint"]
+            loss = {"link": "loss", "probability": "10%"}
+            return self.simulate(group("beacon", 5, places), radio=radio, faults=[loss])["fingerprint"]
         self.assertEqual(fingerprint(None, None), fingerprint(WAYPOINTS, {"within": 1e9}))
         self.assertNotEqual(fingerprint(None, None), fingerprint(WAYPOINTS, {"within": 100}))
 
@@ -162,31 +168,45 @@ class MovementTest(CliTest):
         for fault in ({"faults": [{"behaviour": "crash_recover", "agents": "a", "state": "kept", **period}]},
                       {"outages": [{"host": "*", **period}]}):
             self.simulate(group("runner", 1, {"at": [[0, 0]], "speed": 2}), **fault)
+            self.assertEqual([100], [event["record"]["x"] for event in self.events("agent_moved")])
             self.assertEqual([10, 0], self.tracks()[0][-1][1:])
             self.simulate(group("beacon", 1, {"file": "t.csv"}), **fault)
             self.assertEqual([[0, 0, 0], [10e9, 10, 0], [40e9, 10, 0], [100e9, 70, 0]], self.tracks()[0])
+
+    def test_stop_early_waits_for_open_legs(self):
+        self.write("t.csv", "time_s,x,y\n0,0,0\n50,100,0\n")
+        client = group("consensus_client", 1, {"file": "t.csv"}, keys={"workload": {"requests": 1}})
+        self.simulate(group("raft", 3, None, "replica"), client, stop_early=True)
+        self.assertTrue(50e9 < self.events("delivered")[-1]["t"] < 70e9)
 
     def test_a_courier_is_an_m_g_1_queue(self):
         self.simulate(group("courier", 1, {"at": [[0.5, 0.5]], "speed": 1}), stop_at="20000s")
         self.assertAlmostEqual(1.802, statistics.mean(event["record"]["after"] for event in self.events("after")), delta=0.2)
 
-    def test_coverage_excuses_the_range_but_not_loss_and_causes_keep_the_range(self):
+    def test_coverage_excuses_the_range_but_not_loss_and_shrinking_keeps_the_range(self):
         peers = group("gossip_peer", 4, {"at": [[0, 0], [9, 0], [18, 0], [99, 0]]}, layers=["flood"], messages=1)
         result = self.simulate(peers, radio={"within": 10}, checks=["coverage"])
         self.assertIn("1 receipts excused", result["checks"][0]["detail"])
         self.assertEqual(0.5, result["outcome"]["movement"]["connected_pairs"])
+        self.simulate(peers, radio={"within": 10}, checks=["coverage"], code=1, faults=[{"behaviour": "silent", "agents": "a[1]"}])
         # Without the range, a[2] would hear a[0], and the loss would cause nothing.
         self.simulate(peers, radio={"within": 10}, checks=["coverage"], code=1,
                       faults=[{"link": "loss", "senders": "a[1]"}, {"link": "duplicate"}])
         self.assertEqual(1, json.loads(self.conclave("shrink", "s.yaml", "--json").stdout)["faults"])
 
+    def test_notes(self):
+        peers = group("gossip_peer", 4, {"at": [[0, 0], [9, 0], [50, 0], [99, 0]], "speed": 1}, layers=["flood"], messages=1)
+        result = self.simulate(peers, group("cbba", 1, {"at": [[5, 5]]}, "b", travel="tour"), radio={"within": 10},
+                               checks=["coverage"])
+        self.assertLessEqual({"mostly_excused", "default_scale", "no_effect"}, {each["kind"] for each in result["advisories"]})
+
     def test_cbba_does_each_task_at_its_place(self):
         restart = {"behaviour": "crash_recover", "agents": "a[0]", "at": "1s", "until": "3s"}
-        for travel, reallocate, state in itertools.product(("tour", "shuttle"), (False, True), (None, "kept", "lost")):
-            with self.subTest(travel=travel, reallocate=reallocate, state=state):
+        cases = [], [{**restart, "state": "kept"}], [{**restart, "state": "lost"}], [FAST_CLOCK]
+        for travel, reallocate, faults in itertools.product(("tour", "shuttle"), (False, True), cases):
+            with self.subTest(travel=travel, reallocate=reallocate, faults=faults):
                 self.simulate(group("cbba", 2, {"area": [300, 200], "speed": 70}, tasks=6, capacity=3, travel=travel,
-                                    reallocate=reallocate),
-                              faults=[{**restart, "state": state}] if state else [])
+                                    reallocate=reallocate), faults=faults)
                 self.check_speed_and_tasks(70, 6)
         self.assertGreater(max(task["x"] for task in self.movement()["tasks"]), 100)
 
@@ -222,7 +242,8 @@ class MovementTest(CliTest):
         with browser.Browser() as page:
             page.open(self.folder / "page.html")
             status = """{ const part = document.querySelector("[aria-labelledby=movement]"), slider = part.querySelector("input");
-                          slider.value = %d; slider.dispatchEvent(new Event("input")); part.querySelector("[role=status]").textContent }"""
+                          slider.value = %d; slider.dispatchEvent(new Event("input"));
+                          part.querySelector("[role=status]").textContent }"""
             self.assertIn("1 link · 0 of 2 tasks done", page.run(status % 0))
             self.assertIn("0 links · 2 of 2 tasks done", page.run(status % 1000))
             self.assertEqual([], page.complaints)
@@ -231,7 +252,8 @@ class MovementTest(CliTest):
         self.write("twice.csv", "agent,x,y\n0,0,0\n0,1,0\n")
         self.write("units.csv", "x (km),y (m)\n0,0\n0,1\n")
         for text, agents, sections in (
-                ("`range` beside `transport: tcp`", group("cbba", 2, WAYPOINTS), {"radio": {"within": 1}, "network": {"transport": "tcp"}}),
+                ("`range` beside `transport: tcp`", group("cbba", 2, WAYPOINTS),
+                 {"radio": {"within": 1}, "network": {"transport": "tcp"}}),
                 ("no agent has a position", group("cbba", 2, None), {"radio": {"within": 1}}),
                 ("write `network: { range:", group("cbba", 2, WAYPOINTS), {"faults": [{"link": "range", "within": 1}]}),
                 ("agents have positions", group("pbft", 4, WAYPOINTS), {"executor": "windowed"}),

@@ -1,5 +1,5 @@
 # Flooding stops after four hops, fewer than the overlay's diameter.
 set(source src/protocols/gossip/flood.cpp)
-replace([[    out.put(Send{peers().all_except(from), copy});]] [[    if (copy->hops <= 4) out.put(Send{peers().all_except(from), copy});]])
+replace([[    out.put(Send{]] [[    if (copy->hops <= 4) out.put(Send{]])
 set(scenario scenarios/gossip/flood.yaml)
 set(checker coverage)

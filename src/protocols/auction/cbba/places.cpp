@@ -1,10 +1,27 @@
 #include "protocols/auction/cbba/places.hpp"
 
+#include <algorithm>
 #include <limits>
 
 #include "protocols/auction/cbba/options.hpp"
 
 namespace conclave {
+
+namespace {
+
+/// CBBA's defaults suit the unit square, and a group's own places may have any scale.
+void note_unit_square(const CbbaOptions& options, const GroupPlaces& places, Diagnostics& diagnostics) {
+  const auto has_place = [](const BundleTask& task) { return task.x || task.y; };
+  if (!places.area && (options.tasks.list.empty() || !std::ranges::all_of(options.tasks.list, has_place)))
+    diagnostics.note("default_scale", "without `places.area`, CBBA's random tasks lie in the unit square",
+                     {{"option", "area"}});
+  if (places.speed == 0 && options.crossing == CbbaOptions().crossing)
+    diagnostics.note("default_scale",
+                     "without `places.speed`, CBBA's robots need " + text(options.crossing) + " for a distance of 1",
+                     {{"option", "speed"}});
+}
+
+}  // namespace
 
 void add_cbba_places(const Value& resolved, const Value& written, std::optional<GroupPlaces>& places,
                      Diagnostics& diagnostics) {
@@ -12,6 +29,7 @@ void add_cbba_places(const Value& resolved, const Value& written, std::optional<
   Diagnostics reported_before;
   CbbaOptions::params().read(resolved, &options, reported_before);
   if (options.travel == Travel::none) return;
+  if (places) note_unit_square(options, *places, diagnostics);
   GroupPlaces& own = places ? *places : places.emplace();
   if (own.motion == GroupPlaces::Motion::random_waypoints || own.motion == GroupPlaces::Motion::recorded)
     diagnostics.error(written.at, "with `travel` the agents steer, but their `places` prescribe their tracks",

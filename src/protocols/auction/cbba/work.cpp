@@ -20,7 +20,7 @@ void BundleWork::drop(const View& view, std::uint64_t task, std::string_view rea
   const auto item = std::ranges::find(items_, task, &Item::task);
   if (item == items_.begin() && std::exchange(under_way_, false)) {
     out.cancel_timer({.name = kArrival, .id = left_++});
-    if (moves(view)) move_to(view, position_of(view), out);
+    if (moves(view)) request_move(view, {.to = position_of(view)}, out);
   }
   off_plan_ = true;
   items_.erase(item);
@@ -30,6 +30,7 @@ void BundleWork::drop(const View& view, std::uint64_t task, std::string_view rea
 void BundleWork::proceed(const View& view, Outbox& out) {
   while (!under_way_ && !items_.empty()) {
     under_way_ = true;
+    travel_left_ = Duration::max();
     if (const std::optional<Duration> travel = items_.front().travel)
       out.set_timer({.name = kArrival, .id = left_}, moves(view) ? set_out(view, *travel, out) : *travel);
     else
@@ -40,21 +41,25 @@ void BundleWork::proceed(const View& view, Outbox& out) {
 Duration BundleWork::set_out(const View& view, Duration planned, Outbox& out) const {
   const Point2 here = position_of(view), home = to_point(source_.home());
   const Point2 goal = to_point(source_.place(items_.front().task));
-  const auto fits = [&](Duration needed) {
-    constexpr Duration kRounding = std::chrono::microseconds(1);
-    return !off_plan_ || needed <= planned + kRounding;
-  };
+  const auto fits = [&](Duration needed) { return !off_plan_ || needed <= planned + kRounding; };
   const double speed = view.body->speed;
   if (source_.travel() == Travel::shuttle && fits(travel_time(here, home, speed) + travel_time(home, goal, speed))) {
-    move_to(view, home, out);
-    then_move_to(view, goal, out);
+    request_move(view, {.to = home}, out);
+    request_move(view, {.to = goal, .appended = true}, out);
     return planned;
   }
-  const Duration needed = move_to(view, goal, out);
+  request_move(view, {.to = goal}, out);
+  const Duration needed = travel_time(here, goal, speed);
   return fits(needed) ? planned : needed;
 }
 
 void BundleWork::on_arrival(const View& view, Outbox& out) {
+  if (under_way_ && view.clock && moves(view)) {  // a fast clock ends the wait before the journey
+    off_plan_ = true;
+    const Duration left = set_out(view, {}, out);
+    if (left > kRounding && left < std::exchange(travel_left_, left))
+      return out.set_timer({.name = kArrival, .id = left_}, left);
+  }
   if (under_way_) work(view, out);
   proceed(view, out);
 }
@@ -84,7 +89,7 @@ void BundleWork::end_first(const View& view, bool executed, Outbox& out) {
   under_way_ = false;
   left_++;
   mark(view, task, executed, out);
-  if (moves(view) && source_.travel() == Travel::shuttle) move_to(view, to_point(source_.home()), out);
+  if (moves(view) && source_.travel() == Travel::shuttle) request_move(view, {.to = to_point(source_.home())}, out);
   ended_.push_back({task, executed});
   out.emit(TaskLeft{.task = task, .executed = executed, .reason = executed ? "done" : "the computation failed"});
 }

@@ -50,6 +50,8 @@ class BundleWork {
   std::vector<Ended> take_ended() { return std::exchange(ended_, {}); }
 
  private:
+  static constexpr Duration kRounding = std::chrono::microseconds(1);
+
   bool moves(const View& view) const { return view.body && source_.travel() != Travel::none; }
   /// Moves towards the first item, and returns the time until its work begins.
   Duration set_out(const View& view, Duration planned, Outbox& out) const;
@@ -57,7 +59,8 @@ class BundleWork {
   void end_first(const View& view, bool executed, Outbox& out);
 
   const BundleTaskSource& source_;
-  bool off_plan_;  ///< a journey was interrupted or left out, so the next may be longer than planned
+  bool off_plan_;           ///< a journey was interrupted or left out, so the next may be longer than planned
+  Duration travel_left_{};  ///< at the last early timer; it does not shrink for a second twin, which cannot steer
   std::deque<Item> items_;
   bool under_way_ = false;  ///< to the first item, or at work on it
   std::uint64_t left_ = 0;  ///< the first items so far, which names the timer and the computation

@@ -83,9 +83,9 @@ function trackMap({ agents, tasks, end_ns }) {
 }
 
 /** `map` is the content of movement.json, or the reason why the page lacks it. */
-export function movement({ distance, transmissions, copies, samples }, map, faults) {
+export function movement({ period_ns, distance, transmissions, copies, samples }, map, faults) {
   return section("Movement",
-    h("p", {}, `Distance: ${rounded(distance.total, 6)} in total, and at most ${rounded(distance.max, 6)} for one agent. Transmissions: ${count(transmissions)}. Copies: ${count(copies)}.`),
+    h("p", {}, `Distance in ${duration(period_ns)}: ${rounded(distance.total, 6)} in total, and at most ${rounded(distance.max, 6)} for one agent. Transmissions: ${count(transmissions)}. Copies: ${count(copies)}.`),
     typeof map === "string" ? h("p", { class: "note" }, `The map is left out, because movement.json ${map}.`) : trackMap(map),
     samples?.length > 1 && h("div", { class: "figures" }, curve({
       title: "Connected pairs",
