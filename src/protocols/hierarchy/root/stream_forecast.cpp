@@ -68,7 +68,7 @@ class DispatchSimulation {
       const OrgNode& node = state.nodes[i];
       if (i > 0) levels_ = std::max(levels_, depth[i] = depth[node.parent] + 1);
       if (node.skills == 0) continue;
-      workforce_.add(node.holder, {index(node.holder), node.skills, node.speed, node.paces}, Time(), node.cores,
+      workforce_.add(node.holder, {kWithRoom, node.skills, node.speed, node.paces}, Time(), node.cores,
                      node.memory);
       room_[node.holder] = std::int64_t{state.facts.limits.window} * node.cores;
       workers_with_room_++;
@@ -113,6 +113,9 @@ class DispatchSimulation {
   }
 
  private:
+  /// The two branches of the workforce, so that a search passes over all full workers at once.
+  static constexpr std::uint32_t kWithRoom = 0, kFull = 1;
+
   struct Task {
     const JobTask* source;
     std::uint64_t turn;
@@ -189,8 +192,8 @@ class DispatchSimulation {
     Workforce::Work work = work_of(task);
     if (workforce_.can(task.worker, work)) return workforce_.of(task.worker, work, there);
     const auto soonest = [&](bool with_room) {
-      return workforce_.soonest(work, {}, there, [&](std::uint32_t worker) {
-        return with_room && room_.at(agent(worker)) <= 0 ? kFarFuture : there;
+      return workforce_.soonest(work, {}, there, [&](std::uint32_t branch) {
+        return with_room && branch == kFull ? kFarFuture : there;
       });
     };
     Workforce::Choice best = soonest(false);
@@ -198,7 +201,7 @@ class DispatchSimulation {
       work.by_role = false;
       best = soonest(false);
     }
-    if (best.worker == kNobody || room_.at(best.worker) > 0) return best;
+    if (best.worker == kNobody || best.branch == kWithRoom) return best;
     const Workforce::Choice other = soonest(true);
     return Workforce::hardly_later(other, best, now_) ? other : best;
   }
@@ -208,7 +211,7 @@ class DispatchSimulation {
     for (auto next = ready_.begin(); next != ready_.end() && workers_with_room_ > 0; steps_++) {
       const std::uint32_t number = std::get<3>(*next);
       const Workforce::Choice choice = choose(tasks_[number]);
-      if (choice.worker != kNobody && room_.at(choice.worker) > 0) {
+      if (choice.worker != kNobody && choice.branch == kWithRoom) {
         give(number, choice);
         next = ready_.erase(next);
         continue;
@@ -229,6 +232,7 @@ class DispatchSimulation {
     workers_with_room_ -= room > 0;
     room += sign * details_of(*task.source).cores;
     workers_with_room_ += room > 0;
+    workforce_.set_branch(task.worker, room > 0 ? kWithRoom : kFull);
   }
 
   void give(std::uint32_t number, const Workforce::Choice& choice) {
@@ -252,7 +256,7 @@ class DispatchSimulation {
   const std::uint64_t job_;
   std::uint32_t priority_ = UINT32_MAX;  ///< the job's lowest
   std::uint32_t levels_ = 0;
-  Workforce workforce_;                   ///< each worker is a branch
+  Workforce workforce_;
   std::map<AgentId, std::int64_t> room_;  ///< in each worker's window, in cores
   std::size_t workers_with_room_ = 0;
   std::vector<Task> tasks_;

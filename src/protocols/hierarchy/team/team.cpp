@@ -78,6 +78,11 @@ void Team::note_branches(const std::vector<OrgNode>& nodes, const std::vector<Ag
   }
 }
 
+void Team::set_window(std::uint32_t window) {
+  rules_.window = window;
+  for (const auto& [agent, report] : reports_) workforce_.unmark(index(agent));
+}
+
 void Team::disband() {
   const std::uint64_t numbered = transfers_;
   *this = Team(rules_, transfer_);
@@ -190,6 +195,7 @@ void Team::count_given(Report& report, const HierarchyDelegate& order, bool more
   const std::uint32_t cores = details_of(order.task).cores;
   const auto count = [&](auto& given) { more ? given += cores : given -= cores; };
   count(report.given_cores);
+  if (!more) workforce_.unmark(index(report.agent));
   if (priority_of(order) > 0) count(report.given_by_priority[{priority_of(order), order.task.kind}]);
   if (order.task.kind < kKinds) count(counted(report.given_by_kind, order.task.kind));
 }

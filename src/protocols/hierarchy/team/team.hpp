@@ -50,7 +50,7 @@ class Team {
   };
   /// `transfer` names the transfers of its orders.
   Team(const Rules& rules, std::uint32_t transfer) : rules_(rules), transfer_(transfer) {}
-  void set_window(std::uint32_t window) { rules_.window = window; }
+  void set_window(std::uint32_t window);
   /// It has no reports and no tasks any more. Transfers may still be under way: their numbers go on.
   void disband();
 
@@ -252,7 +252,7 @@ class Team {
   bool full() const { return given_ >= std::size_t{rules_.window} * workers_; }
 
   bool has_room(const Report& report, const HierarchyDelegate& order) const;
-  bool anybody_has_room(const HierarchyDelegate& order) const;
+  bool anybody_has_room(const HierarchyDelegate& order);
   Workforce::Choice soonest_overtaking(const View& view, const HierarchyDelegate& order);
   static Workforce::Work work_of(const HierarchyDelegate& order);
   /// Who would have it done soonest, except for those below `but`; if asked for, of those who may be given it now.
@@ -285,7 +285,7 @@ class Team {
   Duration data_around(const Report& report, const Given& given) const;
   std::size_t overdue_copies(const HierarchyDelegate& order) const;
   Time sizes_known_until(const View& view) const;
-  static void count_given(Report& report, const HierarchyDelegate& order, bool more);
+  void count_given(Report& report, const HierarchyDelegate& order, bool more);
 
   Rules rules_;
   std::uint32_t transfer_;
@@ -295,6 +295,7 @@ class Team {
   std::uint64_t link_taken_ = 0;  ///< by what is under way, in bits a second
   std::map<AgentId, Report> reports_;
   Workforce workforce_;
+  AgentId last_with_room_ = kNobody;  ///< the report that anybody_has_room() asks first
   std::map<AgentId, Load> loads_;
   std::set<AgentId> misjudged_;  ///< workers who are not as fast as was said: what is planned for them is void
   std::map<Rank, OrderPtr> queue_;

@@ -39,10 +39,14 @@ bool Team::has_room(const Report& report, const HierarchyDelegate& order) const 
   return given < std::uint64_t{rules_.window} * (any_worker ? report.workers : count_at(report.by_kind, kind));
 }
 
-bool Team::anybody_has_room(const HierarchyDelegate& order) const {
+bool Team::anybody_has_room(const HierarchyDelegate& order) {
   const auto room = [&](const Report& report) { return report.joined && has_room(report, order); };
-  if (!details_of(order.task).constrained())
-    return std::ranges::any_of(reports_, [&](const auto& each) { return room(each.second); });
+  if (!details_of(order.task).constrained()) {
+    if (const auto last = reports_.find(last_with_room_); last != reports_.end() && room(last->second)) return true;
+    const auto found = std::ranges::find_if(reports_, [&](const auto& each) { return room(each.second); });
+    last_with_room_ = found == reports_.end() ? kNobody : found->first;
+    return found != reports_.end();
+  }
   return std::ranges::any_of(workforce_.able_workers(work_of(order)),
                              [&](AgentId worker) { return room(reports_.at(agent(workforce_.kind(worker).branch))); });
 }
@@ -74,22 +78,30 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
   std::sort(near.begin(), near.end());
   near.erase(std::unique(near.begin(), near.end()), near.end());
   const Time there = arrival_time(view, all);
+  Workforce::Work work = work_of(order);
+  // Without a priority, has_room() depends only on the role that a task needs.
+  if (now && priority_of(order) == 0) work.room = work.by_role ? work.kind + 2 : 1;
+  std::vector<std::uint32_t> found_full;
   const auto arrival = [&](std::uint32_t branch) {
     const AgentId agent = conclave::agent(branch);
     const Report& report = reports_.at(agent);
     if (agent == but || !report.accepts(order.name)) return kFarFuture;
-    if (now && !has_room(report, order)) return kFarFuture;
+    if (now && !has_room(report, order)) {
+found_full.push_back(branch);
+return kFarFuture;
+}
     return std::binary_search(near.begin(), near.end(), branch) ? arrival_time(view, missing_bytes(order, agent))
                                                                 : there;
   };
   if (but == kNobody && !now && follows_plan(order))
     if (const Time at = arrival(workforce_.kind(order.only).branch); at != kFarFuture)
-      return workforce_.of(order.only, work_of(order), at);
+      return workforce_.of(order.only, work, at);
   for (;;) {
-    const Workforce::Choice choice = workforce_.soonest(work_of(order), near, there, arrival);
-    if (choice.worker == kNobody) return choice;
+    const Workforce::Choice choice = workforce_.soonest(work, near, there, arrival);
+    for (const std::uint32_t branch : std::exchange(found_full, {})) workforce_.mark_full(branch, work.room);
+    if (choice.worker == kNobody || choice.free >= view.now) return choice;
     const Load& load = loads_[choice.worker];
-    if (choice.free >= view.now || load.tasks < workforce_.cores(choice.worker)) return choice;
+    if (load.tasks < workforce_.cores(choice.worker)) return choice;
     // It should be free by now and is not: so late as it is, it may be once more.
     workforce_.set_free(choice.worker, view.now + std::max(view.now - load.due, Duration(1)));
   }

@@ -26,7 +26,7 @@ std::uint64_t Team::missing_bytes(const HierarchyDelegate& order, AgentId agent,
   std::uint64_t bytes = 0;
   for (std::size_t i = 0; i < order.task.after.size() && i < order.task.takes.size(); i++) {
     if (with_order && travels_directly(order.task.takes[i], rules_.direct_data)) continue;
-    const auto result = results_.find({order.name.job, order.task.after[i]});
+    const auto result = agent == kNobody ? results_.end() : results_.find({order.name.job, order.task.after[i]});
     if (result == results_.end() || !result->second.there.contains(agent)) bytes += order.task.takes[i];
   }
   return bytes;

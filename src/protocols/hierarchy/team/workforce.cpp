@@ -2,6 +2,15 @@
 
 namespace conclave {
 
+namespace {
+
+Workforce::Kind with_mark(Workforce::Kind kind, std::uint32_t mark) {
+  kind.branch = mark;
+  return kind;
+}
+
+}  // namespace
+
 Duration work_time(std::uint64_t flops, std::uint64_t speed) {
   const double seconds = static_cast<double>(flops) / static_cast<double>(std::max<std::uint64_t>(1, speed));
   return Duration(static_cast<std::int64_t>(std::min(seconds * 1e9, 1e18)));
@@ -12,32 +21,115 @@ Duration transfer_time(std::uint64_t bytes, Bandwidth bandwidth) {
   return Duration(static_cast<std::int64_t>(bits * 1e9 / static_cast<double>(bandwidth.bits_per_second)));
 }
 
-void Workforce::put(AgentId worker, const Worker& what) {
-  groups_[what.kind].emplace(what.free, worker);
-  Kind alike = what.kind;
-  alike.branch = 0;
-  alike_[std::move(alike)].emplace(what.free, worker);
+std::optional<Workforce::Slot> Workforce::Heaps::first(const Kind& kind) const {
+  const auto known = kinds_.find(kind);
+  return known == kinds_.end() ? std::nullopt : std::optional(heaps_[known->second].front());
 }
 
-void Workforce::take(AgentId worker, const Worker& what) {
-  const auto from = [&](Groups& groups, const Kind& kind) {
-    const auto group = groups.find(kind);
-    group->second.erase({what.free, worker});
-    if (group->second.empty()) groups.erase(group);
+void Workforce::Heaps::insert(const Kind& kind, Slot slot) {
+  const auto [known, fresh] = kinds_.try_emplace(kind, unused_.empty() ? heaps_.size() : unused_.back());
+  if (fresh) unused_.empty() ? void(heaps_.emplace_back()) : unused_.pop_back();
+  Heap& heap = heaps_[known->second];
+  heap.push_back(slot);
+  settle({known->second, static_cast<std::uint32_t>(heap.size() - 1)}, slot);
+}
+
+void Workforce::Heaps::erase(const Kind& kind, std::uint32_t position) {
+  const Place hole = places_[position];
+  Heap& heap = heaps_[hole.heap];
+  const Slot last = heap.back();
+  heap.pop_back();
+  if (hole.at < heap.size()) settle(hole, last);
+  if (!heap.empty()) return;
+  kinds_.erase(kind);
+  unused_.push_back(hole.heap);
+}
+
+/// Moves the hole up or down until the slot fits into it.
+void Workforce::Heaps::settle(Place hole, Slot slot) {
+  Heap& heap = heaps_[hole.heap];
+  const auto fill_from = [&](std::uint32_t at) {
+    heap[hole.at] = heap[at];
+    places_[heap[at].position].at = std::exchange(hole.at, at);
   };
-  from(groups_, what.kind);
-  Kind alike = what.kind;
-  alike.branch = 0;
-  from(alike_, alike);
+  while (hole.at > 0 && slot < heap[(hole.at - 1) / 2]) fill_from((hole.at - 1) / 2);
+  for (std::uint32_t child = 2 * hole.at + 1; child < heap.size(); child = 2 * child + 1) {
+    if (child + 1 < heap.size()) child += heap[child + 1] < heap[child];
+    if (slot < heap[child]) break;
+    fill_from(child);
+  }
+  heap[hole.at] = slot;
+  if (slot.position >= places_.size()) places_.resize(slot.position + 1);
+  places_[slot.position] = hole;
+}
+
+std::uint32_t Workforce::find(AgentId worker) const {
+  if (positions_.empty() || worker > positions_.back().first) return kUnknown;
+  std::size_t at = 0;  // a binary search without unpredictable branches
+  for (std::size_t left = positions_.size(); left > 1; left -= left / 2)
+    at += positions_[at + left / 2].first <= worker ? left / 2 : 0;
+  return positions_[at].first == worker ? positions_[at].second : kUnknown;
+}
+
+std::uint32_t Workforce::mark_of(std::uint32_t branch) const {
+  const auto mark = marks_.find(branch);
+  return mark == marks_.end() ? 0 : mark->second;
+}
+
+void Workforce::mark_full(std::uint32_t branch, std::uint32_t room) {
+  if (room != 0 && marks_.try_emplace(branch, room).second) change_mark(branch, 0, room);
+}
+
+void Workforce::unmark(std::uint32_t branch) {
+  if (const auto mark = marks_.extract(branch)) change_mark(branch, mark.mapped(), 0);
+}
+
+void Workforce::change_mark(std::uint32_t branch, std::uint32_t from, std::uint32_t to) {
+  for (auto group = groups_.kinds().lower_bound({.branch = branch, .speed = 0});
+       group != groups_.kinds().end() && group->first.branch == branch; ++group) {
+    const Slot& first = groups_[group->second].front();
+    alike_.erase(with_mark(group->first, from), first.position);
+    alike_.insert(with_mark(group->first, to), first);
+  }
+}
+
+void Workforce::put(std::uint32_t position) {
+  const Worker& worker = workers_[position];
+  const Slot slot{worker.free, worker.id, position};
+  const std::optional<Slot> first = groups_.first(worker.kind);
+  groups_.insert(worker.kind, slot);
+  if (!first) return alike_.insert(with_mark(worker.kind, mark_of(worker.kind.branch)), slot);
+  if (slot < *first) alike_.replace(first->position, slot);
+}
+
+void Workforce::take(std::uint32_t position) {
+  const Kind& kind = workers_[position].kind;
+  const bool was_first = groups_.first_beside(position).position == position;
+  groups_.erase(kind, position);
+  if (!was_first) return;
+  const std::optional<Slot> next = groups_.first(kind);
+  next ? alike_.replace(position, *next) : alike_.erase(with_mark(kind, mark_of(kind.branch)), position);
+}
+
+void Workforce::move_free(std::uint32_t position, Time free) {
+  Worker& worker = workers_[position];
+  if (std::exchange(worker.free, free) == free) return;
+  const std::uint32_t former = groups_.first_beside(position).position;
+  groups_.replace(position, {free, worker.id, position});
+  const Slot& first = groups_.first_beside(position);
+  if (former == position || first.position == position) alike_.replace(former, first);
 }
 
 void Workforce::add(AgentId worker, Kind kind, Time free, std::uint32_t cores, std::optional<std::uint64_t> memory) {
-  const auto [known, fresh] = workers_.emplace(worker, Worker{std::move(kind), free, cores, {}, memory});
-  if (fresh) put(worker, known->second);
+  if (has(worker)) return;
+  const std::pair entry(worker, static_cast<std::uint32_t>(workers_.size()));
+  positions_.insert(std::ranges::lower_bound(positions_, entry), entry);
+  workers_.push_back({worker, std::move(kind), free, cores, {}, memory});
+  put(entry.second);
 }
 
 Workforce::Choice Workforce::of(AgentId worker, const Work& work, Time arrival) const {
-  const Worker& known = workers_.at(worker);
+  const Worker& known = workers_.at(find(worker));
   const Duration takes = time_on(worker, work);
   const std::uint32_t slots = work.details ? work.details->slots(known.cores, known.memory) : 1;
   const Time start = std::max({known.free, arrival, slots > 1 ? first_free(known, known.free, slots) : arrival});
@@ -45,65 +137,70 @@ Workforce::Choice Workforce::of(AgentId worker, const Work& work, Time arrival) 
 }
 
 Duration Workforce::time_on(AgentId worker, const Work& work) const {
-  const Duration on_one_core = time_of(workers_.at(worker).kind, work);
+  const Duration on_one_core = time_of(kind(worker), work);
   if (!work.details || work.details->calls) return on_one_core;
   return work.details->time_on(worker).value_or(on_one_core / std::max(1u, work.details->cores));
 }
 
-bool Workforce::suits(AgentId id, const Worker& worker, const Work& work) const {
-  const auto fits = [&](AgentId agent, const Worker& each) {
-    return able(each.kind, work) && (!work.details || work.details->fits(agent, each.cores, each.memory));
+bool Workforce::suits(const Worker& worker, const Work& work) const {
+  const auto fits = [&](const Worker& each) {
+    return able(each.kind, work) && (!work.details || work.details->fits(each.id, each.cores, each.memory));
   };
-  const auto another = [&](const auto& each) { return each.first != id && fits(each.first, each.second); };
-  return fits(id, worker) && (!work.details || work.details->author != id || std::ranges::none_of(workers_, another));
+  const auto another = [&](const Worker& each) { return each.id != worker.id && fits(each); };
+  return fits(worker) && (!work.details || work.details->author != worker.id || std::ranges::none_of(workers_, another));
 }
 
 bool Workforce::anybody_can(const Work& work) const {
-  return std::ranges::any_of(workers_, [&](const auto& each) { return suits(each.first, each.second, work); });
+  return std::ranges::any_of(workers_, [&](const Worker& each) { return suits(each, work); });
 }
 
 void Workforce::set_free(AgentId id, Time free) {
-  const auto known = workers_.find(id);
-  if (known == workers_.end() || known->second.free == free) return;
-  take(id, known->second);
-  known->second.free = free;
-  put(id, known->second);
+  if (const std::uint32_t known = find(id); known != kUnknown) move_free(known, free);
 }
 
 std::uint32_t Workforce::cores(AgentId id) const {
-  const auto known = workers_.find(id);
-  return known == workers_.end() ? 1 : known->second.cores;
+  const std::uint32_t known = find(id);
+  return known == kUnknown ? 1 : workers_[known].cores;
 }
 
 Time Workforce::book(AgentId id, Time done, std::uint32_t slots) {
-  Worker& worker = workers_.at(id);
+  const std::uint32_t known = find(id);
+  Worker& worker = workers_.at(known);
   for (std::uint32_t slot = 0; worker.cores > 1 && slot < slots; slot++) worker.ends.insert(done);
-  set_free(id, worker.cores > 1 ? first_free(worker, worker.free) : done);
+  move_free(known, worker.cores > 1 ? first_free(worker, worker.free) : done);
   return worker.free;
 }
 
 Time Workforce::release(AgentId id, Time done, Time now, std::uint32_t slots) {
-  const auto known = workers_.find(id);
-  if (known == workers_.end()) return now;
-  std::multiset<Time>& ends = known->second.ends;
+  const std::uint32_t known = find(id);
+  if (known == kUnknown) return now;
+  std::multiset<Time>& ends = workers_[known].ends;
   for (auto end = ends.lower_bound(done); slots > 0 && end != ends.end() && *end == done; slots--)
     end = ends.erase(end);
-  return first_free(known->second, now);
+  return first_free(workers_[known], now);
 }
 
 std::vector<AgentId> Workforce::able_workers(const Work& work) const {
   std::vector<AgentId> all;
-  for (const auto& [id, worker] : workers_)
-    if (suits(id, worker, work)) all.push_back(id);
+  for (const auto& [id, position] : positions_)
+    if (suits(workers_[position], work)) all.push_back(id);
   return all;
 }
 
 void Workforce::set_speed(AgentId id, std::uint64_t speed) {
-  const auto known = workers_.find(id);
-  if (known == workers_.end()) return;
-  take(id, known->second);
-  known->second.kind.speed = speed;
-  put(id, known->second);
+  const std::uint32_t known = find(id);
+  if (known == kUnknown) return;
+  take(known);
+  workers_[known].kind.speed = speed;
+  put(known);
+}
+
+void Workforce::set_branch(AgentId id, std::uint32_t branch) {
+  const std::uint32_t known = find(id);
+  if (workers_.at(known).kind.branch == branch) return;
+  take(known);
+  workers_[known].kind.branch = branch;
+  put(known);
 }
 
 }  // namespace conclave

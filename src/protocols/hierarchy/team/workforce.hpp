@@ -1,8 +1,8 @@
 // Who would have a task done soonest. Of each worker it is known how fast it is at which kind of task, when it is free,
 // and in whose branch it is; a task goes where its end is earliest, counted from when its data can be there (HEFT:
 // Topcuoglu, Hariri, Wu 2002). Workers that are alike differ only in when they are free, so the first of them stands
-// for all, unless it is in a branch that the task must not go to. A task with cores, memory or a table of times is
-// compared on every worker.
+// for all, unless it is in a branch that the task must not go to. Such a branch is passed over as a whole. A task with
+// cores, memory or a table of times is compared on every worker.
 #pragma once
 
 #include <algorithm>
@@ -11,6 +11,7 @@
 #include <optional>
 #include <set>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "core/ids.hpp"
@@ -45,6 +46,7 @@ class Workforce {
     std::uint32_t kind = 0;                ///< of the task
     bool by_role = true;                   ///< only those who work at such tasks may do it
     const TaskDetails* details = nullptr;  ///< borrowed
+    std::uint32_t room = 0;  ///< unless 0, branches that are marked full with it need not be searched
   };
   struct Choice {
     AgentId worker = kNobody;
@@ -55,17 +57,17 @@ class Workforce {
     std::uint32_t slots = 1;  ///< cores that it reserves
   };
 
-  void clear() { groups_.clear(), alike_.clear(), workers_.clear(); }
+  void clear() { *this = {}; }
   void add(AgentId worker, Kind kind, Time free, std::uint32_t cores = 1, std::optional<std::uint64_t> memory = {});
-  bool has(AgentId worker) const { return workers_.contains(worker); }
+  bool has(AgentId worker) const { return find(worker) != kUnknown; }
   bool can(AgentId worker, const Work& work) const {
-    const auto known = workers_.find(worker);
-    return known != workers_.end() && suits(worker, known->second, work);
+    const std::uint32_t known = find(worker);
+    return known != kUnknown && suits(workers_[known], work);
   }
   bool anybody_can(const Work& work) const;
   /// The expected time of the work on that worker. Requires has().
   Duration time_on(AgentId worker, const Work& work) const;
-  const Kind& kind(AgentId worker) const { return workers_.at(worker).kind; }
+  const Kind& kind(AgentId worker) const { return workers_.at(find(worker)).kind; }
   void set_free(AgentId worker, Time free);
   /// 1 for an agent that is no worker here.
   std::uint32_t cores(AgentId worker) const;
@@ -77,6 +79,11 @@ class Workforce {
   /// Those that may do the work, ascending.
   std::vector<AgentId> able_workers(const Work& work) const;
   void set_speed(AgentId worker, std::uint64_t speed);
+  /// Requires has().
+  void set_branch(AgentId worker, std::uint32_t branch);
+  /// Promises that `arrival` refuses the branch for all work with this `room`, until unmark(). Its first mark stays.
+  void mark_full(std::uint32_t branch, std::uint32_t room);
+  void unmark(std::uint32_t branch);
 
   /// That worker, to which the work could come then.
   Choice of(AgentId worker, const Work& work, Time arrival) const;
@@ -90,11 +97,11 @@ class Workforce {
       if (!work.details || best.worker == kNobody || best.worker != work.details->author) return best;
     }
     Choice best{.done = kFarFuture};
-    for (const auto& [id, worker] : workers_) {
+    for (const Worker& worker : workers_) {
       const std::uint32_t branch = worker.kind.branch;
       if (there == kFarFuture && std::ranges::find(near, branch) == near.end()) continue;
-      if (const Time at = suits(id, worker, work) ? arrival(branch) : kFarFuture; at != kFarFuture)
-        keep_better(best, of(id, work, at));
+      if (const Time at = suits(worker, work) ? arrival(branch) : kFarFuture; at != kFarFuture)
+        keep_better(best, of(worker.id, work, at));
     }
     return best;
   }
@@ -108,34 +115,86 @@ class Workforce {
   }
 
  private:
+  struct Slot {
+    Time free;
+    AgentId worker;
+    std::uint32_t position;  ///< in `workers_`
+
+    bool operator<(const Slot& other) const { return free != other.free ? free < other.free : worker < other.worker; }
+  };
+  using Heap = std::vector<Slot>;  ///< binary, with the least slot in front
+
+  /// A heap for each kind. A worker is in at most one of them, and is named by its position.
+  class Heaps {
+   public:
+    /// The numbers of the heaps, none of which is empty.
+    const std::map<Kind, std::uint32_t>& kinds() const { return kinds_; }
+    const Heap& operator[](std::uint32_t number) const { return heaps_[number]; }
+    std::optional<Slot> first(const Kind& kind) const;
+    const Slot& first_beside(std::uint32_t position) const { return heaps_[places_[position].heap].front(); }
+    void insert(const Kind& kind, Slot slot);
+    void erase(const Kind& kind, std::uint32_t position);
+    void replace(std::uint32_t position, Slot slot) { settle(places_[position], slot); }
+
+   private:
+    struct Place {
+      std::uint32_t heap = 0, at = 0;
+    };
+    void settle(Place hole, Slot slot);
+
+    std::map<Kind, std::uint32_t> kinds_;
+    std::vector<Heap> heaps_;
+    std::vector<std::uint32_t> unused_;  ///< numbers of heaps
+    std::vector<Place> places_;          ///< by position
+  };
+
+  /// The search among workers that are alike for the first one that can have the work by `there`.
+  struct Search {
+    Time there;
+    Duration takes;
+    const Slot* first = nullptr;
+    Time arrival{};  ///< at `first`
+
+    bool can_match(const Slot& slot, const Choice& best) const { return std::max(slot.free, there) + takes <= best.done; }
+  };
+
   template <class Arrival>
   Choice soonest_of_alike(const Work& work, const std::vector<std::uint32_t>& near, Time there,
                           Arrival& arrival) const {
     Choice best{.done = kFarFuture};
     for (const std::uint32_t branch : near) {
       const Time at = arrival(branch);
-      for (auto group = groups_.lower_bound(Kind{.branch = branch});
-           at != kFarFuture && group != groups_.end() && group->first.branch == branch; ++group)
-        if (able(group->first, work)) better(best, *group->second.begin(), branch, at, time_of(group->first, work));
+      for (auto group = groups_.kinds().lower_bound(Kind{.branch = branch});
+           at != kFarFuture && group != groups_.kinds().end() && group->first.branch == branch; ++group)
+        if (able(group->first, work)) better(best, groups_[group->second].front(), at, time_of(group->first, work));
     }
-    for (auto group = alike_.begin(); there != kFarFuture && group != alike_.end(); ++group) {
-      if (!able(group->first, work)) continue;
-      const Duration takes = time_of(group->first, work);
-      for (const Slot& slot : group->second) {
-        if (std::max(slot.first, there) + takes > best.done) break;  // those behind it are free even later
-        const std::uint32_t branch = workers_.at(slot.second).kind.branch;
-        const Time at = arrival(branch);
-        if (at == kFarFuture) continue;
-        better(best, slot, branch, at, takes);
-        if (at <= there) break;
-      }
+    if (there == kFarFuture) return best;
+    for (const auto& [kind, heap] : alike_.kinds()) {
+      if (!able(kind, work) || (work.room != 0 && kind.branch == work.room)) continue;
+      Search search{there, time_of(kind, work)};
+      descend(alike_[heap], 0, search, best, arrival);
+      if (search.first && search.can_match(*search.first, best)) better(best, *search.first, search.arrival, search.takes);
     }
     return best;
   }
 
-  using Slot = std::pair<Time, AgentId>;  ///< when a worker is free, and who it is
-  using Groups = std::map<Kind, std::set<Slot>>;
+  /// Branches that the work would reach after `there` are compared with `best` on the way.
+  template <class Arrival>
+  void descend(const Heap& heap, std::size_t node, Search& search, Choice& best, Arrival& arrival) const {
+    const Slot& slot = heap[node];
+    if (!search.can_match(slot, best) || (search.first && *search.first < slot)) return;  // nor can those below it
+    const Time at = arrival(workers_[slot.position].kind.branch);
+    if (at <= search.there) {
+      search.first = &slot, search.arrival = at;
+      return;
+    }
+    if (at != kFarFuture) better(best, slot, at, search.takes);
+    for (std::size_t child = 2 * node + 1; child < std::min(2 * node + 3, heap.size()); child++)
+      descend(heap, child, search, best, arrival);
+  }
+
   struct Worker {
+    AgentId id;
     Kind kind;
     Time free;
     std::uint32_t cores = 1;
@@ -149,7 +208,7 @@ class Workforce {
     return worker.ends.size() <= others ? idle : *std::prev(worker.ends.end(), others + 1);
   }
   /// The author of a result reviews it only if no other worker can.
-  bool suits(AgentId id, const Worker& worker, const Work& work) const;
+  bool suits(const Worker& worker, const Work& work) const;
   static bool able(const Kind& kind, const Work& work) {
     return !work.by_role || (work.kind < 32 && (kind.skills >> work.kind & 1));
   }
@@ -157,15 +216,23 @@ class Workforce {
     if (work.details && work.details->calls) return work.details->calls->expected;
     return work_time(work.flops, kind.speed_at(work.kind));
   }
-  static void better(Choice& best, const Slot& slot, std::uint32_t branch, Time at, Duration takes) {
-    keep_better(best, {slot.second, branch, slot.first, std::max(slot.first, at) + takes, takes});
+  void better(Choice& best, const Slot& slot, Time at, Duration takes) const {
+    keep_better(best, {slot.worker, workers_[slot.position].kind.branch, slot.free, std::max(slot.free, at) + takes, takes});
   }
-  void put(AgentId worker, const Worker& what);
-  void take(AgentId worker, const Worker& what);
+  static constexpr std::uint32_t kUnknown = UINT32_MAX;
+  /// Its position in `workers_`, or kUnknown.
+  std::uint32_t find(AgentId worker) const;
+  void move_free(std::uint32_t position, Time free);
+  std::uint32_t mark_of(std::uint32_t branch) const;
+  void change_mark(std::uint32_t branch, std::uint32_t from, std::uint32_t to);
+  void put(std::uint32_t position);
+  void take(std::uint32_t position);
 
-  Groups groups_;  ///< none is empty
-  Groups alike_;   ///< likewise, whatever the branch, which is 0 in all of them
-  std::map<AgentId, Worker> workers_;
+  Heaps groups_;  ///< of all workers
+  Heaps alike_;   ///< of the first of each group, with the branch's mark in place of the branch
+  std::map<std::uint32_t, std::uint32_t> marks_;  ///< by full branch
+  std::vector<Worker> workers_;
+  std::vector<std::pair<AgentId, std::uint32_t>> positions_;  ///< ascending
 };
 
 }  // namespace conclave
