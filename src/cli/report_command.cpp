@@ -15,6 +15,7 @@
 #include "core/units.hpp"
 #include "process/scratch.hpp"
 #include "process/shell_word.hpp"
+#include "report/event_packer.hpp"
 #include "report/report_page.hpp"
 #include "report/sweep_report.hpp"
 #include "run/output_guard.hpp"
@@ -137,16 +138,17 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
   const Scratch scratch;
   // Runs without a trace cost little beside the report, so their events are not limited.
   const CauseBudget budget = command.cause_runs.budget({.events = std::nullopt});
+  const bool packs = sources.size() == 1;  // two runs are compared by their traces
   std::vector<fs::path> folders;
   try {
     folders =
-        recorded_runs(sources, scratch.path(), command.runs.time_limit, frame ? std::nullopt : std::optional(budget));
+        recorded_runs(sources, scratch.path(), command.runs.time_limit, frame ? std::nullopt : std::optional(budget), packs ? make_event_packer : nullptr);
   } catch (const UnrepeatableRun& error) {
     if (needs_trace) throw;
     fmt::print(stderr, "conclave: warning: the page has no trace, because {}\n", error.what());
     return write_as_stored();
   }
-  const RunResults first{folders.front(), arguments_of(sources.front())};
+  const RunResults first{folders.front(), arguments_of(only), packs && folders.front() != only.path};
   if (sources.size() > 1) return write_page(report_of_two(first, {folders.back(), arguments_of(sources.back())}), out);
   if (!is_drawing(command)) return write_page(report_of_run(first), out);
   out.write(picture_of_run(first, frame));

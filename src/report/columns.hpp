@@ -7,24 +7,56 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace conclave {
 
+class WholeColumn {
+ public:
+  void add(std::uint64_t value) {
+    const std::uint64_t step = value - std::exchange(last_, value);
+    std::uint64_t zigzag = step << 1 ^ (step >> 63 ? ~std::uint64_t{0} : 0);
+    for (; zigzag >= 0x80; zigzag >>= 7) bytes_ += static_cast<char>(0x80 | (zigzag & 0x7f));
+    bytes_ += static_cast<char>(zigzag);
+    count_++;
+  }
+
+ private:
+  friend class Columns;
+  std::string bytes_;
+  std::uint64_t last_ = 0;
+  std::size_t count_ = 0;
+};
+
 class Columns {
  public:
+  using Sink = std::function<void(std::string_view)>;
+  /// Bytes that are produced only while they are compressed.
+  struct Stream {
+    std::size_t size;
+    std::function<void(const Sink&)> write;
+  };
+
+  void add(std::string_view name, WholeColumn column);
   void add(std::string_view name, const std::vector<std::int64_t>& values);
   void add(std::string_view name, const std::vector<double>& values);
   void add_text(std::string_view name, std::string_view text);
+  void add_text(std::string_view name, Stream text);
+  /// The member of the object with this key gets this JSON in place of its value.
+  void substitute(std::string key, Stream json) { substitutes_.emplace(std::move(key), std::move(json)); }
   /// The block as it is described above, compressed by zstd. `about` is an object; its member `columns` is overwritten.
   std::string pack(nlohmann::ordered_json about) const;
 
  private:
   nlohmann::ordered_json listed_ = nlohmann::ordered_json::array();
-  std::string bytes_;
+  std::vector<Stream> columns_;
+  std::map<std::string, Stream> substitutes_;
 };
 
 }  // namespace conclave

@@ -104,7 +104,7 @@ Explanation tell_of_gossip(const CausalTrace& trace) {
     if (published == CausalTrace::kNone && subject == "gossip_published") {
       published = i;
       id = LineFields::find(trace.text(rows[i]), "id");
-    } else if (subject == "gossip_received" && LineFields::find(trace.text(rows[i]), "id") == id &&
+    } else if (subject == "gossip_received" && LineFields::find(trace.glance(rows[i]), "id") == id &&
                receipts.emplace(std::to_string(rows[i].agent), i).second) {
       last = i;
     }

@@ -4,9 +4,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <fstream>
 #include <nlohmann/json.hpp>
-#include <numeric>
 #include <optional>
 #include <sstream>
 #include <vector>
@@ -20,6 +20,7 @@
 #include "report/causal_trace.hpp"
 #include "report/columns.hpp"
 #include "report/down_periods.hpp"
+#include "report/event_packer.hpp"
 #include "report/explanation.hpp"
 #include "report/fault_periods.hpp"
 #include "report/map_data.hpp"
@@ -100,13 +101,6 @@ std::vector<std::uint32_t> choose_rows(const CausalTrace& trace, std::size_t sha
   return chosen;
 }
 
-template <class Value>
-void add_column(Columns& columns, std::string_view name, const std::vector<std::uint32_t>& chosen, Value&& value) {
-  std::vector<std::int64_t> values(chosen.size());
-  for (std::size_t i = 0; i < chosen.size(); i++) values[i] = static_cast<std::int64_t>(value(chosen[i]));
-  columns.add(name, values);
-}
-
 /// Of each row of the trace among those that are shown; kHidden for the others.
 std::vector<std::uint32_t> places_of(const CausalTrace& trace, const std::vector<std::uint32_t>& chosen) {
   std::vector<std::uint32_t> places(trace.rows().size(), kHidden);
@@ -114,34 +108,40 @@ std::vector<std::uint32_t> places_of(const CausalTrace& trace, const std::vector
   return places;
 }
 
+/// The columns borrow the trace and `chosen`.
 void add_rows(Columns& columns, const CausalTrace& trace, const std::vector<std::uint32_t>& chosen,
               const std::vector<std::uint32_t>& places) {
-  const CausalRows& rows = trace.rows();
-  const auto column = [&](std::string_view name, auto member) {
-    add_column(columns, name, chosen, [&](std::uint32_t row) { return rows[row].*member; });
+  constexpr std::array kNames{"time", "agent", "number", "kind", "peer", "message", "amount", "subject", "reason", "copy", "text_size", "cause"};
+  std::array<WholeColumn, kNames.size()> numbers;
+  std::size_t text_bytes = 0;
+  for (const std::uint32_t at : chosen) {
+    const CausalTraceRow row = trace.rows()[at];
+    // What led to a row may not be shown; then the row stands for itself.
+    const std::uint32_t cause = places[places[row.cause] == kHidden ? at : row.cause];
+    const std::array<std::uint64_t, kNames.size()> values{static_cast<std::uint64_t>(row.time_ns), row.agent, row.number,
+        static_cast<std::uint64_t>(row.kind), row.peer, row.message, row.amount, row.subject, row.reason, row.copy, row.text_size, cause};
+    for (std::size_t i = 0; i < values.size(); i++) numbers[i].add(values[i]);
+    if (!row.arrival()) text_bytes += row.text_size;
+  }
+  for (std::size_t i = 0; i < kNames.size(); i++) columns.add(kNames[i], std::move(numbers[i]));
+  const auto write_texts = [&trace, &chosen](const Columns::Sink& sink) {
+    for (const std::uint32_t at : chosen)
+      if (trace.rows()[at].text_size > 0 && !trace.rows()[at].arrival()) sink(trace.glance(trace.rows()[at]));
   };
-  column("time", &CausalTraceRow::time_ns);
-  column("agent", &CausalTraceRow::agent);
-  column("number", &CausalTraceRow::number);
-  column("kind", &CausalTraceRow::kind);
-  column("peer", &CausalTraceRow::peer);
-  column("message", &CausalTraceRow::message);
-  column("amount", &CausalTraceRow::amount);
-  column("subject", &CausalTraceRow::subject);
-  column("reason", &CausalTraceRow::reason);
-  column("copy", &CausalTraceRow::copy);
-  column("text_size", &CausalTraceRow::text_size);
-  // What led to a row may not be shown; then the row stands for itself.
-  add_column(columns, "cause", chosen, [&](std::uint32_t row) {
-    const std::uint32_t cause = places[rows[row].cause];
-    return cause == kHidden ? places[row] : cause;
-  });
-  std::string texts;
-  texts.reserve(std::accumulate(chosen.begin(), chosen.end(), std::size_t{0},
-                                [&](std::size_t sum, std::uint32_t row) { return sum + rows[row].text_size; }));
-  for (const std::uint32_t row : chosen)
-    if (!rows[row].arrival()) texts += trace.text(rows[row]);
-  columns.add_text("texts", texts);
+  columns.add_text("texts", {text_bytes, write_texts});
+}
+
+/// Requires a file of one line, whose end is left out.
+Columns::Stream line_of_file(const fs::path& file) {
+  const auto write = [file](const Columns::Sink& sink) {
+    std::ifstream in(file, std::ios::binary);
+    std::string room(Output::kReserveMax, '\0');
+    while (in.read(room.data(), std::ssize(room)).gcount() > 0) {
+      const std::string_view piece(room.data(), static_cast<std::size_t>(in.gcount()));
+      sink(piece.substr(0, piece.find('\n')));
+    }
+  };
+  return {fs::file_size(file) - 1, write};
 }
 
 /// `byzantine` is null if the trace does not tell.
@@ -354,7 +354,7 @@ Json lost_json(const Json& about, const Value& resolved, const CausalTrace& trac
   return lost;
 }
 
-/// What the folder of a run holds besides its trace.
+/// What the folder of a run holds besides its trace. A packed run's outcome needs no check, and is left to be copied.
 Json results_json(const RunResults& run) {
   if (!fs::exists(run.folder / kVerdictFile))
     throw UserError(fmt::format("{}: not the folder of a run: it has no {}", run.folder.native(), kVerdictFile));
@@ -363,7 +363,7 @@ Json results_json(const RunResults& run) {
           {"test_causes", fmt::format("{} report {}", program_name(), run.scenario)},
           {"verdict", read_json(run.folder / kVerdictFile)},
           {"metrics", read_json(run.folder / "metrics.json")},
-          {"outcome", read_json(run.folder / "outcome.json")},
+          {"outcome", run.packed ? Json() : read_json(run.folder / "outcome.json")},
           {"scenario", read_text(run.folder / "scenario.yaml")}};
 }
 
@@ -386,15 +386,16 @@ ReportPage report_of_run(const RunResults& run) {
   about["of"] = "run";
   Diagnostics none;  // it has been read before
   const Value resolved = parse_yaml(about["scenario"].get_ref<const std::string&>(), none).value_or(Value());
-  const std::optional<CausalTrace> trace = trace_of(run.folder);
+  const std::optional<CausalTrace> trace = run.packed ? packed_trace(run.folder) : trace_of(run.folder);
   const ExplainedRun explained = explain_run(about["verdict"], about["scenario"], trace ? &*trace : nullptr);
   const Explanation& story = explained.story;
   Columns columns;
-  std::vector<std::uint32_t> places;
+  if (run.packed) columns.substitute("outcome", line_of_file(run.folder / "outcome.json"));
+  std::vector<std::uint32_t> chosen, places;
   if (trace) {
     const std::size_t share = trace->rows().size() / kRowsMax + 1;
     const std::vector<bool> sampled = sampled_records(*trace, share);
-    const std::vector<std::uint32_t> chosen = choose_rows(*trace, share, sampled, story);
+    chosen = choose_rows(*trace, share, sampled, story);
     places = places_of(*trace, chosen);
     add_rows(columns, *trace, chosen, places);
     about["down"] = down_json(explained.down);
@@ -414,7 +415,7 @@ ReportPage report_of_run(const RunResults& run) {
 }
 
 std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>& frame) {
-  const CausalTrace trace(find_trace(run.folder));
+  const CausalTrace trace = run.packed ? packed_trace(run.folder) : CausalTrace(find_trace(run.folder));
   const std::string scenario = read_text(run.folder / "scenario.yaml");
   auto [story, down, faults, check] =
       explain_run(frame ? Json{{"checks", Json::array()}} : read_json(run.folder / kVerdictFile), scenario, &trace);

@@ -13,6 +13,7 @@
 #include "run/given_scenario.hpp"
 #include "run/judged_run.hpp"
 #include "run/stored_scenario.hpp"
+#include "run/streamed_run.hpp"
 #include "scenario/input_files.hpp"
 #include "trace/trace_writer.hpp"
 
@@ -42,21 +43,34 @@ Scenario for_report(Loaded loaded) {
   return std::move(*loaded.scenario);
 }
 
-void record_source(const RunSource& source, const fs::path& folder, const std::optional<CauseBudget>& causes) {
-  const Scenario scenario = for_report(load_scenario(source.path, source.overrides));
-  Recording recording{folder, Recording::Trace::compressed};
-  std::optional<CauseTester> tester;
-  if (causes) {
-    tester.emplace(scenario, *causes);
-    recording.causes = &*tester;
+/// Returns the fingerprint. Throws std::runtime_error.
+std::string record_events(const Scenario& scenario, const fs::path& folder, CauseTester* causes, TraceSubstitute::Make substitute) {
+  try {
+    Run run(scenario);
+    const auto events = substitute ? substitute(trace_header(scenario, run.plan()), scenario.roster) : nullptr;
+    RunOptions options;
+    if (events) options.observers.push_back(events.get());
+    const Recording recording{.folder = folder, .trace = events ? Recording::Trace::none : Recording::Trace::compressed, .work_table = true, .causes = causes};
+    std::ifstream outcome;
+    const Report report = record_streamed_run(scenario, run, recording, std::move(options), outcome);
+    if (events) events->write(folder);
+    return report.result.fingerprint.text();
+  } catch (const PlatformError& error) {
+    throw std::runtime_error(fmt::format("{}: error: platform: {}", scenario.file.string(), error.what()));
   }
-  run_scenario(scenario, recording);
+}
+
+void record_source(const RunSource& source, const fs::path& folder, const std::optional<CauseBudget>& causes, TraceSubstitute::Make substitute) {
+  const Scenario scenario = for_report(load_scenario(source.path, source.overrides));
+  std::optional<CauseTester> tester;
+  if (causes) tester.emplace(scenario, *causes);
+  record_events(scenario, folder, tester ? &*tester : nullptr, substitute);
 }
 
 enum class RepeatedWith : std::uint8_t { copies, originals };
 
 /// The new folder gets the verdict of the original, which has the tested causes. Throws std::runtime_error.
-void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs) {
+void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs, TraceSubstitute::Make substitute) {
   const nlohmann::json stored = stored_verdict(original);
   if (stored.value("verdict", "") == "interrupted")
     throw std::runtime_error("it was interrupted\n      = run its scenario again with `--trace`");
@@ -67,8 +81,7 @@ void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith i
   if (has_external_programs(scenario))
     throw std::runtime_error("it has external programs\n      = run its scenario again with `--trace`");
   scenario.name = fs::path(stored.value("scenario", scenario.name)).stem().string();
-  const auto repeated = run_scenario(scenario, {folder, Recording::Trace::compressed});
-  const std::string fingerprint = repeated.at("fingerprint"), expected = stored.at("fingerprint");
+  const std::string fingerprint = record_events(scenario, folder, nullptr, substitute), expected = stored.at("fingerprint");
   if (fingerprint != expected)
     throw std::runtime_error(
         fmt::format("the repetition has the fingerprint {}, and the run had {}\n"
@@ -79,10 +92,10 @@ void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith i
 }
 
 /// Python code can read files that a run does not see, as a compiled library does. The copies then lack them.
-bool repeats_with_originals(const fs::path& original, const fs::path& folder, const JobOptions& options) {
+bool repeats_with_originals(const fs::path& original, const fs::path& folder, const JobOptions& options, TraceSubstitute::Make substitute) {
   if (input_copies_in(stored_verdict(original)).empty()) return false;
   const auto job = [&](std::size_t) {
-    repeat_run(original, folder, RepeatedWith::originals);
+    repeat_run(original, folder, RepeatedWith::originals, substitute);
     return std::string();
   };
   bool repeated = false;
@@ -103,7 +116,7 @@ bool has_omitted_trace(const fs::path& folder) {
 }
 
 std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const fs::path& scratch, Duration time_limit,
-                                    const std::optional<CauseBudget>& causes) {
+                                    const std::optional<CauseBudget>& causes, TraceSubstitute::Make substitute) {
   std::vector<fs::path> folders;
   std::vector<std::size_t> to_run;
   for (const RunSource& source : sources) {
@@ -117,7 +130,7 @@ std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const
   const auto job = [&](std::size_t number) {
     const RunSource& source = sources[to_run[number]];
     const fs::path& folder = folders[to_run[number]];
-    source.is_folder() ? repeat_run(source.path, folder, RepeatedWith::copies) : record_source(source, folder, causes);
+    source.is_folder() ? repeat_run(source.path, folder, RepeatedWith::copies, substitute) : record_source(source, folder, causes, substitute);
     return std::string();
   };
   const JobOptions options{static_cast<unsigned>(sources.size()), time_limit + (causes ? causes->time : Duration()),
@@ -134,7 +147,7 @@ std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const
                  : fmt::format("the run of {} {}: {}", source.path.string(), what, run.crash);
     };
     if (!source.is_folder()) throw UserError(problem("failed"));
-    if (run.timed_out || !repeats_with_originals(source.path, folders[to_run[run.tag]], options))
+    if (run.timed_out || !repeats_with_originals(source.path, folders[to_run[run.tag]], options, substitute))
       throw UnrepeatableRun(problem("cannot be repeated"));
   }
   return folders;
