@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <limits>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,7 @@ struct Measurement {
   double seconds = 0;
   double work = 0;
   double peak_mib = 0;  ///< of the whole process; filled in by the driver if it is 0
+  double events = 0;    ///< of its last simulation, as events_in() counts them; filled in by the driver
 
   double rate() const { return work / seconds; }
 };
@@ -27,6 +29,8 @@ struct Case {
   std::function<Measurement()> run;
 };
 
+/// Also confines the processes that this one starts.
+void stay_on_one_core();
 /// The same case on a machine that has one core.
 Case on_one_core(Case free);
 
@@ -53,6 +57,9 @@ struct Row {
   std::vector<Target> targets;
   int repeats = 5;
   double alike = 0;  ///< by what part the cases may differ in work, where chance has a say
+  double enough_seconds = std::numeric_limits<double>::infinity();  ///< no further turn begins after that
+
+  bool has_turn(int turn, double spent_seconds) const { return turn == 0 || (turn < repeats && spent_seconds < enough_seconds); }
 };
 
 /// The simulator's rate over that of case `other` must reach `limit`.
@@ -70,8 +77,12 @@ Target as_guard(Target target);
 /// The rate of case `ours` over that of case `other` must reach `limit`.
 Target case_times_faster(std::size_t ours, std::size_t other, double limit);
 
-/// That case of that row, in a process of its own.
-Measurement measure_apart(const std::string& title, const std::string& name);
+/// That case of that row, in a process of its own. With a `program`, the case runs through that `conclave`, and the
+/// result is that of its last command: all 0 if it has none.
+Measurement measure_apart(const std::string& title, const std::string& name, const std::string& program = {});
+
+/// The CPU time of a fixed loop.
+double calibration_seconds();
 
 class Stopwatch {
  public:
@@ -102,5 +113,6 @@ std::vector<Row> movement_rows();
 std::vector<Row> model_rows();
 std::vector<Row> tcp_rows();
 std::vector<Row> peer_rows();
+std::vector<Row> command_rows();
 
 }  // namespace conclave::bench

@@ -1,8 +1,9 @@
-// conclave_bench [--json FILE] [--repeats N] [--list] [PART OF A TITLE]...: measures the rows and prints the table.
+// conclave_bench [OPTION]... [PART OF A TITLE]...: measures the rows and prints the table.
 
 #include <fmt/format.h>
 #include <sched.h>
 #include <sys/resource.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cmath>
@@ -11,19 +12,25 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 #include <stdexcept>
+#include <utility>
 
 #include "bench/bench.hpp"
+#include "bench/beside.hpp"
 #include "bench/process.hpp"
 #include "core/median.hpp"
 #include "engine/cores.hpp"
 
 namespace conclave::bench {
 
+void stay_on_one_core() {
+  cpu_set_t allowed{};
+  CPU_SET(sched_getcpu(), &allowed);
+  if (sched_setaffinity(0, sizeof allowed, &allowed) != 0) throw std::runtime_error("cannot stay on one core");
+}
+
 Case on_one_core(Case free) {
   const auto confined = [run = std::move(free.run)] {
-    cpu_set_t allowed{};
-    CPU_SET(sched_getcpu(), &allowed);
-    if (sched_setaffinity(0, sizeof allowed, &allowed) != 0) throw std::runtime_error("cannot stay on one core");
+    stay_on_one_core();
     return run();
   };
   return {std::move(free.name), confined};
@@ -79,10 +86,10 @@ Target as_guard(Target target) {
   return target;
 }
 
-Measurement measure_apart(const std::string& title, const std::string& name) {
-  const std::string text = output_of({"/proc/self/exe", "--measure", title, name});
+Measurement measure_apart(const std::string& title, const std::string& name, const std::string& program) {
+  const std::string text = output_of({"/proc/self/exe", "--measure", title, name, program});
   Measurement measured;
-  if (std::sscanf(text.c_str(), "%lf %lf %lf", &measured.seconds, &measured.work, &measured.peak_mib) != 3)
+  if (std::sscanf(text.c_str(), "%lf %lf %lf %lf", &measured.seconds, &measured.work, &measured.peak_mib, &measured.events) != 4)
     throw std::runtime_error("no measurement: " + text);
   return measured;
 }
@@ -93,9 +100,9 @@ using Samples = std::vector<Measurement>;
 
 std::vector<Row> all_rows() {
   std::vector<Row> rows;
-  for (const auto& part : {voting_rows, queue_rows, consensus_rows, hierarchy_rows, scale_rows, program_rows,
-                           delivery_rows, auction_rows, sweep_rows, thousands_rows, realistic_rows, steady_rows,
-                           gossip_rows, movement_rows, model_rows, tcp_rows, peer_rows})
+  for (const auto& part :
+       {voting_rows, queue_rows, consensus_rows, hierarchy_rows, scale_rows, program_rows, delivery_rows, auction_rows,
+        sweep_rows, thousands_rows, realistic_rows, steady_rows, gossip_rows, movement_rows, model_rows, tcp_rows, peer_rows, command_rows})
     for (Row& row : part()) rows.push_back(std::move(row));
   return rows;
 }
@@ -115,8 +122,9 @@ int measure_here(const std::string& title, const std::string& name) {
     if (row.title != title) continue;
     for (const Case& wanted : row.cases) {
       if (wanted.name != name) continue;
-      const Measurement measured = wanted.run();
-      fmt::print("{} {} {}\n", measured.seconds, measured.work, measured.peak_mib > 0 ? measured.peak_mib : peak_mib());
+      Measurement measured = wanted.run();
+      if (!case_state().program.empty()) measured = case_state().last_command;
+      fmt::print("{} {} {} {}\n", measured.seconds, measured.work, measured.peak_mib > 0 ? measured.peak_mib : peak_mib(), case_state().events);
       return 0;
     }
   }
@@ -126,7 +134,8 @@ int measure_here(const std::string& title, const std::string& name) {
 /// By case. They take turns.
 std::vector<Samples> measure(const Row& row) {
   std::vector<Samples> samples(row.cases.size());
-  for (int repeat = 0; repeat < row.repeats; repeat++)
+  const Stopwatch spent;
+  for (int repeat = 0; row.has_turn(repeat, spent.seconds()); repeat++)
     for (std::size_t i = 0; i < row.cases.size(); i++)
       samples[i].push_back(measure_apart(row.title, row.cases[i].name));
   for (std::size_t i = 1; i < samples.size(); i++) {
@@ -216,7 +225,8 @@ nlohmann::ordered_json json_of(const Row& row, const std::vector<Samples>& sampl
   for (std::size_t i = 0; i < samples.size(); i++) {
     nlohmann::ordered_json one{{"name", row.cases[i].name},
                                {"amount", medians[i].work},
-                               {"median_s", medians[i].seconds},
+                               {"events", samples[i].front().events},
+{"median_s", medians[i].seconds},
                                {"peak_mib", medians[i].peak_mib}};
     for (const Measurement& sample : samples[i]) one["all_s"].push_back(sample.seconds);
     json["cases"].push_back(std::move(one));
@@ -244,7 +254,7 @@ void print_head() {
   fmt::print(
       "Medians of 1 to 25 runs, the two sides in turn, each a process of its own; one thread. {} cores, load {:.1f}\n"
       "before the first. Times are those of the event loop unless the row says more; memory is the process's peak.\n"
-      "Times of the rows thousands/, realistic/, steady/ and peers/ are the CPU time of a whole process.\n"
+      "Times of rows with a prefix such as thousands/, except tcp/fan-out, are the CPU time of a whole process.\n"
       "\n"
       "What is compared. Conclave: messages wait for both access links (1 Gbit/s unless the row says more), every "
       "event\n"
@@ -261,6 +271,8 @@ void print_head() {
 struct Options {
   std::string json_file;
   int repeats = 0;  ///< instead of each row's own number
+  double seconds = 0;  ///< for Row::enough_seconds
+  std::string beside;  ///< another `conclave` program
   bool list = false;
   std::vector<std::string> parts;  ///< of titles; none selects all rows
 };
@@ -273,10 +285,16 @@ Options parse(const std::vector<std::string>& arguments) {
       options.json_file = arguments[++i];
     } else if (argument == "--repeats" && i + 1 < arguments.size() && std::atoi(arguments[i + 1].c_str()) > 0) {
       options.repeats = std::atoi(arguments[++i].c_str());
+    } else if (argument == "--seconds" && i + 1 < arguments.size() && std::atof(arguments[i + 1].c_str()) > 0) {
+      options.seconds = std::atof(arguments[++i].c_str());
+    } else if (argument == "--beside" && i + 1 < arguments.size()) {
+      options.beside = arguments[++i];
+      if (access(options.beside.c_str(), X_OK) != 0)
+        throw std::runtime_error(fmt::format("--beside: cannot execute `{}`; expected the path of a `conclave` program", options.beside));
     } else if (argument == "--list") {
       options.list = true;
     } else if (argument.starts_with("--")) {
-      throw std::runtime_error("usage: conclave_bench [--json FILE] [--repeats N] [--list] [PART OF A TITLE]...");
+      throw std::runtime_error("usage: conclave_bench [--json FILE] [--repeats N] [--seconds S] [--beside PROGRAM] [--list] [PART OF A TITLE]...");
     } else {
       options.parts.push_back(argument);
     }
@@ -296,12 +314,40 @@ std::vector<Row> selected_rows(const Options& options) {
     return !options.parts.empty() && std::none_of(options.parts.begin(), options.parts.end(),
                                                   [&](const std::string& part) { return selects(part, row); });
   });
-  for (Row& row : rows)
+  for (Row& row : rows) {
     if (options.repeats > 0) row.repeats = options.repeats;
+    if (options.seconds > 0) row.enough_seconds = options.seconds;
+  }
   return rows;
 }
 
+/// In a process of its own, so that its memory counts for no case.
+double calibrate() {
+  return std::stod(output_of({"/proc/self/exe", "--calibrate"}));
+}
+
 /// False if a row could not be measured. The other rows are measured all the same.
+bool measure_rows(const std::vector<Row>& rows, nlohmann::ordered_json& json) {
+  print_head();
+  bool complete = true;
+  double calibration = calibrate();
+  for (const Row& row : rows) {
+    try {
+      const std::vector<Samples> samples = measure(row);
+      const Medians medians = medians_of(samples);
+      print_row(row, samples, medians);
+      json.push_back(json_of(row, samples, medians));
+      const double before = std::exchange(calibration, calibrate());
+      json.back()["calibration_s"] = (before + calibration) / 2;
+    } catch (const std::runtime_error& error) {
+      fmt::print(stderr, "{}\n", error.what());
+      print_line(row.title, "", "", "", "", "failed");
+      complete = false;
+    }
+  }
+  return complete;
+}
+
 bool run_bench(const Options& options) {
   const std::vector<Row> rows = selected_rows(options);
   if (options.list) {
@@ -309,20 +355,8 @@ bool run_bench(const Options& options) {
     return true;
   }
   nlohmann::ordered_json json{{"cores", usable_cores()}, {"load", load_now()}, {"compiler", __VERSION__}};
-  print_head();
-  bool complete = true;
-  for (const Row& row : rows) {
-    try {
-      const std::vector<Samples> samples = measure(row);
-      const Medians medians = medians_of(samples);
-      print_row(row, samples, medians);
-      json["rows"].push_back(json_of(row, samples, medians));
-    } catch (const std::runtime_error& error) {
-      fmt::print(stderr, "{}\n", error.what());
-      print_line(row.title, "", "", "", "", "failed");
-      complete = false;
-    }
-  }
+  auto& lines = json[options.beside.empty() ? "rows" : "comparisons"] = nlohmann::ordered_json::array();
+  const bool complete = options.beside.empty() ? measure_rows(rows, lines) : measure_beside(options.beside, rows, lines);
   if (options.json_file.empty()) return complete;
   std::ofstream file(options.json_file);
   file << json.dump(2) << '\n';
@@ -338,7 +372,14 @@ int main(int argc, char** argv) {
   using namespace conclave::bench;
   std::vector<std::string> arguments(argv + 1, argv + argc);
   try {
-    if (arguments.size() == 3 && arguments[0] == "--measure") return measure_here(arguments[1], arguments[2]);
+    if (arguments.size() >= 3 && arguments[0] == "--measure") {
+      if (arguments.size() > 3) case_state().program = arguments[3];
+      return measure_here(arguments[1], arguments[2]);
+    }
+    if (arguments.size() == 1 && arguments[0] == "--calibrate") {
+      fmt::print("{}\n", calibration_seconds());
+      return 0;
+    }
     return run_bench(parse(arguments)) ? 0 : 1;
   } catch (const std::exception& error) {
     fmt::print(stderr, "{}\n", error.what());

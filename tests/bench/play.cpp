@@ -1,9 +1,13 @@
 #include "bench/play.hpp"
 
+#include <algorithm>
+#include <fstream>
 #include <optional>
 #include <stdexcept>
 
+#include "bench/process.hpp"
 #include "engine/cores.hpp"
+#include "process/scratch.hpp"
 #include "run/judged_run.hpp"
 #include "scenario/load.hpp"
 #include "trace/trace_writer.hpp"
@@ -12,17 +16,33 @@ namespace conclave::bench {
 
 namespace {
 
+constexpr const char* kScenarioHead = "title: benchmark\nseed: 1\nstop_at: 1h\n";
+
 Scenario load(const std::string& yaml) {
   const std::string file = std::string(CONCLAVE_SOURCE_DIR) + "/tests/bench/bench.yaml";
-  Loaded loaded = load_scenario_text("title: benchmark\nseed: 1\nstop_at: 1h\n" + yaml, file);
+  Loaded loaded = load_scenario_text(kScenarioHead + yaml, file);
   if (!loaded.scenario) throw std::runtime_error(loaded.errors);
   return std::move(*loaded.scenario);
+}
+
+/// Does nothing if the scenario has a protocol of agents.cpp, which no program has.
+void play_through_program(const std::string& yaml, bool traced, unsigned threads) {
+  const auto synthetic = [](const GroupSection& group) { return group.protocol.name.starts_with("bench_"); };
+  if (std::ranges::any_of(load(yaml).groups, synthetic)) return;
+  const conclave::Scratch scratch;
+  const std::string file = scratch.path() / "bench.yaml";
+  std::ofstream(file) << kScenarioHead << yaml;
+  cpu_time_of({CONCLAVE_PROGRAM, "run", file, traced ? "--trace" : "--no-trace", "--threads", std::to_string(threads), "--any-memory", "--out", scratch.path() / "run"});
 }
 
 }  // namespace
 
 Played play(const std::string& yaml, const std::filesystem::path& trace, unsigned threads) {
   Played played;
+  if (!case_state().program.empty()) {
+play_through_program(yaml, !trace.empty(), threads);
+return played;
+}
   const Stopwatch loading;
   const Scenario scenario = load(yaml);
   Run run(scenario);
@@ -43,6 +63,7 @@ Played play(const std::string& yaml, const std::filesystem::path& trace, unsigne
   if (file) file->close();
   played.loop_seconds = loop.seconds();
   played.result = report.result;
+  case_state().events = events_in(report.result.metrics.value());
   for (const CheckResult& check : report.checks)
     if (!check.verdict.holds) throw std::runtime_error(check.name + ": " + check.verdict.detail);
   return played;

@@ -1,10 +1,12 @@
 #include "bench/process.hpp"
 
+#include <fcntl.h>
 #include <fmt/core.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <fstream>
 #include <nlohmann/json.hpp>
 #include <stdexcept>
@@ -26,7 +28,7 @@ namespace {
 
 std::string run_to_end(const std::vector<std::string>& arguments, rusage& usage) {
   int ends[2];
-  if (pipe(ends) != 0) throw std::runtime_error("no pipe");
+  if (pipe2(ends, O_CLOEXEC) != 0) throw std::runtime_error("no pipe");
   const pid_t child = fork();
   if (child < 0) throw std::runtime_error("no process");
   if (child == 0) become(arguments, ends[1]);
@@ -46,14 +48,7 @@ std::string run_to_end(const std::vector<std::string>& arguments, rusage& usage)
   return text;
 }
 
-}  // namespace
-
-std::string output_of(const std::vector<std::string>& arguments) {
-  rusage unused{};
-  return run_to_end(arguments, unused);
-}
-
-Measurement cpu_time_of(const std::vector<std::string>& arguments, std::string* output) {
+Measurement measure_command(const std::vector<std::string>& arguments, std::string* output) {
   rusage usage{};
   std::string printed = run_to_end(arguments, usage);
   if (output) *output = std::move(printed);
@@ -61,6 +56,44 @@ Measurement cpu_time_of(const std::vector<std::string>& arguments, std::string* 
     return static_cast<double>(time.tv_sec) + 1e-6 * static_cast<double>(time.tv_usec);
   };
   return {seconds_of(usage.ru_utime) + seconds_of(usage.ru_stime), 1, static_cast<double>(usage.ru_maxrss) / 1024};
+}
+
+Measurement measure_conclave(std::vector<std::string> arguments, std::string* output) {
+  CaseState& state = case_state();
+  const bool runs = arguments[1] == "run";
+  if (!state.program.empty()) {
+    arguments[0] = state.program;
+    // An earlier release may not know all that a shipped scenario expects.
+    if (runs || arguments[1] == "explore") arguments.insert(arguments.end(), {"--set", "expect={}"});
+  }
+  state.last_command = measure_command(arguments, output);
+  if (const auto out = std::ranges::find(arguments, "--out"); runs && out != arguments.end())
+    state.events = events_in(nlohmann::ordered_json::parse(std::ifstream(out[1] + "/metrics.json")));
+  return state.last_command;
+}
+
+}  // namespace
+
+CaseState& case_state() {
+  static CaseState state;
+  return state;
+}
+
+double events_in(const nlohmann::ordered_json& metrics) {
+  double events = 0;
+  for (const char* key : {"messages_delivered", "messages_dropped", "timers_fired", "requests", "computations"})
+    events += metrics.at(key).get<double>();
+  return events;
+}
+
+std::string output_of(const std::vector<std::string>& arguments) {
+  std::string output;
+  cpu_time_of(arguments, &output);
+  return output;
+}
+
+Measurement cpu_time_of(const std::vector<std::string>& arguments, std::string* output) {
+  return arguments[0] == CONCLAVE_PROGRAM ? measure_conclave(arguments, output) : measure_command(arguments, output);
 }
 
 Measurement messages_of_run(std::string_view scenario, const std::vector<std::string>& settings) {

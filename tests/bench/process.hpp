@@ -1,6 +1,7 @@
 // Running a program and reading what it prints.
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -8,6 +9,17 @@
 #include "bench/bench.hpp"
 
 namespace conclave::bench {
+
+/// Of the one case that this process measures.
+struct CaseState {
+  std::string program;  ///< if set, it replaces CONCLAVE_PROGRAM in commands, and the library in play()
+  Measurement last_command;  ///< of `conclave`
+  double events = 0;    ///< of the last simulation
+};
+CaseState& case_state();
+
+/// Arrivals, losses, timers, requests and computations: the events that the metrics of every release count.
+double events_in(const nlohmann::ordered_json& metrics);
 
 /// The standard output of the program. Throws std::runtime_error when it does not end with exit code 0.
 std::string output_of(const std::vector<std::string>& arguments);

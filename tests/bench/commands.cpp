@@ -1,0 +1,66 @@
+// Rows of commands as a user of edition 2 types them. Each figure is the CPU time or peak memory of the whole command.
+
+#include <fmt/core.h>
+
+#include "bench/bench.hpp"
+#include "bench/process.hpp"
+#include "process/scratch.hpp"
+
+namespace conclave::bench {
+
+namespace {
+
+Measurement default_run(const std::string& scenario, const std::vector<std::string>& settings, const std::string& folder) {
+  const std::string file = fmt::format("{}/tests/bench/scenarios/{}.yaml", CONCLAVE_SOURCE_DIR, scenario);
+  std::vector<std::string> command{CONCLAVE_PROGRAM, "run", file, "--set", "edition=2", "--out", folder};
+  for (const std::string& setting : settings) command.insert(command.end(), {"--set", setting});
+  return cpu_time_of(command);
+}
+
+Case default_run_case(std::string name, const std::string& scenario, const std::vector<std::string>& settings = {}) {
+  return {std::move(name), [=] { return default_run(scenario, settings, conclave::Scratch().path() / "run"); }};
+}
+
+/// The run is too long to keep its trace, so the report repeats it.
+Row report_row(std::string_view title, const std::string& scenario, const std::vector<std::string>& settings = {}) {
+  const auto report = [=] {
+    const conclave::Scratch scratch;
+    default_run(scenario, settings, scratch.path() / "run");
+    return cpu_time_of({CONCLAVE_PROGRAM, "report", scratch.path() / "run", "-o", scratch.path() / "page.html"});
+  };
+  return {.title = fmt::format("report/{}", title),
+          .counts = "runs",
+          .cases = {{"conclave", report}, default_run_case("the run", scenario, settings)},
+          .targets = {times_the_time(1, 2), grows_at_most(1, 2, "× the memory", &Measurement::peak_mib)},
+          .repeats = 3};
+}
+
+Measurement search_schedules() {
+  constexpr int kSchedules = 5000;
+  const std::string scenario = CONCLAVE_SOURCE_DIR "/scenarios/consensus/pbft_4.yaml";
+  Measurement measured = cpu_time_of({CONCLAVE_PROGRAM, "explore", scenario, "--requests", "1", "--schedules", std::to_string(kSchedules), "--jobs", "1"});
+  measured.work = kSchedules;
+  return measured;
+}
+
+}  // namespace
+
+std::vector<Row> command_rows() {
+  return {report_row("hotstuff: 100 replicas", "hotstuff_100"),
+          report_row("hierarchy: 500 members", "job_stream"),
+          report_row("auction: 100 bidders", "steady_auction"),
+          report_row("delivery: 100 peers", "steady_delivery"),
+          report_row("gossipsub: 3000 peers", "gossipsub", {"agents.peer.count=3000", "platform.star.hosts=3000"}),
+          report_row("python: five replicas", "three_phases_python"),
+          {.title = "search: four PBFT replicas",
+           .counts = "schedules",
+           .cases = {{"conclave", search_schedules}},
+           .targets = {as_guard(within_milliseconds(6000))},
+           .repeats = 3},
+          {.title = "hierarchy/short_job: 1000 members",
+           .counts = "runs",
+           .cases = {default_run_case("conclave", "short_job")},
+           .targets = {as_guard(within_milliseconds(300))}}};
+}
+
+}  // namespace conclave::bench
