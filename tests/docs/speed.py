@@ -3,7 +3,6 @@
 
     tests/docs/speed.py print peers              one block of a page
     tests/docs/speed.py record build             take the rows that are in build/bench.json, and rewrite the pages
-    tests/docs/speed.py record build --commands  also time the record's `conclave` commands, which have no benchmark row
 """
 
 import argparse
@@ -12,21 +11,21 @@ import pathlib
 import sys
 
 import pages
-from speed_record import RECORD, RecordError, Rows, save, take_benchmark, time_commands
+from speed_record import RECORD, RecordError, Rows, save, take_benchmark
 from speed_tables import BLOCKS
 
 PAGES = ("README.md", "docs/performance.md", "docs/reference/benchmarks.md")
 
 
-def record(rows: Rows, build: pathlib.Path, commands: bool) -> None:
+def record(rows: Rows, build: pathlib.Path) -> None:
     program = build / "conclave"
-    measured = json.loads((build / "bench.json").read_text(encoding="utf-8")).get("rows", [])
-    taken = take_benchmark(rows, measured) + (time_commands(rows, program) if commands else [])
+    measured = json.loads((build / "bench.json").read_text(encoding="utf-8")).get("rows")
+    if not measured:
+        raise RecordError(f"{build / 'bench.json'} has no rows; run `make bench` without --beside")
+    take_benchmark(rows, measured)
     save(rows)
-    for title in taken:
-        print(f"recorded: {title}")
-    for title in (row["work"] for row in measured if row["work"] not in taken):
-        print(f"not in the record: {title}")
+    for row in measured:
+        print(f"recorded: {row['work']}")
     for page in (pages.PROJECT / name for name in PAGES):
         page.write_text(pages.current_text(page, program), encoding="utf-8")
 
@@ -37,14 +36,13 @@ def main() -> None:
     actions.add_parser("print").add_argument("block", choices=BLOCKS)
     recording = actions.add_parser("record")
     recording.add_argument("build", type=pathlib.Path, help="the folder with `conclave` and bench.json")
-    recording.add_argument("--commands", action="store_true", help="also time the commands of the record")
     arguments = parser.parse_args()
     rows = json.loads(RECORD.read_text(encoding="utf-8"))
     try:
         if arguments.action == "print":
             print(BLOCKS[arguments.block](rows))
         else:
-            record(rows, arguments.build.resolve(), arguments.commands)
+            record(rows, arguments.build.resolve())
     except (RecordError, pages.PageError, OSError) as error:
         sys.exit(str(error))
 

@@ -1,6 +1,5 @@
 """The blocks of the README, docs/performance.md and docs/reference/benchmarks.md that quote the record of speeds."""
 
-import textwrap
 from collections.abc import Callable
 
 from speed_record import Rows, current_release, significant
@@ -12,13 +11,12 @@ def number(value: float, digits: int = 2) -> str:
 
 
 class Table:
-    """A Markdown table. A sentence below it names the lines that were measured with an earlier release."""
+    """A Markdown table. If a line was measured with an earlier release, a last column names the release of each."""
 
     def __init__(self, rows: Rows, head: str, alignment: str) -> None:
         self.rows = rows
         self.lines = [f"| {head} |", f"|{alignment}|"]
-        self.labels: list[str] = []
-        self.earlier: dict[str, list[str]] = {}  # labels by release
+        self.line_releases: list[str] = []
         self.releases: set[str] = set()  # of the figures in the line that is being built
 
     def figure(self, row: str, quantity: str, case: str = "conclave") -> float:
@@ -33,35 +31,39 @@ class Table:
     def memory(self, row: str, case: str = "conclave") -> str:
         return f"{self.figure(row, 'mib', case):,.0f} MiB"
 
+    def ratio(self, row: str, case: str, other: str = "conclave", quantity: str = "seconds") -> str:
+        return f"{number(self.figure(row, quantity, case) / self.figure(row, quantity, other))} ×"
+
+    def rate(self, row: str, case: str = "conclave") -> float:
+        return self.figure(row, "amount", case) / self.figure(row, "seconds", case)
+
     def add(self, label: str, *cells: str) -> None:
         self.lines.append("| " + " | ".join((label, *cells)) + " |")
-        self.labels.append(label)
-        for release in self.releases - {current_release()}:
-            self.earlier.setdefault(release, []).append(label)
+        self.line_releases.append(", ".join(sorted(self.releases)))
         self.releases = set()
 
     def text(self) -> str:
-        notes = []
-        for release, labels in sorted(self.earlier.items()):
-            listed = " and for ".join(filter(None, (", for ".join(labels[:-1]), labels[-1])))
-            which = "These figures" if labels == self.labels else f"The figures for {listed}"
-            notes.append(textwrap.fill(f"{which} were measured with release {release} and not again.", 140))
-        return "\n\n".join(["\n".join(self.lines), *notes])
+        if set(self.line_releases) == {current_release()}:
+            return "\n".join(self.lines)
+        column = [" release |", "---|", *(f" {release} |" for release in self.line_releases)]
+        return "\n".join(line + cell for line, cell in zip(self.lines, column))
 
 
+PHASES, WRITES = "peers/three phases", "peers/quorum writes"
 THOUSANDS = ("raft", "hierarchy", "hotstuff", "auction", "delivery", "tendermint", "pbft", "simplex")
-
-
-def schedules_per_second(table: Table) -> str:
-    return number(table.figure("search", "amount") / table.figure("search", "seconds"))
 
 
 def readme(rows: Rows) -> str:
     table = Table(rows, "case | result | conditions", "---|---|---")
-    table.add("10,000 requests to 5 PBFT replicas", table.time("peers/", "PBFT, edition 2"),
-              f"`edition: 2` and no flag; {table.time('peers/', 'PBFT, edition 1')} in edition 1, "
+    table.add("10,000 requests to 5 PBFT replicas", table.time(PHASES, "PBFT, edition 2"),
+              f"`edition: 2` and no flag; {table.time(PHASES, 'PBFT, edition 1')} in edition 1, "
               "with real signatures and a full trace")
-    table.add("a hierarchy of 1,000 members with one short job", table.time("short job"), "`edition: 2`, with a `stop_at` of 1 h")
+    table.add("a Python protocol against SimPy",
+              f"{table.ratio(PHASES, 'SimPy', 'in Python, edition 2')} as fast with callbacks, "
+              f"{table.ratio(WRITES, 'SimPy')} with coroutines",
+              "three-phase voting; quorum writes with timeouts; SimPy in the same style")
+    table.add("a hierarchy of 1,000 members with one short job", table.time("hierarchy/short_job"),
+              "`edition: 2`, with a `stop_at` of 1 h")
     table.add("one PBFT decision among 3,000 or 10,000 replicas",
               "; ".join(f"{table.time(row)}, {table.memory(row)}" for row in ("realistic/costs_3000", "realistic/costs_10000")),
               "handling and signature costs, modelled signatures, no faults, no trace")
@@ -70,7 +72,7 @@ def readme(rows: Rows) -> str:
     seconds, mib = ([table.figure(f"thousands/{name}.", each) for name in THOUSANDS] for each in ("seconds", "mib"))
     table.add("1,000 agents with faults", f"{number(min(seconds))} to {number(max(seconds))} s, at most {max(mib):,.0f} MiB",
               "`scenarios/thousands/`: several regions, 1% loss, 10% faulty agents, no timer set, no trace")
-    table.add("the search for bugs", f"{schedules_per_second(table)} schedules per second", "4 PBFT replicas, with all checks")
+    table.add("the search for bugs", f"{number(table.rate('search'))} schedules per second", "4 PBFT replicas, with all checks")
     return table.text()
 
 
@@ -83,8 +85,7 @@ def peers(rows: Rows) -> str:
                         ("SimPy 3.0.11 with callbacks", "SimPy"),
                         ("SimGrid's actors on CM02", "SimGrid actors"),
                         ("ns-3 3.37 with raw point-to-point frames", "ns-3")):
-        speed = table.figure("peers/", "seconds", "SimPy") / table.figure("peers/", "seconds", case)
-        table.add(label, table.time("peers/", case), f"{number(speed)} ×")
+        table.add(label, table.time(PHASES, case), table.ratio(PHASES, "SimPy", case))
     return table.text()
 
 
@@ -111,7 +112,7 @@ def large(rows: Rows) -> str:
 
 def search(rows: Rows) -> str:
     table = Table(rows, "command | schedules per CPU second", "---|--:")
-    table.add(f"`conclave {rows['search']['command']}`", schedules_per_second(table))
+    table.add("`conclave explore`", number(table.rate("search")))
     return table.text()
 
 
@@ -121,7 +122,7 @@ def steady(rows: Rows) -> str:
                        ("pbft_modelled", "the same with modelled signatures"),
                        ("auction", "100 bidders compete for 1,000 tasks"),
                        ("delivery", "100 peers send 100,000 messages with `exactly_once, fifo` and 1% loss")):
-        table.add(f"`{name}`", work, f"{number(table.figure(f'steady/{name}:', 'microseconds_each'))} µs")
+        table.add(f"`{name}`", work, f"{number(1e6 / table.rate(f'steady/{name}:'))} µs")
     return table.text()
 
 
@@ -135,19 +136,64 @@ def allocation(rows: Rows) -> str:
 
 def tcp(rows: Rows) -> str:
     table = Table(rows, "work | CPU time with TCP | memory | relative to the time without TCP", "---|--:|--:|--:")
-    for label, row in (("Waku with 1,000 peers and 500 kB", "tcp/waku"), ("PBFT with 3,000 replicas", "tcp/pbft"),
+    for label, row in (("Waku with 1,000 peers and 500 kB", "tcp/waku"),
+                       ("PBFT with 3,000 replicas, three requests, no processing costs", "tcp/pbft"),
                        ("GossipSub with 100,000 peers", "tcp/gossipsub")):
-        ratio = table.figure(row, "seconds") / table.figure(row, "seconds", "without TCP")
-        table.add(label, table.time(row), table.memory(row), f"{number(ratio)} ×")
+        table.add(label, table.time(row), table.memory(row), table.ratio(row, "conclave", "without TCP"))
     return table.text()
 
 
 def sweep(rows: Rows) -> str:
     table = Table(rows, "case | runs per second", "---|--:")
     for case in ("1 worker", "1 worker on one core", "2 workers", "simulation alone"):
-        table.add(case, number(table.figure("a sweep", "per_second", case)))
+        table.add(case, number(table.rate("a sweep", case)))
+    return table.text()
+
+
+def coroutines(rows: Rows) -> str:
+    table = Table(rows, "simulator | CPU time | speed relative to SimPy", "---|--:|--:")
+    for label, case in (("Conclave with coroutines", "conclave"), ("SimPy 3.0.11 with processes", "SimPy")):
+        table.add(label, table.time(WRITES, case), table.ratio(WRITES, "SimPy", case))
+    return table.text()
+
+
+def reports(rows: Rows) -> str:
+    table = Table(rows, "row | time relative to the run | memory", "---|--:|--:")
+    for name in ("hotstuff", "hierarchy", "auction", "delivery", "gossipsub", "python"):
+        table.add(f"`{name}`", *(table.ratio(f"report/{name}", "conclave", "the run", each) for each in ("seconds", "mib")))
+    return table.text()
+
+
+def decisions(rows: Rows) -> str:
+    table = Table(rows, "one decision of 1,000 replicas | event loop", "---|--:")
+    for name in ("Raft", "HotStuff", "PBFT", "Tendermint", "Bracha", "Simplex"):
+        table.add(name, f"{number(1e3 * table.figure(f'one {name} decision, n = 1000, crypto', 'seconds'))} ms")
+    return table.text()
+
+
+def layers(rows: Rows) -> str:
+    table = Table(rows, "layers | slowdown", "---|--:")
+    for stack in ("at_most_once", "exactly_once", "exactly_once, fifo"):
+        table.add(f"`{stack}`", table.ratio(f"unicasts with [{stack}]", "conclave", "no layer"))
+    for stack in ("causal", "atomic_broadcast"):
+        table.add(f"`{stack}`, broadcasts among 10", table.ratio(f"broadcasts among 10 with [{stack}]", "conclave", "no layer"))
+    return table.text()
+
+
+def baselines(rows: Rows) -> str:
+    table = Table(rows, "workload | baseline | with batching | without", "---|---|--:|--:")
+    rounds = "broadcast rounds, n = 1000, links that queue"
+    for label, row, baseline, case in (
+            ("100 voters", "all-to-all voting, n = 100, 5", "SimGrid actors", "SimGrid actors, fastest form"),
+            ("1,000 voters", rounds, "ns-3", "NS3"),
+            ("1,000 voters", rounds, "bare heap", "bare heap"),
+            ("1,000 voters", rounds, "bare windows", "bare windows")):
+        table.add(label, baseline, table.ratio(row, case), table.ratio(row, case, "without vote batching"))
+    for label, row in (("requests and replies", "unicast request-reply"), ("timers", "timers")):
+        table.add(label, "bare heap", "", table.ratio(row, "bare heap"))
     return table.text()
 
 
 BLOCKS: dict[str, Callable[[Rows], str]] = {
-    block.__name__: block for block in (readme, peers, thousands, large, search, steady, allocation, tcp, sweep)}
+    block.__name__: block for block in (readme, peers, thousands, large, search, steady, allocation, tcp, sweep,
+                                        coroutines, reports, decisions, layers, baselines)}

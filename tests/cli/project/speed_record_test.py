@@ -16,8 +16,9 @@ WAKU = "tcp/waku: 1000 nodes, 500 kB"
 
 def measured(title, seconds_by_case):
     """A row as conclave_bench writes it."""
-    return {"work": title, "cases": [{"name": name, "amount": 1, "median_s": seconds, "peak_mib": 77.2, "all_s": [seconds] * 2}
-                                     for name, seconds in seconds_by_case.items()]}
+    return {"work": title, "calibration_s": 0.5,
+            "cases": [{"name": name, "amount": 1, "events": 1234567, "median_s": seconds, "peak_mib": 77.2,
+                       "all_s": [seconds] * 2} for name, seconds in seconds_by_case.items()]}
 
 
 class Record(unittest.TestCase):
@@ -26,18 +27,18 @@ class Record(unittest.TestCase):
 
     def test_only_measured_rows_are_replaced(self):
         before = copy.deepcopy(self.rows)
-        taken = take_benchmark(self.rows, [measured(WAKU, {"conclave": 9, "without TCP": 2}), measured("other", {"a": 1})])
-        self.assertEqual([WAKU], taken)
+        take_benchmark(self.rows, [measured(WAKU, {"conclave": 9, "without TCP": 2}), measured("new", {"a": 3})])
         self.assertEqual({"release": current_release(), "runs": 2,
-                          "cases": {"conclave": {"seconds": 9, "mib": 77.2}, "without TCP": {"seconds": 2}}}, self.rows[WAKU])
+                          "cases": {"a": {"seconds": 3, "calibrated": 6, "mib": 77.2, "amount": 1, "events": 1234567}}},
+                         self.rows.pop("new"))
+        self.assertEqual(9, self.rows[WAKU]["cases"]["conclave"]["seconds"])
         self.assertEqual(before | {WAKU: self.rows[WAKU]}, self.rows)
 
-    def test_table_names_the_rows_of_an_earlier_release(self):
-        self.assertIn("These figures were measured with release 0.1.0 and not again.", tcp(self.rows))
+    def test_table_names_releases_only_if_one_is_earlier(self):
         take_benchmark(self.rows, [measured(WAKU, {"conclave": 9, "without TCP": 2})])
-        table, note = tcp(self.rows).split("\n\n")
-        self.assertIn("| 9.0 s | 77 MiB | 4.5 × |", table)
-        self.assertRegex(note, "^The figures for PBFT .* and for GossipSub .* release 0.1.0")
+        self.assertIn(f"| 9.0 s | 77 MiB | 4.5 × | {current_release()} |\n", tcp(self.rows))
+        self.assertIn("| 0.1.0 |\n", tcp(self.rows))
+        self.assertIn("| 4.5 × |\n", tcp({title: row | {"release": current_release()} for title, row in self.rows.items()}))
 
     def test_row_with_a_missing_case_is_rejected(self):
         with self.assertRaisesRegex(RecordError, "has no case `without TCP`"):

@@ -10,7 +10,9 @@
 #include <cmath>
 #include <fstream>
 #include <limits>
+#include <tuple>
 
+#include "core/random.hpp"
 #include "report/abbreviation.hpp"
 #include "report/columns.hpp"
 #include "report/explanation.hpp"
@@ -110,6 +112,39 @@ TEST_CASE("causal_trace: a message that takes no time arrives before it leaves")
                        event(0, 1, 0, R"("sent","message":7,"kind":"ping","to":0,"bytes":9,"body":{"name":"ping"})"));
   const CausalTrace trace(file.path());
   CHECK(trace.rows()[0].cause == 1);
+}
+
+TEST_CASE("causal rows: packing loses nothing, at any width and after a replacement") {
+  const auto fields = [](const CausalTraceRow& row) {
+    return std::tuple(row.time_ns, row.number, row.message, row.amount, row.text_begin, row.text_size, row.agent, row.peer,
+                      row.subject, row.cause, row.kind, row.reason, row.copy, std::vector(row.faults.begin(), row.faults.end()));
+  };
+  std::uint64_t drawn = 0;
+  const auto random_row = [&](std::size_t position) {
+    const auto wide = [&] { return Stream(1, "rows").at(drawn++) >> position / 256; };
+    const auto narrow = [&] { return static_cast<std::uint32_t>(wide()); };
+    CausalTraceRow row{static_cast<std::int64_t>(wide() / 2), wide(), wide(), wide(), wide(), narrow(), narrow(), narrow() - 1, narrow(), narrow(),
+                       static_cast<EventKind>(wide() % kEventKinds), static_cast<std::uint8_t>(wide()), static_cast<std::uint8_t>(wide())};
+    if (wide() % 2 == 0) row.faults.add(wide() % 9);
+    return row;
+  };
+  std::vector<CausalTraceRow> plain;
+  CausalRows rows;
+  for (std::size_t i = 0; i < 16'300; i++) {
+    rows.push_back(plain.emplace_back(random_row(i)));
+    if (i % 1000 == 0) rows.replace(i / 2, plain[i / 2] = random_row(0));
+  }
+  for (std::size_t i = 0; i < plain.size(); i++) REQUIRE((fields(rows[i]) == fields(plain[i])));
+}
+
+TEST_CASE("packed texts: a held text outlasts glances at other blocks") {
+  PackedTexts texts;
+  const auto text = [](std::uint64_t number) { return fmt::format("{:100}", number); };
+  for (std::uint64_t i = 0; i < 3333; i++) texts.append(text(i));
+  const std::string_view held = texts.hold(70'000, 100);
+  for (std::uint64_t i = 0; i < 3333; i++) REQUIRE(texts.glance(100 * i, 100) == text(i));
+  CHECK(texts.glance(0, 100) == text(0));
+  CHECK(held == text(700));
 }
 
 TEST_CASE("causal_trace: damage is reported with its line") {

@@ -1,0 +1,54 @@
+// The search for a worker, against a comparison of all workers.
+
+#include <doctest/doctest.h>
+
+#include <set>
+
+#include "core/random.hpp"
+#include "protocols/hierarchy/team/workforce.hpp"
+
+namespace conclave {
+
+TEST_CASE("workforce: the search finds the best worker after any changes") {
+  constexpr std::uint32_t kWorkers = 60, kBranches = 15;
+  std::uint64_t drawn = 0;
+  const auto below = [&](std::uint32_t end) { return static_cast<std::uint32_t>(Stream(1, "workforce").at(drawn++) % end); };
+  const auto some_time = [&] { return Time(std::chrono::seconds(below(30))); };
+  Workforce workforce;
+  for (std::uint32_t i = 0; i < kWorkers; i++) workforce.add(agent(i * 7 % kWorkers), {below(kBranches), 1 + below(3)}, some_time());
+  std::set<std::uint32_t> full;  // for the room 1
+  for (int step = 0; step < 3000; step++) {
+    workforce.set_free(agent(below(kWorkers)), some_time());
+    workforce.set_speed(agent(below(kWorkers)), 1 + below(2));
+    workforce.set_branch(agent(below(kWorkers)), below(kBranches));
+    const std::uint32_t changed = below(kBranches), refused = below(kBranches), near = below(kBranches);
+    full.erase(changed) > 0 ? workforce.unmark(changed) : workforce.mark_full(*full.insert(changed).first, 1);
+    const Workforce::Work work{.flops = below(9), .kind = below(2), .room = below(3)};
+    const Time there = some_time(), at_near = some_time();
+    const auto arrival = [&](std::uint32_t branch) {
+      if (branch == refused || (work.room == 1 && full.contains(branch))) return kFarFuture;
+      return branch == near ? at_near : there;
+    };
+    Workforce::Choice best{.done = kFarFuture};
+    for (const AgentId worker : workforce.able_workers(work))
+      if (const Time at = arrival(workforce.kind(worker).branch); at != kFarFuture)
+        Workforce::keep_better(best, workforce.of(worker, work, at));
+    REQUIRE(index(workforce.soonest(work, {near}, there, arrival).worker) == index(best.worker));
+  }
+}
+
+TEST_CASE("workforce: a full branch is asked once, and not at all when it is marked") {
+  Workforce workforce;
+  for (std::uint32_t i = 0; i < 300; i++) workforce.add(agent(i), {i / 100, 1}, Time(Duration(i)));
+  const auto questions = [&] {
+    int asked = 0;
+    const auto arrival = [&](std::uint32_t branch) { return asked++, branch < 2 ? kFarFuture : Time(); };
+    CHECK(index(workforce.soonest({.room = 1}, {}, Time(), arrival).worker) == 200);
+    return asked;
+  };
+  CHECK(questions() == 3);
+  workforce.mark_full(0, 1);
+  CHECK(questions() == 2);
+}
+
+}  // namespace conclave
