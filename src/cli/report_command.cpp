@@ -141,8 +141,8 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
   const bool packs = sources.size() == 1;  // two runs are compared by their traces
   std::vector<fs::path> folders;
   try {
-    folders =
-        recorded_runs(sources, scratch.path(), command.runs.time_limit, frame ? std::nullopt : std::optional(budget), packs ? make_event_packer : nullptr);
+    folders = recorded_runs(sources, scratch.path(), command.runs.time_limit,
+                            frame ? std::nullopt : std::optional(budget), packs ? make_event_packer : nullptr);
   } catch (const UnrepeatableRun& error) {
     if (needs_trace) throw;
     fmt::print(stderr, "conclave: warning: the page has no trace, because {}\n", error.what());

@@ -63,7 +63,9 @@ CausalEvents CausalEventsBuilder::finish() && {
 /// Returns the text as it is kept.
 std::string_view CausalEventsBuilder::keep_text(CausalTraceRow& row, std::string_view subject, std::string_view text) {
   const bool record = row.kind == EventKind::emitted;
-  const std::size_t limit = record ? kRecordBytesMax : row.text_begin < kManyTextBytes ? kBodyBytesMax : kLateBodyBytesMax;
+  const std::size_t limit = record                            ? kRecordBytesMax
+                            : row.text_begin < kManyTextBytes ? kBodyBytesMax
+                                                              : kLateBodyBytesMax;
   if (text.size() > limit && (!record || std::ranges::find(kWholeRecords, subject) == std::end(kWholeRecords))) {
     abbreviated_.clear();
     append_abbreviated(text, limit, abbreviated_);
@@ -76,7 +78,8 @@ std::string_view CausalEventsBuilder::keep_text(CausalTraceRow& row, std::string
 
 std::uint32_t CausalEventsBuilder::number_of(std::string_view name) {
   if (name.empty()) return 0;
-  std::uint32_t& recent = recent_numbers_[(name.size() * 31 + static_cast<unsigned char>(name.back())) % recent_numbers_.size()];
+  std::uint32_t& recent =
+      recent_numbers_[(name.size() * 31 + static_cast<unsigned char>(name.back())) % recent_numbers_.size()];
   if (events_.names[recent] == name) return recent;
   auto found = numbers_.find(name);
   if (found == numbers_.end()) {

@@ -33,9 +33,20 @@ void CausalRows::store(std::size_t position, const CausalTraceRow& row) {
     faults = fault_numbers_.try_emplace({row.faults.begin(), row.faults.end()}, fault_sets_.size()).first->second;
     if (faults == fault_sets_.size()) fault_sets_.push_back(row.faults);
   }
-  const std::array<std::uint64_t, kFields> values{static_cast<std::uint64_t>(row.time_ns), row.number, row.message, row.amount,
-      row.text_begin, row.text_size, row.agent, std::uint32_t{row.peer + 1}, row.subject, row.cause,
-      static_cast<std::uint64_t>(row.kind), row.reason, row.copy, faults};
+  const std::array<std::uint64_t, kFields> values{static_cast<std::uint64_t>(row.time_ns),
+                                                  row.number,
+                                                  row.message,
+                                                  row.amount,
+                                                  row.text_begin,
+                                                  row.text_size,
+                                                  row.agent,
+                                                  std::uint32_t{row.peer + 1},
+                                                  row.subject,
+                                                  row.cause,
+                                                  static_cast<std::uint64_t>(row.kind),
+                                                  row.reason,
+                                                  row.copy,
+                                                  faults};
   std::memcpy(&pages_[position / kPageRows].bytes[position % kPageRows * kWideStride], &values, sizeof values);
 }
 

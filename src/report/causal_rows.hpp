@@ -50,12 +50,22 @@ class CausalRows {
   [[gnu::always_inline]] CausalTraceRow operator[](std::size_t position) const {
     const Page& page = pages_[position / kPageRows];
     const char* row = page.bytes.data() + position % kPageRows * page.stride;
-    const auto& [time, number, message, amount, text_begin, text_size, agent, peer, subject, cause, kind, reason, copy, faults] = page.fields;
-    return {time.of<std::int64_t>(row), number.of(row), message.of(row), amount.of(row), text_begin.of(row),
-            text_size.of<std::uint32_t>(row), agent.of<std::uint32_t>(row),
+    const auto& [time, number, message, amount, text_begin, text_size, agent, peer, subject, cause, kind, reason, copy,
+                 faults] = page.fields;
+    return {time.of<std::int64_t>(row),
+            number.of(row),
+            message.of(row),
+            amount.of(row),
+            text_begin.of(row),
+            text_size.of<std::uint32_t>(row),
+            agent.of<std::uint32_t>(row),
             peer.of<std::uint32_t>(row) - 1,  // kNobody is stored as 0
-            subject.of<std::uint32_t>(row), cause.of<std::uint32_t>(row), kind.of<EventKind>(row),
-            reason.of<std::uint8_t>(row), copy.of<std::uint8_t>(row), fault_sets_[faults.of(row)]};
+            subject.of<std::uint32_t>(row),
+            cause.of<std::uint32_t>(row),
+            kind.of<EventKind>(row),
+            reason.of<std::uint8_t>(row),
+            copy.of<std::uint8_t>(row),
+            fault_sets_[faults.of(row)]};
   }
 
   struct Iterator {
@@ -88,7 +98,9 @@ class CausalRows {
     std::uint8_t byte, shift;
 
     template <class T = std::uint64_t>
-    [[gnu::always_inline]] T of(const char* row) const { return static_cast<T>(least + (word_at(row + byte) >> shift & mask)); }
+    [[gnu::always_inline]] T of(const char* row) const {
+      return static_cast<T>(least + (word_at(row + byte) >> shift & mask));
+    }
   };
   /// A page that can be written is wide: each field has a whole word.
   struct Page {

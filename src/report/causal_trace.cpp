@@ -99,8 +99,10 @@ CausalTrace::CausalTrace(const TraceReader& header, const std::filesystem::path&
     : CausalTrace(header, read_causal_events(trace, header.roster().size())) {}
 
 CausalTrace::CausalTrace(const TraceReader& header, CausalEvents events)
-    : roster_(header.roster()), has_fault_classes_(header.has_fault_classes()),
-      names_sources_(header.header().contains("fault_sources")), events_(std::move(events)) {
+    : roster_(header.roster()),
+      has_fault_classes_(header.has_fault_classes()),
+      names_sources_(header.header().contains("fault_sources")),
+      events_(std::move(events)) {
   const nlohmann::json phrases = header.header().value("phrases", nlohmann::json::object());
   for (const auto& [kind, words] : phrases.items())
     if (words.is_string()) phrases_[kind] = words.get<std::string>();

@@ -17,8 +17,13 @@ constexpr std::string_view kPackedEventsFile = "packed_events";
 
 /// Only the fields that TraceWriter writes for this kind of event.
 CausalTraceRow row_of_event(const Event& event) {
-  CausalTraceRow row{.time_ns = nanoseconds(event.time), .number = event.number, .message = event.message,
-                     .amount = event.amount, .agent = index(event.agent), .kind = event.kind, .faults = event.faults};
+  CausalTraceRow row{.time_ns = nanoseconds(event.time),
+                     .number = event.number,
+                     .message = event.message,
+                     .amount = event.amount,
+                     .agent = index(event.agent),
+                     .kind = event.kind,
+                     .faults = event.faults};
   if (row.kind == EventKind::sent || row.arrival()) row.peer = index(event.peer);
   if (row.kind == EventKind::dropped) row.reason = static_cast<std::uint8_t>(event.amount);
   if (row.arrival()) {

@@ -23,8 +23,10 @@ struct RawWriter {
     } else {
       const std::size_t size = value.size();
       (*this)(size);
-      if constexpr (std::is_same_v<T, std::string>) out.write(value);
-      else for (auto& item : value) (*this)(item);
+      if constexpr (std::is_same_v<T, std::string>)
+        out.write(value);
+      else
+        for (auto& item : value) (*this)(item);
     }
   }
 };
@@ -43,8 +45,10 @@ struct RawReader {
       std::size_t size = 0;
       (*this)(size);
       value.resize(size);
-      if constexpr (std::is_same_v<T, std::string>) in.read(value.data(), static_cast<std::streamsize>(size));
-      else for (auto& item : value) (*this)(item);
+      if constexpr (std::is_same_v<T, std::string>)
+        in.read(value.data(), static_cast<std::streamsize>(size));
+      else
+        for (auto& item : value) (*this)(item);
     }
   }
 };

@@ -24,7 +24,7 @@ void write_page(const ReportPage& page, Output& out);
 struct RunResults {
   std::filesystem::path folder;
   std::string scenario;  ///< for a command that repeats the run: the file, with what was changed
-  bool packed = false;  ///< a child of this process has just written the folder, with an event packer
+  bool packed = false;   ///< a child of this process has just written the folder, with an event packer
 };
 
 /// Of a run, with its trace if it has one. Throws UserError.

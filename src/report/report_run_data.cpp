@@ -111,15 +111,26 @@ std::vector<std::uint32_t> places_of(const CausalTrace& trace, const std::vector
 /// The columns borrow the trace and `chosen`.
 void add_rows(Columns& columns, const CausalTrace& trace, const std::vector<std::uint32_t>& chosen,
               const std::vector<std::uint32_t>& places) {
-  constexpr std::array kNames{"time", "agent", "number", "kind", "peer", "message", "amount", "subject", "reason", "copy", "text_size", "cause"};
+  constexpr std::array kNames{"time",   "agent",   "number", "kind", "peer",      "message",
+                              "amount", "subject", "reason", "copy", "text_size", "cause"};
   std::array<WholeColumn, kNames.size()> numbers;
   std::size_t text_bytes = 0;
   for (const std::uint32_t at : chosen) {
     const CausalTraceRow row = trace.rows()[at];
     // What led to a row may not be shown; then the row stands for itself.
     const std::uint32_t cause = places[places[row.cause] == kHidden ? at : row.cause];
-    const std::array<std::uint64_t, kNames.size()> values{static_cast<std::uint64_t>(row.time_ns), row.agent, row.number,
-        static_cast<std::uint64_t>(row.kind), row.peer, row.message, row.amount, row.subject, row.reason, row.copy, row.text_size, cause};
+    const std::array<std::uint64_t, kNames.size()> values{static_cast<std::uint64_t>(row.time_ns),
+                                                          row.agent,
+                                                          row.number,
+                                                          static_cast<std::uint64_t>(row.kind),
+                                                          row.peer,
+                                                          row.message,
+                                                          row.amount,
+                                                          row.subject,
+                                                          row.reason,
+                                                          row.copy,
+                                                          row.text_size,
+                                                          cause};
     for (std::size_t i = 0; i < values.size(); i++) numbers[i].add(values[i]);
     if (!row.arrival()) text_bytes += row.text_size;
   }

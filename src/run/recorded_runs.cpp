@@ -44,13 +44,17 @@ Scenario for_report(Loaded loaded) {
 }
 
 /// Returns the fingerprint. Throws std::runtime_error.
-std::string record_events(const Scenario& scenario, const fs::path& folder, CauseTester* causes, TraceSubstitute::Make substitute) {
+std::string record_events(const Scenario& scenario, const fs::path& folder, CauseTester* causes,
+                          TraceSubstitute::Make substitute) {
   try {
     Run run(scenario);
     const auto events = substitute ? substitute(trace_header(scenario, run.plan()), scenario.roster) : nullptr;
     RunOptions options;
     if (events) options.observers.push_back(events.get());
-    const Recording recording{.folder = folder, .trace = events ? Recording::Trace::none : Recording::Trace::compressed, .work_table = true, .causes = causes};
+    const Recording recording{.folder = folder,
+                              .trace = events ? Recording::Trace::none : Recording::Trace::compressed,
+                              .work_table = true,
+                              .causes = causes};
     std::ifstream outcome;
     const Report report = record_streamed_run(scenario, run, recording, std::move(options), outcome);
     if (events) events->write(folder);
@@ -60,7 +64,8 @@ std::string record_events(const Scenario& scenario, const fs::path& folder, Caus
   }
 }
 
-void record_source(const RunSource& source, const fs::path& folder, const std::optional<CauseBudget>& causes, TraceSubstitute::Make substitute) {
+void record_source(const RunSource& source, const fs::path& folder, const std::optional<CauseBudget>& causes,
+                   TraceSubstitute::Make substitute) {
   const Scenario scenario = for_report(load_scenario(source.path, source.overrides));
   std::optional<CauseTester> tester;
   if (causes) tester.emplace(scenario, *causes);
@@ -70,7 +75,8 @@ void record_source(const RunSource& source, const fs::path& folder, const std::o
 enum class RepeatedWith : std::uint8_t { copies, originals };
 
 /// The new folder gets the verdict of the original, which has the tested causes. Throws std::runtime_error.
-void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs, TraceSubstitute::Make substitute) {
+void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs,
+                TraceSubstitute::Make substitute) {
   const nlohmann::json stored = stored_verdict(original);
   if (stored.value("verdict", "") == "interrupted")
     throw std::runtime_error("it was interrupted\n      = run its scenario again with `--trace`");
@@ -81,7 +87,8 @@ void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith i
   if (has_external_programs(scenario))
     throw std::runtime_error("it has external programs\n      = run its scenario again with `--trace`");
   scenario.name = fs::path(stored.value("scenario", scenario.name)).stem().string();
-  const std::string fingerprint = record_events(scenario, folder, nullptr, substitute), expected = stored.at("fingerprint");
+  const std::string fingerprint = record_events(scenario, folder, nullptr, substitute),
+                    expected = stored.at("fingerprint");
   if (fingerprint != expected)
     throw std::runtime_error(
         fmt::format("the repetition has the fingerprint {}, and the run had {}\n"
@@ -92,7 +99,8 @@ void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith i
 }
 
 /// Python code can read files that a run does not see, as a compiled library does. The copies then lack them.
-bool repeats_with_originals(const fs::path& original, const fs::path& folder, const JobOptions& options, TraceSubstitute::Make substitute) {
+bool repeats_with_originals(const fs::path& original, const fs::path& folder, const JobOptions& options,
+                            TraceSubstitute::Make substitute) {
   if (input_copies_in(stored_verdict(original)).empty()) return false;
   const auto job = [&](std::size_t) {
     repeat_run(original, folder, RepeatedWith::originals, substitute);
@@ -130,7 +138,8 @@ std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const
   const auto job = [&](std::size_t number) {
     const RunSource& source = sources[to_run[number]];
     const fs::path& folder = folders[to_run[number]];
-    source.is_folder() ? repeat_run(source.path, folder, RepeatedWith::copies, substitute) : record_source(source, folder, causes, substitute);
+    source.is_folder() ? repeat_run(source.path, folder, RepeatedWith::copies, substitute)
+                       : record_source(source, folder, causes, substitute);
     return std::string();
   };
   const JobOptions options{static_cast<unsigned>(sources.size()), time_limit + (causes ? causes->time : Duration()),

@@ -44,6 +44,7 @@ class TraceSubstitute : public Observer {
 /// same fingerprint. With a `substitute`, these runs write no trace. Throws UnrepeatableRun or another UserError.
 std::vector<std::filesystem::path> recorded_runs(const std::vector<RunSource>& sources,
                                                  const std::filesystem::path& scratch, Duration time_limit,
-                                                 const std::optional<CauseBudget>& causes = std::nullopt, TraceSubstitute::Make substitute = nullptr);
+                                                 const std::optional<CauseBudget>& causes = std::nullopt,
+                                                 TraceSubstitute::Make substitute = nullptr);
 
 }  // namespace conclave

@@ -159,9 +159,10 @@ std::string agents_json(const Roster& roster) {
     out += "{\"group\":";
     codec::append_json_string(out, group.name);
     out += fmt::format(",\"first\":{},\"count\":{}", index(group.agents.first), group.agents.count);
-    for (std::uint32_t rank = 0; group.stake && rank < group.agents.count; rank++)
+    const bool fixed_stake = group.stake && !group.plan;
+    for (std::uint32_t rank = 0; fixed_stake && rank < group.agents.count; rank++)
       out += fmt::format("{}{}", rank == 0 ? ",\"stake\":[" : ",", group.stake->weight(rank));
-    out += group.stake ? "]}" : "}";
+    out += fixed_stake ? "]}" : "}";
   }
   std::vector<std::uint32_t> faulty, byzantine;
   for (const AgentId id : AgentRange{agent(0), roster.size()}) {

@@ -59,7 +59,9 @@ struct Row {
   double alike = 0;  ///< by what part the cases may differ in work, where chance has a say
   double enough_seconds = std::numeric_limits<double>::infinity();  ///< no further turn begins after that
 
-  bool has_turn(int turn, double spent_seconds) const { return turn == 0 || (turn < repeats && spent_seconds < enough_seconds); }
+  bool has_turn(int turn, double spent_seconds) const {
+    return turn == 0 || (turn < repeats && spent_seconds < enough_seconds);
+  }
 };
 
 /// The simulator's rate over that of case `other` must reach `limit`.

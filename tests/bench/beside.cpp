@@ -39,13 +39,15 @@ Comparison compare_programs(const std::string& other, const Row& row, const std:
   return found;
 }
 
-void print_comparison_line(std::string_view work, std::string_view ours, std::string_view theirs, std::string_view ratio, std::string_view verdict) {
+void print_comparison_line(std::string_view work, std::string_view ours, std::string_view theirs,
+                           std::string_view ratio, std::string_view verdict) {
   fmt::print("| {:<80} | {:>36} | {:>36} | {:>5} | {:<12} |\n", work, ours, theirs, ratio, verdict);
   std::fflush(stdout);
 }
 
 std::string side_text(const Measurement& side) {
-  return fmt::format("{:.3f} s, {:.0f} MiB", side.seconds, side.peak_mib) + (side.events > 0 ? fmt::format(", {:.0f} events", side.events) : "");
+  return fmt::format("{:.3f} s, {:.0f} MiB", side.seconds, side.peak_mib) +
+         (side.events > 0 ? fmt::format(", {:.0f} events", side.events) : "");
 }
 
 nlohmann::ordered_json side_value(const Measurement& side) {
@@ -56,8 +58,9 @@ nlohmann::ordered_json side_value(const Measurement& side) {
 
 bool measure_beside(const std::string& other, const std::vector<Row>& rows, nlohmann::ordered_json& lines) {
   stay_on_one_core();
-  fmt::print("CPU time of whole commands that share one core. The ratio is the median of all turns, and the other figures\n"
-             "are of the last. A `library only` case needs code that no `conclave` program has.\n\n");
+  fmt::print(
+      "CPU time of whole commands that share one core. The ratio is the median of all turns, and the other figures\n"
+      "are of the last. A `library only` case needs code that no `conclave` program has.\n\n");
   print_comparison_line("work", "this program", other, "ratio", "");
   print_comparison_line("---", "---:", "---:", "---:", "---");
   bool complete = true;
@@ -73,8 +76,14 @@ bool measure_beside(const std::string& other, const std::vector<Row>& rows, nloh
           print_comparison_line(label, "", "", "", "library only");
           continue;
         }
-        print_comparison_line(label, side_text(found.ours), side_text(found.theirs), fmt::format("{:.3f}", median(found.ratios)), found.slower() ? "slower" : "holds");
-        lines.push_back({{"work", row.title}, {"case", name}, {"this", side_value(found.ours)}, {"other", side_value(found.theirs)}, {"ratios", found.ratios}, {"slower", found.slower()}});
+        print_comparison_line(label, side_text(found.ours), side_text(found.theirs),
+                              fmt::format("{:.3f}", median(found.ratios)), found.slower() ? "slower" : "holds");
+        lines.push_back({{"work", row.title},
+                         {"case", name},
+                         {"this", side_value(found.ours)},
+                         {"other", side_value(found.theirs)},
+                         {"ratios", found.ratios},
+                         {"slower", found.slower()}});
       } catch (const std::runtime_error& error) {
         fmt::print(stderr, "{}\n", error.what());
         print_comparison_line(label, "", "", "", "failed");

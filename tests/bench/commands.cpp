@@ -10,7 +10,8 @@ namespace conclave::bench {
 
 namespace {
 
-Measurement default_run(const std::string& scenario, const std::vector<std::string>& settings, const std::string& folder) {
+Measurement default_run(const std::string& scenario, const std::vector<std::string>& settings,
+                        const std::string& folder) {
   const std::string file = fmt::format("{}/tests/bench/scenarios/{}.yaml", CONCLAVE_SOURCE_DIR, scenario);
   std::vector<std::string> command{CONCLAVE_PROGRAM, "run", file, "--set", "edition=2", "--out", folder};
   for (const std::string& setting : settings) command.insert(command.end(), {"--set", setting});
@@ -38,7 +39,8 @@ Row report_row(std::string_view title, const std::string& scenario, const std::v
 Measurement search_schedules() {
   constexpr int kSchedules = 5000;
   const std::string scenario = CONCLAVE_SOURCE_DIR "/scenarios/consensus/pbft_4.yaml";
-  Measurement measured = cpu_time_of({CONCLAVE_PROGRAM, "explore", scenario, "--requests", "1", "--schedules", std::to_string(kSchedules), "--jobs", "1"});
+  Measurement measured = cpu_time_of({CONCLAVE_PROGRAM, "explore", scenario, "--requests", "1", "--schedules",
+                                      std::to_string(kSchedules), "--jobs", "1"});
   measured.work = kSchedules;
   return measured;
 }

@@ -1,4 +1,5 @@
-// Rows of hierarchies: one of ten thousand members, a stream of jobs, and the assignment of a thousand roles to a thousand agents.
+// Rows of hierarchies: one of ten thousand members, a stream of jobs, and the assignment of a thousand roles to a
+// thousand agents.
 
 #include <fmt/core.h>
 
@@ -62,7 +63,8 @@ Measurement greedy() {
 /// Each job has as many tasks as there are members.
 Case job_stream(std::string name, std::uint32_t members) {
   return {std::move(name), [=] {
-            return messages_of_run("job_stream", {fmt::format("agents.member.count={}", members), fmt::format("platform.star.hosts={}", members + 1),
+            return messages_of_run("job_stream", {fmt::format("agents.member.count={}", members),
+                                                  fmt::format("platform.star.hosts={}", members + 1),
                                                   fmt::format("agents.owner.job_owner.job.tasks={}", members)});
           }};
 }
@@ -70,14 +72,18 @@ Case job_stream(std::string name, std::uint32_t members) {
 /// The start-up is subtracted, because it would hide some of the growth.
 Row job_stream_row() {
   const auto growth = [](const Medians& medians) {
-    const auto per_message = [&](const Measurement& run) { return (run.seconds - medians[2].seconds) / (run.work - medians[2].work); };
+    const auto per_message = [&](const Measurement& run) {
+      return (run.seconds - medians[2].seconds) / (run.work - medians[2].work);
+    };
     return per_message(medians[0]) / per_message(medians[1]);
   };
-  return {.title = "hierarchy/job_stream: 500 members",
-          .counts = "messages",
-          .cases = {job_stream("conclave", 500), job_stream("50 members", 50), job_stream("start-up", 3)},
-          .targets = {{.against = 1, .sense = Target::Sense::at_most, .limit = 1.3, .unit = "× per message", .figure = growth}},
-          .alike = std::numeric_limits<double>::infinity()};
+  return {
+      .title = "hierarchy/job_stream: 500 members",
+      .counts = "messages",
+      .cases = {job_stream("conclave", 500), job_stream("50 members", 50), job_stream("start-up", 3)},
+      .targets =
+          {{.against = 1, .sense = Target::Sense::at_most, .limit = 1.3, .unit = "× per message", .figure = growth}},
+      .alike = std::numeric_limits<double>::infinity()};
 }
 
 }  // namespace
@@ -93,7 +99,7 @@ std::vector<Row> hierarchy_rows() {
            .cases = {{"conclave", optimal}, {"greedy choice", greedy}},
            .targets = {within_milliseconds(5000), times_faster(1, 0.001)},
            .repeats = 3},
-job_stream_row()};
+          job_stream_row()};
 }
 
 }  // namespace conclave::bench

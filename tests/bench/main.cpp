@@ -89,7 +89,8 @@ Target as_guard(Target target) {
 Measurement measure_apart(const std::string& title, const std::string& name, const std::string& program) {
   const std::string text = output_of({"/proc/self/exe", "--measure", title, name, program});
   Measurement measured;
-  if (std::sscanf(text.c_str(), "%lf %lf %lf %lf", &measured.seconds, &measured.work, &measured.peak_mib, &measured.events) != 4)
+  if (std::sscanf(text.c_str(), "%lf %lf %lf %lf", &measured.seconds, &measured.work, &measured.peak_mib,
+                  &measured.events) != 4)
     throw std::runtime_error("no measurement: " + text);
   return measured;
 }
@@ -100,9 +101,9 @@ using Samples = std::vector<Measurement>;
 
 std::vector<Row> all_rows() {
   std::vector<Row> rows;
-  for (const auto& part :
-       {voting_rows, queue_rows, consensus_rows, hierarchy_rows, scale_rows, program_rows, delivery_rows, auction_rows,
-        sweep_rows, thousands_rows, realistic_rows, steady_rows, gossip_rows, movement_rows, model_rows, tcp_rows, peer_rows, command_rows})
+  for (const auto& part : {voting_rows, queue_rows, consensus_rows, hierarchy_rows, scale_rows, program_rows,
+                           delivery_rows, auction_rows, sweep_rows, thousands_rows, realistic_rows, steady_rows,
+                           gossip_rows, movement_rows, model_rows, tcp_rows, peer_rows, command_rows})
     for (Row& row : part()) rows.push_back(std::move(row));
   return rows;
 }
@@ -124,7 +125,8 @@ int measure_here(const std::string& title, const std::string& name) {
       if (wanted.name != name) continue;
       Measurement measured = wanted.run();
       if (!case_state().program.empty()) measured = case_state().last_command;
-      fmt::print("{} {} {} {}\n", measured.seconds, measured.work, measured.peak_mib > 0 ? measured.peak_mib : peak_mib(), case_state().events);
+      fmt::print("{} {} {} {}\n", measured.seconds, measured.work,
+                 measured.peak_mib > 0 ? measured.peak_mib : peak_mib(), case_state().events);
       return 0;
     }
   }
@@ -226,7 +228,7 @@ nlohmann::ordered_json json_of(const Row& row, const std::vector<Samples>& sampl
     nlohmann::ordered_json one{{"name", row.cases[i].name},
                                {"amount", medians[i].work},
                                {"events", samples[i].front().events},
-{"median_s", medians[i].seconds},
+                               {"median_s", medians[i].seconds},
                                {"peak_mib", medians[i].peak_mib}};
     for (const Measurement& sample : samples[i]) one["all_s"].push_back(sample.seconds);
     json["cases"].push_back(std::move(one));
@@ -270,7 +272,7 @@ void print_head() {
 
 struct Options {
   std::string json_file;
-  int repeats = 0;  ///< instead of each row's own number
+  int repeats = 0;     ///< instead of each row's own number
   double seconds = 0;  ///< for Row::enough_seconds
   std::string beside;  ///< another `conclave` program
   bool list = false;
@@ -290,11 +292,14 @@ Options parse(const std::vector<std::string>& arguments) {
     } else if (argument == "--beside" && i + 1 < arguments.size()) {
       options.beside = arguments[++i];
       if (access(options.beside.c_str(), X_OK) != 0)
-        throw std::runtime_error(fmt::format("--beside: cannot execute `{}`; expected the path of a `conclave` program", options.beside));
+        throw std::runtime_error(
+            fmt::format("--beside: cannot execute `{}`; expected the path of a `conclave` program", options.beside));
     } else if (argument == "--list") {
       options.list = true;
     } else if (argument.starts_with("--")) {
-      throw std::runtime_error("usage: conclave_bench [--json FILE] [--repeats N] [--seconds S] [--beside PROGRAM] [--list] [PART OF A TITLE]...");
+      throw std::runtime_error(
+          "usage: conclave_bench [--json FILE] [--repeats N] [--seconds S] [--beside PROGRAM] [--list] [PART OF A "
+          "TITLE]...");
     } else {
       options.parts.push_back(argument);
     }
@@ -356,7 +361,8 @@ bool run_bench(const Options& options) {
   }
   nlohmann::ordered_json json{{"cores", usable_cores()}, {"load", load_now()}, {"compiler", __VERSION__}};
   auto& lines = json[options.beside.empty() ? "rows" : "comparisons"] = nlohmann::ordered_json::array();
-  const bool complete = options.beside.empty() ? measure_rows(rows, lines) : measure_beside(options.beside, rows, lines);
+  const bool complete =
+      options.beside.empty() ? measure_rows(rows, lines) : measure_beside(options.beside, rows, lines);
   if (options.json_file.empty()) return complete;
   std::ofstream file(options.json_file);
   file << json.dump(2) << '\n';

@@ -32,7 +32,8 @@ void play_through_program(const std::string& yaml, bool traced, unsigned threads
   const conclave::Scratch scratch;
   const std::string file = scratch.path() / "bench.yaml";
   std::ofstream(file) << kScenarioHead << yaml;
-  cpu_time_of({CONCLAVE_PROGRAM, "run", file, traced ? "--trace" : "--no-trace", "--threads", std::to_string(threads), "--any-memory", "--out", scratch.path() / "run"});
+  cpu_time_of({CONCLAVE_PROGRAM, "run", file, traced ? "--trace" : "--no-trace", "--threads", std::to_string(threads),
+               "--any-memory", "--out", scratch.path() / "run"});
 }
 
 }  // namespace
@@ -40,9 +41,9 @@ void play_through_program(const std::string& yaml, bool traced, unsigned threads
 Played play(const std::string& yaml, const std::filesystem::path& trace, unsigned threads) {
   Played played;
   if (!case_state().program.empty()) {
-play_through_program(yaml, !trace.empty(), threads);
-return played;
-}
+    play_through_program(yaml, !trace.empty(), threads);
+    return played;
+  }
   const Stopwatch loading;
   const Scenario scenario = load(yaml);
   Run run(scenario);

@@ -12,9 +12,9 @@ namespace conclave::bench {
 
 /// Of the one case that this process measures.
 struct CaseState {
-  std::string program;  ///< if set, it replaces CONCLAVE_PROGRAM in commands, and the library in play()
+  std::string program;       ///< if set, it replaces CONCLAVE_PROGRAM in commands, and the library in play()
   Measurement last_command;  ///< of `conclave`
-  double events = 0;    ///< of the last simulation
+  double events = 0;         ///< of the last simulation
 };
 CaseState& case_state();
 

@@ -185,7 +185,7 @@ def baselines(rows: Rows) -> str:
     rounds = "broadcast rounds, n = 1000, links that queue"
     for label, row, baseline, case in (
             ("100 voters", "all-to-all voting, n = 100, 5", "SimGrid actors", "SimGrid actors, fastest form"),
-            ("1,000 voters", rounds, "ns-3", "NS3"),
+            ("1,000 voters", rounds, "ns-3", "ns-3's event loop"),
             ("1,000 voters", rounds, "bare heap", "bare heap"),
             ("1,000 voters", rounds, "bare windows", "bare windows")):
         table.add(label, baseline, table.ratio(row, case), table.ratio(row, case, "without vote batching"))

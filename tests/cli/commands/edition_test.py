@@ -111,6 +111,22 @@ class Repetition(Edition):
         self.assertEqual((self.folder / "traced.svg").read_text(), (self.folder / "out.svg").read_text())
         self.assertIn("repeated", self.expect(OK, self.conclave("report", "out")).stderr)
 
+    def test_a_page_equals_that_of_a_kept_trace(self):
+        self.run_text(LONG + """results: { lists: long }
+faults:
+  - { link: loss, probability: 2% }
+  - { link: duplicate, probability: 2% }
+  - { link: jitter, mean: 1ms }
+  - { behaviour: crash, agents: "replica[3]", at: 2s }
+""", "--trace")
+        verdict = self.folder / "out/verdict.json"
+        verdict.write_text(json.dumps(json.loads(verdict.read_text()) | {"trace_omitted": True}))
+        kept = self.expect(OK, self.conclave("report", "out", "-o", "-"))
+        (self.folder / "out/trace.jsonl").unlink()
+        repeated = self.expect(OK, self.conclave("report", "out", "-o", "-"))
+        self.assertEqual((False, True), ("repeated" in kept.stderr, "repeated" in repeated.stderr))
+        self.assertTrue(kept.printed == repeated.printed)
+
     def test_another_fingerprint_is_an_error(self):
         fingerprint = self.run_text(LONG)["fingerprint"]
         resolved = self.folder / "out/scenario.yaml"

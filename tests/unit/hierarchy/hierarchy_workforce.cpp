@@ -12,10 +12,13 @@ namespace conclave {
 TEST_CASE("workforce: the search finds the best worker after any changes") {
   constexpr std::uint32_t kWorkers = 60, kBranches = 15;
   std::uint64_t drawn = 0;
-  const auto below = [&](std::uint32_t end) { return static_cast<std::uint32_t>(Stream(1, "workforce").at(drawn++) % end); };
+  const auto below = [&](std::uint32_t end) {
+    return static_cast<std::uint32_t>(Stream(1, "workforce").at(drawn++) % end);
+  };
   const auto some_time = [&] { return Time(std::chrono::seconds(below(30))); };
   Workforce workforce;
-  for (std::uint32_t i = 0; i < kWorkers; i++) workforce.add(agent(i * 7 % kWorkers), {below(kBranches), 1 + below(3)}, some_time());
+  for (std::uint32_t i = 0; i < kWorkers; i++)
+    workforce.add(agent(i * 7 % kWorkers), {below(kBranches), 1 + below(3)}, some_time());
   std::set<std::uint32_t> full;  // for the room 1
   for (int step = 0; step < 3000; step++) {
     workforce.set_free(agent(below(kWorkers)), some_time());

@@ -116,15 +116,27 @@ TEST_CASE("causal_trace: a message that takes no time arrives before it leaves")
 
 TEST_CASE("causal rows: packing loses nothing, at any width and after a replacement") {
   const auto fields = [](const CausalTraceRow& row) {
-    return std::tuple(row.time_ns, row.number, row.message, row.amount, row.text_begin, row.text_size, row.agent, row.peer,
-                      row.subject, row.cause, row.kind, row.reason, row.copy, std::vector(row.faults.begin(), row.faults.end()));
+    return std::tuple(row.time_ns, row.number, row.message, row.amount, row.text_begin, row.text_size, row.agent,
+                      row.peer, row.subject, row.cause, row.kind, row.reason, row.copy,
+                      std::vector(row.faults.begin(), row.faults.end()));
   };
   std::uint64_t drawn = 0;
   const auto random_row = [&](std::size_t position) {
     const auto wide = [&] { return Stream(1, "rows").at(drawn++) >> position / 256; };
     const auto narrow = [&] { return static_cast<std::uint32_t>(wide()); };
-    CausalTraceRow row{static_cast<std::int64_t>(wide() / 2), wide(), wide(), wide(), wide(), narrow(), narrow(), narrow() - 1, narrow(), narrow(),
-                       static_cast<EventKind>(wide() % kEventKinds), static_cast<std::uint8_t>(wide()), static_cast<std::uint8_t>(wide())};
+    CausalTraceRow row{static_cast<std::int64_t>(wide() / 2),
+                       wide(),
+                       wide(),
+                       wide(),
+                       wide(),
+                       narrow(),
+                       narrow(),
+                       narrow() - 1,
+                       narrow(),
+                       narrow(),
+                       static_cast<EventKind>(wide() % kEventKinds),
+                       static_cast<std::uint8_t>(wide()),
+                       static_cast<std::uint8_t>(wide())};
     if (wide() % 2 == 0) row.faults.add(wide() % 9);
     return row;
   };

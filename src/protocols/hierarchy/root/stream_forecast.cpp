@@ -68,8 +68,7 @@ class DispatchSimulation {
       const OrgNode& node = state.nodes[i];
       if (i > 0) levels_ = std::max(levels_, depth[i] = depth[node.parent] + 1);
       if (node.skills == 0) continue;
-      workforce_.add(node.holder, {kWithRoom, node.skills, node.speed, node.paces}, Time(), node.cores,
-                     node.memory);
+      workforce_.add(node.holder, {kWithRoom, node.skills, node.speed, node.paces}, Time(), node.cores, node.memory);
       room_[node.holder] = std::int64_t{state.facts.limits.window} * node.cores;
       workers_with_room_++;
     }
@@ -192,9 +191,8 @@ class DispatchSimulation {
     Workforce::Work work = work_of(task);
     if (workforce_.can(task.worker, work)) return workforce_.of(task.worker, work, there);
     const auto soonest = [&](bool with_room) {
-      return workforce_.soonest(work, {}, there, [&](std::uint32_t branch) {
-        return with_room && branch == kFull ? kFarFuture : there;
-      });
+      return workforce_.soonest(
+          work, {}, there, [&](std::uint32_t branch) { return with_room && branch == kFull ? kFarFuture : there; });
     };
     Workforce::Choice best = soonest(false);
     if (best.worker == kNobody) {

@@ -87,9 +87,9 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
     const Report& report = reports_.at(agent);
     if (agent == but || !report.accepts(order.name)) return kFarFuture;
     if (now && !has_room(report, order)) {
-found_full.push_back(branch);
-return kFarFuture;
-}
+      found_full.push_back(branch);
+      return kFarFuture;
+    }
     return std::binary_search(near.begin(), near.end(), branch) ? arrival_time(view, missing_bytes(order, agent))
                                                                 : there;
   };

@@ -147,7 +147,8 @@ bool Workforce::suits(const Worker& worker, const Work& work) const {
     return able(each.kind, work) && (!work.details || work.details->fits(each.id, each.cores, each.memory));
   };
   const auto another = [&](const Worker& each) { return each.id != worker.id && fits(each); };
-  return fits(worker) && (!work.details || work.details->author != worker.id || std::ranges::none_of(workers_, another));
+  return fits(worker) &&
+         (!work.details || work.details->author != worker.id || std::ranges::none_of(workers_, another));
 }
 
 bool Workforce::anybody_can(const Work& work) const {

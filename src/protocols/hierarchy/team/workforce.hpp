@@ -46,7 +46,7 @@ class Workforce {
     std::uint32_t kind = 0;                ///< of the task
     bool by_role = true;                   ///< only those who work at such tasks may do it
     const TaskDetails* details = nullptr;  ///< borrowed
-    std::uint32_t room = 0;  ///< unless 0, branches that are marked full with it need not be searched
+    std::uint32_t room = 0;                ///< unless 0, branches that are marked full with it need not be searched
   };
   struct Choice {
     AgentId worker = kNobody;
@@ -155,7 +155,9 @@ class Workforce {
     const Slot* first = nullptr;
     Time arrival{};  ///< at `first`
 
-    bool can_match(const Slot& slot, const Choice& best) const { return std::max(slot.free, there) + takes <= best.done; }
+    bool can_match(const Slot& slot, const Choice& best) const {
+      return std::max(slot.free, there) + takes <= best.done;
+    }
   };
 
   template <class Arrival>
@@ -173,7 +175,8 @@ class Workforce {
       if (!able(kind, work) || (work.room != 0 && kind.branch == work.room)) continue;
       Search search{there, time_of(kind, work)};
       descend(alike_[heap], 0, search, best, arrival);
-      if (search.first && search.can_match(*search.first, best)) better(best, *search.first, search.arrival, search.takes);
+      if (search.first && search.can_match(*search.first, best))
+        better(best, *search.first, search.arrival, search.takes);
     }
     return best;
   }
@@ -217,7 +220,8 @@ class Workforce {
     return work_time(work.flops, kind.speed_at(work.kind));
   }
   void better(Choice& best, const Slot& slot, Time at, Duration takes) const {
-    keep_better(best, {slot.worker, workers_[slot.position].kind.branch, slot.free, std::max(slot.free, at) + takes, takes});
+    keep_better(best,
+                {slot.worker, workers_[slot.position].kind.branch, slot.free, std::max(slot.free, at) + takes, takes});
   }
   static constexpr std::uint32_t kUnknown = UINT32_MAX;
   /// Its position in `workers_`, or kUnknown.
