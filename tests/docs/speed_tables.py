@@ -50,6 +50,7 @@ class Table:
 
 
 PHASES, WRITES = "peers/three phases", "peers/quorum writes"
+PROCESSES = "SimPy's processes"
 THOUSANDS = ("raft", "hierarchy", "hotstuff", "auction", "delivery", "tendermint", "pbft", "simplex")
 
 
@@ -60,7 +61,7 @@ def readme(rows: Rows) -> str:
               "with real signatures and a full trace")
     table.add("a Python protocol against SimPy",
               f"{table.ratio(PHASES, 'SimPy', 'in Python, edition 2')} as fast with callbacks, "
-              f"{table.ratio(WRITES, 'SimPy')} with coroutines",
+              f"{table.ratio(WRITES, PROCESSES, 'coroutines')} with coroutines",
               "three-phase voting; quorum writes with timeouts; SimPy in the same style")
     table.add("a hierarchy of 1,000 members with one short job", table.time("hierarchy/short_job"),
               "`edition: 2`, with a `stop_at` of 1 h")
@@ -152,8 +153,8 @@ def sweep(rows: Rows) -> str:
 
 def coroutines(rows: Rows) -> str:
     table = Table(rows, "simulator | CPU time | speed relative to SimPy", "---|--:|--:")
-    for label, case in (("Conclave with coroutines", "conclave"), ("SimPy 3.0.11 with processes", "SimPy")):
-        table.add(label, table.time(WRITES, case), table.ratio(WRITES, "SimPy", case))
+    for label, case in (("Conclave with coroutines", "coroutines"), ("SimPy 3.0.11 with processes", PROCESSES)):
+        table.add(label, table.time(WRITES, case), table.ratio(WRITES, PROCESSES, case))
     return table.text()
 
 
