@@ -17,6 +17,8 @@ namespace {
 /// The plain default timeouts explain a shorter stall.
 constexpr Duration kNotedStallMin = std::chrono::seconds(3);
 constexpr Duration kLinkSpanLength = std::chrono::milliseconds(250);
+/// Messages are sampled if the slowest link carries more of them in a second, so a full span has 1,000 samples or more.
+constexpr std::uint64_t kSampledPerSecond = 64'000;
 
 TimeWindow longest_stall(const WorkLedger& ledger) {
   std::vector<Time> ends;
@@ -41,21 +43,25 @@ StallTraffic::StallTraffic(const Scenario& scenario, const RunFacts& facts)
   for (const Group& group : roster_.groups()) {
     const AgentsEstimate agents = estimate_.of(group.agents);
     const Bandwidth download = agents.download.bits_per_second > 0 ? agents.download : agents.bandwidth;
+    for (const Bandwidth link : {agents.bandwidth, download})
+      small_bytes_ = std::min(small_bytes_, link.bits_per_second / 8 / kSampledPerSecond);
     for (std::uint32_t rank = 0; rank < group.agents.count; rank++)
       links_.insert(links_.end(), {Span{agents.bandwidth}, Span{download}});
   }
 }
 
 void StallTraffic::observe(const Event& event) {
-  if (event.peer == event.agent) return;
+  const std::uint64_t receivers = std::uint64_t{1} + event.copy;
+  const std::uint64_t weight = send_weight(event.agent, event.message, receivers * event.amount, small_bytes_);
+  if (weight == 0 || event.peer == event.agent) return;
   const RecordType* kind = event.record->innermost().type;
   const auto share_of = [&](std::size_t link, std::uint64_t copies) {
     return Share{kind, event.agent,
                  AgentsEstimate{.bandwidth = links_[link].bandwidth}.transmission(copies * event.amount)};
   };
   const std::size_t uplink = std::size_t{2} * index(event.agent), downlink = std::size_t{2} * index(event.peer) + 1;
-  const Time leaves = transmit(uplink, event.time, share_of(uplink, std::uint64_t{1} + event.copy));
-  if (downlink < links_.size()) transmit(downlink, leaves, share_of(downlink, 1));
+  const Time leaves = transmit(uplink, event.time, share_of(uplink, weight * receivers));
+  if (downlink < links_.size()) transmit(downlink, leaves, share_of(downlink, weight));
 }
 
 Time StallTraffic::transmit(std::size_t link, Time ready, const Share& sent) {

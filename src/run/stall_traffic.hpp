@@ -1,6 +1,6 @@
 // Finds the kind of message that filled an access link during a run's longest stall, which is the longest time in which
 // work was open and none ended. Link times are estimated from the sizes of the messages. Only unicasts count towards a
-// downlink, because events do not list the receivers of a multicast.
+// downlink, because events do not list the receivers of a multicast. Small messages are sampled.
 #pragma once
 
 #include <cstdint>
@@ -13,15 +13,17 @@
 #include "core/estimate.hpp"
 #include "run/report.hpp"
 #include "run/work_ledger.hpp"
+#include "trace/send_sample.hpp"
 
 namespace conclave {
 
-class StallTraffic final : public Observer {
+class StallTraffic final : public SendSampler {
  public:
   /// Watches only scenarios with faults, so that other runs need not build an event for each message.
   StallTraffic(const Scenario& scenario, const RunFacts& facts);
 
   EventKinds interests() const override { return links_.empty() ? EventKinds{} : EventKinds{EventKind::sent}; }
+  std::uint64_t small_bytes() const override { return small_bytes_; }
   void observe(const Event& event) override;
   /// To be called once, after the run.
   std::optional<Advisory> note(const WorkLedger& ledger, const RunResult& result);
@@ -56,6 +58,7 @@ class StallTraffic final : public Observer {
   const NetworkEstimate& estimate_;
   std::vector<Span> links_;  ///< the current span of each agent's uplink and then its downlink
   std::vector<FilledSpan> filled_;
+  std::uint64_t small_bytes_ = UINT64_MAX;
 };
 
 }  // namespace conclave

@@ -3,13 +3,26 @@
 #include <algorithm>
 
 #include "core/fault_events.hpp"
+#include "trace/send_sample.hpp"
 
 namespace conclave {
 
 void EventStream::subscribe(Observer& observer) {
-  wanted_ = wanted_ | observer.interests();
+  observers_.push_back(&observer);
+  build_only(wanted_ | observer.interests());
   waiting_.reserve(kWaitingMax);
   teller_.subscribe(observer);
+}
+
+void EventStream::build_only(EventKinds kinds) {
+  wanted_ = kinds;
+  small_bytes_ = UINT64_MAX;
+  for (const Observer* observer : observers_) {
+    if (small_bytes_ == 0 || !observer->interests().contains(EventKind::sent)) continue;
+    const auto* sampler = dynamic_cast<const SendSampler*>(observer);
+    small_bytes_ = sampler ? std::min(small_bytes_, sampler->small_bytes()) : 0;
+  }
+  for (const auto& other : others_) other->wanted_ = kinds, other->small_bytes_ = small_bytes_;
 }
 
 void EventStream::note(EventLog& log, Event&& event) {
@@ -20,13 +33,15 @@ void EventStream::note(EventLog& log, Event&& event) {
 
 void EventStream::keep_sent(const EventLog& log, AgentId self, Time time, std::uint64_t message,
                             const Recipients& to, std::uint64_t bytes, const RecordPtr& body) {
+  const std::uint32_t receivers = std::max(to.count(self), 1u);
+  if (send_weight(self, message, receivers * bytes, small_bytes_) == 0) return;
   keep(log, {.time = time,
              .agent = self,
              .kind = EventKind::sent,
              .peer = to.is_one() ? to.only() : kNobody,
              .message = message,
              .amount = bytes,
-             .copy = std::max(to.count(self), 1u) - 1,
+             .copy = receivers - 1,
              .type = body->type,
              .record = body});
 }
@@ -57,6 +72,7 @@ void EventStream::emitted(EventLog& log, AgentId self, Time time, const RecordPt
 EventStream* EventStream::another() {
   others_.push_back(std::make_unique<EventStream>());
   others_.back()->wanted_ = wanted_;
+  others_.back()->small_bytes_ = small_bytes_;
   return others_.back().get();
 }
 

@@ -130,10 +130,7 @@ class EventStream {
   /// Takes over the events of the other streams.
   void collect();
   /// From now on, no other kinds are built for observers. Requires that no agent is running.
-  void build_only(EventKinds kinds) {
-    wanted_ = kinds;
-    for (const auto& other : others_) other->wanted_ = kinds;
-  }
+  void build_only(EventKinds kinds);
 
   /// True when enough events wait that settle() is worth a call.
   bool crowded() const { return waiting_.size() >= batch_; }
@@ -197,11 +194,13 @@ class EventStream {
   const Said& said(const RecordPtr& record);
 
   EventKinds wanted_;
+  std::uint64_t small_bytes_ = 0;  ///< of smaller messages, only a sample is wanted
   Encoding encoding_;         ///< of the record that was emitted last
   std::array<Said, 8> said_;  ///< the last ones, by kind: who hears one thing often says one thing, in one record
   PackedEvents waiting_;
   std::size_t batch_ = kWaitingInCache;
   Teller teller_;
+  std::vector<const Observer*> observers_;
   TellerThread* thread_ = nullptr;
   std::vector<std::unique_ptr<EventStream>> others_;
 };
