@@ -439,7 +439,10 @@ std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>
   Diagnostics none;  // it has been read before
   const std::vector<std::string> causes = fault_effects(parse_yaml(scenario, none).value_or(Value()));
   std::string picture = frame ? draw(trace, story, down) : draw_with_words(trace, story, down, causes);
-  if (picture.empty()) throw UserError("there is nothing to draw: no message was sent in that interval");
+  if (picture.empty())
+    throw UserError(frame ? "there is nothing to draw: no message was sent in that interval"
+                          : "there is nothing to draw: the explanation of this run has no events\n      = draw the "
+                            "messages of an interval with --from and --until");
   return picture;
 }
 

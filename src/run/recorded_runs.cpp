@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <fstream>
 #include <stdexcept>
@@ -142,8 +143,9 @@ std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const
                        : record_source(source, folder, causes, substitute);
     return std::string();
   };
-  const JobOptions options{static_cast<unsigned>(sources.size()), time_limit + (causes ? causes->time : Duration()),
-                           OnInterrupt::ignore};
+  const bool tests_causes = causes && !std::ranges::all_of(sources, &RunSource::is_folder);
+  const JobOptions options{static_cast<unsigned>(sources.size()),
+                           time_limit + (tests_causes ? causes->time : Duration()), OnInterrupt::ignore};
   std::vector<JobResult> failed;
   run_jobs(to_run.size(), options, job, [&](JobResult&& run) {
     if (run.timed_out || !run.crash.empty()) failed.push_back(std::move(run));

@@ -112,7 +112,7 @@ class Repetition(Edition):
         self.assertIn("repeated", self.expect(OK, self.conclave("report", "out")).stderr)
 
     def test_a_page_equals_that_of_a_kept_trace(self):
-        self.run_text(LONG + """results: { lists: long }
+        self.run_text(LONG.replace("within: 1s", "within: 9s") + """results: { lists: long }
 faults:
   - { link: loss, probability: 2% }
   - { link: duplicate, probability: 2% }
@@ -126,6 +126,10 @@ faults:
         repeated = self.expect(OK, self.conclave("report", "out", "-o", "-"))
         self.assertEqual((False, True), ("repeated" in kept.stderr, "repeated" in repeated.stderr))
         self.assertTrue(kept.printed == repeated.printed)
+
+    def test_the_time_limit_ends_a_repetition(self):
+        self.run_text(LONG)
+        self.assertIn("takes longer than 1 ms", self.expect(OK, self.conclave("report", "out", "--time-limit", "1ms")).stderr)
 
     def test_another_fingerprint_is_an_error(self):
         fingerprint = self.run_text(LONG)["fingerprint"]
