@@ -173,6 +173,7 @@ envelope: build ## generated scenarios at default options (SCENARIOS=10000), law
 	@/usr/bin/python3 tests/envelope/sustained.py $(BUILD)/conclave --count $(SUSTAINED) --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/degraded.py $(BUILD)/conclave --count $(DEGRADED) --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/outages.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/envelope/replacement.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/zones.py $(BUILD)/conclave --jobs $(JOBS)
 	@for system in raft auction hierarchy; do \
 	  /usr/bin/python3 tests/envelope/zones.py $(BUILD)/conclave --family $$system --size 1000 --outage 30 --count 6 --jobs $(JOBS) || exit 1; done
