@@ -20,6 +20,7 @@ OBSERVERS = ("checkers", "observe", "outcomes")
 
 # Texts that equal the name of a component and mean something else.
 OTHER_MEANINGS = {
+    "scenario/places.cpp pause": "the rest at a random waypoint",
     "bandwidth": "the key of platforms and disks, and the name of a type",
     "checkers/consensus/reliable_broadcast.cpp duplicate": "the kind of a verdict",
     "checkers/delivery/causal_order.cpp causal": "a choice of the option `orders`",
