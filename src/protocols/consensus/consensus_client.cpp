@@ -42,6 +42,7 @@
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/replica_choice.hpp"
+#include "protocols/consensus/replica_queues.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
@@ -230,6 +231,8 @@ class ConsensusClient final : public Protocol {
         choice_(choice_of_replicas(ask_, retry_, deployment, replicas_)),
         sessions_(options.outstanding.value_or(1)) {
     for (std::uint32_t rank = options.outstanding.value_or(1); rank > 0; rank--) idle_.push_back(rank - 1);
+    if (probes_ && choice_ && replica_traits(*deployment.roster.find(options.replicas)).every_replica_proposes)
+      queues_.emplace(replicas_.count, retry_);
   }
 
   static void check(const Options& options, const Deployment& deployment, const Value& written,
@@ -422,7 +425,7 @@ class ConsensusClient final : public Protocol {
   void send_first(const View& view, Session& session, const RecordPtr& request, Outbox& out) {
     if (choice_) {
       if (plan_) choice_->prefer_members(plan_->stake(plan_->due_at(true_time(view))));
-      session.chosen = choice_->next();
+      session.chosen = choose_replica();
       out.send(replicas_[*session.chosen], request);
     } else if (ask_ == Asked::all) {
       out.broadcast(replicas_, request);
@@ -431,10 +434,29 @@ class ConsensusClient final : public Protocol {
     }
   }
 
+  std::uint32_t choose_replica() {
+    if (!queues_) return choice_->next();
+    const std::uint32_t replica = queues_->disturbed() ? choice_->least_loaded(queues_->lengths()) : choice_->next();
+    queues_->sent(replica);
+    return replica;
+  }
+
+  /// True if the requests at other replicas have fared no better than this overdue one.
+  bool all_queues_stalled(const Session& session) const {
+    return queues_ && choice_->takes_turns() && !overtaken(session);
+  }
+
+  /// To avoid a replica for a stall of its whole group would leave its link unused while the backlog drains.
+  void leave_replica(const View& view, Session& session) {
+    const std::uint32_t replica = *std::exchange(session.chosen, std::nullopt);
+    if (queues_) queues_->timed_out(replica);
+    if (session.retries > 0 || !all_queues_stalled(session)) choice_->avoid(replica, view.now);
+  }
+
   /// A client that chooses its replicas sends to 1, 4, 16 and so on, until that would be all. Returns their number.
   std::uint64_t send_again(const View& view, Session& session, Outbox& out) {
     const RecordPtr request = session.query ? RecordPtr(session.query) : session.request;
-    if (session.chosen) choice_->avoid(*std::exchange(session.chosen, std::nullopt), view.now);
+    if (session.chosen) leave_replica(view, session);
     const std::uint64_t count = std::uint64_t{1} << 2 * std::min<std::uint64_t>(session.retries, 16);
     const Time sent_at = std::exchange(session.sent_at, view.now);
     if (!choice_ || count >= replicas_.count)
@@ -449,6 +471,7 @@ class ConsensusClient final : public Protocol {
   /// Replicas serve requests in order. So one that nothing has overtaken is queued, as long as earlier ones complete.
   bool waits_in_backlog(const View& view, const Session& session) const {
     if (!extends_retry_ || !completed_at_ || view.now - *completed_at_ >= retry_) return false;
+    if (queues_ && session.chosen && queues_->holds(*session.chosen, session.sent_at, view.now)) return true;
     return !at_former_leader(session) && !overtaken(session);
   }
 
@@ -462,7 +485,8 @@ class ConsensusClient final : public Protocol {
     if (probes_ && at_former_leader(session)) return redirect(view, rank, out);
     // If the last result needed a retry, only a later request could show that the others do not.
     const bool probably_lost = overtaken(session) || session.sent_at < untested_before_;
-    if (!probes_ || probably_lost || (choice_ && session.retries == 0)) return retransmit(view, rank, out);
+    const bool suspects_replica = choice_ && session.retries == 0 && !all_queues_stalled(session);
+    if (!probes_ || probably_lost || suspects_replica) return retransmit(view, rank, out);
     if (probe_.value_or(rank) != rank) return suspended_.push_back(rank);
     if (probe_ && !suspended_.empty()) {  // sessions take turns, because replicas may refuse one request
       suspended_.push_back(std::exchange(rank, suspended_.front()));
@@ -528,6 +552,8 @@ class ConsensusClient final : public Protocol {
     completed_at_ = view.now;
     latest_completed_issue_ = std::max(latest_completed_issue_, sessions_[rank].issued_at);
     untested_before_ = sessions_[rank].retries > 0 ? sessions_[rank].sent_at : Time{};
+    if (const Session& done = sessions_[rank]; queues_ && done.chosen)
+      queues_->completed(*done.chosen, done.sent_at, view.now);
     probe_.reset();
     for (const std::uint32_t other : std::exchange(suspended_, {})) out.set_timer(retry_of(other), Duration::zero());
     out.cancel_timer(retry_of(rank));
@@ -554,6 +580,7 @@ class ConsensusClient final : public Protocol {
   const bool probes_;
   RetransmitPacing pacing_;
   std::optional<ReplicaChoice> choice_;
+  std::optional<ReplicaQueues> queues_;  ///< under load, if every replica proposes
   std::uint64_t view_ = 0;
   std::optional<Time> completed_at_;  ///< of the last result
   Time latest_completed_issue_{};     ///< when the youngest of the completed requests was issued

@@ -35,6 +35,13 @@ std::uint32_t ReplicaChoice::next() {
   return nearest_[turn_++ % nearest_.size()];
 }
 
+std::uint32_t ReplicaChoice::least_loaded(const std::vector<std::uint32_t>& open) {
+  std::uint32_t best = next();
+  for (std::size_t i = 0; i < nearest_.size(); i++)
+    if (const std::uint32_t rank = nearest_[(turn_ + i) % nearest_.size()]; open[rank] < open[best]) best = rank;
+  return best;
+}
+
 std::vector<std::uint32_t> ReplicaChoice::several(std::uint64_t count) {
   std::vector<std::uint32_t> ranks = usable();
   std::rotate(ranks.begin(), ranks.begin() + static_cast<std::ptrdiff_t>(turn_++ % ranks.size()), ranks.end());
