@@ -11,6 +11,7 @@
 
 #include "core/join_text.hpp"
 #include "core/units.hpp"
+#include "observe/served_work.hpp"
 #include "run/fault_log.hpp"
 #include "run/report.hpp"
 #include "run/tcp_summary.hpp"
@@ -48,7 +49,7 @@ struct BusiestResource {
 };
 
 /// The share is that of the time under load, because a run can be idle for long before and after it.
-BusiestResource busiest_resource(const Report& report, Duration loaded) {
+BusiestResource busiest_resource(const Report& report, Duration loaded, Duration offering) {
   const double scale = seconds(report.result.last_event) / seconds(loaded);
   BusiestResource busiest;
   const auto consider = [&](double share, std::string_view owner, std::string_view resource) {
@@ -63,6 +64,8 @@ BusiestResource busiest_resource(const Report& report, Duration loaded) {
   }
   for (const TrunkUse& link : report.result.metrics.links) consider(scale * link.mean, "the link ", link.link);
   if (report.disk) consider(report.disk->utilisation_under_load, report.disk->busiest_under_load, "'s disk");
+  // More than all of the time shows that the resource went on working after the last completion.
+  if (busiest.share > 1 && offering > loaded) busiest.share *= seconds(loaded) / seconds(offering);
   busiest.share = std::min(busiest.share, 1.0);
   return busiest;
 }
@@ -74,7 +77,8 @@ void note_saturation(const WorkLedger& ledger, std::span<const Advisory> notes, 
   std::set<std::string> noted;
   for (const WorkLedger::Entry& entry : ledger.entries()) {
     if (entry.backlog.saturated != true) continue;
-    const BusiestResource busiest = busiest_resource(report, entry.backlog.loaded);
+    const TimeWindow offers = entry.account->offer_period(ledger.end());
+    const BusiestResource busiest = busiest_resource(report, entry.backlog.loaded, offers.until - offers.from);
     std::string limits = entry.account->kind().limits;
     for (const Advisory& note : notes)
       if (const std::string_view seen = text_named(note.values, "bottleneck"); !seen.empty()) limits = seen;
@@ -160,6 +164,22 @@ void add_disk_causes(const DiskUse& disk, std::span<const CheckResult> checks, b
     causes.insert(write_lost || !disk.unsafe_fsync.empty() ? causes.begin() : causes.end(), disk.loss_cause());
 }
 
+/// For the kinds of work that no family's outcome explains.
+std::vector<std::string> losses_in_downtime(const WorkLedger& ledger) {
+  std::vector<std::string> causes;
+  for (const WorkLedger::Entry& entry : ledger.entries()) {
+    if (entry.account->kind().role != WorkRole::workload || !is_marked_by_work_events(entry.name)) continue;
+    std::uint64_t lost = entry.count.failed;  // less those that the protocol itself has ended
+    entry.account->each_listed(ledger.end(), [&](const WorkUnit& unit) {
+      if (unit.state == WorkState::failed) lost -= unit.count;
+    });
+    if (lost > 0)
+      causes.push_back(fmt::format("{} of {} {} were lost because their agent was down or lost its state", lost,
+                                   entry.count.offered, kind_in_words(entry.name)));
+  }
+  return causes;
+}
+
 void add_drops(const Metrics& metrics, std::vector<std::string>& causes) {
   static constexpr std::string_view kReasons[kDropReasons] = {
       "at a host that was off", "on a link that was off", "by loss",
@@ -220,6 +240,8 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
       for (std::string& cause : outcome->delay_causes(end)) report.causes.push_back(std::move(cause));
   for (const Outcome* outcome : outcomes)
     for (std::string& cause : outcome->causes(end)) report.causes.push_back(std::move(cause));
+  const std::vector<std::string> losses = losses_in_downtime(ledger);
+  report.causes.insert(open || violation ? report.causes.end() : report.causes.begin(), losses.begin(), losses.end());
   report.fault_causes = faults.causes(end.at);
   report.causes.insert(report.causes.end(), report.fault_causes.begin(), report.fault_causes.end());
   if (report.disk) add_disk_causes(*report.disk, report.checks, open, report.causes);

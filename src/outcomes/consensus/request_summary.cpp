@@ -125,8 +125,17 @@ void RequestSummary::add_latencies(SummaryFigures& figures, Time end) const {
 std::vector<std::string> RequestSummary::causes(Time end) const {
   std::vector<std::string> causes;
   const WorkCount all = account().count(end);
-  if (all.failed > 0)
-    causes.push_back(fmt::format("{} of {} requests were lost because their client was down", all.failed, all.offered));
+  std::uint64_t bundles = 0;
+  account().each(end, [&](const WorkUnit& request) {
+    if (request.state == WorkState::failed && bundles_its_work(roster_.group_of(request.owner)))
+      bundles += request.count;
+  });
+  if (all.failed > bundles)
+    causes.push_back(
+        fmt::format("{} of {} requests were lost because their client was down", all.failed - bundles, all.offered));
+  if (bundles > 0)
+    causes.push_back(fmt::format("{} of {} requests were lost because the replica that had bundled them went down",
+                                 bundles, all.offered));
 
   std::uint64_t waited = 0, waiting = 0;
   Duration longest{};

@@ -84,7 +84,7 @@ struct SenderStack {
 
 class DeliveryOutcome final : public Outcome {
  public:
-  DeliveryOutcome(const NoOptions&, const RunFacts& facts) : work_(facts), causes_(facts.roster) {
+  DeliveryOutcome(const NoOptions&, const RunFacts& facts) : work_(facts), causes_(facts, *work_) {
     for (const Group& group : facts.roster.groups())
       stacks_.insert(stacks_.end(), group.agents.count, SenderStack(group, facts.estimate));
   }
@@ -152,22 +152,7 @@ class DeliveryOutcome final : public Outcome {
     return figures;
   }
 
-  std::vector<std::string> causes(const RunEnd& end) const override {
-    MissingCopies missing;
-    const FaultTimeline& timeline = work_->timeline();
-    work_->account().each_listed(end.at, [&](const WorkUnit& copy) {
-      if (copy.state != WorkState::open) return;
-      const bool lost = lost_by_owner(copy, timeline, end.at).has_value();
-      if (copy.started == kNever) {
-        (lost ? missing.offered_while_down : missing.not_submitted) += copy.count;
-      } else if (timeline.down(copy.peer, end.at)) {
-        missing.receiver_down++;
-      } else if (lost || timeline.down(copy.owner, end.at)) {
-        missing.sender_failed++;
-      }
-    });
-    return causes_.clauses(missing);
-  }
+  std::vector<std::string> causes(const RunEnd& end) const override { return causes_.clauses(end.at); }
 
  private:
   using Copy = MessageWork::Copy;
@@ -194,7 +179,7 @@ class DeliveryOutcome final : public Outcome {
     attempts_.add(settled.attempts);
     if (settled.state == "delivered") return void(confirmed_++);
     given_up_++;
-    causes_.given_up(event.agent, settled.to, settled.state);
+    causes_.given_up(event.agent, settled);
     rates_.add(kGivenUp, event.time);
     if (work_->before() && work_->before()->is_open()) rates_.add(kEnded, event.time);
   }

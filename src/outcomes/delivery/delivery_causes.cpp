@@ -6,7 +6,11 @@
 #include <string_view>
 #include <utility>
 
+#include "core/component.hpp"
+#include "core/group_stack.hpp"
+#include "core/quorum.hpp"
 #include "core/wording.hpp"
+#include "words/consensus/events.hpp"
 #include "words/delivery/events.hpp"
 
 namespace conclave {
@@ -27,23 +31,49 @@ constexpr std::pair<std::string_view, std::string_view> kExplainedReasons[] = {
     {"no member has them any more", "no member of the group had them any more (`history`)"},
     {"not in an envelope: its sender has no such layer", "sender and receiver have different layers (`stack`)"}};
 
+std::string_view explained(std::string_view reason) {
+  for (const auto& [known, explanation] : kExplainedReasons)
+    if (known == reason) return explanation;
+  return reason;
+}
+
 void add_by_reason(const std::map<std::string, std::uint64_t>& counts, std::string_view unit, std::string_view verb,
                    std::vector<std::string>& clauses) {
-  for (const auto& [reason, count] : counts) {
-    std::string_view because = reason;
-    for (const auto& [known, explained] : kExplainedReasons)
-      if (known == reason) because = explained;
+  for (const auto& [reason, count] : counts)
     clauses.push_back(
-        fmt::format("{} {} {} because {}", counted(count, unit), count == 1 ? "was" : "were", verb, because));
-  }
+        fmt::format("{} {} {} because {}", counted(count, unit), count == 1 ? "was" : "were", verb, explained(reason)));
 }
 
 }  // namespace
 
-void DeliveryCauses::given_up(AgentId author, AgentId to, const std::string& state) {
+/// The copies that were never received. Each is counted once.
+struct DeliveryCauses::MissingCopies {
+  std::uint64_t receiver_down = 0;
+  std::uint64_t sender_failed = 0;  ///< it is down, or has lost its state
+  std::uint64_t offered_while_down = 0;
+  std::uint64_t not_submitted = 0;                ///< its sender was busy or paused
+  std::map<std::string, std::uint64_t> given_up;  ///< by reason
+  std::uint64_t others = 0;
+
+  bool all_due_to_downtime() const {
+    return receiver_down + sender_failed + offered_while_down > 0 && given_up.empty() && others == 0;
+  }
+};
+
+DeliveryCauses::DeliveryCauses(const RunFacts& facts, const MessageWork& work)
+    : roster_(&facts.roster), estimate_(&facts.estimate), work_(&work), agents_(facts.roster.size()) {}
+
+void DeliveryCauses::given_up(AgentId author, const MessageSettled& settled) {
   if (!roster_->truthful(author)) return;
-  const auto reason = reasons_.find({author, to, state});
-  given_up_[reason == reasons_.end() ? "an ordering layer could not deliver them" : reason->second]++;
+  const auto reason = reasons_.find({author, settled.to, settled.state});
+  given_up_.try_emplace({author, settled.life, settled.number, settled.to},
+                        reason == reasons_.end() ? "an ordering layer could not deliver them" : reason->second);
+}
+
+/// A receiver without state starts at the first number again, and so skips what it had received before.
+void DeliveryCauses::on_gap(AgentId receiver, const GapSkipped& gap) {
+  const bool starts_again = gap.first <= 1 && work_->timeline().lost_state(receiver, {});
+  skipped_.emplace(starts_again ? "their receiver had restarted without state (`state`)" : explained(gap.reason));
 }
 
 void DeliveryCauses::observe(const Event& event) {
@@ -65,7 +95,9 @@ void DeliveryCauses::observe(const Event& event) {
     reasons_[{event.agent, dead->to, dead->state}] = dead->reason;
     if (agents_[index(event.agent)].copies == 0) dead_letters_[dead->reason]++;
   } else if (const auto* gap = record.as<GapSkipped>()) {
-    skipped_[gap->reason] += gap->last - gap->first + 1;
+    on_gap(event.agent, *gap);
+  } else if (record.as<ViewEntered>()) {
+    agents_[index(event.agent)].elects = true;
   } else if (const auto* refused = record.as<DeliveryRefused>(); refused && roster_->truthful(refused->from)) {
     refused_[refused->reason]++;
   }
@@ -89,8 +121,58 @@ void DeliveryCauses::add_retransmissions(std::vector<std::string>& clauses) cons
   if (!clause.empty()) clauses.push_back(std::move(clause));
 }
 
-std::vector<std::string> DeliveryCauses::clauses(const MissingCopies& missing) const {
+DeliveryCauses::MissingCopies DeliveryCauses::missing_copies(Time end) const {
+  MissingCopies missing;
+  const FaultTimeline& timeline = work_->timeline();
+  work_->account().each_listed(end, [&](const WorkUnit& copy) {
+    if (copy.state == WorkState::failed)
+      if (const auto reason = given_up_.find({copy.owner, copy.part, copy.number, copy.peer});
+          reason != given_up_.end())
+        missing.given_up[reason->second]++;
+    if (copy.state != WorkState::open) return;
+    const bool lost = lost_by_owner(copy, timeline, end).has_value();
+    if (copy.started == kNever) {
+      (lost ? missing.offered_while_down : missing.not_submitted) += copy.count;
+    } else if (timeline.down(copy.peer, end)) {
+      missing.receiver_down++;
+    } else {
+      (lost || timeline.down(copy.owner, end) ? missing.sender_failed : missing.others)++;
+    }
+  });
+  return missing;
+}
+
+/// A group that orders by consensus survives losses of state that are far enough apart. So this is a cause only if it
+/// has delivered nothing that was submitted after the last of them.
+void DeliveryCauses::add_lost_majority(const Group& group, Time end, std::vector<std::string>& clauses) const {
+  const FaultTimeline& timeline = work_->timeline();
+  std::vector<AgentId> restarted;
+  bool elects = false, open = false;
+  for (const AgentId id : group.agents) {
+    if (timeline.lost_state(id, {})) restarted.push_back(id);
+    elects = elects || agents_[index(id)].elects;
+  }
+  if (!elects || group.agents.count - restarted.size() >= crash_quorum(group.agents.count)) return;
+  TimeWindow stopped{kStartOfRun, kNever};
+  work_->account().each(end, [&](const WorkUnit& copy) {
+    if (!group.agents.contains(copy.owner) || !group.agents.contains(copy.peer)) return;
+    open = open || copy.state == WorkState::open;
+    if (copy.state == WorkState::completed) stopped.from = std::max(stopped.from, copy.started);
+  });
+  if (!open || std::ranges::none_of(restarted, [&](AgentId id) { return timeline.lost_state(id, stopped); })) return;
+  for (const ComponentInfo* layer : stack_layers(*estimate_, group))
+    if (layer->traits.stack.role == StackRole::total_order)
+      clauses.push_back(
+          fmt::format("{} of {} `{}` restarted without state, and no later message was delivered: {} needs a majority "
+                      "that has kept or regained its state (`state`)",
+                      restarted.size(), group.agents.count, group.name, layer->name));
+}
+
+std::vector<std::string> DeliveryCauses::clauses(Time end) const {
+  const MissingCopies missing = missing_copies(end);
   std::vector<std::string> clauses;
+  for (const Group& group : roster_->groups()) add_lost_majority(group, end, clauses);
+  const bool gaps_matter = clauses.empty() && !missing.all_due_to_downtime();
   const auto add = [&](std::uint64_t count, std::string_view rest, std::string_view unit = "message") {
     if (count > 0) clauses.push_back(fmt::format("{} {}s {}", count, unit, rest));
   };
@@ -98,10 +180,12 @@ std::vector<std::string> DeliveryCauses::clauses(const MissingCopies& missing) c
   add(missing.sender_failed, "were still undelivered when their sender went down or lost its state");
   add(missing.offered_while_down, "were lost because the workload offered them while their sender was down");
   add(missing.not_submitted, "were offered by the workload, but their sender never submitted them");
-  add_by_reason(given_up_, "message", "given up", clauses);
+  add_by_reason(missing.given_up, "message", "given up", clauses);
   // The events of a layer also count its control messages and repeated copies, so these are not called messages.
   add_by_reason(dead_letters_, "envelope", "given up", clauses);
-  add_by_reason(skipped_, "sequence number", "skipped by an ordering layer", clauses);
+  if (gaps_matter)
+    for (const std::string& reason : skipped_)
+      clauses.push_back("an ordering layer skipped sequence numbers because " + reason);
   add_by_reason(refused_, "transmission", "rejected", clauses);
   add(too_old_, "were discarded because they arrived after their number had been skipped (`window`, `naks`)",
       "envelope");

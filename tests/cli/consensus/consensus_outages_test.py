@@ -125,12 +125,38 @@ class Mysticeti(ConsensusTest):
         calm, lossy = self.validators(workload), self.validators(workload, {"link": "loss", "probability": "1%"})
         self.assertLess(latency(lossy, "p50", "transactions"), 2 * latency(calm, "p50", "transactions"))
 
+    def test_causes_count_the_lost_transactions_and_name_no_client(self):
+        result = self.validators({"every": "10ms", "duration": "3s"}, restart(1, 1, 1, "lost"))
+        work = result["work"]["transactions"]
+        self.assertIn(f"{work['failed']} of {work['offered']} transactions were lost", result["causes"][0])
+        self.assertGreater(result["work"]["requests"]["failed"], 0)
+        self.assertNotIn("client", " ".join(result["causes"]))
+
     def test_skipped_slots_are_counted_apart(self):
         silent = {"behaviour": "silent", "agents": "replica[0]"}
         outcome = self.validators({"every": "100ms", "duration": "3s"}, silent)["consensus"]
         committed, skipped = (outcome["leader_slots"][key]["total"] for key in ("committed", "skipped"))
         self.assertEqual((outcome["rounds_decided"], committed), (committed + skipped, outcome["round_latency_ns"]["count"]))
         self.assertAlmostEqual(3, committed / skipped, delta=0.2)
+
+
+class MysticetiClients(OutageTest):
+    def filling(self, share, seconds, *faults):
+        """Four clients whose requests fill this share of each replica's downlink, which carries 12 per second."""
+        workload = {"arrivals": "poisson", "every": f"{int(4000 / 12 / share)}ms", "duration": f"{seconds}s", "payload": "104166B"}
+        return self.drain(scenario("mysticeti", 4, workload, clients=4, star={"latency": "5ms", "bandwidth": "10Mbps"}, edition=2,
+                                   seed=3, faults=list(faults), stop_at=f"{seconds + 200}s", checks=["agreement"]))
+
+    def test_rolling_restarts_leave_no_backlog(self):
+        for lasts in (5, 60):
+            with self.subTest(lasts):
+                result = self.filling(0.75, 200 + 4 * lasts, *(restart(i, 10 + (lasts + 40) * i, lasts) for i in range(4)))
+                self.assertLess(latency(result, "p50"), 6)
+                self.assertLess(latency(result), 30)
+
+    def test_a_replica_that_gets_no_requests_through_is_avoided(self):
+        deaf = {"link": "partition", "senders": "client", "receivers": "replica[1]", "at": "10s"}
+        self.assertLess(latency(self.filling(0.5, 100, deaf), "p90"), 6)
 
 
 class MysticetiReturns(ConsensusTest):

@@ -1,6 +1,7 @@
 """Total order recovers from restarts and loss under load, and the results of such runs are literal."""
 
 import json
+import re
 import unittest
 
 from support import CliTest
@@ -35,6 +36,27 @@ class Outages(CliTest):
         result = self.simulate({"star": {"hosts": 3, "latency": "250us", "bandwidth": "100Mbps"}}, [group], faults=faults,
                                stop_at="200s", checks=["common_order"])
         self.assertEqual(0, result["work"]["messages"]["open"])
+
+    def losing_states(self, lasts, gap, **options):
+        group = {"group": "node", "count": 3, "stack": ["exactly_once", "fifo", "atomic_broadcast", "traffic"],
+                 "traffic": {"pattern": "all"}, "atomic_broadcast": options,
+                 "workload": {"arrivals": "poisson", "every": "200ms", "duration": "60s", "payload": "60kB"}}
+        faults = [{"behaviour": "crash_recover", "agents": f"node[{i}]", "at": f"{2 + i * (lasts + gap)}s", "lasts": f"{lasts}s",
+                   "state": "lost"} for i in range(3)]
+        return self.simulate({"star": {"hosts": 3, "latency": "5ms", "bandwidth": "10Mbps"}}, [group], faults=faults,
+                             stop_at="100s", checks=["common_order"])
+
+    def test_a_majority_without_state_is_a_cause_only_if_the_group_stops(self):
+        stopped, recovered = (self.losing_states(6, gap)["causes"] for gap in (0, 10))
+        self.assertIn("3 of 3 `node` restarted without state", stopped[0])
+        self.assertNotIn("majority", " ".join(recovered))
+        self.assertNotIn("`history`", " ".join(stopped + recovered))
+
+    def test_causes_count_each_failed_message_once(self):
+        result = self.losing_states(6, 10, history=10)
+        self.assertGreater(result["outcome"]["delivery"]["given_up_but_delivered"], 0)
+        counts = re.findall(r"^(\d+) messages? w", "\n".join(result["causes"]), re.MULTILINE)
+        self.assertEqual(result["work"]["messages"]["failed"], sum(map(int, counts)))
 
     def test_a_cause_counts_no_control_messages(self):
         stack = ["exactly_once", "fifo", "traffic"]
