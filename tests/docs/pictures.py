@@ -12,7 +12,7 @@ from marked_blocks import PageError
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "cli"))
 from browser import Browser  # noqa: E402
 
-WIDTH_PX, HEIGHT_PX, MARGIN_PX = 1000, 2000, 8
+WIDTH_PX, HEIGHT_PX, MARGIN_PX = 1200, 900, 8
 
 # The rectangle of the figure or section with a title, or else all titles.
 LOCATE = """(async (title) => {
