@@ -73,7 +73,7 @@ def readme(rows: Rows) -> str:
     seconds, mib = ([table.figure(f"thousands/{name}.", each) for name in THOUSANDS] for each in ("seconds", "mib"))
     table.add("1,000 agents with faults", f"{number(min(seconds))} to {number(max(seconds))} s, at most {max(mib):,.0f} MiB",
               "`scenarios/thousands/`: several regions, 1% loss, 10% faulty agents, no timer set, no trace")
-    table.add("the search for bugs", f"{number(table.rate('search'))} schedules per second", "4 PBFT replicas, with all checks")
+    table.add("the search for bugs", f"{number(table.rate('search'))} schedules per second", "4 PBFT replicas, `--requests 1`")
     return table.text()
 
 

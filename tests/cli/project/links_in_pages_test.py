@@ -54,7 +54,8 @@ class Manual(unittest.TestCase):
             self.assertEqual([], [page.name for page in folder.rglob("*.md") if page not in listed])
 
     def test_named_source_files_exist(self):
-        files = [str(file) for folder in ("src", "tests", "analysis", "docs") for file in (PROJECT / folder).rglob("*.*")]
+        folders = ("src", "tests", "analysis", "docs", "scenarios")
+        files = [str(file) for folder in folders for file in (PROJECT / folder).rglob("*.*")]
         missing = [f"{page.name}: {name}" for page in all_pages()
                    for name in re.findall(r"`([a-z_][a-z0-9_/]*\.(?:cpp|hpp|py|cmake))`", prose(page))
                    if name not in EXAMPLE_FILES and not any(file.endswith(f"/{name}") for file in files)]

@@ -13,7 +13,7 @@ from pages import all_pages  # noqa: E402
 
 class Site(CliTest):
     def build(self, project):
-        return subprocess.run([sys.executable, PROJECT / "tests/docs/build_site.py", self.folder / "site", project],
+        return subprocess.run([sys.executable, f"{PROJECT}/tests/docs/build_site.py", f"{self.folder}/site", str(project)],
                               capture_output=True, text=True)
 
     def test_every_page_can_be_searched(self):

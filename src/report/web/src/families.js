@@ -113,9 +113,9 @@ function auction(outcome, trace, faults) {
     ], bids, "bids"));
 }
 
-function bundles(outcome, trace, faults, work, hasMap) {
+function bundles(outcome, trace) {
   return section("Task bundles",
-    !hasMap && trace && h("div", { class: "figures" }, routeMap(trace)),
+    trace && h("div", { class: "figures" }, routeMap(trace)),
     holdings(trace),
     table([
       { name: "agent", value: (one) => one.agent },
@@ -259,8 +259,8 @@ const LEADING = ["hierarchy"];
  * The sections with which a page is `leading`, and the `others`. `work` is the data of the work ledger by kind, or null if the
  * run folder has no work_units.csv.
  */
-export function families(outcomes, trace, faults, work, hasMap) {
+export function families(outcomes, trace, faults, work) {
   const sections = (lead) => Object.entries(outcomes).filter(([family]) => LEADING.includes(family) === lead).map(([family, outcome]) =>
-    VIEWS[family] ? VIEWS[family](outcome, trace, faults, work, hasMap) : section(`Outcome: ${family}`, facts(outcome)));
+    VIEWS[family] ? VIEWS[family](outcome, trace, faults, work) : section(`Outcome: ${family}`, facts(outcome)));
   return { leading: sections(true), others: [...sections(false), otherWork(work, faults)] };
 }

@@ -148,7 +148,7 @@ export function runReport(about) {
     view.canvas.scrollIntoView({ block: "center" });
   };
   const { movement: travel, ...outcomes } = about.outcome;
-  const { leading, others } = families(about.map ? outcomes : about.outcome, trace, faults, about.work_plots, Boolean(about.map?.agents));
+  const { leading, others } = families(about.map ? outcomes : about.outcome, trace, faults, about.work_plots);
   if (about.map && travel) leading.push(movement(travel, about.map, faults));
   return [
     h("p", { class: "title" }, verdict.title),
