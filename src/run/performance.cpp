@@ -61,17 +61,14 @@ void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const 
   const WorkAccount& account = *entry->account;
   const Time end = ledger.end(),
              after = report.scenario.over_time ? Time(report.scenario.over_time->after) : kStartOfRun;
-  const TimeWindow period = account.period(end, after);
-  TimeWindow active = period;  // a unit that never completes must not extend it to `stop_at`
-  std::uint64_t offered = 0, completed = 0;
-  account.each(end, [&](const WorkUnit& unit) {
-    const bool done = unit.state == WorkState::completed;
-    if (done) active.until = std::max(active.until, unit.ended);
-    if (unit.offered < after) return;
-    offered += unit.count;
-    if (done) completed += unit.count;
-  });
   const bool warm_up = after > kStartOfRun;
+  std::uint64_t offered = entry->count.offered, completed = entry->count.completed;
+  if (warm_up)
+    account.each(end, [&](const WorkUnit& unit) {
+      if (unit.offered >= after) return;
+      offered -= unit.count;
+      if (unit.state == WorkState::completed) completed -= unit.count;
+    });
   const Figure& timing = (warm_up ? report.over_time : report.work_timing).at(entry->name);
   report.performance = {{"kind", entry->name},
                         {"offered", offered},
@@ -82,6 +79,10 @@ void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const 
                         {"saturated", report.work_timing.at(entry->name).at("saturated")},
                         {"cost_per_unit", cost_ ? per_unit(*cost_, entry->count.completed) : Figure()}};
   if (!sends_) return;
+  TimeWindow active = account.period(end, after);  // a unit that never completes must not extend it to `stop_at`
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.state == WorkState::completed) active.until = std::max(active.until, unit.ended);
+  });
   const SendLog::Totals sent = sends_->within(active);
   const std::uint64_t units = account.completed_in(active, end);
   report.performance["messages_per_unit"] = per_unit(sent.messages, units);

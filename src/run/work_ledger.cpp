@@ -31,14 +31,16 @@ nlohmann::ordered_json WorkLedger::timing_value() const {
     if (account->kind().role == WorkRole::auxiliary) continue;
     const TimeWindow period = account->period(end_);
     const std::uint64_t completed = account->completed_in(period, end_);
+    const DurationSummary latency = account->latency(end_), wait = account->summary(WorkSpan::wait, end_);
+    const bool waited = wait.min != Duration::zero() || wait.max != Duration::zero();
     out[name] = {{"definition", account->kind().definition},
                  {"from_ns", nanoseconds(period.from)},
                  {"until_ns", nanoseconds(period.until)},
                  {"completed_in_period", completed},
                  {"completed_per_s", rate_per_second(completed, period.until - period.from)},
-                 {"latency_ns", account->latency(end_).value()},
-                 {"wait_ns", account->summary(WorkSpan::wait, end_).value()},
-                 {"service_ns", account->summary(WorkSpan::service, end_).value()},
+                 {"latency_ns", latency.value()},
+                 {"wait_ns", wait.value()},
+                 {"service_ns", (waited ? account->summary(WorkSpan::service, end_) : latency).value()},
                  {"active_until_ns", nanoseconds(std::max(period.until, account->active_until(end_)))},
                  {"saturated", backlog.saturated ? nlohmann::ordered_json(*backlog.saturated) : nullptr},
                  {"backlog_growth_per_s", backlog.growth_per_s},
