@@ -6,7 +6,7 @@ theme:
   font: false  # the site requests nothing from other hosts
   features: [navigation.tabs, navigation.sections]
 plugins:
-  - search: { separator: '[\s\-,:=()\[\]{}"/.]+' }  # names in code are words too
+  - search: { separator: '[\s\-,:=()\[\]{}"]+' }  # names in code are words too
 extra_css: [site.css]
 markdown_extensions:
   - pymdownx.highlight
