@@ -3,7 +3,7 @@
 from mypy.plugin import Plugin
 from mypy.plugins.dataclasses import dataclass_class_maker_callback, dataclass_tag_callback
 
-DECORATORS = ("conclave._records.message", "conclave._records.event")
+DECORATORS = ("conclave._declarations._records.message", "conclave._declarations._records.event")
 
 
 class Records(Plugin):

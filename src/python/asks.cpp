@@ -31,7 +31,7 @@ UntimedAsk* find_untimed(AgentId asker, AgentId receiver, std::uint64_t number) 
 
 template <Literal Name>
 Object ask_helper() {
-  static Py member = Object::own(api.PyImport_ImportModule("conclave._asks"))[Name.text].release();
+  static Py member = Object::own(api.PyImport_ImportModule("conclave._components._asks"))[Name.text].release();
   return Object::borrow(member);
 }
 

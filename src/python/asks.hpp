@@ -1,4 +1,5 @@
-// Both sides of Agent.ask(). A question and its answer travel in envelopes with one number (`conclave/_asks.py`).
+// Both sides of Agent.ask(). A question and its answer travel in envelopes with one number
+// (`conclave/_components/_asks.py`).
 #pragma once
 
 #include <cstdint>

@@ -13,7 +13,7 @@
 namespace conclave::python {
 
 struct DeclaredKind : RecordType {
-  /// `declaration` is a `conclave._registry.Kind`.
+  /// `declaration` is a `conclave._declarations._registry.Kind`.
   explicit DeclaredKind(const Object& declaration);
   DeclaredKind(const DeclaredKind&) = delete;
   DeclaredKind& operator=(const DeclaredKind&) = delete;
@@ -33,7 +33,7 @@ struct DeclaredKind : RecordType {
   std::optional<std::size_t> signature_field;
   std::optional<std::size_t> body_field;  ///< of an envelope
   bool signed_on_send = false;
-  bool converted = false;  ///< it has fields that `conclave/_conversions.py` converts
+  bool converted = false;  ///< it has fields that `conclave/_declarations/_conversions.py` converts
   MessageRole role = MessageRole::none;
   std::string phase;
   Number view, slot;

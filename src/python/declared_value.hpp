@@ -11,7 +11,7 @@
 
 namespace conclave::python {
 
-/// `conclave/_types.py` has the same order.
+/// `conclave/_declarations/_types.py` has the same order.
 enum class Form : std::uint8_t {
   flag,
   integer,

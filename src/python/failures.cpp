@@ -124,7 +124,7 @@ class ExceptionCheck final : public Checker {
   std::optional<EventPlace> event_;
 };
 
-/// Probable mistakes in Python code that raise no exception. `conclave/_warnings.py` collects them.
+/// Probable mistakes in Python code that raise no exception. `conclave/_interpreter/_warnings.py` collects them.
 class PythonWarnings final : public WarningSource, public IdleRunReader {
  public:
   EventKinds interests() const override { return {}; }

@@ -43,7 +43,7 @@ Object hook_of(const Object& entry, const char* name) {
 
 std::string hash_of_package(const fs::path& folder) {
   std::set<fs::path> modules;
-  for (const fs::directory_entry& entry : fs::directory_iterator(folder))
+  for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder))
     if (entry.path().extension() == ".py") modules.insert(entry.path());
   std::string hashes;
   for (const fs::path& module : modules) hashes += hash_of_file(module);

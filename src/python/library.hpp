@@ -30,7 +30,7 @@ struct Entry {
 };
 
 struct Component {
-  /// `declared` is a `conclave._registry.Component`. Throws UserError.
+  /// `declared` is a `conclave._declarations._registry.Component`. Throws UserError.
   Component(Library& owner, const Object& declared);
   /// Borrows the texts.
   ComponentInfo info() const;
@@ -71,7 +71,7 @@ class Library {
   std::uint64_t seed() const { return seed_; }
   /// Notes that code of the user has run outside an execution.
   void mark_used() { used_ = true; }
-  /// The `conclave._library.Library`.
+  /// The `conclave._interpreter._library.Library`.
   const Object& described() const { return described_; }
   /// Of the user's modules, the package `conclave`, and the versions of Python and of imported packages.
   const std::string& hash() const { return hash_; }

@@ -7,7 +7,7 @@
 
 namespace conclave::python {
 
-/// The name in the keys of the event loop's timers: `AWAITED` in `conclave/_component.py`.
+/// The name in the keys of the event loop's timers: `AWAITED` in `conclave/_components/_component.py`.
 inline constexpr std::uint32_t kAwaited = 2;
 
 /// Throws UserError outside a step, and if there is no such agent.

@@ -90,7 +90,7 @@ Random* component_random() {
 }
 
 Object general_stream() {
-  return Object::own(api.PyImport_ImportModule("conclave._randomness"))["general_stream"];
+  return Object::own(api.PyImport_ImportModule("conclave._stdlib._randomness"))["general_stream"];
 }
 
 Object random_float() {

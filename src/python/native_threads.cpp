@@ -1,4 +1,4 @@
-// Functions of `_conclave` for blocking code (conclave/_threads.py).
+// Functions of `_conclave` for blocking code (conclave/_loop/_threads.py).
 
 #include <alloca.h>
 

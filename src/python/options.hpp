@@ -15,7 +15,7 @@ namespace conclave::python {
 /// Options that one component may declare.
 inline constexpr std::size_t kOptionsMax = 64;
 
-/// One option, as `conclave._options.Option` describes it.
+/// One option, as `conclave._declarations._options.Option` describes it.
 struct PythonOption {
   enum class Form : std::uint8_t { flag, integer, real, text, duration };
   std::string name;

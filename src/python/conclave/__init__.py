@@ -7,23 +7,23 @@ Files that a scenario lists under `python:` use this package to define component
 import importlib
 from typing import TYPE_CHECKING, Any
 
-from ._agent import Agent, InvalidSignature, protocol
-from ._conversions import plain
-from ._disk import Disk
-from ._invariants import invariant
-from ._layer import Behaviour, Layer, behaviour, layer
-from ._movement import AgentMoved
-from ._observers import Checker, Outcome, checker, outcome
-from ._options import option
-from ._records import Record, built_in, digest, event, kind_of, message, replace, signer
-from ._registry import on
-from ._traits import Traits
-from ._types import AgentId, Digest, Duration, Json, Payload, Signature, Unsigned
-from ._work import WorkUnitEnded, WorkUnitStarted
+from ._components._agent import Agent, InvalidSignature, protocol
+from ._components._disk import Disk
+from ._components._invariants import invariant
+from ._components._layer import Behaviour, Layer, behaviour, layer
+from ._components._movement import AgentMoved
+from ._components._observers import Checker, Outcome, checker, outcome
+from ._components._work import WorkUnitEnded, WorkUnitStarted
+from ._declarations._conversions import plain
+from ._declarations._options import option
+from ._declarations._records import Record, built_in, digest, event, kind_of, message, replace, signer
+from ._declarations._registry import on
+from ._declarations._traits import Traits
+from ._declarations._types import AgentId, Digest, Duration, Json, Payload, Signature, Unsigned
 
 if TYPE_CHECKING:
     from ._commands import explore, run, sweep
-    from ._history import History, Operation
+    from ._components._history import History, Operation
     from ._program import ConclaveError, ScenarioError
     from ._results import Check, Counterexample, Exploration, Run, Sweep
 
@@ -39,7 +39,7 @@ __all__ = [
 # Imported at their first use, so that a simulation does not pay for them.
 _DEFERRED = {
     "._commands": ("explore", "run", "sweep"),
-    "._history": ("History", "Operation"),
+    "._components._history": ("History", "Operation"),
     "._program": ("ConclaveError", "ScenarioError"),
     "._results": ("Check", "Counterexample", "Exploration", "Run", "Sweep"),
 }

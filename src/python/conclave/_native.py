@@ -1,5 +1,6 @@
 """The simulator's functions. Outside the simulator they raise an error, so that components can still be imported."""
 
+import os
 import sys
 from typing import Any, Callable, NoReturn
 
@@ -11,5 +12,7 @@ class _Absent:
         return refuse
 
 
+PACKAGE = "conclave"
+PACKAGE_FOLDER = os.path.dirname(__file__)
 IN_SIMULATOR = "_conclave" in sys.modules
 native: Any = sys.modules["_conclave"] if IN_SIMULATOR else _Absent()

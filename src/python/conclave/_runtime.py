@@ -9,28 +9,30 @@ import os
 import sys
 from typing import Any, Iterable, Mapping, NamedTuple
 
-from . import _blocking, _determinism, _guards, _http_clients, _imports, _origins, _warnings
-from ._library import Library
-from ._open_files import save as save_open_files
-from ._read_only import JsonArray, ReadOnlyDict
-from ._records import wrap_built_in
-from ._types import Record
-from ._warnings import run_notes, run_warnings
+from ._declarations._read_only import JsonArray, ReadOnlyDict
+from ._declarations._records import wrap_built_in
+from ._declarations._types import Record
+from ._interpreter import _guards, _imports, _warnings
+from ._interpreter._library import Library
+from ._interpreter._open_files import save as save_open_files
+from ._interpreter._warnings import run_notes, run_warnings
+from ._native import PACKAGE_FOLDER
+from ._net import _origins
+from ._stdlib import _blocking, _determinism, _http_clients
 
 __all__ = ["JsonArray", "Library", "ReadOnlyDict", "Record", "run_notes", "run_warnings", "save_open_files", "wrap_built_in"]
-_PACKAGE_FOLDER = os.path.dirname(__file__)
 _frozen = False
 
 
 def start() -> None:
-    sys.path.remove(os.path.dirname(_PACKAGE_FOLDER))
+    sys.path.remove(os.path.dirname(PACKAGE_FOLDER))
     sys.stdout = sys.stderr  # standard output belongs to the results
     getattr(sys.stderr, "reconfigure")(write_through=True, line_buffering=True)
     sys.meta_path.insert(0, _imports.finder)
     _determinism.install()
     _guards.install()
     _blocking.install()
-    _imports.after_import("asyncio", lambda module: importlib.import_module("._futures", __package__).install())
+    _imports.after_import("asyncio", lambda module: importlib.import_module("._loop._futures", __package__).install())
     _http_clients.install()
     _warnings.install()
     _guards.start_watchdog()
@@ -48,7 +50,7 @@ def begin_execution() -> None:
 
 
 def unobserved_exceptions() -> list[Any]:
-    futures = sys.modules.get(f"{__package__}._futures")
+    futures = sys.modules.get(f"{__package__}._loop._futures")
     found = [*(futures.take_unobserved() if futures else []), *_warnings.lost_exceptions]
     _warnings.lost_exceptions.clear()
     return found
@@ -56,10 +58,10 @@ def unobserved_exceptions() -> list[Any]:
 
 def waiting_tasks(names: tuple[str | None, ...]) -> tuple[list[str], list[str]]:
     """Warnings and notes. Takes the name of each agent, or None for one that is down or Byzantine."""
-    event_loop = sys.modules.get(f"{__package__}._event_loop")
+    event_loop = sys.modules.get(f"{__package__}._loop._event_loop")
     if not event_loop:
         return [], []
-    from ._waiting import report
+    from ._loop._waiting import report
     return report(event_loop.open_loops, {agent: name for agent, name in enumerate(names) if name})
 
 
@@ -82,8 +84,8 @@ def describe(error: BaseException) -> Description:
 
 
 def _hide_own_frames(described: Any) -> None:
-    hidden = (_PACKAGE_FOLDER + os.sep, "<frozen ", *(os.path.join(os.path.dirname(os.__file__), name, "") for name in
-                                                      ("asyncio", "importlib")))
+    hidden = (PACKAGE_FOLDER + os.sep, "<frozen ", *(os.path.join(os.path.dirname(os.__file__), name, "") for name in
+                                                     ("asyncio", "importlib")))
     described.stack[:] = [frame for frame in described.stack if not frame.filename.startswith(hidden)]
     for related in (described.__cause__, described.__context__, *(getattr(described, "exceptions", None) or ())):
         if related:

@@ -3,9 +3,9 @@
 import typing
 from typing import Any, Callable, Iterable, Literal, Sequence
 
-from . import _registry
-from ._component import Component, Entry, place_of, require_method
-from ._registry import ClassT
+from ._components._component import Component, Entry, place_of, require_method
+from ._declarations import _registry
+from ._declarations._registry import ClassT
 
 
 def strategy(name: str) -> Callable[[ClassT], ClassT]:

@@ -2,10 +2,10 @@
 
 from typing import Any, Iterable
 
+from ._components._plan import Plan as Plan  # noqa: F401
+from ._declarations._records import BuiltIn
+from ._declarations._types import Digest, Record
 from ._native import native
-from ._plan import Plan as Plan  # noqa: F401
-from ._records import BuiltIn
-from ._types import Digest, Record
 
 
 def most_faulty(n: int) -> int:

@@ -10,22 +10,23 @@ import re
 import time
 from typing import Any, ClassVar, NamedTuple
 
-from . import _origins, _warnings
-from ._agent import Agent, _AsyncEntry, protocol
-from ._api_chat import ChatCompletions
-from ._api_dialect import Allowance, Completion, Dialect, EventStream, json_response, retry_headers
-from ._api_embeddings import Embeddings
-from ._api_messages import Messages
-from ._api_prompt import CACHE_STEP_TOKENS, BilledReplies, all_prefixes, blocks_of, characters_of, marked_prefixes, text_of
-from ._api_replies import assistant_message, cut_off, fitting_message
-from ._api_request import InvalidRequest, Json, check_request, field, parse_body
-from ._api_responses import Responses
-from ._component import Entry
-from ._http_server import Exchange, HttpConnection
+from ._components._agent import Agent, _AsyncEntry, protocol
+from ._components._component import Entry
+from ._declarations._options import option
+from ._declarations._traits import Traits
+from ._declarations._types import Duration
+from ._gateway._api_chat import ChatCompletions
+from ._gateway._api_dialect import Allowance, Completion, Dialect, EventStream, json_response, retry_headers
+from ._gateway._api_embeddings import Embeddings
+from ._gateway._api_messages import Messages
+from ._gateway._api_prompt import CACHE_STEP_TOKENS, BilledReplies, all_prefixes, blocks_of, characters_of, marked_prefixes, text_of
+from ._gateway._api_replies import assistant_message, cut_off, fitting_message
+from ._gateway._api_request import InvalidRequest, Json, check_request, field, parse_body
+from ._gateway._api_responses import Responses
+from ._gateway._http_server import Exchange, HttpConnection
+from ._interpreter import _warnings
 from ._native import native
-from ._options import option
-from ._traits import Traits
-from ._types import Duration
+from ._net import _origins
 from .models import TOKENS_MAX, ModelAgent, Tokens, _Ended, _failure, _Request
 
 __all__ = ["ChatGateway", "TaskAnswer", "answer_of", "base_url"]

@@ -2,11 +2,11 @@
 
 from typing import Any, Callable, NamedTuple, Sequence
 
-from . import _registry
-from ._component import Component, Entry, overrides, require_method
+from ._components._component import Component, Entry, overrides, require_method
+from ._declarations import _registry
+from ._declarations._records import BuiltIn
+from ._declarations._registry import ClassT
 from ._native import native
-from ._records import BuiltIn
-from ._registry import ClassT
 
 
 def scheduler(name: str) -> Callable[[ClassT], ClassT]:

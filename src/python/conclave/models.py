@@ -8,11 +8,11 @@ import math
 import operator
 from typing import TYPE_CHECKING, Any, Callable, ClassVar, Iterable, NamedTuple, Protocol, Sequence
 
-from . import _threads
-from ._agent import Agent
+from ._components._agent import Agent
+from ._declarations._records import BuiltIn
+from ._loop import _threads
 from ._native import native
-from ._origins import SEVERAL, begun_task, note_agent, task_owners
-from ._records import BuiltIn
+from ._net._origins import SEVERAL, begun_task, note_agent, task_owners
 
 if TYPE_CHECKING:
     import asyncio

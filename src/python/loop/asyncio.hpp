@@ -35,8 +35,8 @@ class Asyncio {
   /// Its name is `Task-NUMBER`, unless the dict `options` has another. That may be null, and is changed.
   Object new_task(Py loop, Py coroutine, Object hash, std::uint64_t number, Object options) const;
 
-  /// `conclave/_futures.py`, which has what is rare enough to stay in Python.
-  const Object helpers = Object::own(api.PyImport_ImportModule("conclave._futures"));
+  /// `conclave/_loop/_futures.py`, which has what is rare enough to stay in Python.
+  const Object helpers = Object::own(api.PyImport_ImportModule("conclave._loop._futures"));
   const Object module = helpers["asyncio"];
   const Object future_class = module["Future"];
   const Object current_task = helpers["current_task"];

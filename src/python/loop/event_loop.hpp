@@ -1,5 +1,5 @@
 // The core of an agent's event loop: its ready callbacks, its timers and its tasks. It is the base of the Python class
-// `AgentLoop` (`conclave/_event_loop.py`), which adds the rest of asyncio's interface.
+// `AgentLoop` (`conclave/_loop/_event_loop.py`), which adds the rest of asyncio's interface.
 //
 // The garbage collector does not see its references. That is sound because a loop lives until its agent ends, drops
 // them all then, and takes no new ones.

@@ -1,5 +1,5 @@
 // asyncio.gather(), with the same results and the same order of callbacks. Unlike asyncio's, it reports the exceptions
-// that it discards or holds back to `conclave/_futures.py`.
+// that it discards or holds back to `conclave/_loop/_futures.py`.
 
 #include <vector>
 

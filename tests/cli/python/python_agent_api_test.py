@@ -207,7 +207,7 @@ class Agents(PythonTest):
     def test_fast_draws_equal_those_of_random(self):
         code = in_main("""
             import random
-            from conclave._randomness import general_stream
+            from conclave._stdlib._randomness import general_stream
             self.note([(STREAM.randrange(bound), STREAM.random()) for bound in (1, 2, 3, 500, 2**32, 2**63 - 1, 2**63, 2**70) * 9])
             """)
         self.define(code.replace("STREAM", "random"))

@@ -1,0 +1,105 @@
+"""Layers and Byzantine behaviours: components that stand between a protocol and the network."""
+
+import functools
+from typing import Any, Callable, Iterable
+
+from .._declarations import _registry
+from .._declarations._registry import ClassT
+from .._declarations._traits import Traits
+from .._native import native
+from ._ask_envelopes import Envelopes
+from ._asks import Answer, Ask
+from ._component import Entry, Hook, Participant, hook
+
+
+def layer(name: str, *, family: str = "delivery", traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
+    """Registers a subclass of Layer for use in `stack`, before the protocol."""
+    return _registry.component("layer", Layer, name, family, traits)
+
+
+def behaviour(name: str, *, family: str = "any", traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
+    """Registers a subclass of Behaviour for use in `faults`.
+
+    With a family, it wraps that family's protocol directly. Otherwise it wraps the whole stack, and sees the layers' envelopes.
+    """
+    return _registry.component("behaviour", Behaviour, name, family, traits)
+
+
+class Layer(Participant):
+    """Intercepts the messages of the protocol inside it. A message that a hook does not pass on is dropped."""
+
+    def on_send(self, receivers: tuple[int, ...], message: Any) -> None:
+        """Called for each message that the protocol sends."""
+        self.forward(message)
+
+    def on_message(self, sender: int, message: Any) -> None:
+        """Called for each arriving message that has no handler with @on."""
+        self.deliver(sender, message)
+
+    def forward(self, message: object) -> None:
+        """In on_send(): sends this message to the original receivers."""
+        native.forward(message)
+
+    def deliver(self, sender: int, message: object) -> None:
+        """Gives a message to the protocol inside."""
+        native.deliver(sender, message)
+
+    @classmethod
+    def _entry(cls) -> Entry:
+        entry = Entry(cls)
+        entry.start, entry.restart, entry.timer = hook(cls, "on_start"), hook(cls, "on_restart"), cls._conclave_timer_fired
+        entry.send, entry.message, entry.handlers = hook(cls, "on_send"), hook(cls, "on_message"), _registry.handlers_of(cls)
+        return entry
+
+
+class Behaviour(Layer):
+    """A layer that makes its agent Byzantine. The options `from`, `until`, `kinds`, `when` and `probability` select messages.
+
+    It sees the questions and answers of ask() as ordinary messages, which it can alter, drop, or keep and send later.
+    """
+
+    @functools.cached_property
+    def _conclave_outgoing(self) -> Envelopes:
+        return Envelopes(outgoing=True)
+
+    @functools.cached_property
+    def _conclave_incoming(self) -> Envelopes:
+        return Envelopes(outgoing=False)
+
+    def forward(self, message: object) -> None:
+        native.forward(self._conclave_outgoing.replacing_current(message))
+
+    def deliver(self, sender: int, message: object) -> None:
+        native.deliver(sender, self._conclave_incoming.for_peer(sender, message))
+
+    def send(self, receiver: int, message: object, /) -> None:
+        native.send(receiver, self._conclave_outgoing.for_peer(receiver, message))
+
+    def multicast(self, receivers: Iterable[int], message: object, /) -> None:
+        listed = list(receivers)
+        if not self._conclave_outgoing.send(listed, message):
+            native.multicast(listed, message)
+
+    def broadcast(self, message: object, /) -> None:
+        if not self._conclave_outgoing.send([peer for peer in self.peers if peer != self.id], message):
+            native.broadcast(message)
+
+    @classmethod
+    def _entry(cls) -> Entry:
+        entry = super()._entry()
+        on_send, on_message, handlers = entry.send, entry.message, entry.handlers
+
+        def send(self: Behaviour, receivers: tuple[int, ...], message: Any) -> None:
+            self._conclave_outgoing.intercept(cls.on_send, self, receivers, message, _is_enveloped(message))
+
+        def receive(self: Behaviour, sender: int, message: Any) -> None:
+            enveloped = _is_enveloped(message)
+            handler: Hook = handlers.get((message.body if enveloped else message)._kind, cls.on_message)
+            self._conclave_incoming.intercept(handler, self, sender, message, enveloped)
+        entry.send, entry.message = on_send and send, on_message and receive
+        entry.handlers = dict.fromkeys([*handlers, "python_ask", "python_answer"] if handlers else [], receive)
+        return entry
+
+
+def _is_enveloped(message: object) -> bool:
+    return isinstance(message, (Ask, Answer)) and message.body is not None

@@ -1,0 +1,1 @@
+"""Declarations of messages, events, options and components, and the types of their fields."""

@@ -1,0 +1,242 @@
+"""Messages and events: those declared with @message and @event, and those that are built in."""
+
+import collections
+import functools
+import re
+import types
+import typing
+from typing import TYPE_CHECKING, Any, Callable, TypeVar, overload
+
+from .._native import IN_SIMULATOR, native
+from . import _registry
+from ._conversions import Conversion, conversion_of
+from ._registry import Kind, Number
+from ._types import Digest
+from ._types import Record as Record
+
+T = TypeVar("T")
+ROLES = ("request", "reply", "proposal", "vote", "view_change", "new_view", "acknowledgement", "announcement", "bid", "award")
+
+if TYPE_CHECKING:
+    from typing_extensions import dataclass_transform
+else:
+    def dataclass_transform(**_):
+        return lambda decorator: decorator
+
+
+class Declared(Record):
+    """An immutable tuple of the fields, which all receivers of a message share."""
+    __slots__ = ()
+    __hash__ = tuple.__hash__
+
+    def __eq__(self, other: Any) -> bool:
+        return type(self) is type(other) and tuple.__eq__(other, self)
+
+    def __ne__(self, other: object) -> bool:
+        return not self == other
+
+    def __bool__(self) -> bool:
+        return True
+
+    # The simulator calls these for a kind with enums, dataclasses or Json.
+
+    def _to_wire(self: Any) -> tuple[Any, ...]:
+        values = []
+        for name, conversion, value in zip(self._fields, _conversions_of(type(self)), self):
+            try:
+                values.append(conversion.to_wire(value))
+            except TypeError as error:
+                raise TypeError(f"field `{name}` of `{self._kind}`: {error}") from None
+        return tuple(values)
+
+    @classmethod
+    def _from_wire(cls, values: tuple[Any, ...]) -> tuple[Any, ...]:
+        return tuple(conversion.from_wire(value) for conversion, value in zip(_conversions_of(cls), values))
+
+
+def _conversions_of(kind: Any) -> list[Conversion]:
+    if "_conversions" not in vars(kind):
+        hints = typing.get_type_hints(kind._written, include_extras=True)
+        kind._conversions = [conversion_of(hints.get(name)) for name in kind._fields]
+    conversions: list[Conversion] = kind._conversions
+    return conversions
+
+
+class BuiltIn(Record):
+    """A message or event of a compiled kind. Its fields are attributes, and keywords of the constructor."""
+
+    def __init__(self, **fields: Any) -> None:
+        vars(self).update({"_handle": native.make(self._kind, None, fields)} if IN_SIMULATOR else fields)
+
+    def __init_subclass__(cls, kind: str) -> None:
+        cls._kind = kind
+        _built_in_classes[kind] = cls
+        if IN_SIMULATOR and cls.__bases__ == (BuiltIn,):
+            native.shorten_construction(cls)
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("_") or not IN_SIMULATOR:
+            raise AttributeError(name)
+        try:
+            value = vars(self)[name] = native.field(self, name)
+        except ValueError:
+            fields = ", ".join(native.field_names(self._kind))
+            raise AttributeError(f"`{self._kind}` has no field `{name}`; it has {fields}") from None
+        return value
+
+    def __setattr__(self, name: str, value: object) -> None:
+        raise AttributeError("messages and events are immutable: use conclave.replace()")
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, BuiltIn) and bool(native.encode(self) == native.encode(other))
+
+    def __hash__(self) -> int:
+        return hash(native.encode(self))
+
+    def __repr__(self) -> str:
+        names = native.field_names(self._kind) if IN_SIMULATOR else vars(self)
+        return f"{self._kind}({', '.join(f'{name}={getattr(self, name)!r}' for name in names)})"
+
+
+_built_in_classes: dict[str, type[BuiltIn]] = {}
+
+
+def built_in(kind: str) -> type[BuiltIn]:
+    """The class of a compiled kind of message or event, by its name in traces: `built_in("prepare")`."""
+    if IN_SIMULATOR:
+        native.field_names(kind)
+    return _built_in_classes.get(kind) or types.new_class(kind, (BuiltIn,), {"kind": kind})
+
+
+def wrap_built_in(kind: str, handle: object) -> BuiltIn:
+    record = object.__new__(_built_in_classes.get(kind) or built_in(kind))
+    vars(record)["_handle"] = handle
+    return record
+
+
+@overload
+def message(cls: type[T], /) -> type[T]: ...
+
+
+@overload
+def message(*, name: str | None = None, signed: bool = False, role: str | None = None, phase: str = "", view: str | int = "view",
+            slot: str | int = "slot", datagram: bool = False) -> Callable[[type[T]], type[T]]: ...
+
+
+@dataclass_transform()
+def message(cls: type[T] | None = None, /, *, name: str | None = None, signed: bool = False, role: str | None = None,
+            phase: str = "", view: str | int = "view", slot: str | int = "slot", datagram: bool = False) -> Any:
+    """Declares a kind of message. The annotated attributes of the class are its fields.
+
+    name: in scenarios and traces; by default `FILE_CLASS` in lower case, such as `ballot_vote`.
+    signed: it is signed when it is sent, and verified against its sender before a handler sees it.
+    role, phase, view, slot: the protocol step, by which faults and the explorer select messages. `view` and `slot` are names of
+    fields, or constants.
+    datagram: with `network.transport: tcp`, it bypasses the connection and can be lost.
+    """
+    if role is not None and role not in ROLES:
+        raise ValueError(f"unknown role {role!r}: expected one of {', '.join(ROLES)}")
+
+    def declare(written: type[T]) -> type:
+        return _declare(written, name, signed, role or "", phase, view, slot, False, "", datagram)
+    return declare if cls is None else declare(cls)
+
+
+@overload
+def event(cls: type[T], /) -> type[T]: ...
+
+
+@overload
+def event(*, name: str | None = None, decision: bool = False, phrase: str = "") -> Callable[[type[T]], type[T]]: ...
+
+
+@dataclass_transform()
+def event(cls: type[T] | None = None, /, *, name: str | None = None, decision: bool = False, phrase: str = "") -> Any:
+    """Declares a kind of event, which agents emit for checkers, outcomes and the trace.
+
+    decision: it is a result, and counts in the fingerprint of decisions.
+    phrase: its text in reports, such as "accepts {value} from {@sender}".
+    """
+    def declare(written: type[T]) -> type:
+        return _declare(written, name, False, "", "", "view", "slot", decision, phrase)
+    return declare if cls is None else declare(cls)
+
+
+def _declare(written: type, name: str | None, signed: bool, role: str, phase: str, view: str | int, slot: str | int,
+             decision: bool, phrase: str, datagram: bool = False) -> type:
+    if not isinstance(written, type) or written.__bases__ != (object,):
+        raise TypeError("expected a class without base classes; arguments of the decorator must be keywords")
+    if name is None:
+        words = re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "_", written.__name__)
+        name = re.sub(r"[^a-z0-9]+", "_", f"{written.__module__.rpartition('.')[2]}_{words}".lower()).lstrip("_0123456789")
+    fields = list(getattr(written, "__annotations__", {}))
+    if "name" in fields:
+        raise TypeError("a field cannot be called `name`, because traces use that key for the kind")
+    if signed and "signature" not in fields:
+        fields.append("signature")
+    members: dict[str, Any] = {"signature": None} if "signature" in fields else {}
+    members |= {key: value for key, value in vars(written).items() if key not in ("__dict__", "__weakref__")}
+    defaults = tuple(members.pop(field) for field in fields if field in members)
+    if any(field not in vars(written) and field != "signature" for field in fields[len(fields) - len(defaults):]):
+        raise TypeError(f"in {written.__name__}, a field without a default follows one with a default or the signature")
+    base = _tuple_class(written.__name__, tuple(fields), defaults)
+    members |= {"__slots__": (), "_kind": name, "_signed": signed, "_written": written}
+    made = type(written.__name__, (Declared, base), members)
+    numbers = [_number(given, fields, what) if role else Number() for given, what in ((view, "view"), (slot, "slot"))]
+    _registry.note(Kind(_registry.check_name(name, "kind"), made, _registry.caller_place(), written, tuple(fields), signed, role,
+                        phase, numbers[0], numbers[1], decision, phrase, datagram))
+    return made
+
+
+def _number(given: str | int, fields: list[str], what: str) -> Number:
+    if isinstance(given, int):
+        return Number(constant=given)
+    if given not in fields and given != what:
+        raise ValueError(f"{what}={given!r} names no field")
+    return Number(fields.index(given)) if given in fields else Number()
+
+
+def _tuple_class(name: str, fields: tuple[str, ...], defaults: tuple[object, ...]) -> type:
+    """The explorer executes the modules again for every schedule, and namedtuple() is slow."""
+    if all(default is None for default in defaults):
+        return _cached_tuple_class(name, fields, len(defaults))
+    return collections.namedtuple(name, fields, defaults=defaults)
+
+
+@functools.cache
+def _cached_tuple_class(name: str, fields: tuple[str, ...], defaults: int) -> type:
+    return collections.namedtuple(name, fields, defaults=[None] * defaults)
+
+
+def kind_of(record: object) -> str:
+    """The name of a message's or an event's kind."""
+    return str(getattr(record, "_kind"))
+
+
+def replace(record: T, /, **changes: Any) -> T:
+    """A copy with other values in some fields. A copy of a kind with `signed=True` is signed again when it is sent."""
+    original: Any = record
+    if isinstance(original, BuiltIn):
+        copy: Any = wrap_built_in(original._kind, native.make(original._kind, original, changes))
+    else:
+        copy = original._replace(**({"signature": None} if original._signed else {}) | changes)
+    result: T = copy
+    return result
+
+
+def signer(record: object) -> int | None:
+    """The agent that a message's signature names, or None. Agent.verify() tells whether the signature is valid."""
+    signature = getattr(record, "signature")
+    agent = int.from_bytes(signature[:4], "little") if signature else None
+    return None if agent == 2**32 - 1 else agent
+
+
+def digest(content: object) -> Digest:
+    """The BLAKE2b-256 hash of bytes, a str or a message."""
+    if isinstance(content, Record):
+        content = native.encode(content)
+    data: Any = content.encode() if isinstance(content, str) else content
+    if IN_SIMULATOR:
+        return bytes(native.digest(data))
+    import hashlib
+    return hashlib.blake2b(data, digest_size=32).digest()

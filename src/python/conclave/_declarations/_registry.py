@@ -1,0 +1,170 @@
+"""What the decorators have declared. The simulator collects it after it has executed a scenario's files."""
+
+import re
+import sys
+import typing
+from typing import Any, Callable, NamedTuple, TypeVar
+
+from .._native import IN_SIMULATOR, PACKAGE
+from ._options import Option, options_of
+from ._traits import Traits
+from ._types import FieldType, Form, Record, field_type, needs_conversion
+
+FAMILIES = ("any", "auction", "coded", "consensus", "delivery", "gossip", "hierarchy", "maelstrom", "membership", "models")
+ClassT = TypeVar("ClassT", bound=type)
+FunctionT = TypeVar("FunctionT", bound=Callable[..., Any])
+
+
+class Number(NamedTuple):
+    """Where the view or the slot of a message comes from."""
+    field: int | None = None
+    constant: int | None = None
+
+
+class Kind(NamedTuple):
+    """A kind of message or event."""
+    name: str
+    python_class: type
+    place: str
+    written: type  # the class with the annotations
+    field_names: tuple[str, ...]
+    signed: bool
+    role: str
+    phase: str
+    view: Number
+    slot: Number
+    decision: bool
+    phrase: str
+    datagram: bool = False
+
+    @property
+    def field_types(self) -> list[FieldType]:
+        """Resolved only now, so that annotations can name classes that are defined later."""
+        hints = typing.get_type_hints(self.written, include_extras=True)
+        return [self._field_type(at, hints.get(name)) for at, name in enumerate(self.field_names)]
+
+    @property
+    def converted(self) -> bool:
+        return any(map(needs_conversion, typing.get_type_hints(self.written, include_extras=True).values()))
+
+    def _field_type(self, position: int, annotation: object) -> FieldType:
+        name = self.field_names[position]
+        try:
+            found = FieldType(Form.SIGNATURE) if name == "signature" and self.signed else field_type(annotation)
+            if found.form is Form.SIGNATURE and name != "signature":  # another agent's, which does not cover this message
+                return FieldType(Form.OPTIONAL, (found,))
+            if position in (self.view.field, self.slot.field) and found.form not in (Form.INTEGER, Form.UNSIGNED):
+                raise TypeError("the view and the slot of a message with a role must be ints")
+        except TypeError as error:
+            raise TypeError(f"{self.place}: field `{name}` of {self.written.__name__}: {error}") from None
+        return found
+
+
+class Component(NamedTuple):
+    kind: str
+    name: str
+    python_class: type
+    place: str
+    family: str
+    flags: frozenset[str]
+    traits: Traits
+
+    @property
+    def summary(self) -> str:
+        return self._paragraphs()[0].removesuffix(".") or f"a {self.kind} in Python"
+
+    @property
+    def about(self) -> str:
+        return " ".join(self._paragraphs()[1:])
+
+    @property
+    def options(self) -> list[Option]:
+        return options_of(self.python_class)
+
+    def _paragraphs(self) -> list[str]:
+        return [" ".join(each.split()) for each in re.split(r"\n\s*\n", (self.python_class.__doc__ or "").strip())]
+
+
+declared: list[Kind | Component] = []
+
+
+def note(declaration: Kind | Component) -> None:
+    if IN_SIMULATOR:
+        declared.append(declaration)
+
+
+def caller_place() -> str:
+    """`file:line` of the nearest code outside this package."""
+    frame = sys._getframe(1)
+    while frame.f_back and str(frame.f_globals.get("__package__")).partition(".")[0] == PACKAGE:
+        frame = frame.f_back
+    return f"{frame.f_code.co_filename}:{frame.f_lineno}"
+
+
+def check_name(name: object, what: str) -> str:
+    if not isinstance(name, str) or not re.fullmatch(r"[A-Za-z][A-Za-z0-9_]*", name):
+        raise ValueError(f"expected the name of the {what}, which is a letter followed by letters, digits and `_`; found {name!r}")
+    return name
+
+
+def component(kind: str, base: type, name: str, family: str, traits: Traits | None = None,
+              **flags: bool) -> Callable[[ClassT], ClassT]:
+    """The decorator for a component of one kind."""
+    check_name(name, kind)
+    if family not in FAMILIES:
+        raise ValueError(f"unknown family {family!r}: expected one of {', '.join(FAMILIES)}")
+    declared_traits = Traits() if traits is None else traits
+    if not isinstance(declared_traits, Traits):
+        raise TypeError(f"traits={traits!r}: expected a conclave.Traits")
+    declared_traits._check()
+
+    def declare(cls: ClassT) -> ClassT:
+        if base not in getattr(cls, "__mro__", ()):
+            raise TypeError(f"a {kind} must be a subclass of {base.__name__}")
+        flagged = frozenset(flag for flag, on in flags.items() if on)
+        own_traits = declared_traits
+        if getattr(cls, "_conclave_calls_models", False):
+            flagged |= {"calls_models"}
+            flagged |= {"relays_calls"} if getattr(cls, "_conclave_relays_calls", False) else set()
+            own_traits = own_traits._with_token_counts()
+        note(Component(kind, name, cls, caller_place(), family, flagged, own_traits))
+        return cls
+    return declare
+
+
+def on(*kinds: type) -> Callable[[FunctionT], FunctionT]:
+    """Makes a method the handler of these kinds of messages or events. It is called with the agent and the message."""
+    if not kinds or not all(isinstance(kind, type) and issubclass(kind, Record) for kind in kinds):
+        raise TypeError("@on takes classes of messages or events, as in @on(Vote)")
+
+    def mark(method: FunctionT) -> FunctionT:
+        names = tuple(getattr(kind, "_kind") for kind in kinds)
+        setattr(method, "_handles", getattr(method, "_handles", ()) + names)
+        if "__qualname__" in (body := sys._getframe(1).f_locals):  # of a class
+            body.setdefault("_conclave_handlers", []).append(method)
+        return method
+    return mark
+
+
+def reject_lost_handlers(cls: type) -> None:
+    for base in cls.__mro__:
+        marked = vars(base).get("_conclave_handlers", ())
+        for method in marked:
+            name = getattr(method, "__name__", "")
+            member = vars(base).get(name)
+            replaced = member in marked and not any(each is method for each in vars(base).values())
+            if replaced or (member is not None and not hasattr(member, "_handles")):
+                raise TypeError(f"the handler {name}() would never run: a later method has its name, or a decorator hides its @on")
+
+
+def handlers_of(cls: type) -> dict[str, Callable[..., Any]]:
+    """By the name of the kind. A method that overrides a handler is a handler too."""
+    methods: dict[str, str] = {}
+    for base in reversed(cls.__mro__):
+        own: dict[str, str] = {}
+        for name, member in vars(base).items():
+            for kind in getattr(member, "_handles", ()) if callable(member) else ():
+                if own.setdefault(kind, name) != name:
+                    raise TypeError(f"{base.__name__} has two handlers for `{kind}`: {own[kind]} and {name}")
+        methods.update(own)
+    return {kind: getattr(cls, name) for kind, name in methods.items()}

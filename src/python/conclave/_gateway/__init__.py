@@ -1,0 +1,1 @@
+"""The HTTP server and the APIs behind `conclave.gateway`."""

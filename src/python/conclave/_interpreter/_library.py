@@ -1,0 +1,148 @@
+"""The Python files of one scenario. They are executed again for each execution, so that no state survives in a module."""
+
+import importlib
+import linecache
+import os
+import sys
+import types
+from importlib.machinery import ModuleSpec
+from typing import Any
+
+from .._components._component import Entry, coroutine_methods, entry_of, reject_generators
+from .._declarations import _registry
+from .._declarations._registry import Component, Kind
+from .._native import native
+from .._stdlib import _seeding
+from . import _open_files, _outside, _versions
+from ._imports import finder, is_installed
+
+_active: "Library | None" = None
+
+
+class _UserModule:
+    """The loader of one module of the user. Its source is read once, as an input of the scenario."""
+
+    def __init__(self, path: str, shown: str) -> None:
+        source = native.read_source(path, shown)
+        lines = source.decode(errors="replace").splitlines(keepends=True)
+        self.cached_lines = len(source), None, lines, shown
+        linecache.cache[shown] = self.cached_lines
+        self.code = compile(source, shown, "exec", dont_inherit=True, optimize=0)
+
+    def create_module(self, spec: ModuleSpec) -> None:
+        return None
+
+    def exec_module(self, module: types.ModuleType) -> None:
+        exec(self.code, vars(module))
+
+
+class Library:
+    def __init__(self, files: tuple[str, ...], outside_access: bool) -> None:
+        self._files, self._outside_access = files, outside_access
+        self._specs: dict[str, ModuleSpec] = {}
+        self._modules: dict[str, types.ModuleType] = {}
+        self._folders = list(dict.fromkeys(os.path.dirname(file) for file in files))
+        self._shared: list[Kind | Component] | None = None
+        self.kinds: list[Kind] = []
+        self.components: list[Component] = []
+        self.entries: list[Entry] = []
+
+    def activate(self) -> None:
+        """Makes `import` find this library's modules, and those of no other."""
+        global _active
+        if _active is self:
+            return
+        if _active:
+            _active._modules = _active._unload()
+            for folder in _active._folders:
+                if folder in sys.path:
+                    sys.path.remove(folder)
+        _active, _outside.allowed = self, self._outside_access
+        sys.path[:0] = self._folders
+        sys.modules.update(self._modules)
+        importlib.invalidate_caches()
+        finder.known, finder.user_modules = self._specs, self._spec_of
+        for spec in self._specs.values():
+            loader: Any = spec.loader
+            linecache.cache[loader.code.co_filename] = loader.cached_lines
+
+    def execute(self) -> None:
+        self.activate()
+        self._unload()
+        # Installed modules are executed only once, so their declarations stay.
+        _registry.declared[:] = self._shared if self._shared is not None else _shared_declarations()
+        with _seeding.ImportScope():
+            for file in self._files:
+                importlib.import_module(self._module_name(file))
+        kinds = [each for each in _registry.declared if isinstance(each, Kind)]
+        components = [each for each in _registry.declared if isinstance(each, Component)]
+        shared = [each for each in _registry.declared if each.python_class.__module__ not in self._specs]
+        _all_shared.update((id(each), each) for each in shared)
+        kinds.sort(key=lambda kind: kind.name)
+        components.sort(key=lambda component: (component.kind, component.name))
+        if self._shared is not None and _outline(kinds, components) != _outline(self.kinds, self.components):
+            raise RuntimeError("the files have declared other messages or components than when they were first executed")
+        self._shared, self.kinds, self.components = shared, kinds, components
+        self.entries = [_entry_of(component) for component in components]
+
+    def seed_installed_generators(self, seed: int) -> bool:
+        """True if there are any. The modules may have drawn from them, so they must be executed again."""
+        return _seeding.begin_execution(seed)
+
+    def versions(self) -> str:
+        """Of Python, and of the installed packages that the modules use."""
+        loaders: list[Any] = [spec.loader for spec in self._specs.values()]
+        return _versions.versions({name: loader.code for name, loader in zip(self._specs, loaders)})
+
+    def inputs(self) -> list[bytes]:
+        """The user's modules, and the other files that were read and are not installed."""
+        modules = [os.path.abspath(spec.origin or "") for spec in self._specs.values()]
+        return [os.fsencode(path) for path in modules + [path for path in _open_files.inputs() if not is_installed(path)]]
+
+    def _unload(self) -> dict[str, types.ModuleType]:
+        return {name: sys.modules.pop(name) for name in self._specs if name in sys.modules}
+
+    def _module_name(self, file: str) -> str:
+        name = os.path.basename(file).removesuffix(".py")
+        if name not in self._specs:
+            if name in sys.modules or name in sys.stdlib_module_names or "." in name:
+                raise ImportError(f"{name}.py cannot be a module, because its name has a dot or is taken: rename the file")
+            self._add_spec(name, file, None)
+        elif os.path.realpath(self._specs[name].origin or "") != file:
+            raise ImportError(f"two files are named {name}.py: rename one")
+        return name
+
+    def _spec_of(self, found: ModuleSpec) -> ModuleSpec | None:
+        file = found.origin or ""
+        if is_installed(file) or not file.endswith(".py") or not os.path.isfile(file):
+            return None
+        return self._add_spec(found.name, file, found.submodule_search_locations)
+
+    def _add_spec(self, name: str, file: str, package_folders: list[str] | None) -> ModuleSpec:
+        loader: Any = _UserModule(file, os.path.relpath(file, self._folders[0]))
+        spec = self._specs[name] = ModuleSpec(name, loader, origin=file)
+        spec.submodule_search_locations, spec.has_location = package_folders, True
+        return spec
+
+
+_all_shared: dict[int, Kind | Component] = {id(each): each for each in _registry.declared}
+
+
+def _shared_declarations() -> list[Kind | Component]:
+    return list(_all_shared.values())
+
+
+def _outline(kinds: list[Kind], components: list[Component]) -> list[object]:
+    return [*((kind.name, kind.field_names) for kind in kinds), *((each.kind, each.name) for each in components)]
+
+
+def _entry_of(component: Component) -> Entry:
+    cls: Any = component.python_class
+    try:
+        if component.kind != "protocol" and (methods := coroutine_methods(cls)):
+            raise TypeError(f"{methods[0]}() is `async`, but only a protocol has an event loop")
+        reject_generators(cls, _registry.handlers_of(cls).values())
+        entry: Entry = entry_of(cls)
+    except TypeError as error:
+        raise TypeError(f"{component.place}: {error}") from None
+    return entry

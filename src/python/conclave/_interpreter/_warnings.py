@@ -1,0 +1,99 @@
+"""Probable mistakes that raise no exception. They become warnings of the run."""
+
+import gc
+import sys
+import warnings
+from typing import Any, NamedTuple
+
+from .._native import native
+
+
+class Unobserved(NamedTuple):
+    agent: int | None
+    time_ns: int
+    exception: BaseException
+
+
+lost_exceptions: list[Unobserved] = []  # nobody can handle them any more, so they fail the run
+_noted: dict[str, str] = {}  # the kind of each text
+_remarks: dict[str, str] = {}
+# Installed modules that have drawn random numbers during their import. They are imported only once in a process.
+drawing_modules: set[str] = set()
+import_remarks: dict[str, str] = {}  # they last for the same reason
+delayed_mains: dict[int, str] = {}  # by agent, the on_start() that has not returned
+_collecting = False
+
+
+def install() -> None:
+    show = warnings.showwarning
+
+    def note_or_show(message: Warning | str, category: type[Warning], file: str, line: int, *more: Any) -> None:
+        # The time of a garbage collection depends on earlier runs in this process, so a result must not depend on it.
+        if category is RuntimeWarning and str(message).endswith("was never awaited") and native.in_run() and not _collecting:
+            note("never_awaited", f"{file}:{line}: {message}, so it did not run: add `await`, or pass it to self.spawn()")
+        else:
+            show(message, category, file, line, *more)
+    setattr(warnings, "showwarning", note_or_show)
+    warnings.filterwarnings("always", "coroutine .* was never awaited", RuntimeWarning)
+    gc.callbacks.append(_collection_changed)
+    sys.unraisablehook = _keep_failed_assertion
+
+
+def _keep_failed_assertion(unraisable: Any) -> None:
+    """Python only prints the exceptions of finalisers."""
+    if isinstance(unraisable.exc_value, AssertionError) and native.in_run() and not _collecting:
+        lost_exceptions.append(Unobserved(None, native.true_ns(), unraisable.exc_value))
+    else:
+        sys.__unraisablehook__(unraisable)
+
+
+def _collection_changed(phase: str, statistics: object) -> None:
+    global _collecting
+    _collecting = phase == "start"
+    native.set_collecting(_collecting)
+
+
+def is_collecting() -> bool:
+    """True during a garbage collection, whose time depends on earlier runs in this process."""
+    return _collecting
+
+
+def begin_execution() -> None:
+    _noted.clear()
+    _remarks.clear()
+    native.forget_asks()
+    delayed_mains.clear()
+
+
+def violation(text: str) -> RuntimeError:
+    """An error that a real deployment would not have. It fails the run even if a library catches it and retries."""
+    error = RuntimeError(text)
+    if native.in_run() and not _collecting:
+        lost_exceptions.append(Unobserved(native.running_agent(), native.true_ns(), error))
+    return error
+
+
+def note(kind: str, text: str) -> None:
+    _noted[text] = kind
+
+
+def remark(kind: str, text: str) -> None:
+    """It becomes a note of the run, which `--strict` accepts."""
+    _remarks[text] = kind
+
+
+def run_notes() -> list[list[str]]:
+    """Each as its text and its kind."""
+    mains = {f"{place} has not returned, so main() has not begun: start a task that never ends with self.spawn()"
+             for place in delayed_mains.values()}
+    draws = {f"the installed module `{name}` draws random numbers while it is imported, and they are the same for every seed: "
+             "draw them in a function, or install the package with `pip install -e`" for name in drawing_modules}
+    kinds = {text: kind for text, kind in (_remarks | import_remarks).items() if text not in _noted}
+    kinds |= dict.fromkeys(mains, "main_not_started") | dict.fromkeys(draws, "random_import")
+    return sorted([text, kind] for text, kind in kinds.items())
+
+
+def run_warnings() -> list[list[str]]:
+    """Likewise. Sorted, so that both executors give the same list."""
+    kinds = _noted | dict.fromkeys(native.ask_warnings(), "unanswered_ask")
+    return sorted([text, kind] for text, kind in kinds.items())

@@ -1,0 +1,1 @@
+"""The event loop of an agent, and its simulated threads."""

@@ -1,0 +1,216 @@
+"""Tasks, futures and handles, and the exceptions in them that nobody takes. The simulator (loop/) makes them, and calls this."""
+
+import asyncio
+import builtins
+import functools
+import gc
+import sys
+from typing import Any
+
+from .._interpreter._warnings import Unobserved, remark
+from .._native import native
+
+GATHERS_EAGERLY = sys.version_info >= (3, 12)  # it takes the result of a finished future without a callback
+_HAS_CALL_GRAPH = sys.version_info >= (3, 14)
+_GatheringFuture = getattr(asyncio.tasks, "_GatheringFuture")
+_standard_gather = asyncio.tasks.gather
+# It takes the loop. The public function is compiled only since Python 3.12.
+current_task = asyncio.current_task if sys.version_info >= (3, 12) else getattr(asyncio.tasks, "_current_tasks").get
+
+
+class _Task(asyncio.Task[Any]):
+    """asyncio keeps tasks and futures in sets, whose order must not depend on addresses."""
+    __slots__ = ("number",)
+    number: int
+    cancel_requested = False  # Task.cancelling() needs Python 3.11
+
+    def __hash__(self) -> int:
+        return self.number
+
+    def cancel(self, *arguments: Any, **options: Any) -> bool:
+        self.cancel_requested = True
+        if self.done():  # asyncio would also discard its exception, and libraries cancel tasks to that end
+            self._conclave_note = "cancel() has discarded the {} of a failed task"
+            return False
+        return super().cancel(*arguments, **options)
+
+
+class _Future(asyncio.Future[Any]):
+    __slots__ = ("number",)
+    number: int
+
+    def __hash__(self) -> int:
+        return self.number
+
+    def set_exception(self, error: Any, /) -> None:
+        """Libraries keep futures with errors that nobody needs, such as that of a closed connection."""
+        super().set_exception(error)
+        if isinstance(error, AssertionError):
+            _watch_failure(self)
+
+
+class _TimerHandle(asyncio.TimerHandle):
+    __slots__ = ("number",)
+
+
+def resolve(future: "asyncio.Future[Any] | None", result: object) -> None:
+    if future is not None and not future.done():
+        future.set_result(result)
+
+
+# Which task a timer or a handle concerns.
+
+def awaiting_task(future: Any) -> Any:
+    return getattr(future._callbacks[0][0], "__self__", None) if future._callbacks else None
+
+
+def woken_task(handle: Any) -> Any:
+    """The task that a handle continues after a wait, or None."""
+    task = getattr(handle._callback, "__self__", None)
+    if isinstance(task, asyncio.Task) and handle._args and isinstance(handle._args[0], asyncio.Future):
+        return task
+    return None
+
+
+def is_being_cancelled(task: Any) -> bool:
+    """For example by wait_for(), on behalf of the owner of its timer."""
+    return bool(getattr(task, "cancel_requested", False) and task._fut_waiter and task._fut_waiter.cancelled())
+
+
+# Exceptions.
+
+# Of the current execution: failed tasks and futures that nobody has awaited yet.
+_failed_tasks: dict[Any, Unobserved] = {}
+_failures_kept = 0
+_any_task_failed = False
+
+
+def _has_assertion(error: Any) -> bool:
+    """Also within the exception group of a TaskGroup."""
+    members = error.exceptions if isinstance(error, getattr(builtins, "BaseExceptionGroup", ())) else ()
+    return isinstance(error, AssertionError) or any(map(_has_assertion, members))
+
+
+def _keep_failure(loop: Any, future: Any) -> None:
+    """Whenever their number has doubled, it forgets the failures that somebody has taken."""
+    global _failures_kept
+    if len(_failed_tasks) > 2 * _failures_kept + 64:
+        for each in list(_failed_tasks):
+            _forget_if_observed(each)
+        _failures_kept = len(_failed_tasks)
+    _failed_tasks[future] = Unobserved(loop.agent, native.true_ns(), future._exception)
+
+
+def take_unobserved() -> list[Unobserved]:
+    """A future with a `_conclave_note` gives that note instead, unless an assertion has failed."""
+    global _any_task_failed, _failures_kept
+    found = []
+    for task, failure in _failed_tasks.items():
+        harmless = hasattr(task, "_conclave_note") and not _has_assertion(failure.exception)
+        if task._log_traceback and harmless:
+            remark("discarded_exception", task._conclave_note.format(type(failure.exception).__name__))
+        elif task._log_traceback:
+            found.append(failure)
+        task.exception()
+    _failed_tasks.clear()
+    if _any_task_failed:
+        gc.collect()  # any other future reports its unobserved exception when it is destroyed
+    _any_task_failed, _failures_kept = False, 0
+    return found
+
+
+def _watch_failure(future: Any) -> None:
+    """Its exception counts even if the future is never destroyed."""
+    loop = future.get_loop()
+    if hasattr(loop, "agent") and not loop.is_closed() and isinstance(future._exception, Exception):
+        if _failed_tasks:
+            _forget_if_observed(next(reversed(_failed_tasks)))
+        _keep_failure(loop, future)
+
+
+def fail_watched(future: Any, error: Any) -> None:
+    asyncio.Future.set_exception(future, error)
+    _watch_failure(future)
+
+
+def task_failed(loop: Any, task: Any) -> None:
+    global _any_task_failed
+    _any_task_failed = True
+    _keep_failure(loop, task)
+    loop.call_soon(_forget_if_observed, task)
+
+
+def _forget_if_observed(task: Any) -> None:
+    if not task._log_traceback:
+        _failed_tasks.pop(task, None)
+
+
+def callback_failed(handle: Any, error: BaseException) -> None:
+    try:
+        raise error  # the handler may read sys.exc_info()
+    except (SystemExit, KeyboardInterrupt):
+        raise
+    except BaseException:
+        source = getattr(asyncio, "format_helpers")._format_callback_source(handle._callback, handle._args)
+        handle._loop.call_exception_handler({"message": f"Exception in callback {source}", "exception": error, "handle": handle})
+
+
+# The parts of gather() that loop/gather.cpp leaves to Python.
+
+@functools.wraps(_standard_gather)
+def gather(*awaitables: Any, return_exceptions: bool = False) -> Any:
+    if not awaitables:
+        return _standard_gather()
+    outer = native.gather(awaitables, return_exceptions)
+    if _HAS_CALL_GRAPH and not outer.done():
+        _add_to_call_graph(outer)
+    return outer
+
+
+def _add_to_call_graph(outer: Any) -> None:
+    def update(function: str, gathered: Any) -> None:
+        for child in gathered._children:
+            getattr(asyncio, function)(child, waiter)
+    if waiter := native.running_loop() and asyncio.current_task():
+        update("future_add_to_awaited_by", outer)
+        outer.add_done_callback(functools.partial(update, "future_discard_from_awaited_by"))
+
+
+def future_and_loop(awaitable: Any, loop: Any) -> tuple[Any, Any]:
+    future = asyncio.ensure_future(awaitable, loop=loop)
+    return future, loop or getattr(asyncio.futures, "_get_loop")(future)
+
+
+def cancellation_of(child: Any) -> asyncio.CancelledError:
+    return asyncio.CancelledError("" if child._cancel_message is None else child._cancel_message)
+
+
+def held_by_gather(child: Any) -> None:
+    """Its exception is a result, which the caller gets only if the other children end before the run does."""
+    _note_unless_taken(child, "gather(return_exceptions=True) has not returned the {} of a failed task, because another task "
+                              "has not ended")
+
+
+def ended_after_gather(child: Any, outer: Any) -> None:
+    """A further exception of the type that the caller has got, such as a second timeout, needs no note."""
+    error = child._exception if getattr(child, "_log_traceback", False) else None
+    raised_type = type(outer and outer._exception)
+    if _has_assertion(error) or (error is not None and type(error) is not raised_type):
+        _note_unless_taken(child, "gather() has discarded the {} of a failed task, because it had failed or was cancelled")
+    elif not child.cancelled():
+        child.exception()
+
+
+def _note_unless_taken(future: Any, note: str) -> None:
+    if future not in _failed_tasks:
+        _watch_failure(future)
+    if future in _failed_tasks:
+        future._conclave_note = note
+    else:
+        future.exception()
+
+
+def install() -> None:
+    _GatheringFuture.set_exception = fail_watched
+    setattr(asyncio, "gather", gather)
+    setattr(asyncio.tasks, "gather", gather)

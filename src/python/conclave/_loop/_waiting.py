@@ -1,0 +1,121 @@
+"""Describes the tasks that still wait at the end of a run in which nothing is scheduled any more."""
+
+import asyncio
+import collections
+import os
+import traceback
+import types
+from typing import Any, Iterable, Iterator, NamedTuple
+
+from .._interpreter._imports import is_installed
+from .._native import PACKAGE_FOLDER, native
+from ._event_loop import AgentLoop
+
+STACKS_MAX = 10
+_LIBRARIES = (PACKAGE_FOLDER + os.sep, os.path.dirname(asyncio.__file__) + os.sep)
+_WAITS_FOR_INPUT = ("Agent.receive", "Server.serve_forever")
+_SERVING = ("block_on()", "socket.accept()")
+_WAITS_FOR_HOLDER = ("Lock.acquire", "Semaphore.acquire")
+
+
+class Report(NamedTuple):
+    warnings: list[str]  # about deadlocks
+    notes: list[str]  # about waits that can be intended, such as that of a worker for its queue
+
+
+def report(loops: Iterable[AgentLoop], names: dict[int, str]) -> Report:
+    """`names` has the agents that are up and not Byzantine."""
+    deadlocked = _agents_in_cycles()
+    found: dict[bool, dict[str, list[str]]] = {True: {}, False: {}}  # the agent of each task, by stack
+    for loop in sorted((each for each in loops if each.agent in names), key=lambda each: each.agent):
+        stacks = [frames for task in loop.tasks()
+                  if task.get_loop().is_running() and not _waits_for_tasks(task) and (frames := list(_frames(task.get_coro())))]
+        # If any task waits for something else, it may hold the lock, and a message may still release it.
+        locked = not loop.waiting_threads and all(map(_enters_lock, stacks))
+        for frames in stacks:
+            operation = _operation(frames)
+            if operation in _WAITS_FOR_INPUT:
+                continue
+            certain = locked or (loop.agent in deadlocked and operation in ("Agent.ask", *_WAITS_FOR_HOLDER))
+            places = [_place(frame) for frame in reversed(frames) if not _in_library(frame)]
+            stack = f"in {operation}()" if operation else "for a future"
+            stack += f" at {', called from '.join(places)}" if places else ""
+            found[certain].setdefault(stack, []).append(names[loop.agent])
+        for stack in _thread_stacks(loop):
+            found[False].setdefault(stack, []).append(names[loop.agent])
+    return Report(_lines("deadlock: nothing is scheduled", found[True]), _lines("nothing is scheduled", found[False]))
+
+
+def _thread_stacks(loop: AgentLoop) -> Iterator[str]:
+    """Without daemons, the threads that only libraries know, and those that wait for a task or a client."""
+    for thread, stack in loop.waiting_threads.items():
+        places = [_place(frame) for frame, _ in traceback.walk_stack(stack.gr_frame) if not is_installed(frame.f_code.co_filename)]
+        if places and not getattr(thread.described, "daemon", False) and thread.operation not in _SERVING:
+            yield f"in {thread.operation} at {', called from '.join(places)}"
+
+
+def _lines(heading: str, stacks: dict[str, list[str]]) -> list[str]:
+    lines = []
+    for stack, agents in list(stacks.items())[:STACKS_MAX]:
+        tasks = f"a task of {agents[0]} waits" if len(agents) == 1 else f"{len(agents)} tasks wait, the first of {agents[0]},"
+        lines.append(f"{heading}, but {tasks} {stack}")
+    if len(stacks) > STACKS_MAX:
+        lines.append(f"{heading}, but tasks wait at {len(stacks) - STACKS_MAX} more places")
+    return lines
+
+
+def _frames(awaited: Any) -> Iterator[types.FrameType]:
+    """Outermost first."""
+    while frame := getattr(awaited, "cr_frame", None) or getattr(awaited, "gi_frame", None):
+        yield frame
+        awaited = getattr(awaited, "cr_await", None) or getattr(awaited, "gi_yieldfrom", None)
+
+
+def _in_library(frame: types.FrameType) -> bool:
+    return frame.f_code.co_filename.startswith(_LIBRARIES)
+
+
+def _place(frame: types.FrameType) -> str:
+    return f"{frame.f_code.co_filename}:{frame.f_lineno} in {frame.f_code.co_name}"
+
+
+def _operation(frames: list[types.FrameType]) -> str:
+    """The function of asyncio or of this package that the user's code awaits, such as `Lock.acquire`."""
+    called = None
+    for frame in reversed(frames):
+        if not _in_library(frame):
+            break
+        if not frame.f_code.co_name.startswith("_"):
+            called = frame
+    if called is None:
+        return ""
+    name = called.f_code.co_name
+    owners = type(called.f_locals.get("self")).__mro__
+    return next((f"{owner.__name__}.{name}" for owner in reversed(owners) if getattr(vars(owner).get(name), "__code__", None)
+                 is called.f_code), name)
+
+
+def _enters_lock(frames: list[types.FrameType]) -> bool:
+    """With `async with`. A bare acquire() can wait for a signal from a handler."""
+    return _operation(frames) in _WAITS_FOR_HOLDER and len(frames) > 1 and frames[-2].f_code.co_name == "__aenter__"
+
+
+def _waits_for_tasks(task: Any) -> bool:
+    """Those are reported themselves."""
+    return isinstance(task._fut_waiter, asyncio.Task) or hasattr(task._fut_waiter, "_children")
+
+
+def _agents_in_cycles() -> set[int]:
+    """Those whose unanswered questions have arrived, and lead to agents that wait for each other."""
+    asked: dict[int, set[int]] = collections.defaultdict(set)
+    askers: dict[int, set[int]] = collections.defaultdict(set)
+    for asker, receiver in native.unanswered_asks():
+        asked[asker].add(receiver)
+        askers[receiver].add(asker)
+    free = [agent for agent in askers if agent not in asked]
+    for agent in free:
+        for asker in askers.get(agent, ()):
+            asked[asker].remove(agent)
+            if not asked[asker]:
+                free.append(asker)
+    return set(asked).difference(free)

@@ -1,0 +1,1 @@
+"""Addresses, ports, connections and asyncio's transports, on the simulator's messages."""

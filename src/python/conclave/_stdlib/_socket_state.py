@@ -1,0 +1,118 @@
+"""What a kernel keeps for a socket: buffers and pending connections. It is the protocol of one of the agent's transports."""
+
+import asyncio
+import collections
+import errno
+from typing import Any
+
+from .._loop._threads import Signal
+from .._net._connection import os_error
+from .._net._transports import Server
+
+RECEIVE_BUFFER_BYTES = 1 << 18  # of a stream
+
+
+class SocketState(asyncio.Protocol):
+    def __init__(self, network: Any) -> None:
+        self.network = network
+        self.changed = Signal()
+        self.port = 0
+        self.transport: Any = None
+        self.server: Server | None = None
+        self.received = bytearray()
+        self.arrivals: collections.deque[Any] = collections.deque()  # datagrams with their senders, or new connections
+        self.error: OSError | None = None  # that the next operation reports
+        self.connecting = self.at_end = self.write_ended = self.closed = self._writing_paused = False
+
+    def is_readable(self) -> bool:
+        return bool(self.received or self.arrivals or self.at_end or self.error)
+
+    def is_writable(self) -> bool:
+        return self.write_ended or not (self.connecting or self._writing_paused or self.server)
+
+    def raise_error(self) -> None:
+        error, self.error = self.error, None
+        if error:
+            raise error
+
+    def connect(self, host: Any, port: Any) -> None:
+        if self.transport:
+            raise os_error(errno.EALREADY if self.connecting else errno.EISCONN)
+        self.transport = self.network.open_transport(host, port, (None, self.port))
+        self.port, self.connecting = self.transport.get_extra_info("sockname")[1], True
+        self.at_end = self.write_ended = False
+        self.transport.established.add_done_callback(self._connected)
+
+    def listen(self) -> None:
+        if not self.server:
+            self.port = self.network.bind((None, self.port), self.network.servers)
+            self.server = self.network.servers[self.port] = Server(self.network, self.port, self._accept, serving=True)
+
+    def take(self, size: int, peek: bool) -> bytes:
+        data = bytes(self.received[:size])
+        if not peek:
+            del self.received[:size]
+        if len(self.received) < RECEIVE_BUFFER_BYTES:
+            self.transport.resume_reading()
+        return data
+
+    def close(self) -> None:
+        self.closed = self.at_end = self.write_ended = True
+        if self.server:
+            self.server.close()
+            for unaccepted in self.arrivals:
+                unaccepted.transport.abort()
+        elif self.connecting:
+            self.transport.abort()
+        elif self.transport:
+            self.transport.close()
+        self.changed.notify()
+
+    def _connected(self, established: Any) -> None:
+        self.connecting = False
+        if established.exception() or self.transport.is_closing():
+            self.transport = None
+            self.connection_lost(established.exception() or os_error(errno.ECONNRESET))
+        else:
+            self.transport.start(self)
+
+    def _accept(self) -> "SocketState":
+        accepted = SocketState(self.network)
+        self.arrivals.append(accepted)
+        self.changed.notify()
+        return accepted
+
+    # The interface of a protocol.
+
+    def connection_made(self, transport: Any) -> None:
+        self.transport, self.port = transport, transport.get_extra_info("sockname")[1]
+        self.changed.notify()
+
+    def data_received(self, data: bytes) -> None:
+        self.received += data
+        if len(self.received) >= RECEIVE_BUFFER_BYTES:
+            self.transport.pause_reading()
+        self.changed.notify()
+
+    def datagram_received(self, data: bytes, sender: tuple[str, int]) -> None:
+        self.arrivals.append((data, sender))
+        self.changed.notify()
+
+    def error_received(self, error: OSError) -> None:
+        self.error = error
+
+    def eof_received(self) -> bool:
+        self.at_end = True
+        self.changed.notify()
+        return True
+
+    def connection_lost(self, error: Any) -> None:
+        self.error, self.at_end, self.write_ended = error, True, True
+        self.changed.notify()
+
+    def pause_writing(self) -> None:
+        self._writing_paused = True
+
+    def resume_writing(self) -> None:
+        self._writing_paused = False
+        self.changed.notify()
