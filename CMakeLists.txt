@@ -136,6 +136,10 @@ target_link_libraries(conclave PRIVATE ${CONCLAVE_PARTS} CLI11::CLI11)
 # The allocator is on the path of every message, and the parser's headers take longer to compile than all commands.
 set_source_files_properties(src/cli/allocator.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2> SKIP_PRECOMPILE_HEADERS ON)
 set_source_files_properties(src/cli/allocator.cpp src/cli/main.cpp src/cli/command.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+include(src/cmake/build_commit.cmake)
+conclave_build_commit(COMMIT)
+set_source_files_properties(src/cli/build_commit.cpp PROPERTIES COMPILE_DEFINITIONS CONCLAVE_COMMIT="${COMMIT}"
+                            SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 conclave_unity_build(conclave)
 
 # A precompiled header pays for itself from four units on, so only these parts, which are optimised alike, share one.

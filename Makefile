@@ -24,8 +24,11 @@ ANALYSIS := python3-pandas python3-matplotlib
 # The linker for the test programs.
 LINKER := mold
 
+# The version in the names of Debian's Python packages, such as 3.11. It is evaluated only after `packages` has installed Python.
+PYTHON_VERSION = $(shell /usr/bin/python3 -c 'import sysconfig; print(sysconfig.get_python_version())')
+
 # What the tests of the Python package need on top.
-PYTHON_TESTS := python3-pip python3-venv python3-wheel git python3-scipy python3-networkx python3-anyio libpython3.11-testsuite \
+PYTHON_TESTS = python3-pip python3-venv python3-wheel git python3-scipy python3-networkx python3-anyio libpython$(PYTHON_VERSION)-testsuite \
                 python3-aiohttp python3-httpx python3-requests python3-pytest jq
 
 # What only `make wheel` needs on top.
@@ -98,9 +101,9 @@ wheel: build ## a Python wheel with the program and its libraries, in build/ (SI
 	$(if $(filter source,$(SIMGRID)),@src/wheel/simgrid.sh $(BUILD)/simgrid $(JOBS))
 	@/usr/bin/python3 -B src/wheel/build_wheel.py $(BUILD) $(if $(filter source,$(SIMGRID)),--simgrid $(BUILD)/simgrid)
 
-PYTHONS ?= 3.10 3.14
+PYTHONS ?= 3.10 3.15
 interpreters: TARGET := --target conclave
-interpreters: build ## the Python tutorial, SciPy, NetworkX and openai on other interpreters (PYTHONS="3.10 3.14"); needs micromamba
+interpreters: build ## the Python tutorial, SciPy, NetworkX and openai on other interpreters (PYTHONS="3.10 3.15"); needs micromamba
 	@tests/installed/interpreters_test.sh $(BUILD)/conclave $(BUILD)/interpreters $(PYTHONS)
 
 FRAMEWORKS = tests/frameworks/run.sh $(BUILD)/conclave $(BUILD)/frameworks
@@ -123,7 +126,7 @@ container: ## build on Debian 13 by the recipe for containers, and run the scena
 	@/usr/bin/python3 tests/installed/container_test.py . $(BUILD)/debian_13
 
 CTEST = cd $(BUILD) && ctest --output-on-failure -j $(JOBS) --no-tests=error
-test-packages:
+test-packages: packages
 	$(call install,$(LINKER) $(ANALYSIS) $(BROWSER) $(PYTHON_TESTS) $(SITE_TOOLS))
 	-$(call install,$(CLUSTER))
 	-$(call install,$(GO))

@@ -10,6 +10,7 @@
 #include <iterator>
 #include <memory>
 
+#include "cli/build_commit.hpp"
 #include "cli/commands.hpp"
 #include "core/component.hpp"
 #include "core/join_text.hpp"
@@ -29,6 +30,8 @@ constexpr std::string_view kForAllFamilies = "common";
 constexpr std::string_view kPythonTemplates = "python";
 constexpr std::string_view kFindInstalled = "find_package(Conclave REQUIRED)\n";
 constexpr std::string_view kWorkflowSource = "${{ vars.CONCLAVE_REPOSITORY }}";
+/// The commit that the templates' workflows name. A new project gets the commit of this build instead.
+constexpr std::string_view kTemplateCommit = "3be71d5d2655ee02ff3716a94915056db01730df";
 /// Python's `sys.stdlib_module_names`, from 3.10 on, each between spaces. Creating a project needs no interpreter.
 constexpr std::string_view kStandardPythonModules =
     " abc aifc annotationlib antigravity argparse array ast asynchat asyncio asyncore atexit audioop base64 bdb "
@@ -123,16 +126,18 @@ std::vector<fs::path> templates_of(const std::string& family, bool python) {
 }
 
 std::string adapted(std::string text, const NewCommand& command) {
+  const std::string_view commit = build_commit().empty() ? kTemplateCommit : build_commit();
+  replace_all(text, kTemplateCommit, commit);
   if (!command.from.empty()) {
     replace_all(text, kWorkflowSource, command.from);
     replace_all(text, kFindInstalled,
                 fmt::format("# An installed Conclave, or else it is fetched and built, with the Debian packages that "
                             "its `make packages` installs.\n"
-                            "# Name a commit instead of the branch: fingerprints can differ between versions.\n"
+                            "# The commit is pinned, because fingerprints can differ between versions.\n"
                             "include(FetchContent)\n"
-                            "FetchContent_Declare(Conclave GIT_REPOSITORY \"{}\" GIT_TAG main FIND_PACKAGE_ARGS)\n"
+                            "FetchContent_Declare(Conclave GIT_REPOSITORY \"{}\" GIT_TAG {} FIND_PACKAGE_ARGS)\n"
                             "FetchContent_MakeAvailable(Conclave)\n",
-                            command.from));
+                            command.from, commit));
   }
   replace_all(text, kTemplateName, command.name);
   replace_all(text, type_name(kTemplateName), type_name(command.name));
@@ -171,6 +176,11 @@ int create(const NewCommand& command) {
   const fs::path target = command.name;
   if (fs::exists(target)) throw UserError(fmt::format("{} exists already", target.string()));
   for (const fs::path& source : sources) copy_adapted(source, target, command);
+  if (build_commit().empty())
+    fmt::print(stderr,
+               "note: this build does not know its commit, so the project pins the earlier commit {}: replace it with "
+               "the commit that you use\n",
+               kTemplateCommit);
   if (command.python) return print_python_steps(command.name), kExitOk;
   fmt::print(
       "{0}/ holds a working protocol with scenarios and tests\n\n"

@@ -1,5 +1,5 @@
-// Both shortcuts depend on layouts that are outside the stable ABI. Each checks its layout, and else takes the long
-// way.
+// Both shortcuts depend on layouts that are outside the stable ABI. Each is taken only on a tested version of
+// Python, and only after it has checked its layout.
 
 #include "python/record_objects.hpp"
 
@@ -59,6 +59,7 @@ const bool registered =
 Object new_record_object(Py type, std::span<const Py> values) {
   // Since Python 3.14 a tuple also caches its hash, which only its constructor initialises.
   static const bool only_items =
+      api.layouts_are_known &&
       Object::borrow(api.PyTuple_Type)["__basicsize__"].as<std::size_t>() == sizeof(PyObject) + sizeof(PySize);
   if (only_items) return filled_tuple(api.PyType_GenericAlloc(type, std::ssize(values)), values);
   const Object arguments = tuple_of(std::array{tuple_of(values).get()});
@@ -66,6 +67,7 @@ Object new_record_object(Py type, std::span<const Py> values) {
 }
 
 void shorten_construction(const Object& type) {
+  if (!api.layouts_are_known) return;
   void* finalize = api.PyType_GetSlot(api.PyCoro_Type, kFinalizeSlot);
   if (!finalize || reinterpret_cast<TypeLayout*>(api.PyCoro_Type)->finalize != finalize) return;
   const Object members = type["__dict__"];

@@ -1,18 +1,25 @@
 #include "python/slot.hpp"
 
-#include <fmt/core.h>
-
-#include "core/user_error.hpp"
-
 namespace conclave::python {
 
-Slot::Slot(const Object& type, const char* name) {
+Slot::Slot(const Object& type, const char* name) : name_(name) {
+  if (!api.layouts_are_known) return;
   const Object instance = blank_instance(type), marker = Object::own(api.PyDict_New());
-  check_status(api.PyObject_SetAttrString(instance.get(), name, marker.get()));
+  set_by_name(instance, marker);
   for (const std::size_t words = type["__basicsize__"].as<std::size_t>() / sizeof(void*); word_ < words; word_++)
     if (place(instance) == marker.get()) return;
-  throw UserError(fmt::format("this version of Python is not supported: `{}` is not a slot of {}", name,
-                              type["__name__"].as<std::string>()));
+  word_ = kUnknownPosition;
+}
+
+Py Slot::get_by_name(const Object& instance) const {
+  if (Py value = api.PyObject_GetAttrString(instance.get(), name_))
+    return Object::own(value).get();  // the instance keeps it alive
+  api.PyErr_Clear();
+  return api.none;
+}
+
+void Slot::set_by_name(const Object& instance, const Object& value) const {
+  check_status(api.PyObject_SetAttrString(instance.get(), name_, value.get()));
 }
 
 }  // namespace conclave::python

@@ -15,6 +15,9 @@ namespace conclave::python {
 
 namespace {
 
+/// Raise it when `make interpreters` passes on a later version.
+constexpr int kNewestTestedMinor = 15;
+
 /// Prints the interpreter's path, its version, whether it is supported, and possible paths of its library. The
 /// library's name is built from LDVERSION, because conda's INSTSONAME is a static archive.
 constexpr const char* kDescribeInterpreter = R"sh("${CONCLAVE_PYTHON:-python3}" -I -S -c '
@@ -69,6 +72,11 @@ void resolve(void* library) {
   api.value_error = *static_cast<Py*>(symbol(library, "PyExc_ValueError"));
 }
 
+/// `version` has the form `3.11`.
+bool is_tested(const std::string& version) {
+  return version.starts_with("3.") && std::stoi(version.substr(2)) <= kNewestTestedMinor;
+}
+
 }  // namespace
 
 void start_interpreter() {
@@ -82,6 +90,12 @@ void start_interpreter() {
         fmt::format("{} (version {}) is not supported: set CONCLAVE_PYTHON to CPython 3.10 or later, in a "
                     "build that is not free-threaded",
                     program, version));
+  api.layouts_are_known = is_tested(version);
+  if (!api.layouts_are_known)
+    fmt::print(stderr,
+               "note: this release of Conclave was tested up to Python 3.{}, and {} is version {}. It runs without "
+               "its shortcuts, and so more slowly. If it fails, set CONCLAVE_PYTHON to an older interpreter.\n",
+               kNewestTestedMinor, program, version);
   resolve(open_shared_library(description, program, version));
   // LeakSanitizer does not scan Python's arenas, so it would report everything that only Python refers to.
   if (void* disable = ::dlsym(RTLD_DEFAULT, "__lsan_disable")) reinterpret_cast<void (*)()>(disable)();

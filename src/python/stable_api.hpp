@@ -128,6 +128,8 @@ struct StableApi {
   Py none;
   Py type_error;
   Py value_error;
+  /// False for a version above the newest tested one. No code may then rely on a layout outside the stable ABI.
+  bool layouts_are_known;
 };
 
 /// Filled by start_interpreter().

@@ -9,7 +9,7 @@ folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
 "$program" new protocol ledger --from "file://$(git -C "$source" rev-parse --path-format=absolute --git-common-dir)" >/dev/null
-sed -i "s/GIT_TAG main/GIT_TAG $(git -C "$source" rev-parse HEAD)/" ledger/CMakeLists.txt
+grep -q "GIT_TAG $(git -C "$source" rev-parse HEAD) " ledger/CMakeLists.txt
 cat "$source/tests/installed/planted_faults.cpp" >>ledger/ledger.cpp
 # Undefined behaviour traps, which compiles faster than a message does. ASan then prints the stack.
 export ASAN_OPTIONS=handle_sigill=1

@@ -25,7 +25,7 @@ Object Asyncio::new_handle(Py loop, Py callback, std::span<const Py> arguments, 
 }
 
 void Asyncio::recycle(Object handle) {
-  if (handle.get()->references != 1 || handle.get()->type != handle_class_.get() ||
+  if (!api.layouts_are_known || handle.get()->references != 1 || handle.get()->type != handle_class_.get() ||
       spare_handles_.size() >= kSpareHandlesMax)
     return;
   if (*reinterpret_cast<Py*>(reinterpret_cast<char*>(handle.get()) + weak_references_offset_)) return;

@@ -25,7 +25,7 @@ class RunningLoop {
 
   Object get_, set_;
   Object holder_;
-  bool has_holders_ = true;
+  bool has_holders_ = api.layouts_are_known;
 };
 
 }  // namespace conclave::python

@@ -4,6 +4,7 @@ import os
 import pathlib
 import re
 import subprocess
+import tempfile
 import unittest
 
 import yaml
@@ -20,10 +21,26 @@ class Workflows(CliTest):
         return subprocess.run(["sh", "-e", "-c", script], cwd=self.folder, capture_output=True, text=True,
                               env=clean_environment({"CI": "true", "GITHUB_ACTIONS": "true", "PATH": path}))
 
-    def test_each_pins_this_version_and_caches_what_it_builds(self):
+    def fetched(self, workflow):
+        """The commit that the workflow's own git commands check out from this repository."""
+        script = workflow["jobs"]["test"]["steps"][2]["run"].replace("/tmp/conclave", tempfile.mkdtemp(dir=self.folder))
+        commands = [line for line in script.splitlines() if line.startswith("git ")] + ["git rev-parse HEAD"]
+        environment = clean_environment({**workflow["env"], "CONCLAVE_REPOSITORY": f"file://{PROJECT}"})
+        done = subprocess.run(["sh", "-e", "-c", "\n".join(commands)], capture_output=True, text=True, env=environment)
+        return self.expect(OK, done).stdout.strip()
+
+    def test_the_shipped_ones_fetch_one_commit(self):
+        self.assertEqual({self.fetched(WORKFLOWS[0])}, {workflow["env"]["CONCLAVE_VERSION"] for workflow in WORKFLOWS})
+
+    def test_a_new_project_fetches_the_commit_of_this_build(self):
+        head = subprocess.run(["git", "rev-parse", "HEAD"], cwd=PROJECT, capture_output=True, text=True).stdout.strip()
+        for name, *flags in (["compiled"], ["interpreted", "--python"]):
+            self.expect(OK, self.conclave("new", "protocol", name, *flags))
+            self.assertEqual(head, self.fetched(yaml.safe_load((self.folder / name / ".github/workflows/test.yml").read_text())))
+
+    def test_each_caches_what_it_builds(self):
         self.assertEqual(3, len(WORKFLOWS))
         for workflow in WORKFLOWS:
-            self.assertEqual("v" + self.conclave("--version").stdout.split()[1], workflow["env"]["CONCLAVE_VERSION"])
             _, restore, build, save, install = workflow["jobs"]["test"]["steps"][:5]
             self.assertIn("env.CONCLAVE_VERSION", restore["with"]["key"])
             for text in (build["run"], save["with"]["path"], install["run"]):

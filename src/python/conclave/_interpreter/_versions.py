@@ -1,6 +1,6 @@
 """The versions of Python and of installed packages, which are part of the identity of a sweep and of a saved search."""
 
-import opcode
+import dis
 import sys
 import types
 from typing import Any, Iterator, Mapping
@@ -22,13 +22,8 @@ def versions(user_modules: Mapping[str, types.CodeType]) -> str:
 
 
 def _imported_by(code: types.CodeType) -> Iterator[str]:
-    instructions, high_bits = code.co_code, 0
-    import_name = opcode.opmap["IMPORT_NAME"]
-    if import_name in instructions[::2]:
-        for operation, argument in zip(instructions[::2], instructions[1::2]):
-            if operation == import_name:
-                yield code.co_names[high_bits | argument]
-            high_bits = (high_bits | argument) << 8 if operation == opcode.EXTENDED_ARG else 0
+    if dis.opmap["IMPORT_NAME"] in code.co_code:  # most functions import nothing, and decoding is slow
+        yield from (each.argval for each in dis.get_instructions(code) if each.opname == "IMPORT_NAME")
     for constant in code.co_consts:
         if isinstance(constant, types.CodeType):
             yield from _imported_by(constant)

@@ -3,8 +3,8 @@ on: [push, pull_request]
 env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
-  # A tag or a full commit hash. Conclave is compiled only if the cache lacks this version.
-  CONCLAVE_VERSION: v0.5.0
+  # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
+  CONCLAVE_VERSION: 3be71d5d2655ee02ff3716a94915056db01730df
 jobs:
   test:
     runs-on: ubuntu-latest
