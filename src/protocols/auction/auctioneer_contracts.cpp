@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "core/assert.hpp"
 #include "protocols/auction/announcements.hpp"
 #include "protocols/auction/auctioneer.hpp"
 
@@ -56,6 +57,7 @@ void pay(std::uint64_t auction, std::uint64_t task, const AuctionContract& contr
 }
 
 void finish(Session& session, std::size_t at, AgentId bidder, std::string reason, Outbox& out) {
+  CONCLAVE_ASSERT(!session.states[at].contract);  // or its bidder would work for a closed task
   session.states[at].closed = true;
   announce_end(session, at, bidder, std::move(reason), out);
 }
@@ -95,6 +97,8 @@ void Auctioneer::release_bidders(const View& view, Session& session, Outbox& out
 void Auctioneer::award(const View& view, Session& session, const std::vector<std::size_t>& open, Outbox& out) {
   std::set<std::size_t> awarded;
   std::vector<std::size_t> may_be;
+  // A task is awarded again only after its previous contract has ended.
+  for (const std::size_t at : open) CONCLAVE_ASSERT(!session.states[at].contract);
   for (const std::size_t at : open)
     if (session.states[at].attempts + earlier_attempts(session.tasks[at].number) <= options_.reawards &&
         in_time(session, at, view.now, options_.answer_within))
@@ -257,6 +261,8 @@ void Auctioneer::end_contract(const View& view, Session& session, std::uint64_t 
                               Millionths quality, Outbox& out) {
   const std::size_t at = session.position(task);
   TaskState& state = session.states[at];
+  // A contract ends once, and only work that has started can be fulfilled.
+  CONCLAVE_ASSERT(state.contract && (end != ContractEnd::fulfilled || state.contract->started));
   const AuctionContract contract = std::move(*state.contract);
   state.contract.reset();
   if (end == ContractEnd::late && contract.cut_short) end = ContractEnd::called_off;

@@ -27,6 +27,7 @@
 #include <map>
 #include <optional>
 
+#include "core/assert.hpp"
 #include "core/distribution.hpp"
 #include "protocols/auction/bidder_options.hpp"
 #include "protocols/auction/commitments.hpp"
@@ -593,6 +594,7 @@ class Bidder final : public Protocol {
       running->second.failed |= !work.completed;
       if (--running->second.cores_left > 0) return;
       completed = !running->second.failed;
+      CONCLAVE_ASSERT(running->second.cores <= cores_in_use_);
       cores_in_use_ -= running->second.cores;
       running_.erase(running);
       commitments_.end(work.key.id);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/assert.hpp"
+
 namespace conclave {
 
 void Commitments::promise(std::uint64_t number, Duration work, Duration spare) {
@@ -20,6 +22,7 @@ void Commitments::settle(Promise& promise) {
 
 void Commitments::run(std::uint64_t number, Time now) {
   Promise& promise = all_.at(number);
+  CONCLAVE_ASSERT(!promise.since);  // each promise leaves the waiting work once
   promise.since = now;
   waiting_ -= promise.work;
   running_.insert(number);

@@ -45,6 +45,7 @@
 #include <set>
 #include <utility>
 
+#include "core/assert.hpp"
 #include "core/catalog.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/hotstuff/replica.hpp"
@@ -116,6 +117,7 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
   do {
     while (leads_with_work(view)) propose(view, out);
   } while (skip_absent_leader(view, out));
+  CONCLAVE_ASSERT(!sent_vote_ || sent_vote_->view <= voted_);  // or it could vote in that view again
   send_answers(view, out);  // clients can wait, the next view cannot
   keep_time(out);
   pacing_.record(view, out);
@@ -183,6 +185,7 @@ void HotStuff::propose(const View& view, Outbox& out) {
   if (proposed_ != empty_view_) batch.requests = service_.batch(batch_max_, under_way(high_->block), batch_budget_);
   const HotStuffBlockPtr block = view.crypto.sign(HotStuffBlock{
       .view = proposed_, .height = high_->block.height + 1, .justify = high_, .batch = share(std::move(batch))});
+  CONCLAVE_ASSERT(block->view > block->justify->view);  // views rise along a branch
   const BlockName name = block->name();
   if (view.disk) store_proposal(view, *block, out);
   emit_when_durable(view, Proposed{.view = block->view, .sequence = name.height, .digest = name.digest}, out);

@@ -4,6 +4,8 @@
 #include <iterator>
 #include <utility>
 
+#include "core/assert.hpp"
+
 namespace conclave {
 
 HotStuffTree::HotStuffTree(std::size_t history) : history_max_(history) {
@@ -53,6 +55,7 @@ std::vector<HotStuffBlockPtr> HotStuffTree::path(const BlockName& name) const {
 std::vector<HotStuffBlockPtr> HotStuffTree::commit(const BlockName& name) {
   std::vector<HotStuffBlockPtr> committed = path(name);
   if (committed.empty()) return committed;
+  CONCLAVE_ASSERT(committed.front()->justify->block == root_);  // a commit extends the committed branch
   for (const HotStuffBlockPtr& block : committed) history_.push_back(block);
   while (history_.size() > history_max_ + 1) history_.pop_front();
   root_ = name;

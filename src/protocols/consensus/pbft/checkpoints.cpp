@@ -13,6 +13,7 @@
 // slots before it, for the others have forgotten them. It asks one replica after the other for the state, which needs
 // no trust: its digest is in the proof. A large state comes in chunks, as in the other protocols (state_transfer.hpp).
 
+#include "core/assert.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/pbft/accusations.hpp"
 
@@ -64,6 +65,7 @@ void Pbft::try_stabilise(const View& view, std::uint64_t sequence, const Digest&
 
 /// Forgets what a stable checkpoint makes superfluous. Requires its state, executed or transferred.
 void Pbft::stabilise(const View& view, const PbftStablePtr& stable, bool transferred, Outbox& out) {
+  CONCLAVE_ASSERT(stable->sequence <= executed_);  // no slot is discarded before it is executed
   checkpoints_.advance(stable, executed_);
   archive_.add(slots_, stable, view.now);
   slots_.erase(slots_.begin(), slots_.upper_bound(stable->sequence));

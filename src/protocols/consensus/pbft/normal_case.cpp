@@ -20,6 +20,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/assert.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/pbft/accusations.hpp"
 
@@ -54,6 +55,7 @@ void Pbft::propose_waiting(const View& view, Outbox& out) {
 
 /// Returns the size of the batch.
 std::uint64_t Pbft::propose(const View& view, Outbox& out) {
+  CONCLAVE_ASSERT(leads(view) && !recovering_);  // a recovering primary may have used the next slot already
   Batch filled;
   filled.requests = proposer_.take_batch(service_, out);
   if (filled.requests.empty()) return 0;
@@ -136,6 +138,8 @@ bool Pbft::is_sound(const View& view, AgentId from, const RecordPtr& body, Outbo
 
 /// Stands behind a proposal of this view. The batch may be null where a new view has named what others have.
 void Pbft::accept(const View& view, const PbftProposalPtr& proposal, const BatchPtr& batch, Outbox& out) {
+  // A replica that has sent VIEW-CHANGE votes no more in the old view.
+  CONCLAVE_ASSERT(active_ && proposal->view == view_);
   if (view.disk && !leads(view)) store_accepted(view, proposal, batch, out);
   PbftSlot& slot = *slot_at(proposal->sequence);
   slot.proposal = proposal;

@@ -26,6 +26,7 @@
 
 #include <algorithm>
 
+#include "core/assert.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/pbft/accusations.hpp"
 
@@ -174,6 +175,7 @@ void Pbft::on_new_view(const View& view, AgentId from, const RecordPtr& body, Ou
 
 /// Requires a valid NEW-VIEW and that the view before has been left. `shortened` is null if it came in full.
 void Pbft::enter_view(const View& view, const PbftNewViewPtr& news, const PbftShortNewViewPtr& shortened, Outbox& out) {
+  CONCLAVE_ASSERT(!is_past(news->view));  // views are entered in ascending order, each once
   view_ = news->view;
   primary_ = group_.primary(view_);
   active_ = true;

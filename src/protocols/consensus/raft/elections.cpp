@@ -5,6 +5,7 @@
 
 #include <utility>
 
+#include "core/assert.hpp"
 #include "core/disk.hpp"
 #include "protocols/consensus/raft/replica.hpp"
 
@@ -105,6 +106,8 @@ void Raft::count_vote(const View& view, AgentId voter, Outbox& out) {
 }
 
 void Raft::lead(const View& view, Outbox& out) {
+  // Election Safety: a leader has spent its one vote of this term on itself.
+  CONCLAVE_ASSERT(role_ == Role::candidate && voted_for_ == view.self);
   role_ = Role::leader;
   leader_ = view.self;
   has_led_ = true;

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "core/assert.hpp"
 #include "core/digest.hpp"
 #include "protocols/consensus/raft/messages.hpp"
 
@@ -41,7 +42,10 @@ class RaftLog {
     return index < base_ || (index <= last_index() && term_at(index) == term);
   }
   /// Requires base() < index <= last_index().
-  const Slot& at(std::uint64_t index) const { return slots_[index - base_ - 1]; }
+  const Slot& at(std::uint64_t index) const {
+    CONCLAVE_ASSERT(base_ < index && index <= last_index());
+    return slots_[index - base_ - 1];
+  }
   /// The latest stage up to `index`, which may be a discarded entry but not one before an installed snapshot.
   RaftStage stage_at(std::uint64_t index) const {
     const auto later = std::ranges::upper_bound(stages_, index, {}, &RaftStage::index);
@@ -64,6 +68,7 @@ class RaftLog {
   }
   /// Discards the entries up to `index`. Requires that they are executed.
   void compact(std::uint64_t index) {
+    CONCLAVE_ASSERT(index <= last_index());
     for (; base_ < index; base_++) {
       base_term_ = slots_.front().entry.term;
       slots_.pop_front();

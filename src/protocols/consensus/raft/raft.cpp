@@ -45,6 +45,7 @@
 //   timing.hpp        continuous timers, or etcd's ticks
 //   group_rule.cpp    options that are unsafe, or that conflict with the disk, the clocks or the clients
 
+#include "core/assert.hpp"
 #include "protocols/consensus/raft/replica.hpp"
 #include "words/consensus/reconfiguration.hpp"
 
@@ -78,6 +79,8 @@ void Raft::step(const View& view, const Input& input, Outbox& out) {
         if (sync.completed) on_synced(view, sync.key, out);
       });
   if (plan_) advance_plan(view, out);
+  // Only committed entries are executed, and only executed entries are discarded.
+  CONCLAVE_ASSERT(log_.base() <= executed_ && executed_ <= commit_);
 }
 
 void Raft::on_timer(const View& view, TimerKey key, Outbox& out) {

@@ -9,6 +9,7 @@
 //
 // Replicas answer appends and votes whatever their stage, because it may be out of date.
 
+#include "core/assert.hpp"
 #include "words/consensus/reconfiguration.hpp"
 
 #include <algorithm>
@@ -153,12 +154,15 @@ bool Raft::newcomers_caught_up(const View& view) {
 }
 
 void Raft::append_stage(const View& view, PlanStage stage, Outbox& out) {
+  CONCLAVE_ASSERT(configured_.stage < stage && stage <= plan_->last_stage());
   propose(view, {.term = term_, .stage = stage}, out);
   replicate(view, false, out);
 }
 
 /// A last heartbeat tells the removed replicas that their removal is committed.
 void Raft::finish_change(const View& view, Outbox& out) {
+  // The old members are needed until the stage without them is committed.
+  CONCLAVE_ASSERT(configured_.index <= commit_);
   replicate(view, true, out);
   served_stage_ = configured_.stage;
   std::erase_if(transfers_, [this](const auto& transfer) { return !replicates_to(transfer.first); });

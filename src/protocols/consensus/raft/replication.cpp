@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "core/assert.hpp"
 #include "protocols/consensus/raft/replica.hpp"
 #include "words/consensus/commitment.hpp"
 #include "words/consensus/reconfiguration.hpp"
@@ -46,6 +47,8 @@ void Raft::append(const View& view, const ClientRequestPtr& request, Outbox& out
 }
 
 void Raft::propose(const View& view, const RaftEntry& entry, Outbox& out) {
+  // Log Matching: only the leader of a term creates entries of that term.
+  CONCLAVE_ASSERT(role_ == Role::leader && entry.term == term_);
   const std::uint64_t index = log_.append(entry);
   configure(out);
   out.emit(Proposed{.view = term_, .sequence = index, .digest = log_.at(index).digest});
@@ -187,6 +190,8 @@ void Raft::meet_leader(const View& view, AgentId leader, Outbox& out) {
 /// Returns up to where the log is the leader's now. Entries that are there already are kept, and what is behind them
 /// too: the message may be old.
 std::uint64_t Raft::take_over(const View& view, const RaftAppendEntries& append, Outbox& out) {
+  // Leader Append-Only: a leader never overwrites its own log.
+  CONCLAVE_ASSERT(role_ == Role::follower && append.term == term_);
   std::uint64_t index = append.previous_index;
   for (const RaftEntry& entry : append.entries) {
     index++;

@@ -24,7 +24,7 @@ constexpr std::uint64_t kEntriesRetainedMax = 100'000;
 
 void Raft::compact(const View& view) {
   if (executed_ - log_.base() <= options_.history) return;
-  std::uint64_t until = executed_ - options_.history;
+  std::uint64_t until = std::min(executed_ - options_.history, log_.last_index());
   const std::uint64_t least = until - std::min(until, kEntriesRetainedMax);
   std::erase_if(transfers_, [&](const auto& entry) {
     const RaftFollower& follower = followers_[entry.first];
@@ -67,9 +67,10 @@ bool Raft::needs_snapshot(const RaftFollower& follower, const RaftAppendEntriesR
   const std::uint64_t shared = reply.conflict_term ? log_.last_of_term(reply.conflict_term, reply.previous_index) : 0;
   if (shared == 0 && reply.conflict_index <= log_.base()) return true;
   const std::uint64_t held = std::max({shared ? shared : reply.conflict_index - 1, follower.match, log_.base()});
-  if (held >= executed_) return false;
-  return snapshot_is_faster(log_.bytes(held + 1, static_cast<std::uint32_t>(executed_ - held)), options_.state,
-                            pacing_);
+  // After a majority has lost its disks, a leader may have overwritten entries that this replica has executed.
+  const std::uint64_t through = std::min(executed_, log_.last_index());
+  if (held >= through) return false;
+  return snapshot_is_faster(log_.bytes(held + 1, static_cast<std::uint32_t>(through - held)), options_.state, pacing_);
 }
 
 void Raft::send_snapshot(const View& view, AgentId to, Outbox& out) {

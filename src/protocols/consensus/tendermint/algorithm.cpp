@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "core/assert.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/tendermint/replica.hpp"
 
@@ -34,6 +35,7 @@ bool Tendermint::begin_round(const View& view, Outbox& out) {
 }
 
 void Tendermint::propose(const View& view, Outbox& out) {
+  CONCLAVE_ASSERT(step_ == Step::propose && (valid_value_ != nullptr) == valid_round_.has_value());
   TendermintValuePtr value = valid_value_;
   if (!value) {
     Batch batch{.requests = service_.batch(options_.batch, {}, ByteBudget(options_.batch_bytes))};
@@ -58,6 +60,9 @@ Duration Tendermint::patience(std::optional<Duration> of_phase) const {
 
 /// Without a value it is a vote for nil, announced with a digest of zeros.
 void Tendermint::vote(const View& view, TendermintPhase phase, std::optional<Digest> value, Outbox& out) {
+  // In each round a replica prevotes once and then precommits once, and it precommits no value without locking it.
+  CONCLAVE_ASSERT(step_ == (phase == TendermintPhase::prevote ? Step::propose : Step::prevote));
+  CONCLAVE_ASSERT(phase == TendermintPhase::prevote || !value || (locked_value_ == value && locked_round_ == round_));
   step_ = phase == TendermintPhase::prevote ? Step::prevote : Step::precommit;
   if (only_follows(view)) return;
   const TendermintVotePtr vote =
@@ -179,6 +184,7 @@ bool Tendermint::decide_precommitted(const View& view, Outbox& out) {
 }
 
 void Tendermint::decide(const View& view, TendermintPast past, const Digest& digest, Outbox& out) {
+  CONCLAVE_ASSERT(past.value->height == height_);  // heights are decided in order, each once
   out.emit(Decided{.view = past.round, .sequence = height_, .digest = digest});
   decide_change(*past.value, out);
   const TendermintRound::Proposed* proposed = current().find(digest);

@@ -1,5 +1,6 @@
 #include "protocols/delivery/ordered/sequenced_layer.hpp"
 
+#include "core/assert.hpp"
 #include "core/clock.hpp"
 
 namespace conclave {
@@ -184,6 +185,7 @@ void SequencedLayer::drain(const View& view, const Lane& name, Incoming& lane, G
     turns_.had(view.self, next.ticket, out);
     forward(view, Message{name.first, next.envelope->body}, out);
   }
+  CONCLAVE_ASSERT(gap.held.empty() || gap.held.begin()->first > lane.expected);  // nothing waits after its turn
   if (drained.count > 0) {
     drained.from = name.first;
     drained.conversation = name.second;

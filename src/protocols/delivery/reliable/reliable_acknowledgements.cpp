@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/assert.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/reliable/reliable_layer.hpp"
 #include "words/delivery/events.hpp"
@@ -111,6 +112,7 @@ void ReliableLayer::on_refused(const View& view, AgentId from, Outgoing& stream,
 }
 
 void ReliableLayer::arrived(AgentId from, Outgoing& stream, Pending& pending) {
+  CONCLAVE_ASSERT(pending.body && stream.open > 0);  // a message ends once: delivered or given up
   enter(stream, pending, Stage::waiting);
   stream.open--;
   end(from, pending, TokenState::delivered, options_.confirm || needs_confirmation(*pending.body));
@@ -118,6 +120,7 @@ void ReliableLayer::arrived(AgentId from, Outgoing& stream, Pending& pending) {
 
 void ReliableLayer::give_up(AgentId to, Outgoing& stream, std::uint64_t sequence, TokenState state,
                             std::string_view reason, Outbox& out) {
+  CONCLAVE_ASSERT(stream.pending[sequence].body && stream.open > 0);
   enter(stream, stream.pending[sequence], Stage::waiting);
   stream.open--;
   bury(to, stream.pending[sequence], state, reason, out);

@@ -1,5 +1,6 @@
 // The reliable layer's send path: buffering, numbering and flow control.
 
+#include "core/assert.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/reliable/reliable_layer.hpp"
 
@@ -145,6 +146,7 @@ void ReliableLayer::send_untried(const View& view, AgentId to, Outgoing& stream,
 }
 
 void ReliableLayer::enter(Outgoing& stream, Pending& pending, Stage stage) {
+  CONCLAVE_ASSERT(pending.stage != Stage::flying || (stream.flying > 0 && stream.flying_bytes >= pending.bytes));
   stream.flying -= pending.stage == Stage::flying;
   stream.flying_bytes -= pending.stage == Stage::flying ? pending.bytes : 0;
   stream.suspended -= pending.stage == Stage::suspended;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/assert.hpp"
+
 namespace conclave::atomic {
 
 void BundleLog::store(const BundlePtr& bundle) {
@@ -64,6 +66,7 @@ std::vector<BundleName> BundleLog::isolated_gaps() const {
 }
 
 void BundleLog::deliver(const OrderedBundle& ordered) {
+  CONCLAVE_ASSERT(ordered.index > delivered_);  // the total order is that of the indices
   const BundleName name = ordered.bundle->name();
   // The replicas never execute a request after a later one of the same author.
   stored_.erase(stored_.lower_bound({name.author, 0}), stored_.upper_bound(name));

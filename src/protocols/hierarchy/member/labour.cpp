@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/assert.hpp"
 #include "core/clock.hpp"
 #include "core/work_control.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
@@ -61,6 +62,7 @@ bool Labour::has_room(const TaskDetails& details) const {
 }
 
 void Labour::vacate(const TaskDetails& details) {
+  CONCLAVE_ASSERT(details.cores <= running_ && details.memory <= memory_used_);
   running_ -= details.cores, memory_used_ -= details.memory;
 }
 
@@ -81,6 +83,8 @@ void Labour::annotate(const Item& item, bool withdrawn, Outbox& out) const {
 }
 
 void Labour::begin(const View& view, Item& item, Outbox& out) {
+  // A worker runs a task only once at a time, and never beyond its cores or its memory.
+  CONCLAVE_ASSERT(item.computation == 0 && running_ <= cores_ && has_room(item.details()));
   const HierarchyDelegate& order = *item.order;
   item.began = view.now;
   item.truly_began = true_time(view);

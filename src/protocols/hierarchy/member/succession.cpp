@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/assert.hpp"
+
 namespace conclave {
 
 std::vector<std::uint32_t> ring_of(std::uint32_t electors, RingOrder order, const Stream& draws) {
@@ -19,6 +21,7 @@ std::optional<std::uint32_t> Succession::rank(AgentId agent) const {
 }
 
 Epoch Succession::next_term(const View& view, Epoch known) const {
+  CONCLAVE_ASSERT(rank(view.self).has_value());  // each term belongs to one elector, by its rank
   const std::uint64_t k = electors_.size();
   known.term = std::max(known.term, term_floor_);
   return {(std::max(known.term, granted_.term) / k + 1) * k + *rank(view.self), 1};

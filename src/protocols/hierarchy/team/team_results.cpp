@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/assert.hpp"
 #include "protocols/hierarchy/team/team.hpp"
 
 namespace conclave {
@@ -127,6 +128,7 @@ void Team::recall_obsolete(AgentId agent, const std::function<bool(TaskName)>& o
 }
 
 Team::GivenTasks::iterator Team::take(const View& view, Report& report, GivenTasks::iterator given) {
+  CONCLAVE_ASSERT(given_ >= report.given.size());  // the total counts the tasks of every subordinate
   count_given(report, *given->second.order, false);
   report.over += given->second.takes;
   given_--, moved_ += volume(*given->second.order);
