@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "scenario/import/cell_text.hpp"
+
 namespace conclave {
 
 /// Limits of a table. Empty cells and lines count.
@@ -60,11 +62,5 @@ using HeaderScore = std::function<std::size_t(const SheetRow&)>;
 /// The separator is the one under which a header names the wanted columns and the rows have its width, or else the one
 /// that most lines have. Trims each cell. Throws TableError for invalid UTF-8, an unclosed quote or an exceeded limit.
 Sheet read_sheet(std::string_view text, const HeaderScore& score = {});
-
-/// Removes spaces at both ends, and replaces non-breaking spaces with ordinary ones.
-std::string trimmed(std::string_view cell);
-
-/// Converts ASCII letters to lower case.
-std::string folded(std::string_view text);
 
 }  // namespace conclave

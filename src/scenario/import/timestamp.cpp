@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/utf8.hpp"
-#include "scenario/import/sheet.hpp"
+#include "scenario/import/cell_text.hpp"
 
 namespace conclave {
 
