@@ -1,6 +1,7 @@
-# Builds and tests the wheel and the Debian packages of a tag such as v0.5.0, and uploads them as an artifact.
+# Builds and tests the wheel and the Debian packages of a tag, or of the commit for which it is started by hand, and uploads them as an artifact.
 name: release
 on:
+  workflow_dispatch:
   push:
     tags: ["v*"]
 jobs:

@@ -35,6 +35,11 @@ class GeneratorTest(unittest.TestCase):
         names = {entry["name"] for entry in listing if entry["kind"] in ("protocol", "layer", "mechanism")}
         self.assertEqual(names - FEATURES, set(families.EXCLUDED), "add it to a file in tests/envelope/families/")
 
+    def test_every_consensus_protocol_is_put_under_load(self) -> None:
+        listing = json.loads(subprocess.run([PROGRAM, "explain", "consensus", "--json"], capture_output=True, check=True).stdout)
+        protocols = {entry["name"] for entry in listing if entry["kind"] == "protocol" and "quorum" in entry["traits"]}
+        self.assertEqual(protocols, set(families.load.INPUTS))
+
     def test_every_network_and_kind_of_fault_is_generated(self) -> None:
         wanted = {"loss", "burst_loss", "jitter", "reorder", "duplicate", "partition", "outage", "pause", "crash",
                   "process_kill", "power_failure", "disk_stall", "clock",

@@ -124,6 +124,8 @@ CASES["consensus/tendermint"] = Case(consensus("tendermint", 8), (40, 120), (7, 
 CASES["consensus/mysticeti"] = Case(consensus("mysticeti", 4), (12, 24), (7, 12))
 CASES["consensus/hotstuff"] = Case(consensus("hotstuff", 10), (80, 640), (7, 15))
 CASES["consensus/raft"] = Case(consensus("raft", 20), (100, 800), (7, 20))
+# scaling.py demands a case for every protocol, so each new one with clients gets the faults below too.
+WITH_CLIENTS = [name.removeprefix("consensus/") for name in CASES if name.startswith("consensus/")]
 CASES["consensus/tendermint_stake"] = Case(with_stake(consensus("tendermint", 8)), (40, 120), (7, 12))
 CASES["consensus/hotstuff_stake"] = Case(with_stake(consensus("hotstuff", 10)), (80, 640), (7, 15))
 CASES["consensus/tendermint_change"] = Case(with_change(consensus("tendermint", 8)), (40, 120), (7, 12))
@@ -131,7 +133,7 @@ CASES["consensus/raft_change"] = Case(with_change(consensus("raft", 20)), (100, 
 CASES["consensus/bracha"] = Case(
     lambda size, length: world([group("member", size, "bracha", workload=workload(4 * length, 500))], 2000 * length + 5000,
                                ["reliable_broadcast"]), (25, 50), (7, 25))
-for each in ("pbft", "mysticeti", "simplex", "tendermint", "hotstuff", "raft"):
+for each in WITH_CLIENTS:
     add_fault(f"consensus/{each}_lossy", f"consensus/{each}", lambda *_: LOSSY[0])
     add_fault(f"consensus/{each}_leader_crash", f"consensus/{each}",
               lambda *_: {"behaviour": "crash", "agents": "replica[leader]", "at": "450ms"})

@@ -88,8 +88,15 @@ def finish(draft: Draft, load: Load, title: str, kind: str, latency_limit: float
     return dataclasses.replace(case, report_oracle=oracle)
 
 
+# The inputs that the busiest of n replicas handles for a request that has its own slot, or its own 4 rounds.
+# generator_test.py demands an entry for each protocol of the program.
+INPUTS: dict[str, Callable[[int], int]] = {
+    "pbft": lambda n: 2 * n - 1, "hotstuff": lambda n: n + 2, "tendermint": lambda n: 2 * n, "raft": lambda n: n,
+    "simplex": lambda n: 4 * n, "mysticeti": lambda n: 4 * n}
+
+
 def consensus(draft: Draft) -> Case:
-    protocol = draft.random.choice(["pbft", "hotstuff", "tendermint", "raft", "simplex", "mysticeti"])
+    protocol = draft.random.choice(list(INPUTS))
     n, clients = draft.random.choice([4, 7]), draft.random.choice([1, 4, 20])
     bottleneck = draft.random.choice(["link", "processor", "disk"])
     delay = draft.network.delay
@@ -100,8 +107,7 @@ def consensus(draft: Draft) -> Case:
     # In Mysticeti, one replica can be the nearest of all clients, and then sends as much as a leader.
     spread = protocol == "mysticeti" and draft.random.random() < 0.5
     copies = n if rotates else 1 if spread else n - 1  # clients send to all replicas if the leader rotates
-    # If a request has its own slot, or its own 4 rounds.
-    inputs = {"pbft": 2 * n - 1, "hotstuff": n + 2, "tendermint": 2 * n, "raft": n, "simplex": 4 * n, "mysticeti": 4 * n}[protocol]
+    inputs = INPUTS[protocol](n)
     payload, draft.handling = 200, 2e-6
     replicas: Json = {}
     if bottleneck == "link":
