@@ -101,9 +101,9 @@ wheel: build ## a Python wheel with the program and its libraries, in build/ (SI
 	$(if $(filter source,$(SIMGRID)),@src/wheel/simgrid.sh $(BUILD)/simgrid $(JOBS))
 	@/usr/bin/python3 -B src/wheel/build_wheel.py $(BUILD) $(if $(filter source,$(SIMGRID)),--simgrid $(BUILD)/simgrid)
 
-PYTHONS ?= 3.10 3.15
+PYTHONS ?= 3.10 3.14
 interpreters: TARGET := --target conclave
-interpreters: build ## the Python tutorial, SciPy, NetworkX and openai on other interpreters (PYTHONS="3.10 3.15"); needs micromamba
+interpreters: build ## the Python tutorial, SciPy, NetworkX and openai on other interpreters (PYTHONS="3.10 3.14"); needs micromamba
 	@tests/installed/interpreters_test.sh $(BUILD)/conclave $(BUILD)/interpreters $(PYTHONS)
 
 FRAMEWORKS = tests/frameworks/run.sh $(BUILD)/conclave $(BUILD)/frameworks

@@ -15,7 +15,7 @@ namespace conclave::python {
 
 namespace {
 
-/// Raise it when `make interpreters` passes on a later version.
+/// Raise it when the tests in tests/cli/python pass on a later version.
 constexpr int kNewestTestedMinor = 15;
 
 /// Prints the interpreter's path, its version, whether it is supported, and possible paths of its library. The

@@ -38,6 +38,7 @@ for version in "$@"; do
     "$CONCLAVE" test "$project/scenarios/python" | tail -n 1
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_randomness_test.py"
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_event_order_test.py"
+    "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_versions_test.py"
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_blocking_test.py" Threads
     [ "$version" = "$last" ] || exit 0
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_gateway_test.py" Libraries.test_a_task_of_two_calls_on_one_connection

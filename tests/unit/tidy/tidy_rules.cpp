@@ -112,7 +112,9 @@ Findings arrow_rule(const Source& file) {
     std::smatch include;
     if (!std::regex_search(lines[i], include, kInclude)) continue;
     const std::string first = include[1] == "\"" ? module_of("src/" + include.str(2)) : include.str(3);
-    if (include[1] == "\"") {
+    if (include[2] == "fmt/core.h") {
+      found.push_back({i, "include <fmt/format.h>: since fmt 12, <fmt/core.h> does not declare fmt::format"});
+    } else if (include[1] == "\"") {
       if (first != module && !arrows->second.contains(first))
         found.push_back({i, fmt::format("{} must not include {}", module, first)});
     } else if (const auto library = kLibraries.find(first);

@@ -1,0 +1,51 @@
+"""Conclave gives one result on every version of Python, also on one that is newer than all tested ones. It needs no libraries."""
+
+import json
+import shlex
+import sys
+import unittest
+
+from python_event_order_test import scenario
+from python_support import PythonTest
+from support import OK
+
+NOTE = "was tested up to Python"
+# Of seed 1 of python_event_order_test.py without its blocking agents, which need greenlet.
+RECORDED = "FINGERPRINT"
+
+
+class Versions(PythonTest):
+    def setUp(self):
+        super().setUp()
+        document = scenario(1, portable=True)
+        document["agents"] = [group for group in document["agents"] if group["group"] == "awaiting"]
+        document["faults"] = [fault for fault in document["faults"] if "link" in fault]
+        self.write("random.yaml", json.dumps(document))
+
+    def result(self, interpreter):
+        done = self.expect(OK, self.conclave("run", "random.yaml", "--json", environment={"CONCLAVE_PYTHON": str(interpreter)}))
+        return json.loads(done.stdout)["fingerprint"], done.stderr
+
+    def test_a_tested_version_gets_no_note(self):
+        fingerprint, said = self.result(sys.executable)
+        self.assertEqual(RECORDED, fingerprint)
+        self.assertNotIn(NOTE, said)
+
+    def test_a_newer_version_gets_a_note_and_the_same_result(self):
+        """The second line that the interpreter prints for Conclave is its version."""
+        newer = self.write("python3.99", f'#!/bin/sh\n{shlex.quote(sys.executable)} "$@" | sed 2s/.*/3.99/\n')
+        newer.chmod(0o755)
+        fingerprint, said = self.result(newer)
+        self.assertEqual(RECORDED, fingerprint)
+        self.assertRegex(said, f"{NOTE} .* is version 3.99")
+        self.assertEqual(1, said.count(NOTE))
+
+    def test_a_file_with_many_imports_loads(self):
+        """Python 3.15 encodes the argument of an import differently, and above 255 every version needs a second byte."""
+        names = "".join(f"name_{number} = 0\n" for number in range(300))
+        self.define(f"import math, random\n{names}import json\nclass Mine(Base):\n    def on_start(self):\n        import heapq\n")
+        self.expect(OK, self.conclave("run", "mine.yaml"))
+
+
+if __name__ == "__main__":
+    unittest.main()
