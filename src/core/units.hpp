@@ -50,6 +50,13 @@ std::optional<UnitError> parse(std::string_view text, ComputeSpeed& value);
 std::optional<UnitError> parse(std::string_view text, Probability& value);
 /// `2` or `2.5`.
 std::optional<UnitError> parse(std::string_view text, Factor& value);
+/// Without these two, argument-dependent lookup would prefer std::chrono::parse, which libstdc++ has since GCC 14.
+inline std::optional<UnitError> parse(const std::string& text, Duration& value) {
+  return parse(std::string_view(text), value);
+}
+inline std::optional<UnitError> parse(const char* text, Duration& value) {
+  return parse(std::string_view(text), value);
+}
 
 /// Each writes a text that parse() reads back to the same value, in the largest unit that is exact.
 std::string text(Duration value);
