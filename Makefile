@@ -141,13 +141,13 @@ test: test-packages build ## build and test every feature, without the mutants a
 quick: test
 
 test-slow test-all: MUTANTS := ON
-test-slow: test-packages build ## only the mutants and the slow tests
+test-slow: test-packages build ## only the mutants, the slow tests, and the generators and searches at their full size
 	@$(CTEST) -L slow
 
 test-all: test-packages build ## all tests and `make frameworks`; prints the slowest build steps and tests
 	@status=0; ($(CTEST)) || status=$$?; $(FRAMEWORKS) || status=$$?; /usr/bin/python3 tests/times/slowest.py $(BUILD); exit $$status
 
-test-times: ## label slow tests from the times of the last test runs (tests/times/seconds.txt)
+test-times: ## record the times of the last test runs in tests/times/seconds.txt, by which tests are ordered
 	@/usr/bin/python3 tests/times/slowest.py $(BUILD) --record
 
 bench: TARGET := --target conclave_bench conclave_unison_consensus

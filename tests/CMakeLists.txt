@@ -31,6 +31,31 @@ foreach(unit
   set_source_files_properties(${unit} PROPERTIES UNITY_GROUP ${group})
 endforeach()
 
+# Gives tests the label `slow`, which `make test` leaves out. They run their generators and searches at the full size
+# (cli/sizes.py and test_size.hpp).
+function(conclave_label_slow)
+  set_tests_properties(${ARGN} PROPERTIES LABELS slow)
+  set_property(TEST ${ARGN} APPEND PROPERTY ENVIRONMENT CONCLAVE_TEST_SIZE=full)
+endfunction()
+
+# Adds a test that runs a Python file with the given environment. If the file uses cli/sizes.py, it also adds "NAME, in full".
+function(conclave_python_test name file)
+  set(names ${name})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
+  file(STRINGS ${file} has_sizes REGEX "^from sizes import")
+  if(has_sizes)
+    list(APPEND names "${name}, in full")
+  endif()
+  foreach(each ${names})
+    add_test(NAME ${each} COMMAND ${CONCLAVE_PYTHON} ${file})
+    set_tests_properties(${each} PROPERTIES SKIP_RETURN_CODE 77
+                         ENVIRONMENT "PYTHONDONTWRITEBYTECODE=1;PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/cli;${ARGN}")
+  endforeach()
+  if(has_sizes)
+    conclave_label_slow("${name}, in full")
+  endif()
+endfunction()
+
 set_source_files_properties(source_dir.cpp PROPERTIES COMPILE_DEFINITIONS CONCLAVE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
 # What programs of tests share: doctest's runner, the lab's world, and a precompiled header.
@@ -59,6 +84,14 @@ file(GLOB UNIT_FOLDERS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/unit CONFIGURE_DEPEN
 foreach(folder ${UNIT_FOLDERS})
   add_test(NAME "unit: ${folder}" COMMAND conclave_unit --source-file=*/tests/unit/${folder}/*)
 endforeach()
+foreach(file ${UNIT_SOURCES})
+  file(STRINGS ${file} has_sizes REGEX "^#include \"test_size.hpp\"")
+  if(has_sizes)
+    get_filename_component(name ${file} NAME_WE)
+    add_test(NAME "unit: ${name}, in full" COMMAND conclave_unit --source-file=*/${name}.cpp)
+    conclave_label_slow("unit: ${name}, in full")
+  endif()
+endforeach()
 add_test(NAME "unit: an empty selection fails" COMMAND conclave_unit "--test-case=no such test")
 set_tests_properties("unit: an empty selection fails" PROPERTIES WILL_FAIL ON)
 
@@ -74,6 +107,10 @@ conclave_unity_build(conclave_engine_test_cases)
 add_executable(conclave_engine_test $<TARGET_OBJECTS:conclave_engine_test_cases> ${ALLOCATOR})
 target_link_libraries(conclave_engine_test PRIVATE ${CONCLAVE_PARTS} conclave_test_main)
 doctest_discover_tests(conclave_engine_test TEST_PREFIX "engine: ")
+foreach(pattern "votes in runs" "votes in batches")
+  add_test(NAME "engine: ${pattern}, in full" COMMAND conclave_engine_test "--test-case=replicas*take ${pattern} do*")
+  conclave_label_slow("engine: ${pattern}, in full")
+endforeach()
 
 # The benchmark: compiled like the program itself. `make bench` builds and runs it.
 file(GLOB BENCH_SOURCES CONFIGURE_DEPENDS bench/*.cpp)
@@ -116,8 +153,9 @@ add_subdirectory(traits)
 if(NOT CONCLAVE_SANITIZE)  # they would take an hour
   add_test(NAME "scenarios: large" COMMAND conclave test scenarios/thousands scenarios/published --jobs 1
            WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  conclave_label_slow("scenarios: large")
 endif()
 add_test(NAME "closed forms of delivery"
          COMMAND ${CONCLAVE_PYTHON} ${PROJECT_SOURCE_DIR}/analysis/closed_forms.py --program $<TARGET_FILE:conclave>
                  --messages 20000)
-add_subdirectory(times)  # last: it labels the tests of all other folders
+add_subdirectory(times)  # last: it orders the tests of all other folders

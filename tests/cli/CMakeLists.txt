@@ -3,13 +3,11 @@ file(GLOB CLI_TESTS CONFIGURE_DEPENDS */*_test.py)
 foreach(file ${CLI_TESTS})
   get_filename_component(name ${file} NAME_WE)
   string(REGEX REPLACE "_test$" "" name ${name})
-  set(environment CONCLAVE=$<TARGET_FILE:conclave> PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}
-                  CONCLAVE_BASELINE=${CMAKE_CURRENT_BINARY_DIR}/baseline)
+  set(environment CONCLAVE=$<TARGET_FILE:conclave> CONCLAVE_BASELINE=${CMAKE_CURRENT_BINARY_DIR}/baseline)
   if(CONCLAVE_SANITIZE)
     list(APPEND environment CONCLAVE_SANITIZED=1)
   endif()
-  add_test(NAME "cli: ${name}" COMMAND ${CONCLAVE_PYTHON} ${file})
-  set_tests_properties("cli: ${name}" PROPERTIES ENVIRONMENT "${environment}" SKIP_RETURN_CODE 77)
+  conclave_python_test("cli: ${name}" ${file} ${environment})
 endforeach()
 
 # The first runs every shipped scenario, and the others read its results (shipped.py).

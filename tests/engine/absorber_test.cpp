@@ -12,6 +12,7 @@
 #include "core/catalog.hpp"
 #include "core/verifying_absorber.hpp"
 #include "engine/stage.hpp"
+#include "test_size.hpp"
 
 using namespace conclave;
 using namespace conclave::stage;
@@ -149,13 +150,11 @@ TEST_CASE("with signature costs only a protocol that declares its verifications 
 }
 
 TEST_CASE("replicas that take votes in runs do what they do step by step") {
-  constexpr std::uint64_t kDrawn = 30;
   for (const char* protocol : {"pbft", "tendermint", "simplex"})
-    for (std::uint64_t number = 0; number < kDrawn; number++) compare(draw_votes(protocol, number, false));
+    for (std::uint64_t number = 0; number < test_size(3, 30); number++) compare(draw_votes(protocol, number, false));
 }
 
 TEST_CASE("replicas with processing costs that take votes in batches do what they do step by step") {
-  constexpr std::uint64_t kDrawn = 30;
   for (const char* protocol : {"pbft", "tendermint", "simplex"})
-    for (std::uint64_t number = 0; number < kDrawn; number++) compare(draw_votes(protocol, number, true));
+    for (std::uint64_t number = 0; number < test_size(3, 30); number++) compare(draw_votes(protocol, number, true));
 }

@@ -1,14 +1,12 @@
 # Random scenarios with default timers, run through the engine. `make envelope` runs many more of them.
 set(environment CONCLAVE=$<TARGET_FILE:conclave> PYTHONDONTWRITEBYTECODE=1)
 add_test(NAME "envelope: generator" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/generator_test.py)
-set(count 1100 --totals ${CMAKE_CURRENT_SOURCE_DIR}/totals.json)
 set(seeds 7)
 if(CONCLAVE_SANITIZE)
-  set(count 35)
   set(seeds 2)
 endif()
 add_test(NAME "envelope: scenarios"
-         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --count ${count} --jobs 1)
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --count 60 --jobs 1)
 add_test(NAME "envelope: laws" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/laws_test.py)
 add_test(NAME "envelope: sustained load"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/sustained.py $<TARGET_FILE:conclave> --count ${seeds} --jobs 1)
@@ -22,7 +20,16 @@ add_test(NAME "envelope: replacement"
 add_test(NAME "envelope: zones"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/zones.py $<TARGET_FILE:conclave> --size 10 --first 65 --count 13 --jobs 1)
 add_test(NAME "envelope: late protocols"
-         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 30)
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 6)
 set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws" "envelope: sustained load"
                      "envelope: lasting faults" "envelope: outages" "envelope: replacement" "envelope: zones"
                      PROPERTIES ENVIRONMENT "${environment}")
+
+if(NOT CONCLAVE_SANITIZE)
+  add_test(NAME "envelope: scenarios, in full"
+           COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --count 1100
+                   --totals ${CMAKE_CURRENT_SOURCE_DIR}/totals.json --jobs 1)
+  add_test(NAME "envelope: late protocols, in full"
+           COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 30)
+  conclave_label_slow("envelope: scenarios, in full" "envelope: late protocols, in full")
+endif()

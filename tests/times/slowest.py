@@ -1,4 +1,5 @@
-"""Prints the slowest build steps and tests of a build folder. With --record, it writes the tests' times to seconds.txt.
+"""Prints the slowest build steps and tests of a build folder, and the tests whose time in seconds.txt is out of date.
+With --record, it writes the tests' times to that file.
 
     slowest.py BUILD [--record]
 """
@@ -8,6 +9,9 @@ import sys
 
 SHOWN = 12
 RECORDED_FROM_SECONDS = 5
+# Machines and their load differ by less than this factor.
+STALE_FACTOR = 3
+RECORD = pathlib.Path(__file__).with_name("seconds.txt")
 HEADER = "# Seconds that each test took on two cores, if at least 5. `make test-times` rewrites this file.\n"
 
 
@@ -27,15 +31,25 @@ def slowest(times: dict[str, float]) -> list[tuple[str, float]]:
     return sorted(times.items(), key=lambda item: -item[1])
 
 
+def out_of_date(times: dict[str, float], record: str) -> list[str]:
+    """A line for each test that took far longer than recorded. A test without a record is expected to be too short for one."""
+    recorded = {name: int(seconds) for seconds, name in (line.split(" ", 1) for line in record.splitlines() if line[:1].isdigit())}
+    return [f"{seconds:7.1f} s  {name} ({f'recorded: {recorded[name]} s' if name in recorded else 'not recorded'})"
+            for name, seconds in slowest(times) if seconds > STALE_FACTOR * recorded.get(name, RECORDED_FROM_SECONDS)]
+
+
 def main(build: pathlib.Path, record: bool) -> None:
     if record:
         lines = [f"{round(seconds)} {name}\n" for name, seconds in slowest(tests(build)) if seconds >= RECORDED_FROM_SECONDS]
-        pathlib.Path(__file__).with_name("seconds.txt").write_text(HEADER + "".join(lines))
+        RECORD.write_text(HEADER + "".join(lines))
         return
     for title, times in (("build steps", build_steps(build)), ("tests", tests(build))):
         print(f"\nslowest {title} ({len(times)} took {sum(times.values()):.0f} s in total):")
         for name, seconds in slowest(times)[:SHOWN]:
             print(f"{seconds:7.1f} s  {name}")
+    if stale := out_of_date(tests(build), RECORD.read_text()):
+        print("\ntests whose time in tests/times/seconds.txt is missing or far too low; make them smaller, or run `make test-times`:")
+        print(*stale, sep="\n")
 
 
 if __name__ == "__main__":

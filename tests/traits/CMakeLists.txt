@@ -7,13 +7,10 @@ add_executable(conclave_renamed $<TARGET_OBJECTS:conclave>)
 target_link_libraries(conclave_renamed PRIVATE ${CONCLAVE_PARTS} conclave_renamed_protocols)
 conclave_finds_files(conclave_renamed ${PROJECT_SOURCE_DIR})
 
-add_test(NAME "renamed protocols" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/renamed_test.py)
-set_tests_properties("renamed protocols" PROPERTIES
-  ENVIRONMENT "CONCLAVE=$<TARGET_FILE:conclave_renamed>;PYTHONDONTWRITEBYTECODE=1;PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/cli")
+conclave_python_test("renamed protocols" ${CMAKE_CURRENT_SOURCE_DIR}/renamed_test.py CONCLAVE=$<TARGET_FILE:conclave_renamed>)
 
 add_executable(conclave_run_each run_each.cpp)
 target_link_libraries(conclave_run_each PRIVATE ${CONCLAVE_PARTS})
 
-add_test(NAME "every option" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/every_option_test.py)
-set_tests_properties("every option" PROPERTIES COST 40 ENVIRONMENT
-  "CONCLAVE=$<TARGET_FILE:conclave>;RUN_EACH=$<TARGET_FILE:conclave_run_each>;PYTHONDONTWRITEBYTECODE=1;PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/cli")
+conclave_python_test("every option" ${CMAKE_CURRENT_SOURCE_DIR}/every_option_test.py CONCLAVE=$<TARGET_FILE:conclave>
+                     RUN_EACH=$<TARGET_FILE:conclave_run_each>)

@@ -14,6 +14,7 @@ import subprocess
 import unittest
 
 from option_scenarios import EMBEDDED, NOT_SHOWN, OF_COMPONENT, OF_FAMILY, VALUES, VICTIMS
+from sizes import in_both_sizes, sample
 from support import CliTest, OK, clean_environment
 
 BY_TYPE = {
@@ -179,16 +180,18 @@ class EveryOptionTest(CliTest):
                     return ""
         return "has no effect in any scenario: declare its mode with only_if, or add a scenario or a value that shows it"
 
+    @in_both_sizes
     def test_every_option_has_an_effect_or_is_reported(self):
         wanted = os.environ.get("COMPONENTS", "").split()
         problems, paths = {}, set()
-        for component in self.components():
+        for position, component in enumerate(self.components()):
             name = component["name"]
             scenarios = OF_COMPONENT.get(f"{component['kind']} {name}") or OF_COMPONENT.get(name)
             places = None
-            for path, option, conditional in leaves(component["options"]):
+            options = list(leaves(component["options"]))
+            paths.update(f"{name}.{dotted(path)}" for path, _, _ in options)
+            for path, option, conditional in options if wanted else sample(options, 10, position):
                 whole = f"{name}.{dotted(path)}"
-                paths.add(whole)
                 if wanted and name not in wanted or whole in NOT_SHOWN or shown_elsewhere(name, path):
                     continue
                 places = places or [place for each in scenarios or OF_FAMILY[component["family"]]

@@ -4,6 +4,7 @@ import json
 import random
 import unittest
 
+from sizes import count, in_both_sizes
 from support import CliTest
 
 TEAM = """
@@ -202,8 +203,9 @@ checks: [tree, role_holder]
 
 
 class Honest(CliTest):
+    @in_both_sizes
     def test_nobody_honest_is_accused_dismissed_or_given_up(self):
-        for seed in range(1, 41):
+        for seed in range(1, count(5, 41)):
             with self.subTest(seed=seed):
                 scenario = self.write(f"organisation_{seed}.yaml", organisation(seed))
                 outcome = self.run_json(scenario, "--no-trace")["outcome"]["hierarchy"]

@@ -3,6 +3,7 @@
 import json
 import unittest
 
+from sizes import only_in_full
 from support import OK, USAGE, CliTest
 
 # Two pages are printed, then bound; the second one takes three times as long as the first.
@@ -164,6 +165,7 @@ class Workflow(CliTest):
         self.assertIn("2 of 2 tasks, such as `a`, have no run time", self.job(workflow)[1][0])
         self.assertEqual([], self.job(workflow, "--set", "agents.owner.job_owner.job.work=1Mf")[1])
 
+    @only_in_full
     def test_a_workflow_of_100000_tasks_is_accepted(self):
         edges = "".join(f"{i // 2} -> {i}\n" for i in range(1, 100_000))
         self.press(f"digraph {{ {edges} }}")

@@ -4,6 +4,7 @@ import itertools
 import unittest
 
 from consensus_support import COSTS, ConsensusTest, scenario
+from sizes import only_in_full
 
 COMPACT = {"certificates": "combined", "new_view": "digests"}
 
@@ -26,6 +27,7 @@ class ViewChange(ConsensusTest):
         self.assertEqual(63, result["sent"]["new_view"])
         self.assertEqual(63 * 63, result["sent"]["view_change"])
 
+    @only_in_full
     def test_100_replicas_with_a_full_log_and_the_cost_of_signatures(self):
         result = self.replace_primary(primary_crash(100, 127, crypto=COSTS, stop_at="300s"))
         self.assertEqual(99, result["sent"]["new_view"])

@@ -8,6 +8,7 @@ import unittest
 
 from consensus_protocols import BYZANTINE
 from consensus_support import ConsensusTest, scenario
+from sizes import only_in_full
 from support import CHECK_FAILED, OK, PROGRAM, PROJECT, USAGE
 
 sys.path.insert(0, str(PROJECT / "analysis"))
@@ -118,6 +119,7 @@ class StaleReads(ConsensusTest):
 
 
 class Ticks(ConsensusTest):
+    @only_in_full
     def test_failover_is_that_of_etcd(self):
         runs = raft_failover.failovers(PROGRAM, 200)
         self.assertAlmostEqual(1130, statistics.median(run.milliseconds for run in runs), delta=0.05 * 1130)

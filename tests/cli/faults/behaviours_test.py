@@ -11,6 +11,7 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 from consensus_protocols import PROTOCOLS
+from sizes import FULL, count, in_both_sizes, sample
 from support import CHECK_FAILED, OK, CliTest
 
 # The first leader crashes, so that views change.
@@ -142,16 +143,18 @@ class Behaviours(CliTest):
             example = example.replace('"replica[3]"', "auctioneer", 1)
         return not self.missed(behaviour, protocol, stage.format(protocol=protocol, example=example))
 
+    @in_both_sizes
     def test_other_families(self):
         listed = json.loads(self.conclave("list", "behaviour", "--json").stdout)
         plays = [(entry["name"], stage, protocol) for entry in listed
-                 for protocol, stage in STAGES.get(entry["family"], {}).items()]
+                 for protocol, stage in STAGES.get(entry["family"], {}).items()
+                 if FULL or protocol == min(STRIKES.get(entry["name"], [protocol]))]
         with ThreadPoolExecutor(os.cpu_count()) as pool:
             struck = list(pool.map(lambda play: self.strikes(*play), plays))
         found = {}
         for (behaviour, _, protocol), strikes in zip(plays, struck):
             found.setdefault(behaviour, set()).update([protocol] if strikes else [])
-        self.assertEqual(STRIKES, found)
+        self.assertEqual({name: count({min(where)}, where) for name, where in STRIKES.items()}, found)
 
     def missed(self, behaviour, protocol, scenario):
         """What the program says of a fault that never struck."""
@@ -168,16 +171,17 @@ class Behaviours(CliTest):
                                 disk=", disk: { sync: 1ms }" if behaviour in OF_DISKS else "")
         return self.missed(behaviour, protocol, scenario)
 
+    @in_both_sizes
     def test_each_strikes(self):
         behaviours = [entry["name"] for entry in json.loads(self.conclave("list", "behaviour", "--json").stdout)
                       if entry["family"] in ("consensus", "any") and entry["name"] not in ELSEWHERE]
         self.assertGreaterEqual(len(behaviours), 20)
-        pairs = [(behaviour, protocol) for behaviour in behaviours for protocol in (*PROTOCOLS, "bracha")
-                 if protocol != "bracha" or behaviour not in OF_DISKS]
+        pairs = [(behaviour, protocol) for position, behaviour in enumerate(behaviours)
+                 for protocol in sample((*PROTOCOLS, *["bracha"] * (behaviour not in OF_DISKS)), len(PROTOCOLS), position)]
         with ThreadPoolExecutor(os.cpu_count()) as pool:
             warnings = dict(zip(pairs, pool.map(lambda pair: self.missed_in_consensus(*pair), pairs)))
         missed = {pair: text for pair, text in warnings.items() if text}
-        self.assertEqual(set(NO_OCCASION), set(missed), missed)
+        self.assertEqual(set(NO_OCCASION) & set(pairs), set(missed), missed)
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@ import sys
 import unittest
 
 from python_support import PythonTest
+from sizes import only_in_full
 from support import CHECK_FAILED, OK, PROJECT
 
 SCRIPTED = """\
@@ -279,6 +280,7 @@ class BuiltInProtocols(BystanderTest):
 
 
 class ExternalPrograms(BystanderTest):
+    @only_in_full
     def test_faulty_nodes(self):
         split = [partition("n[0]", "n[1]")]
         for workload, bugs, faults, expected in (("echo", ["shouts"], [], {"echoes": "was answered by"}),

@@ -3,6 +3,7 @@
 import json
 import unittest
 
+from sizes import count, in_both_sizes
 from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
 MS = 1_000_000
@@ -201,12 +202,13 @@ class Search(DiskTest):
         self.assertIn("acknowledged at", self.run_json("found.yaml", code=CHECK_FAILED)["checks"][0]["detail"])
         self.run_json("found_good.yaml")
 
+    @in_both_sizes
     def test_the_safe_setting_passes_and_a_saved_search_resumes(self):
-        first = self.explore(OK, "--schedules", 300, "--state", "state.json")
+        first = self.explore(OK, "--schedules", count(50, 300), "--state", "state.json")
         self.assertEqual(3, first["fault_model"]["disks"])
-        resumed = self.explore(OK, "--schedules", 1600, "--state", "state.json")
+        resumed = self.explore(OK, "--schedules", count(200, 1600), "--state", "state.json")
         self.assertGreater(resumed["single"], first["single"])
-        self.assertEqual(resumed["kinds"], self.explore(OK, "--schedules", 1600)["kinds"])
+        self.assertEqual(resumed["kinds"], self.explore(OK, "--schedules", count(200, 1600))["kinds"])
 
     def test_reliable_links_rule_out_power_failures(self):
         report = self.explore(OK, "--reliable", "--schedules", 100, "--set", "agents.replica.raft.fsync=never")

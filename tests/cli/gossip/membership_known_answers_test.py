@@ -1,13 +1,16 @@
 """SWIM reproduces the known answers of membership_known_answers.py."""
 
+import itertools
 import unittest
 
 from membership_known_answers import probe_gaps, rows
+from sizes import count, in_both_sizes
 
 
 class KnownAnswersTest(unittest.TestCase):
+    @in_both_sizes
     def test_every_row_is_within_its_tolerance(self):
-        for row in rows():
+        for row in itertools.islice(rows(), count(2, None)):
             with self.subTest(row.quantity):
                 self.assertTrue(row.holds(), row)
 

@@ -5,6 +5,7 @@ import math
 import random
 import unittest
 
+from sizes import count, in_both_sizes
 from support import CHECK_FAILED, OK, PBFT_4, PROJECT, USAGE, CliTest
 
 SEGMENT, HEADERS = 1448, 52
@@ -371,8 +372,9 @@ def random_scenario(seed):
 
 
 class RandomTraffic(CliTest):
+    @in_both_sizes
     def test_streams_arrive_once_and_in_order_on_both_executors(self):
-        for seed in range(1, 31):
+        for seed in range(1, count(5, 31)):
             with self.subTest(seed=seed):
                 scenario = random_scenario(seed)
                 self.write("s.yaml", json.dumps(scenario))

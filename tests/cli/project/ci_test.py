@@ -2,6 +2,7 @@
 
 import os
 import subprocess
+import sys
 import unittest
 
 from support import PROJECT, CliTest
@@ -40,6 +41,17 @@ class Ci(CliTest):
 
     def test_a_machine_without_namespaces_is_named_in_the_summary(self):
         self.assertIn("forbids", self.expect(0, self.ci(namespaces=False, BROKEN="outside")).stdout)
+
+
+class Times(CliTest):
+    def test_a_time_that_is_missing_or_far_too_low_is_listed(self):
+        longest, next_longest = (line.split(" ", 1) for line in (PROJECT / "tests/times/seconds.txt").read_text().splitlines()[1:3])
+        times = {longest[1]: 4 * int(longest[0]), next_longest[1]: 2 * int(next_longest[0]), "new and long": 16, "new and short": 9}
+        self.write(".ninja_log", "# ninja log v5\n")
+        self.write("Testing/Temporary/CTestCostData.txt", "".join(f"{name} 1 {seconds}\n" for name, seconds in times.items()))
+        printed = subprocess.run([sys.executable, PROJECT / "tests/times/slowest.py", self.folder], capture_output=True, text=True)
+        listed = [line.split(" s  ")[1] for line in printed.stdout.partition("far too low")[2].splitlines()[1:]]
+        self.assertEqual([f"{longest[1]} (recorded: {longest[0]} s)", "new and long (not recorded)"], listed)
 
 
 if __name__ == "__main__":

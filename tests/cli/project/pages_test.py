@@ -5,6 +5,7 @@ import pathlib
 import sys
 import unittest
 
+from sizes import FULL, in_both_sizes
 from support import PROGRAM, PROJECT, CliTest
 
 sys.path.insert(0, str(PROJECT / "tests/docs"))
@@ -13,11 +14,12 @@ from marked_blocks import PageError, Shell, execute_page  # noqa: E402
 
 
 class Manual(unittest.TestCase):
+    @in_both_sizes
     def test_pages_are_up_to_date(self):
         """The tutorials run against the installed binary, in tests/installed/tutorial_test.py."""
         checked = [page for page in pages.marked_pages() if page not in (pages.TUTORIAL, pages.CPP_TUTORIAL)]
         self.assertIn(PROJECT / "README.md", checked)
-        for page in checked:
+        for page in checked if FULL else [PROJECT / "README.md"]:
             with self.subTest(page.name):
                 changes = pages.difference(page, pages.current_text(page, pathlib.Path(PROGRAM)))
                 self.assertFalse(changes, f"run `make docs` and review the changes:\n{changes}")

@@ -5,6 +5,7 @@ import subprocess
 import sys
 import unittest
 
+from sizes import only_in_full
 from support import PROJECT, CliTest
 
 sys.path.insert(0, str(PROJECT / "tests/docs"))
@@ -16,6 +17,7 @@ class Site(CliTest):
         return subprocess.run([sys.executable, f"{PROJECT}/tests/docs/build_site.py", f"{self.folder}/site", str(project)],
                               capture_output=True, text=True)
 
+    @only_in_full
     def test_every_page_can_be_searched(self):
         self.expect(0, self.build(PROJECT))
         indexed = {entry["location"] for entry in json.loads((self.folder / "site/search/search_index.json").read_text())["docs"]}

@@ -8,6 +8,7 @@ import sys
 import unittest
 
 from python_support import PythonTest
+from sizes import in_both_sizes, only_in_full, sample
 from support import OK, PBFT_4, PROJECT
 
 sys.path.insert(0, str(PROJECT / "src/python"))
@@ -107,8 +108,9 @@ class Commands(PythonTest):
 
 
 class Projects(PythonTest):
+    @in_both_sizes
     def test_every_family_has_a_working_project(self):
-        for family in ("consensus", "auction", "delivery", "hierarchy"):
+        for family in sample(("delivery", "consensus", "auction", "hierarchy"), 4):
             with self.subTest(family):
                 name = f"my_{family}"
                 self.expect(OK, self.conclave("new", "protocol", name, "--python", "--family", family))
@@ -117,6 +119,7 @@ class Projects(PythonTest):
         subprocess.run([sys.executable, "-c", tests], cwd=self.folder / "my_delivery", check=True,
                        env={**os.environ, "PYTHONPATH": str(PROJECT / "src/python")})
 
+    @only_in_full
     def test_pip_installs_the_package_from_git(self):
         for name in ("src/python/conclave", "analysis"):
             shutil.copytree(PROJECT / name, self.folder / "clone" / name)

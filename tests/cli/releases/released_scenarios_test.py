@@ -8,6 +8,7 @@ import unittest
 
 import shipped
 import yaml
+from sizes import count, in_both_sizes, sample
 from support import PROJECT, CliTest
 
 RELEASES = ("fdddf99", "860f04e", "c9df2c54", "c6498d4c", "0fb810b1")
@@ -37,11 +38,12 @@ class ReleasedScenarios(CliTest):
                     name, verdict = line.split()[:2]
                     yield expected.parent / name, verdict
 
+    @in_both_sizes
     def test_verdicts_are_those_of_the_release(self):
         # editions_test.py runs the files that are still shipped with the same verdict, in both editions.
         seen = {(content(file), expected.verdict) for file, expected in shipped.EXPECTED.items()}
         released = 0
-        for release in RELEASES:
+        for release in sample(RELEASES, len(RELEASES)):
             for file, verdict in self.verdicts(release):
                 released += 1
                 if (content(file), verdict) in seen:
@@ -50,7 +52,7 @@ class ReleasedScenarios(CliTest):
                 with self.subTest(file=str(file.relative_to(self.folder))):
                     self.expect({"pass": 0, "fail": 1}[verdict], self.conclave("run", file, "--no-trace", "--cause-runs=0",
                                                                                "--out", "out"))
-        self.assertGreater(released, 500)
+        self.assertGreater(released, count(50, 500))
 
 
 if __name__ == "__main__":

@@ -7,6 +7,7 @@ import json
 import random
 import unittest
 
+from sizes import count, in_both_sizes, sample
 from support import OK, USAGE, CliTest
 
 MICROSECONDS = {"us": 1, "ms": 1000, "s": 1_000_000}
@@ -178,22 +179,24 @@ class TableRules(CliTest):
             with self.subTest(reader.name):
                 check(reader)
 
+    @in_both_sizes
     def test_every_form_means_the_same_to_every_reader(self):
-        for reader in READERS:
+        for position, reader in enumerate(READERS):
             expected = self.meaning(reader, VALUES, Form())
             self.assertNotEqual(expected, self.meaning(reader, [VALUES[0] + 500, *VALUES[1:]], Form()), reader.name)
-            for form in FORMS:
+            for form in sample(FORMS, 6, position):
                 if (reader.records or not form.json) and (reader.timed or form.unit == "ms"):
                     with self.subTest(reader=reader.name, form=form):
                         self.assertEqual(expected, self.meaning(reader, VALUES, form))
 
+    @in_both_sizes
     def test_random_data_in_random_forms(self):
         draws = random.Random(1)
         for reader in READERS:
-            for _ in range(2):
+            for _ in range(count(1, 2)):
                 values = [draws.randrange(100, 900) * 100 + 50 for _ in range(3)]  # never three decimals, which are ambiguous
                 expected = self.meaning(reader, values, Form())
-                for form in (random_form(draws, reader) for _ in range(6)):
+                for form in (random_form(draws, reader) for _ in range(count(1, 6))):
                     with self.subTest(reader=reader.name, values=values, form=form):
                         self.assertEqual(expected, self.meaning(reader, values, form))
 

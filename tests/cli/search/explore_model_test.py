@@ -7,6 +7,7 @@ import subprocess
 import time
 import unittest
 
+from sizes import count, in_both_sizes, only_in_full, sample
 from support import (CHECK_FAILED, INTERNAL, INTERRUPTED, OK, PROGRAM, PROJECT, SMALL, USAGE, CliTest, clean_environment, end,
                      wait_until)
 
@@ -120,9 +121,11 @@ checks: [belief]
         report = self.explore(PROJECT / "scenarios/consensus/raft_5.yaml", "--schedules", 1, *late)
         self.assertGreater(report["fault_model"]["heal_at_s"], 5 + 6 * 0.3)  # six election timeouts
 
+    @in_both_sizes
     def test_a_bound_in_delays_spares_the_backlog_of_the_sustained_workload(self):
-        self.explore(PROJECT / "scenarios/consensus/tendermint_partition.yaml", "--method=walk", "--schedules", 600)
+        self.explore(PROJECT / "scenarios/consensus/tendermint_partition.yaml", "--method=walk", "--schedules", count(60, 600))
 
+    @only_in_full
     def test_a_read_after_a_failover_shows_a_lease_that_is_too_long(self):
         self.assertIn("stale read", self.explore(self.LEASE, "--schedules", 3000, code=CHECK_FAILED)["found"]["detail"])
         # Delays can also move a concurrent read behind the failover.
@@ -309,10 +312,11 @@ class Shrinking(CliTest):
         self.assertLess(json.loads(result.stdout)["runs"], 30)
         self.assertIn("requests: 61\n", (self.folder / "small.yaml").read_text())
 
+    @in_both_sizes
     def test_the_result_finds_its_files_from_another_folder(self):
         (self.folder / "elsewhere").mkdir()
         change = "faults=[{ link: loss, probability: 100% }]"
-        for name in ("auction/own_tables", "programs/broadcast"):
+        for name in sample(("auction/own_tables", "programs/broadcast"), 2):
             with self.subTest(name):
                 self.expect(CHECK_FAILED, self.conclave("shrink", PROJECT / f"scenarios/{name}.yaml", "--set", change,
                                                         "-o", "elsewhere/small.yaml"))

@@ -4,20 +4,24 @@ import json
 import unittest
 
 from consensus_protocols import BYZANTINE, PROTOCOLS
+from sizes import FULL, count, in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 CONSENSUS = PROJECT / "scenarios/consensus"
 
 
 class Quiet(CliTest):
+    @in_both_sizes
     def test_no_alarm_about_shipped_protocols(self):
+        schedules = count(200, 2500)
         smallest = [(f"{name}_{4 if name in BYZANTINE else 5}",) for name in PROTOCOLS]
         for name, *options in (*smallest, ("bracha_7", "--reliable", "--set", "faults=[]")):
             with self.subTest(name):
-                result = self.conclave("explore", CONSENSUS / f"{name}.yaml", "--schedules", 2500, "--json", *options)
+                result = self.conclave("explore", CONSENSUS / f"{name}.yaml", "--schedules", schedules, "--json", *options)
                 report = json.loads(self.expect(OK, result).stdout)
-                self.assertEqual(2500, report["schedules"])
-                self.assertNotIn("too few schedules", report["not_tried"].values())
+                self.assertEqual(schedules, report["schedules"])
+                if FULL:
+                    self.assertNotIn("too few schedules", report["not_tried"].values())
 
     def test_fifo_alone_needs_reliable_links_only_for_conservation(self):
         def explore(*options, code=OK):
@@ -31,6 +35,7 @@ class Quiet(CliTest):
         for change in ("checks=[no_duplication, fifo_order]", "agents.peer.stack=[exactly_once, fifo, traffic]"):
             self.assertEqual("lossy", explore("--set", change)["fault_model"]["links"])
 
+    @in_both_sizes
     def test_no_alarm_about_any_shipped_scenario_that_passes(self):
         explored = 0
         for listing in sorted(PROJECT.glob("scenarios/*/expected.txt")):
@@ -38,17 +43,16 @@ class Quiet(CliTest):
             if folder.name == "thousands":
                 continue
             # Executions with heartbeats or external programs take 100 times as long as the others.
-            schedules = 4 if folder.name in ("hierarchy", "pipeline", "programs") else 13
+            schedules = count(2, 4) if folder.name in ("hierarchy", "pipeline", "programs") else count(4, 13)
             options = ["--reliable"] if folder.name == "programs" else []  # these nodes never retransmit
-            for name, verdict, *_ in (line.split() for line in listing.read_text().splitlines() if ".yaml " in line):
-                if verdict != "pass":
-                    continue
+            records = [line.split() for line in listing.read_text().splitlines() if ".yaml " in line]
+            for name in sample((name for name, verdict, *_ in records if verdict == "pass"), 40):
                 with self.subTest(f"{folder.name}/{name}"):
                     result = self.conclave("explore", folder / name, "--method", "timed", "--schedules", schedules, *options)
                     if "a search at most 64" not in result.stderr and "has no `checks`" not in result.stderr:
                         self.expect(OK, result)
                         explored += 1
-        self.assertGreater(explored, 150)
+        self.assertGreater(explored, count(10, 150))
 
 
 if __name__ == "__main__":

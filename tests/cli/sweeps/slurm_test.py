@@ -6,6 +6,7 @@ import subprocess
 import sys
 import unittest
 
+from sizes import only_in_full
 from slurm_cluster import Cluster, missing_programs
 from support import ENDLESS, OK, PROGRAM, USAGE, clean_environment, wait_until
 from sweep_support import TINY, Sweeps
@@ -70,6 +71,7 @@ class OnSlurm(Sweeps):
         self.expect_every_point_once()
         self.assertIn("nothing is missing", self.sweep_command("submit", "sweep.yaml"))
 
+    @only_in_full
     def test_does_only_what_is_lost_again(self):
         self.sweep_command("submit", "sweep.yaml", "--jobs", 6, "--", "--no-requeue")
         self.kill_busy_node()
@@ -98,6 +100,7 @@ class OnSlurm(Sweeps):
         wait_until(lambda: text in self.sweep_command("status", "sweep.yaml"), text)
         return self.sweep_command("status", "sweep.yaml")
 
+    @only_in_full
     def test_can_be_submitted_by_hand(self):
         commands = self.sweep_command("submit", "sweep.yaml", "--jobs", 3, "--dry-run")
         self.assertEqual([], self.cluster.jobs())
@@ -106,6 +109,7 @@ class OnSlurm(Sweeps):
         self.wait_for_the_end()
         self.expect_every_point_once()
 
+    @only_in_full
     def test_arrays_with_gaps_find_their_parts(self):
         job = f"exec {PROGRAM} sweep run sweep.yaml --shard auto --journals parts"
         said = subprocess.run(["sbatch", "--parsable", "--array=1,3,5,8%2", "--output=log.%a", f"--wrap={job}"],
@@ -118,6 +122,7 @@ class OnSlurm(Sweeps):
         self.sweep_command("merge", "results/sweep.sqlite", "parts")
         self.expect_every_point_once()
 
+    @only_in_full
     def test_an_edited_sweep_is_submitted_again_with_its_options(self):
         self.write("sweep.yaml", "scenario: busy.yaml\nrepetitions: 2\nmetrics: [ metrics.latency_ns.max ]\n")
         for latency, options in ((500, ("--jobs", 2, "--", "--time=7", "--mem=100")), (2000, ())):
@@ -129,6 +134,7 @@ class OnSlurm(Sweeps):
             self.assertEqual([2 * latency // 1000] * 2, [int(row["value"]) // 1_000_000 for row in self.rows()])
         self.assertEqual(2, self.status()["other_runs"])
 
+    @only_in_full
     def test_more_parts_than_max_array_size_with_a_throttle(self):
         self.write("busy.yaml", TINY)
         said = self.sweep_command("submit", "sweep.yaml", "--jobs", 14, "--", "--array=%6")

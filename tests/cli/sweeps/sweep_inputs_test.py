@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import unittest
 
+from sizes import only_in_full
 from support import OK, PROGRAM, TIME_LIMIT_S, USAGE, clean_environment, end, wait_until
 from sweep_support import RAFT, RaftSweeps
 
@@ -236,6 +237,7 @@ class Limits(RaftSweeps):
                                    preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (2, 2)))
             self.assertIn("larger than 2 GiB", self.expect(USAGE, result).stderr)
 
+    @only_in_full
     def test_a_workflow_of_100000_tasks_is_accepted(self):
         self.write("tasks.dot", "digraph {\n" + "".join(f"t{i};\n" for i in range(100_000)) + "}\n")
         self.write("job.yaml", WORKFLOW)

@@ -5,6 +5,7 @@ import json
 import random
 import unittest
 
+from sizes import in_both_sizes, sample
 from support import OK, USAGE
 from workload_support import SECOND, WorkloadTest, senders
 
@@ -141,10 +142,11 @@ class Replay(WorkloadTest):
                 self.write("t.csv", table)
                 self.assertIn(message, self.refused({"replay": "t.csv"}))
 
+    @in_both_sizes
     def test_damaged_tables_are_read_or_refused(self):
         draws = random.Random(2)
         self.write("s.yaml", json.dumps(senders({"replay": "t.csv"})))
-        for table in 3 * list(SAME_TIMES.values()):
+        for table in sample(3 * list(SAME_TIMES.values()), 7):
             at = draws.randrange(len(table) // 3, len(table))
             damaged = table[:at] + draws.choice(["", "9" * 25, *"-+:/.,T \n\"e"]) + table[at + draws.randrange(3):]
             self.write("t.csv", damaged)

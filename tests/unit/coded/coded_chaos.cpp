@@ -11,6 +11,7 @@
 
 #include "lab/consensus_protocols.hpp"
 #include "lab/rehearsal.hpp"
+#include "test_size.hpp"
 #include "words/coded/events.hpp"
 
 namespace conclave {
@@ -97,7 +98,7 @@ std::uint64_t number_from_environment(const char* name, std::uint64_t usual) {
 
 TEST_CASE("chaos: coded") {
   const std::uint64_t first = number_from_environment("CHAOS_FIRST", 1);
-  const std::uint64_t count = number_from_environment("CHAOS_SEEDS", 100);
+  const std::uint64_t count = number_from_environment("CHAOS_SEEDS", test_size(10, 100));
   CodedTally tally;
   for (std::uint64_t seed = first; seed < first + count; seed++) play_coded(seed, tally);
   MESSAGE(fmt::format("coded: {} runs from seed {} on, {} repaired deliveries, {} rejections", count, first,

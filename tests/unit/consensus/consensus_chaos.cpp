@@ -17,6 +17,7 @@
 
 #include "core/quorum.hpp"
 #include "lab/rehearsal.hpp"
+#include "test_size.hpp"
 #include "words/consensus/broadcast_events.hpp"
 #include "words/consensus/events.hpp"
 
@@ -230,7 +231,7 @@ void play(const std::string& protocol, Faults faults, std::uint64_t seed, Tally&
 }
 
 Tally play_all(const std::string& protocol, Faults faults = Faults::byzantine, std::string_view reads = {}) {
-  const auto [first, count] = seeds(60);
+  const auto [first, count] = seeds(test_size(5, 60));
   Tally tally;
   for (std::uint64_t seed = first; seed < first + count; seed++) play(protocol, faults, seed, tally, reads);
   MESSAGE(fmt::format("{}: {} runs from seed {} on, in {} of them a view was given up, in {} somebody accused",
@@ -238,7 +239,7 @@ Tally play_all(const std::string& protocol, Faults faults = Faults::byzantine, s
   CHECK(tally.decisions == tally.runs);
   if (tally.runs < 50) return tally;  // too few to tell
   CHECK(tally.left_view > tally.runs / 4);
-  // With HotStuff it is one run in fifteen, so two or three in what `make test` plays.
+  // With HotStuff it is one run in fifteen, so two or three in what `make test-slow` plays.
   if (faults == Faults::byzantine) CHECK(tally.accused >= std::max<std::uint64_t>(1, tally.runs / 50));
   return tally;
 }
@@ -399,7 +400,7 @@ TEST_CASE("chaos: tendermint with disks") {
 }
 
 TEST_CASE("chaos: bracha") {
-  const auto [first, count] = seeds(60);
+  const auto [first, count] = seeds(test_size(5, 60));
   std::uint64_t delivered = 0;
   for (std::uint64_t seed = first; seed < first + count; seed++) {
     CAPTURE(seed);

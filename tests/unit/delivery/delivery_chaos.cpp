@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "lab/rehearsal.hpp"
+#include "test_size.hpp"
 #include "words/delivery/contracts.hpp"
 #include "words/delivery/events.hpp"
 
@@ -157,7 +158,7 @@ struct Play {
 }  // namespace
 
 TEST_CASE("chaos: delivery") {
-  const auto [first, count] = seeds(3 * cells().size());
+  const auto [first, count] = seeds(test_size(1, 3) * cells().size());
   std::uint64_t copies = 0, repeated = 0;
   for (std::uint64_t seed = first; seed < first + count; seed++) {
     CAPTURE(seed);
