@@ -48,7 +48,7 @@ def main(build: pathlib.Path, record: bool) -> None:
         for name, seconds in slowest(times)[:SHOWN]:
             print(f"{seconds:7.1f} s  {name}")
     if stale := out_of_date(tests(build), RECORD.read_text()):
-        print("\ntests whose time in tests/times/seconds.txt is missing or far too low; make them smaller, or run `make test-times`:")
+        print("\ntests whose time in tests/times/seconds.txt is missing or far too low (`make test-times` records them):")
         print(*stale, sep="\n")
 
 

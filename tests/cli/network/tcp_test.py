@@ -410,12 +410,12 @@ class Protocols(TcpTest):
             self.assertEqual(exact["fingerprint"], windowed["fingerprint"])
 
     def test_a_fault_that_never_acts_changes_nothing(self):
-        for protocol, count in ("raft", 4), ("pbft", 4), ("pbft", 25), ("tendermint", 4), ("hotstuff", 4):
-            with self.subTest(protocol=protocol, count=count):
-                agents = [{"group": "replica", "count": count, "stack": [protocol], "handling": "5us"},
+        for protocol, n in ("raft", 4), ("pbft", 4), ("pbft", 25), ("tendermint", 4), ("hotstuff", 4):
+            with self.subTest(protocol=protocol, count=n):
+                agents = [{"group": "replica", "count": n, "stack": [protocol], "handling": "5us"},
                           {"group": "client", "count": 1, "stack": ["consensus_client"],
                            "workload": {"requests": 3, "burst": 20, "every": "100ms", "start": "2s", "payload": "32B"}}]
-                plain, faulty = (self.run_scenario(star(count + 1, 100, 100), agents, crypto={"signatures": "modelled"},
+                plain, faulty = (self.run_scenario(star(n + 1, 100, 100), agents, crypto={"signatures": "modelled"},
                                                    stop_at="6s", faults=faults)
                                  for faults in ([], [{"link": "loss", "from": "5999999999ns"}]))
                 self.assertEqual(plain["fingerprint"], faulty["fingerprint"])

@@ -11,7 +11,7 @@ from support import OK
 
 NOTE = "was tested up to Python"
 # Of seed 1 of python_event_order_test.py without its blocking agents, which need greenlet.
-RECORDED = "FINGERPRINT"
+RECORDED = "948351bc35980d14b5d5ee58ce02974c"
 
 
 class Versions(PythonTest):

@@ -5,6 +5,7 @@ import re
 import unittest
 
 import shipped
+from sizes import count, in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 
@@ -23,9 +24,10 @@ class Editions(CliTest):
         files = [*(PROJECT / "scenarios").rglob("*.yaml"), *(PROJECT / "docs/templates").rglob("scenarios/*.yaml")]
         self.assertEqual([], [file for file in files if "edition: 2" not in file.read_text().splitlines()])
 
+    @in_both_sizes
     def test_edition_1_gives_the_same_results(self):
         ended_early = signed = 0
-        for scenario in shipped.SCENARIOS:
+        for scenario in sample(shipped.SCENARIOS, 12, 1):
             with self.subTest(str(scenario.relative_to(PROJECT))):
                 second = shipped.report(scenario)
                 if "settled_at_ns" not in second and "signatures:" in scenario.read_text():
@@ -37,8 +39,8 @@ class Editions(CliTest):
                     self.assertEqual(first["over_time"], json.loads((shipped.results(scenario) / "run/over_time.json").read_text()))
                 ended_early += second["sim_time_s"] < first["sim_time_s"]
                 signed += "settled_at_ns" not in second and second["fingerprint"] != first["fingerprint"]
-        self.assertGreater(ended_early, 10)
-        self.assertGreater(signed, 100)
+        self.assertGreater(ended_early, count(0, 10))
+        self.assertGreater(signed, count(4, 100))
 
 
 if __name__ == "__main__":

@@ -5,14 +5,17 @@ import unittest
 
 import shipped
 import yaml
+from sizes import in_both_sizes, sample
 from support import OK, CliTest
 
 
 class Expectations(CliTest):
+    @in_both_sizes
     def test_are_met(self):
         files = [file for file in shipped.SCENARIOS
                  if file.parent.name != "published" and re.search("^expect:", file.read_text(), re.MULTILINE)]
         self.assertGreater(len(files), 20)
+        files = sample(files, 12)
         self.assertIn(f"{len(files)} passed, 0 failed", self.expect(OK, self.conclave("test", *files, "--jobs", 1)).stdout)
 
     def test_each_fault_triggers_and_each_warning_is_expected(self):

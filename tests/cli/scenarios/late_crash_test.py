@@ -6,6 +6,7 @@ import re
 import unittest
 
 import shipped
+from sizes import count, in_both_sizes, sample
 from support import PROJECT, USAGE, CliTest
 
 AGENTS_MAX = 100
@@ -37,9 +38,10 @@ class LateCrash(CliTest):
                 for group, count in re.findall(r"group: (\w+),?\s+count: (\d+)", resolved)
                 for rank in sorted({0, choice.randrange(int(count))})]
 
+    @in_both_sizes
     def test_no_verdict_changes(self):
         compared = 0
-        for scenario in shipped.SCENARIOS:
+        for scenario in sample(shipped.SCENARIOS, 12, 2):
             if sum(map(int, re.findall(r"\bcount: (\d+)", scenario.read_text()))) > AGENTS_MAX:
                 continue
             with self.subTest(scenario=str(scenario.relative_to(PROJECT))):
@@ -49,7 +51,7 @@ class LateCrash(CliTest):
                 after, crashes = self.run_with(scenario, self.crashes(scenario))
                 self.assertEqual(verdicts(before), verdicts(after), (crashes, after["checks"]))
                 compared += bool(crashes)
-        self.assertGreater(compared, 120)
+        self.assertGreater(compared, count(5, 120))
 
 
 if __name__ == "__main__":

@@ -3,12 +3,14 @@
 import unittest
 
 import shipped
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 
 class ResolvedScenarios(CliTest):
+    @in_both_sizes
     def test_each_reproduces_its_run(self):
-        for scenario in shipped.SCENARIOS:
+        for scenario in sample(shipped.SCENARIOS, 12, 3):
             if "1000" in scenario.name:
                 continue
             with self.subTest(str(scenario.relative_to(PROJECT))):
