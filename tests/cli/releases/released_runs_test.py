@@ -60,5 +60,9 @@ class RunsOf0fb810b1(ReleasedRuns):
     commit, version = "0fb810b1", "0.4.0"
 
 
+class RunsOf3be71d5d(ReleasedRuns):
+    commit, version = "3be71d5d", "0.5.0"
+
+
 if __name__ == "__main__":
     unittest.main()

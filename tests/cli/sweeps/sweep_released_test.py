@@ -140,5 +140,9 @@ class HalfDoneByC6498d4c(ReleasedHalfDone):
     commit, marks = "c6498d4c", "F"  # it stored no kinds of warnings, which the mark I needs
 
 
+class HalfDoneBy3be71d5d(ReleasedHalfDone):
+    commit = "3be71d5d"
+
+
 if __name__ == "__main__":
     unittest.main()
