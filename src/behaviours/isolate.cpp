@@ -121,7 +121,7 @@ const bool registered = BehaviourCatalog::add<Isolate>(
               "stays honest, so every check applies to it, as under `link: partition`. The fault ends at `heal_at` at "
               "the latest. A `link: partition` that names `GROUP[leader]` and a time is turned into this behaviour.",
      .example = "- { behaviour: isolate, agents: \"replica[leader]\", peers: [replica], from: 2s, lasts: 3s }",
-     .traits = {.fault = {.loses_messages = true, .kind = BenignFault::isolation}, .idle_when_silent = true}});
+     .traits = {.fault = {.kind = BenignFault::isolation}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

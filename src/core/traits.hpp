@@ -118,7 +118,7 @@ enum class BenignFault : std::uint8_t {
 
 /// Of a behaviour or a link rule.
 struct FaultTraits {
-  bool loses_messages = false;  ///< a link rule whose purpose is to drop messages
+  bool loses_messages = false;  ///< no longer needed, because LinkRule::loses() says it
   BenignFault kind = BenignFault::undeclared;
   bool controls_disk = false;       ///< it needs a disk, and is placed directly around it
   bool stops_clock = false;         ///< a clock fault with the rate 0

@@ -9,6 +9,7 @@
 #include "explorer/shrink_scenario.hpp"
 #include "process/jobs.hpp"
 #include "run/judged_run.hpp"
+#include "scenario/link_loss.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -31,7 +32,7 @@ std::optional<Adversary> model_of_own_faults(const Scenario& scenario) {
   Adversary model{.heal_at = Time(scenario.heal_at > Duration::zero() ? scenario.heal_at : scenario.stop_at)};
   model.excluded.fill("not in the scenario");
   for (const LinkFault& fault : scenario.link_faults) {
-    const bool loses = traits_of(LinkKind::kName, fault.rule.name).fault.loses_messages;
+    const bool loses = loses_messages(fault, scenario.roster);
     for (const SearchedFault kind : loses ? std::vector{losses, partitions, one_way_partitions} : std::vector{delays})
       model.excluded[index(kind)].clear();
   }

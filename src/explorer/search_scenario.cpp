@@ -10,6 +10,7 @@
 #include "core/member_plan.hpp"
 #include "explorer/adversary.hpp"
 #include "explorer/deviation.hpp"
+#include "scenario/link_loss.hpp"
 #include "scenario/load.hpp"
 #include "scenario/python_files.hpp"
 #include "scenario/workload/section.hpp"
@@ -106,11 +107,11 @@ bool leave_out_losses(const Scenario& scenario, std::vector<std::string>& set) {
   const Value* written = scenario.resolved.find("faults");
   if (!written) return false;
   Value faults = *written;
-  const auto loses = [](const Value& fault) {
-    const Value* link = fault.find("link");
-    return link && traits_of(LinkKind::kName, link->text).fault.loses_messages;
-  };
-  if (std::erase_if(faults.items, loses) == 0) return false;
+  // From the end, so that the positions of the others stay valid.
+  for (auto fault = scenario.link_faults.rbegin(); fault != scenario.link_faults.rend(); ++fault)
+    if (fault->entry < faults.items.size() && loses_messages(*fault, scenario.roster))
+      faults.items.erase(faults.items.begin() + fault->entry);
+  if (faults.items.size() == written->items.size()) return false;
   set.push_back("faults=" + flow_text(faults));
   return true;
 }

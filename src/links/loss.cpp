@@ -14,10 +14,8 @@ class Loss final : public EachCopy<Loss>, public PlainRule {
   void befall(const Envelope&, const Stream&, Fate& fate) const { fate.lost = DropReason::loss; }
 };
 
-const bool registered = LinkCatalog::add<Loss>({.name = "loss",
-                                                .family = "any",
-                                                .summary = "loses copies of messages, each independently",
-                                                .traits = {.fault = {.loses_messages = true}}});
+const bool registered = LinkCatalog::add<Loss>(
+    {.name = "loss", .family = "any", .summary = "loses copies of messages, each independently"});
 
 }  // namespace
 }  // namespace conclave

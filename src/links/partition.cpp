@@ -14,11 +14,10 @@ class Partition final : public EachCopy<Partition> {
   void befall(const Envelope&, const Stream&, Fate& fate) const { fate.lost = DropReason::partition; }
 };
 
-const bool registered =
-    LinkCatalog::add<Partition>({.name = "partition",
-                                 .family = "any",
-                                 .summary = "agents on different sides cannot reach each other",
-                                 .traits = {.fault = {.loses_messages = true, .kind = BenignFault::isolation}}});
+const bool registered = LinkCatalog::add<Partition>({.name = "partition",
+                                                     .family = "any",
+                                                     .summary = "agents on different sides cannot reach each other",
+                                                     .traits = {.fault = {.kind = BenignFault::isolation}}});
 
 }  // namespace
 }  // namespace conclave

@@ -5,6 +5,7 @@
 
 #include "core/fault_traits.hpp"
 #include "core/offers.hpp"
+#include "scenario/link_loss.hpp"
 
 namespace conclave {
 
@@ -30,9 +31,7 @@ std::optional<Time> planned_end_of_faults(const Scenario& scenario) {
 }
 
 bool has_unbounded_delays(const Scenario& scenario) {
-  const auto delays = [](const LinkFault& fault) {
-    return !traits_of(LinkKind::kName, fault.rule.name).fault.loses_messages;
-  };
+  const auto delays = [&](const LinkFault& fault) { return !loses_messages(fault, scenario.roster); };
   return scenario.network.tcp() || std::ranges::any_of(scenario.link_faults, delays);
 }
 
