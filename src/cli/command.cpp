@@ -14,6 +14,7 @@
 #include "core/user_error.hpp"
 #include "engine/cores.hpp"
 #include "process/interrupt.hpp"
+#include "process/jobs.hpp"
 #include "scenario/shipped.hpp"
 
 namespace conclave {
@@ -158,8 +159,9 @@ Option Command::time_limit(Duration& value) const {
     if (wrong) throw CLI::ValidationError("--time-limit", wrong->problem + "; expected " + wrong->expected);
     if (value <= Duration::zero()) throw CLI::ValidationError("--time-limit", "no run can end within " + written);
   };
+  const std::string usual = value == kNoTimeLimit ? "none" : text(value);
   return Option(app_->add_option_function<std::string>(
-                        "--time-limit", read, fmt::format("wall-clock limit for each run (default: {})", text(value)))
+                        "--time-limit", read, fmt::format("wall-clock limit for each run (default: {})", usual))
                     ->type_name("TIME"));
 }
 

@@ -23,6 +23,7 @@
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
 #include "run/report.hpp"
+#include "run/shown_verdict.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -50,7 +51,6 @@ struct ExploreCommand : ExplorationOptions {
   unsigned byzantine = kToleratedByProtocol;
   bool reliable = false;
   bool lossy = false;
-  bool strict = false;
   bool json = false;
 };
 
@@ -120,6 +120,14 @@ Json exploration_json(const ExploreCommand& command, const ExplorationResult& re
   json.update({{"warnings", result.warnings}, {"interrupted", interrupt_asked.load()}});
   json["longest_outage_s"] = seconds(state.longest_outage);
   json["not_outlasted"] = not_outlasted(result.adversary, state);
+  json["missed_expectations"] = expectations_json(result.missed_expectations);
+  json["advisories"] = Json::array();
+  for (const SeenAdvisory& seen : result.advisories.all)
+    json["advisories"].push_back({{"level", name_of(seen.example.level)},
+                                  {"kind", seen.example.kind},
+                                  {"text", seen.example.text},
+                                  {"executions", seen.executions},
+                                  {"repeat", seen.command}});
   if (result.found) json["found"] = finding_json(*result.found, command.out);
   return json;
 }
@@ -175,7 +183,7 @@ std::string first_durations(std::vector<std::string> durations) {
 }
 
 void print_search(const ExplorationResult& result) {
-  const auto& [adversary, state, relaxed, changed, search_s, warnings, found] = result;
+  const auto& [adversary, state, relaxed, changed, search_s, warnings, found, advisories, missed] = result;
   fmt::print("{} schedules in {:.1f} s: {}{} with one deviation, the others random with up to {}\n", state.schedules,
              search_s, state.all_single ? "all " : "", state.single, kDeviationsMax);
   fmt::print("{} distinct executions; {}\n{}\n", state.entries.size(), model_text(adversary),
@@ -209,12 +217,22 @@ void print_finding(const Finding& found, const std::string& out) {
                compare_command(out));
 }
 
+void print_seen_advisory(const SeenAdvisory& seen, const Style& style) {
+  const std::string label = seen.example.level == AdvisoryLevel::warning ? style.red("!") + " warning" : "  note";
+  if (seen.executions == 0) return fmt::print("{}: {}\n", label, shown_finding(seen.example.text));
+  fmt::print("{} in {}: {}\n    reproduce: {}\n", label, counted(seen.executions, "execution"),
+             shown_finding(seen.example.text), seen.command);
+}
+
 void print(const ExploreCommand& command, const ExplorationResult& result) {
   const Style style(colour_allowed(stdout));
   const bool as_written = result.found && !result.found->origin, searched = result.state.schedules != 0;
   as_written ? fmt::print("the scenario fails as it is written, without a search\n") : print_search(result);
   for (const std::string& warning : result.warnings) fmt::print("{} warning: {}\n", style.red("!"), warning);
   if (result.found) return print_finding(*result.found, command.out);
+  for (const SeenAdvisory& seen : result.advisories.all) print_seen_advisory(seen, style);
+  for (const ExpectationResult& missed : result.missed_expectations)
+    fmt::print("{} expectation missed without a search: {}\n", style.red("!"), missed.detail());
   const char* summary = searched ? "nothing found within these bounds" : "nothing was searched";
   if (command.strict && !result.warnings.empty())
     return fmt::print("{} {}; --strict fails on the warnings\n", style.red("✘"), summary);
@@ -289,7 +307,7 @@ void add_explore(const Command& app) {
   explore.option("-o,--out,--output", command->out, "write the counterexample here (default: found.yaml)").of("FILE");
   explore.flag("--regression", command->regression,
                "write a scenario that `conclave test` fails until the bug is fixed");
-  explore.flag("--strict", command->strict, "fail on any warning, such as for a search that reached no view change");
+  explore.flag("--strict", command->strict, "fail on warnings that no fault excuses, such as for a deadlock");
   explore.flag("--json", command->json, "print one JSON object");
   explore.examples(R"(conclave explore scenarios/consensus/pbft_4.yaml --seconds 10      expect no violation
 conclave explore scenarios/consensus/pbft_4.yaml --byzantine 2     exceed f and get a counterexample)");

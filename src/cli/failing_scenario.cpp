@@ -9,7 +9,7 @@
 #include "explorer/counterexample_file.hpp"
 #include "process/shell_word.hpp"
 #include "run/report.hpp"
-#include "run/shown_verdict.hpp"
+#include "run/run_verdict.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -39,6 +39,8 @@ nlohmann::ordered_json failure_json(const FailingScenario& failing, const std::s
   return {{"check", failing.check},
           {"detail", failing.detail},
           {"shrunk", failing.complete},
+          {"repeats", failing.repeats},
+          {"without_result", failing.trials.without_result()},
           {"causes", causes},
           {"explanation", failing.causes},
           {"held", {{"other_seeds", held(seeds)}, {"other_latencies", held(latencies)}}},
@@ -48,12 +50,14 @@ nlohmann::ordered_json failure_json(const FailingScenario& failing, const std::s
 
 void print_failure(const FailingScenario& failing, const std::vector<std::string>& remarks, const std::string& out) {
   fmt::print("{} {}: {}\n", Style(colour_allowed(stdout)).red("✘"), failing.check,
-             shown_verdict(failing.check, failing.reworded.empty() ? failing.detail : failing.reworded));
+             CheckVerdict{failing.check, failing.detail, failing.reworded}.text());
   const FaultList faults = faults_in(failing.document);
   for (std::size_t i = 0; i < faults.size(); i++) {
     fmt::print("    {}\n", flow_text(faults[i]));
     if (i < failing.causes.size()) fmt::print("      {}\n", join_text(failing.causes[i], "\n      "));
   }
+  if (failing.trials.without_result() > 0)
+    fmt::print("    smaller candidates: {}\n", failing.trials.without_result_text());
   for (const std::string& remark : remarks) fmt::print("    {}\n", remark);
   fmt::print("    {}\n    reproduce: {} run {}\n", robustness_text(failing.held), program_name(), shell_word(out));
 }

@@ -27,10 +27,11 @@
 #include "core/user_error.hpp"
 #include "engine/cores.hpp"
 #include "process/interrupt.hpp"
+#include "process/jobs.hpp"
 #include "process/shell_word.hpp"
-#include "regression/test_expect.hpp"
 #include "run/cost_notes.hpp"
 #include "run/determinism_check.hpp"
+#include "run/expectations.hpp"
 #include "run/flow_estimate.hpp"
 #include "run/given_scenario.hpp"
 #include "run/judged_run.hpp"
@@ -64,6 +65,7 @@ struct RunCommand {
   unsigned threads = 1;
   std::uint64_t seeds = 1;
   unsigned jobs = 1;
+  Duration time_limit = kNoTimeLimit;
   CauseRunsOption cause_runs;
 };
 
@@ -94,16 +96,20 @@ void add_cost_note(const RunCommand& command, Report& report) {
 }
 
 /// Only `conclave test` fails on these, because a run may have another seed or other settings than they assume.
-void note_unmet_values(const Expect& expect, std::ifstream& outcome, Report& report) {
-  if (expect.values.empty() || report.result.end.interrupted) return;
-  nlohmann::json results = report_value(report);
-  results["outcome"] = parse_json<nlohmann::json>(outcome);
-  outcome.clear();
-  outcome.seekg(0);
-  for (const ExpectedValue& value : expect.values)
-    for (const std::string& problem : unmet(value, results))
-      report.notes.push_back(
-          {"unmet_expectation", problem + "; `conclave test` fails on this", {{"path", value.path}}});
+void note_unmet_values(std::ifstream& outcome, Report& report) {
+  nlohmann::json results;
+  if (!report.expect.values.empty() && !report.result.end.interrupted) {
+    results = report_value(report);
+    results["outcome"] = parse_json<nlohmann::json>(outcome);
+    outcome.clear();
+    outcome.seekg(0);
+  }
+  report.expectations = judge_expectations(report, results);
+  for (const ExpectationResult& each : report.expectations)
+    if (!each.met() && each.name.starts_with(kValueExpectation))
+      report.notes.push_back({"unmet_expectation",
+                              each.detail() + "; `conclave test` fails on this",
+                              {{"path", each.name.substr(kValueExpectation.size())}}});
 }
 
 std::string repeat_command(const RunCommand& command, const Scenario& scenario) {
@@ -158,15 +164,13 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   };
   recording.causes = &causes;
   if (command.tables) recording.keep_tables();
-  const Expect expect = expect_in(scenario.resolved).value_or(Expect());
-  for (const ExpectedValue& value : expect.values) recording.detail.cover(value.path);
   std::ifstream outcome;
   Report report = record_streamed_run(scenario, run, recording, std::move(options), outcome);
   logs.publish(report.folder);
   report.command = repeat_command(command, scenario);
   report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
   report.wall_time_s -= causes.wall_time_s();
-  note_unmet_values(expect, outcome, report);
+  note_unmet_values(outcome, report);
   add_cost_note(command, report);
   if (command.json) {
     for (const Advisory& warning : report.result.warnings)
@@ -209,9 +213,10 @@ int execute(const RunCommand& command) {
   if (command.seeds > 1 && command.twice) throw UserError("`--twice` is for one seed: omit `--seeds`");
   if (command.seeds > 1 && command.tables) throw UserError("`--seeds` writes no results: omit `--tables`");
   if (command.seeds > 1 && command.with_trace) throw UserError("`--seeds` writes no results: omit `--trace`");
+  if (command.seeds == 1 && command.time_limit != kNoTimeLimit)
+    throw UserError("`--time-limit` needs `--seeds` above 1");
   if (command.no_trace && command.with_trace) throw UserError("give either `--trace` or `--no-trace`");
-  if (command.verbose && (command.json || command.seeds > 1))
-    fmt::print(stderr, "conclave: warning: --verbose has no effect with {}\n", command.json ? "--json" : "--seeds");
+  if (command.verbose && command.json) fmt::print(stderr, "conclave: warning: --verbose has no effect with --json\n");
   if (command.no_trace && command.compress)
     fmt::print(stderr, "conclave: warning: --compress has no effect with --no-trace\n");
   if (command.seeds > 1 && (command.compress || command.threads > 1))
@@ -234,13 +239,13 @@ int execute(const RunCommand& command) {
           flow_warning(given, {.set = command.set, .seed = command.seed, .swarm = command.swarm}, *loaded.scenario))
     fmt::print(stderr, "{}: warning: {}\n", command.file, *warning);
   if (command.seeds > 1)
-    return run_seeds({.file = command.file,
-                      .set = command.set,
-                      .swarm = command.swarm,
+    return run_seeds({.scenario = {command.file, command.set, command.swarm},
                       .json = command.json,
+                      .verbose = command.verbose,
                       .first = loaded.scenario->seed,
                       .count = command.seeds,
-                      .jobs = command.jobs},
+                      .jobs = command.jobs,
+                      .time_limit = command.time_limit},
                      given);
   const InputPaths paths = scenario_inputs(*loaded.scenario, inputs);
   check_run_folder(results_folder(command, *loaded.scenario), *loaded.scenario, paths);
@@ -263,7 +268,7 @@ void add_run(const Command& app) {
   run.option("--out", command->out, "the run folder (default: results/NAME-SEED, plus a hash of any --set)").of("DIR");
   run.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   run.flag("--json", command->json, "print one JSON object instead of the summary");
-  run.flag("--verbose", command->verbose, "print every line of the summary; the default without `edition: 2`");
+  run.flag("--verbose", command->verbose, "print every result; the default for one seed without `edition: 2`");
   run.flag("--trace", command->with_trace, "write the trace even if it is large; the default without `edition: 2`");
   run.flag("--no-trace", command->no_trace, "do not write the trace; the fingerprint is the same");
   run.flag("--tables", command->tables,
@@ -282,6 +287,7 @@ void add_run(const Command& app) {
                  "run N consecutive seeds and print means with confidence intervals; writes no run folder")
           .between(1, kSeedsMax);
   run.jobs(command->jobs).needs(seeds);
+  run.time_limit(command->time_limit).needs(seeds);
   run.examples(R"(conclave run scenarios/consensus/pbft_4.yaml
 conclave run FILE --seed 8 --set stop_at=10s      with another seed and an override
 conclave run FILE --seeds 20                      means and confidence intervals over 20 seeds)");

@@ -6,8 +6,6 @@
 #include <cmath>
 #include <map>
 #include <nlohmann/json.hpp>
-#include <optional>
-#include <set>
 
 #include "cli/commands.hpp"
 #include "cli/progress.hpp"
@@ -15,11 +13,9 @@
 #include "core/json.hpp"
 #include "core/result_units.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
 #include "process/interrupt.hpp"
-#include "process/shell_word.hpp"
 #include "run/seed_range.hpp"
-#include "run/shown_verdict.hpp"
+#include "sweep/comparison.hpp"
 #include "sweep/stop_rule.hpp"
 
 namespace conclave {
@@ -37,25 +33,34 @@ std::string number_text(const std::string& path, double value) {
   return unit_of_path(path) == "ns" ? rounded(Duration(std::llround(value))) : fmt::format("{:.5g}", value);
 }
 
+/// A run without a result is listed as if it had failed a check named `crash`.
+std::vector<CheckVerdict> listed_failures(const RunVerdict& verdict) {
+  return verdict.has_result() ? verdict.failures() : std::vector{CheckVerdict{"crash", verdict.reason}};
+}
+
 class SeedsPrinter {
  public:
-  SeedsPrinter(const SeedsCommand& command, const SeedResults& results) : command_(command), results_(results) {}
-
-  std::string repeat_command(std::uint64_t number) const {
-    std::string text =
-        fmt::format("{} run {} --seed {}", program_name(), shell_word(command_.file), command_.first + number);
-    if (command_.swarm) text += " --swarm";
-    for (const std::string& change : command_.set) text += " --set " + shell_word(change);
-    return text;
+  SeedsPrinter(const SeedsCommand& command, const SeedResults& results)
+      : command_(command), results_(results), numbers_(results.numbers()) {
+    for (const auto& [seed, run] : results.runs) {
+      tally_.add(run.verdict, {.seed = seed});
+      caveats_.add(run.verdict);
+    }
+    tally_.statuses.add(RunStatus::interrupted, command.count - tally_.runs);
   }
+
+  bool all_passed() const { return tally_.statuses.of(RunStatus::passed) == command_.count; }
 
   Json value() const {
     Json failures = Json::array(), results = Json::object();
-    for (const std::uint64_t number : results_.failed)
-      failures.push_back({{"seed", command_.first + number},
-                          {"checks", results_.runs[number]["failed"]},
-                          {"repeat", repeat_command(number)}});
-    for (const auto& [path, values] : results_.numbers()) {
+    for (const auto& [seed, run] : results_.runs)
+      if (run.verdict.status != RunStatus::passed)
+        failures.push_back({{"seed", seed},
+                            {"status", name_of(run.verdict.status)},
+                            {"checks", checks_json(listed_failures(run.verdict))},
+                            {"repeat", command_.scenario.command(seed)}});
+    for (const auto& [path, values] : numbers_) {
+      if (values.size() < 2) continue;
       const MeanEstimate estimate = estimate_mean(values, kConfidence);
       const auto [least, most] = std::minmax_element(values.begin(), values.end());
       results[path] = {{"mean", estimate.mean},
@@ -64,59 +69,84 @@ class SeedsPrinter {
                        {"most", *most},
                        {"runs", values.size()}};
     }
-    return {{"scenario", command_.file},     {"first_seed", command_.first},
-            {"runs", results_.done},         {"passed", results_.done - results_.failed.size()},
-            {"failed", std::move(failures)}, {"all_equal", results_.all_equal()},
-            {"confidence", kConfidence},     {"numbers", std::move(results)},
-            {"warnings", warnings()}};
-  }
-
-  std::string text() const {
-    const Style style(colour_allowed(stdout));
-    std::string out = fmt::format("{}, seeds {} to {}\n\n", style.bold(command_.file), command_.first,
-                                  command_.first + command_.count - 1);
-    std::size_t shown = 0;
-    for (const std::uint64_t number : results_.failed) {
-      if (shown++ == kFailedSeedsShown) break;
-      for (const ShownFailure& check : shown_failures(results_.runs[number]["failed"]))
-        out += fmt::format("  {} {}  {}\n", style.red(check.untested ? "?" : "✘"), check.name, check.text);
-      out += fmt::format("    {}\n", style.dim("reproduce: " + repeat_command(number)));
-    }
-    if (shown > 0) out += '\n';
-    out += table();
-    for (const Json& each : warnings())
-      out +=
-          fmt::format("  {} warning in {}, first with seed {}: {}\n", style.red("!"), counted(each.at("runs"), "run"),
-                      each.at("seed").get<std::uint64_t>(), shown_finding(each.at("warning").get<std::string>()));
-    if (results_.all_equal())
-      out +=
-          fmt::format("\n  {} every seed gave the same numbers: nothing in this scenario is random\n", style.red("!"));
-    return out + fmt::format("\n{}   {} of {} runs passed\n",
-                             results_.failed.empty() ? style.green("PASS") : style.red("FAIL"),
-                             results_.done - results_.failed.size(), results_.done);
-  }
-
- private:
-  /// For each topic, its first warning and the number of runs that have it.
-  Json warnings() const {
-    Json all = Json::array();
-    std::map<std::string, std::size_t> positions;
-    for (std::size_t number = 0; number < results_.runs.size(); number++) {
-      if (!results_.runs[number].contains("warnings")) continue;
-      for (const auto& [topic, warning] : results_.runs[number].at("warnings").items()) {
-        const auto [position, added] = positions.try_emplace(topic, all.size());
-        if (added) all.emplace_back(warning)["seed"] = command_.first + number;
-        Json& first = all[position->second];
-        first["runs"] = first.value("runs", 0) + 1;
-      }
-    }
+    Json all{{"scenario", command_.scenario.file},
+             {"first_seed", command_.first},
+             {"runs", tally_.runs},
+             {"passed", tally_.statuses.of(RunStatus::passed)},
+             {"failed", std::move(failures)},
+             {"without_result", tally_.statuses.without_result()},
+             {"interrupted", is_interrupted()},
+             {"all_equal", results_.all_equal()},
+             {"confidence", kConfidence},
+             {"numbers", std::move(results)}};
+    add_counts_json(tally_, command_.scenario, all);
     return all;
   }
 
+  std::string text() const {
+    std::string out = fmt::format("{}, seeds {} to {}\n\n", style_.bold(command_.scenario.file), command_.first,
+                                  command_.first + command_.count - 1);
+    out += failure_lines();
+    out += command_.verbose ? full_table() : point_table(short_rows(), caveats_, !is_interrupted());
+    if (const std::string counts = counts_text(tally_, "  "); !counts.empty()) out += "\n" + counts;
+    if (results_.all_equal())
+      out +=
+          fmt::format("\n  {} every seed gave the same numbers: nothing in this scenario is random\n", style_.red("!"));
+    out += fmt::format("\n{}   {} of {} runs passed",
+                       all_passed() ? style_.green("PASS") : style_.red(is_interrupted() ? "INTERRUPTED" : "FAIL"),
+                       tally_.statuses.of(RunStatus::passed), command_.count);
+    if (tally_.statuses.without_result() > 0) out += ", " + tally_.statuses.without_result_text();
+    if (tally_.with_missed_expectations > 0)
+      out += fmt::format(", {} missed an expectation", tally_.with_missed_expectations);
+    return out + "\n";
+  }
+
+ private:
+  bool is_interrupted() const { return tally_.runs < command_.count; }
+
+  std::string failure_lines() const {
+    std::string lines;
+    std::size_t shown = 0;
+    for (const auto& [seed, run] : results_.runs) {
+      const RunVerdict& verdict = run.verdict;
+      if (verdict.status == RunStatus::passed) continue;
+      if (shown++ == kFailedSeedsShown) break;
+      if (!verdict.has_result())
+        lines += fmt::format("  {} {}  {}\n", style_.red("✘"), name_of(verdict.status), verdict.reason);
+      for (const CheckVerdict& check : verdict.failures())
+        lines += fmt::format("  {} {}  {}\n", style_.red(check.state == CheckState::vacuous ? "?" : "✘"), check.name,
+                             check.shown());
+      lines += fmt::format("    {}\n", style_.dim("reproduce: " + command_.scenario.command(seed)));
+    }
+    return lines.empty() ? lines : lines + '\n';
+  }
+
+  /// The figures of the measured work, or else the latencies of each kind of work; then the traffic and the time.
+  std::vector<MetricSamples> short_rows() const {
+    std::vector<MetricSamples> rows;
+    const auto add = [&](const std::string& path) {
+      const auto found = numbers_.find(path);
+      if (found == numbers_.end()) return;
+      MetricSamples& row = rows.emplace_back();
+      row.name = row.label = path;
+      row.unit = unit_of_path(path);
+      row.share = path.ends_with("_share");
+      for (std::size_t i = 0; i < found->second.size(); i++) row.add(0, i, found->second[i]);
+    };
+    for (const char* path : kSeedPerformancePaths) add(path);
+    if (rows.empty())
+      for (const auto& [path, values] : numbers_)
+        if (path.starts_with("work_timing.") &&
+            (path.ends_with(".latency_ns.p50") || path.ends_with(".latency_ns.p99")))
+          add(path);
+    for (const char* path : {"metrics.messages_sent", "metrics.bytes_sent", "sim_time_s"}) add(path);
+    return rows;
+  }
+
   /// The numbers that differ between seeds.
-  std::string table() const {
+  std::string full_table() const {
     std::string rows;
-    for (const auto& [path, values] : results_.numbers()) {
+    for (const auto& [path, values] : numbers_) {
       const auto [least, most] = std::minmax_element(values.begin(), values.end());
       if (*least == *most) continue;
       const MeanEstimate estimate = estimate_mean(values, kConfidence);
@@ -132,6 +162,10 @@ class SeedsPrinter {
 
   const SeedsCommand& command_;
   const SeedResults& results_;
+  const std::map<std::string, std::vector<double>> numbers_;
+  const Style style_{colour_allowed(stdout)};
+  VerdictTally tally_;
+  PointCaveats caveats_;
 };
 
 }  // namespace
@@ -139,16 +173,16 @@ class SeedsPrinter {
 int run_seeds(const SeedsCommand& command, const GivenScenario& given) {
   hear_interrupts();
   Progress progress;
+  const Overrides first{.set = command.scenario.set, .seed = command.first, .swarm = command.scenario.swarm};
   const SeedResults results =
-      run_seed_range(given, {.set = command.set, .seed = command.first, .swarm = command.swarm}, command.count,
-                     command.jobs, [&](std::uint64_t done) {
-                       progress.show([&] { return fmt::format("{} of {} seeds done", done, command.count); });
-                     });
+      run_seed_range(given, first, command.count, command.jobs, command.time_limit, [&](std::uint64_t done) {
+        progress.show([&] { return fmt::format("{} of {} seeds done", done, command.count); });
+      });
   progress.clear();
   const SeedsPrinter printer(command, results);
   fmt::print("{}", command.json ? json_line(printer.value()) + "\n" : printer.text());
   if (interrupt_asked) return kExitInterrupted;
-  return results.failed.empty() ? kExitOk : kExitCheckFailed;
+  return printer.all_passed() ? kExitOk : kExitCheckFailed;
 }
 
 }  // namespace conclave

@@ -2,21 +2,21 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
-#include <vector>
 
+#include "cli/verdict_counts.hpp"
+#include "core/time.hpp"
 #include "run/given_scenario.hpp"
 
 namespace conclave {
 
 struct SeedsCommand {
-  std::string file;
-  std::vector<std::string> set;
-  bool swarm = false;
+  SeededScenario scenario;
   bool json = false;
+  bool verbose = false;
   std::uint64_t first = 0;
   std::uint64_t count = 0;
   unsigned jobs = 1;
+  Duration time_limit{};  ///< of each run
 };
 
 /// Requires a scenario that loads without error. Returns the exit code.

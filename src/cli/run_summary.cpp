@@ -225,7 +225,7 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
 std::string verdict_text(const Report& report, const Style& style) {
   const std::string verdict = report.verdict();
   const std::string word = verdict == "pass" ? "PASS" : verdict == "fail" ? "FAIL" : "INTERRUPTED";
-  const std::size_t count = report.warnings.size() + report.result.warnings.size();
+  const std::size_t count = report.all_warnings().size();
   const std::string warnings = count == 0 ? "" : " with " + counted(count, "warning");
   const std::string reproduce = "reproduce: " + report.command;
   const std::string_view gap = "   ";
@@ -298,19 +298,18 @@ class RunSummary {
     std::string out = report_.checks.empty() ? "  no checks: the scenario lists none\n" : "", untested;
     for (std::size_t i = 0; i < report_.checks.size(); i++) {
       const CheckResult& check = report_.checks[i];
-      if (has_own_line(check)) (check.vacuity == Vacuity::failed ? untested : out) += check_lines(check, i);
+      if (has_own_line(check)) (check.state() == CheckState::vacuous ? untested : out) += check_lines(check, i);
     }
     return out + untested;
   }
 
   std::string check_lines(const CheckResult& check, std::size_t position) const {
     const Verdict& verdict = check.verdict;
-    const bool untested = check.vacuity == Vacuity::failed;
+    const bool untested = check.state() == CheckState::vacuous;
     const std::string mark = verdict.holds ? style_.green("✔") : style_.red(untested ? "?" : "✘");
-    std::string out = lines_.wrapped(fmt::format("  {} {:<{}}  ", mark, check.name, width_), width_ + 6,
-                                     (untested ? shown_untested : shown_verdict)(
-                                         check.name, verdict.reworded.empty() ? verdict.detail : verdict.reworded),
-                                     verdict.holds ? LineBreaks::between_items : LineBreaks::between_words);
+    std::string out =
+        lines_.wrapped(fmt::format("  {} {:<{}}  ", mark, check.name, width_), width_ + 6, verdict_of(check).shown(),
+                       verdict.holds ? LineBreaks::between_items : LineBreaks::between_words);
     const std::string required = verdict.holds ? "" : requirement_text(scenario_.resolved, position);
     if (required.empty()) return out;
     return out + lines_.prose(std::string(width_ + 6, ' ') + "required: ", required);

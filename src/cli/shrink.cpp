@@ -5,20 +5,21 @@
 #include <algorithm>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <stdexcept>
 
 #include "cli/commands.hpp"
 #include "cli/failing_scenario.hpp"
 #include "cli/progress.hpp"
 #include "cli/run_sources.hpp"
+#include "cli/verdict_counts.hpp"
 #include "core/json.hpp"
+#include "core/units.hpp"
 #include "explorer/counterexample_file.hpp"
 #include "explorer/failure_shrinker.hpp"
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
 #include "run/given_scenario.hpp"
 #include "run/output_guard.hpp"
-#include "run/report.hpp"
-#include "scenario/yaml.hpp"
 
 namespace conclave {
 
@@ -37,7 +38,32 @@ void print(const ShrinkCommand& command, const ShrunkScenario& small) {
   std::vector<std::string> remarks{fmt::format("faults: {} before, {} after {} runs", before, faults, small.runs)};
   if (!small.complete)
     remarks.emplace_back("a limit of time or work ended the shrinking; shrink the result to continue");
+  if (!small.repeats) remarks.emplace_back(kNotDeterministic);
   command.json ? fmt::print("{}\n", json_line(json)) : print_failure(small, remarks, command.out);
+}
+
+/// The scenario has passed, or has failed only other checks than the wanted one.
+void print_nothing_to_shrink(const ShrinkCommand& command, const RunVerdict& verdict) {
+  VerdictTally tally;
+  tally.add(verdict, {.seed = verdict.seed});
+  if (command.json) {
+    nlohmann::ordered_json json{{"file", command.file}, {"fails", false}};
+    add_counts_json(tally, {command.file, command.overrides.set, command.overrides.swarm}, json);
+    return fmt::print("{}\n", json_line(json));
+  }
+  fmt::print("{}{} does not fail{}\n", counts_text(tally, ""), command.file,
+             command.check.empty() ? "" : fmt::format(" `{}`", command.check));
+}
+
+/// A scenario whose run has no result is not known to pass.
+[[noreturn]] void reject_missing_result(const ShrinkCommand& command, const RunVerdict& verdict) {
+  const std::string problem = fmt::format("the run of {} has no result ({})", command.file, name_of(verdict.status));
+  if (verdict.status == RunStatus::timed_out)
+    throw UserError(fmt::format(
+        "{}: it took longer than {}\n      = raise --time-limit, or shorten the run with --set stop_at=TIME", problem,
+        rounded(command.time_limit)));
+  if (verdict.status == RunStatus::invalid) throw UserError(fmt::format("{}:\n{}", problem, verdict.reason));
+  throw std::runtime_error(fmt::format("{}: {}", problem, verdict.reason));
 }
 
 int execute(const ShrinkCommand& command) {
@@ -55,22 +81,22 @@ int execute(const ShrinkCommand& command) {
   if (!command.check.empty() && std::find(checks.begin(), checks.end(), command.check) == checks.end())
     throw UserError(fmt::format("--check: {} has no check `{}`\n      = {}", command.file, command.check,
                                 suggestion(command.check, checks)));
+  prepare_output(command.out);
   hear_interrupts();
   Progress progress(std::chrono::seconds(1));
   const auto show = [&](std::uint64_t runs) { progress.show([&] { return fmt::format("{} runs", runs); }); };
   const ExplorationMonitor monitor{[&] { return progress.seconds(); }, show};
-  const std::optional<ShrunkScenario> small =
-      shrink_failure(*loaded.scenario, inputs, command, SearchControl(monitor, 0));
+  const auto [original, small] = shrink_failure(*loaded.scenario, inputs, command, SearchControl(monitor, 0));
   progress.clear();
   if (!small && interrupt_asked) return kExitInterrupted;
+  if (!original.has_result()) reject_missing_result(command, original);
   if (!small) {
-    command.json ? fmt::print("{}\n", json_line({{"file", command.file}, {"fails", false}}))
-                 : fmt::print("{} does not fail{}\n", command.file,
-                              command.check.empty() ? "" : fmt::format(" `{}`", command.check));
+    print_nothing_to_shrink(command, original);
     return kExitOk;
   }
-  write_file(command.out, fmt::format("# Minimised by `{} shrink {}`.\n{}", program_name(), shell_word(command.file),
-                                      write_yaml(command.regression ? expect_pass(small->document) : small->document)));
+  write_counterexample(command.out,
+                       fmt::format("Minimised by `{} shrink {}`.", program_name(), shell_word(command.file)),
+                       command.regression ? expect_pass(small->document) : small->document);
   print(command, *small);
   return kExitCheckFailed;
 }

@@ -6,14 +6,16 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 
 #include "cli/commands.hpp"
 #include "cli/run_sources.hpp"
 #include "cli/style.hpp"
+#include "cli/verdict_counts.hpp"
 #include "core/json.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "process/interrupt.hpp"
-#include "process/shell_word.hpp"
 #include "regression/swarm_runs.hpp"
 #include "regression/test_junit.hpp"
 #include "run/given_scenario.hpp"
@@ -36,6 +38,21 @@ struct SwarmCommand : SwarmOptions {
   bool strict = false;
 };
 
+/// The failed checks and the sampled faults, or why there is no result, in whole lines. Empty if the run passed.
+std::string finding_text(const RunVerdict& verdict, Duration time_limit) {
+  switch (verdict.status) {
+    case RunStatus::passed: return {};
+    case RunStatus::failed: break;
+    case RunStatus::invalid: return fmt::format("the scenario is refused:\n{}\n", verdict.reason);
+    case RunStatus::timed_out: return fmt::format("takes too long: killed after {}\n", text(time_limit));
+    default: return fmt::format("crashed: {}\n", verdict.reason);
+  }
+  std::string lines;
+  for (const CheckVerdict& check : verdict.failures()) lines += fmt::format("{}: {}\n", check.name, check.shown());
+  for (const std::string& fault : verdict.drawn) lines += fmt::format("drawn: {}\n", fault);
+  return lines;
+}
+
 class Swarm {
  public:
   explicit Swarm(const SwarmCommand& command) : command_(command) {}
@@ -44,98 +61,102 @@ class Swarm {
     std::optional<Output> junit;
     if (!command_.junit.empty()) junit.emplace(command_.junit);  // now: it would be a pity to find out at the end
     run_swarm(command_, [this](const SwarmRun& run) { take(run); });
+    const std::uint64_t undone = command_.seeds * command_.files.size() - runs_;
+    statuses_.add(RunStatus::interrupted, undone);
+    if (undone > 0)
+      cases_.push_back({command_.files.front(), "interrupted", 0, counted(undone, "run") + " without a result"});
     if (junit) junit->write(junit_xml("conclave swarm", cases_)), junit->close();
-    if (command_.json) {
-      const Json all{{"passed", runs_ - findings_},
-                     {"failed", findings_},
-                     {"interrupted", interrupt_asked.load()},
-                     {"findings", std::move(shown_)},
-                     {"warnings", advice_json(warnings_, "warning")},
-                     {"notes", advice_json(notes_, "note")}};
-      fmt::print("{}\n", json_line(all));
-    } else {
-      print_advice(warnings_, Style(colour_allowed(stdout)).red("!") + " warning");
-      print_advice(notes_, "  note");
-      fmt::print("{} passed, {} failed{}\n", runs_ - findings_, findings_, interrupt_asked ? ", interrupted" : "");
-    }
+    command_.json ? print_json() : print_summary();
     if (interrupt_asked) return kExitInterrupted;
     return findings_ == 0 ? kExitOk : kExitCheckFailed;
   }
 
  private:
-  /// The runs of one file that have a warning or note on the same topic.
-  struct AdviceGroup {
-    std::uint64_t runs = 0;
-    SwarmRun first;    ///< the one with the lowest seed
-    AdvisoryTopic topic;  ///< in that run
+  struct FileCounts {
+    VerdictTally shown;
+    VerdictTally usual;  ///< only the warnings of is_usual_in_swarm()
   };
-  using AdviceGroups = std::map<std::pair<std::string, std::string>, AdviceGroup>;  ///< by file and topic
 
-  static void count_advice(const SwarmRun& run, const std::vector<AdvisoryTopic>& topics, AdviceGroups& groups) {
-    for (const AdvisoryTopic& topic : topics) {
-      AdviceGroup& group = groups[{run.file, topic.key}];
-      if (group.runs++ > 0 && group.first.seed < run.seed) continue;
-      group.first = run;
-      group.topic = topic;
+  SeededScenario seeded(const std::string& file) const { return {file, command_.set, true}; }
+
+  void print_json() const {
+    Json all{{"passed", runs_ - findings_},
+             {"failed", findings_},
+             {"without_result", statuses_.without_result()},
+             {"interrupted", interrupt_asked.load()},
+             {"findings", shown_}};
+    Json usual = Json::object();
+    for (const std::string& file : std::set(command_.files.begin(), command_.files.end())) {
+      const FileCounts counts = counts_.contains(file) ? counts_.at(file) : FileCounts();
+      add_counts_json(counts.shown, seeded(file), all);
+      add_counts_json(counts.usual, seeded(file), usual);
     }
+    all["usual_warnings"] = usual.at("warnings");
+    fmt::print("{}\n", json_line(all));
   }
 
-  Json advice_json(const AdviceGroups& groups, const char* level) const {
-    Json all = Json::array();
-    for (const auto& [key, group] : groups)
-      all.push_back({{"file", group.first.file},
-                     {"runs", group.runs},
-                     {"seed", group.first.seed},
-                     {level, group.topic.text},
-                     {"kind", group.topic.kind},
-                     {"repeat", repeat_command(group.first)}});
-    return all;
+  void print_summary() const {
+    std::uint64_t missed = 0;
+    for (const auto& [file, counts] : counts_) {
+      fmt::print("{}", counts_text(counts.shown, "", file));
+      missed += counts.shown.with_missed_expectations;
+    }
+    fmt::print("{} passed, {} failed{}", runs_ - findings_, findings_, interrupt_asked ? ", interrupted" : "");
+    if (statuses_.without_result() > 0) fmt::print("; {}", statuses_.without_result_text());
+    if (missed > 0) fmt::print("; {} missed an expectation", missed);
+    fmt::print("\n");
   }
 
-  static void print_advice(const AdviceGroups& groups, std::string_view label) {
-    for (const auto& [key, group] : groups)
-      fmt::print("{} in {} {} of {}, first with seed {}: {}\n", label, group.runs, group.runs == 1 ? "run" : "runs",
-                 group.first.file, group.first.seed, group.topic.text);
+  void count(const SwarmRun& run) {
+    runs_++;
+    statuses_.add(run.verdict.status);
+    RunVerdict shown = run.verdict, usual;
+    shown.advisories.clear();
+    for (const RunAdvisory& advisory : run.verdict.advisories)
+      (is_usual_in_swarm(advisory) ? usual : shown).advisories.push_back(advisory);
+    counts_[run.file].shown.add(shown, {.seed = run.seed});
+    counts_[run.file].usual.add(usual, {.seed = run.seed});
   }
 
   void take(const SwarmRun& run) {
-    runs_++;
-    count_advice(run, run.warnings, warnings_);
-    count_advice(run, run.notes, notes_);
-    const std::string& finding = run.finding;
+    count(run);
+    const std::string finding = finding_text(run.verdict, command_.time_limit);
     if (!command_.junit.empty())
       cases_.push_back({run.file, fmt::format("seed {}", run.seed), run.wall_time_s,
-                        finding.empty() ? finding : finding + "reproduce: " + repeat_command(run)});
+                        finding.empty() ? finding : finding + "reproduce: " + seeded(run.file).command(run.seed)});
     if (finding.empty()) return;
-    if (++findings_ <= kFindingsShown) show(run, finding);
+    if (++findings_ <= kFindingsShown) command_.json ? list(run) : show(run, finding);
     if (findings_ == kFindingsShown + 1 && !command_.json) fmt::print("further findings are only counted\n");
   }
 
-  std::string repeat_command(const SwarmRun& run) const {
-    std::string text = fmt::format("{} run {} --swarm --seed {}", program_name(), shell_word(run.file), run.seed);
-    for (const std::string& change : command_.set) text += " --set " + shell_word(change);
-    return text;
+  /// Scripts match the text of `finding`, so it is not reworded.
+  void list(const SwarmRun& run) {
+    RunVerdict as_stored = run.verdict;
+    for (CheckVerdict& check : as_stored.checks) check.reworded.clear();
+    shown_.push_back({{"file", run.file},
+                      {"seed", run.seed},
+                      {"finding", finding_text(as_stored, command_.time_limit)},
+                      {"status", name_of(run.verdict.status)},
+                      {"checks", checks_json(run.verdict.failures())},
+                      {"repeat", seeded(run.file).command(run.seed)}});
   }
 
-  void show(const SwarmRun& run, const std::string& finding) {
-    if (command_.json)
-      return shown_.push_back(
-          {{"file", run.file}, {"seed", run.seed}, {"finding", finding}, {"repeat", repeat_command(run)}});
+  void show(const SwarmRun& run, const std::string& finding) const {
     const Style style(colour_allowed(stdout));
     fmt::print("{} {} seed {}\n", style.red("✘"), run.file, run.seed);
     std::size_t begin = 0;
     for (std::size_t end; (end = finding.find('\n', begin)) != std::string::npos; begin = end + 1)
       fmt::print("    {}\n", finding.substr(begin, end - begin));
-    fmt::print("    reproduce: {}\n", repeat_command(run));
+    fmt::print("    reproduce: {}\n", seeded(run.file).command(run.seed));
   }
 
   const SwarmCommand& command_;
   std::uint64_t runs_ = 0;
-  std::uint64_t findings_ = 0;
+  std::uint64_t findings_ = 0;  ///< runs that ended, and did not pass
+  StatusCounts statuses_;
   Json shown_ = Json::array();   ///< for `--json`
   std::vector<TestCase> cases_;  ///< for `--junit`, in the order in which they ended
-  AdviceGroups warnings_;
-  AdviceGroups notes_;
+  std::map<std::string, FileCounts> counts_;  ///< by file
 };
 
 int execute(const SwarmCommand& command) {

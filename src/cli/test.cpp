@@ -10,8 +10,10 @@
 
 #include "cli/commands.hpp"
 #include "cli/style.hpp"
+#include "cli/verdict_counts.hpp"
 #include "core/json.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "process/interrupt.hpp"
 #include "regression/test_junit.hpp"
 #include "regression/test_suite.hpp"
@@ -49,22 +51,48 @@ void print_case(const TestCase& test, const std::optional<Expectation>& found, s
   std::fflush(stdout);
 }
 
-void print_json(const std::vector<SuiteCase>& cases) {
+/// What a passing run says beside its verdict. Warnings that its `expect` states are left out.
+void print_case_advisories(const SuiteCase& each) {
+  if (each.seeds.runs > 1) return fmt::print("{}", counts_text(each.seeds, "    "));
+  if (!each.verdict || each.verdict->status != RunStatus::passed) return;
+  const bool stated = std::ranges::count(each.verdict->expectations, "warnings", &ExpectationResult::name) > 0;
+  for (const RunAdvisory& advisory : each.verdict->advisories)
+    if (advisory.level == AdvisoryLevel::note || !stated)
+      fmt::print("    {}: {}\n", name_of(advisory.level), advisory.text);
+}
+
+std::uint64_t runs_without_result(const std::vector<SuiteCase>& cases) {
+  std::uint64_t runs = 0;
+  for (const SuiteCase& each : cases) runs += each.seeds.statuses.without_result();
+  return runs;
+}
+
+void print_json(const std::vector<SuiteCase>& cases, bool strict) {
   Json list = Json::array();
   std::size_t failed = 0;
-  for (const auto& [test, found, change] : cases) {
-    Json entry{{"file", (fs::path(test.folder) / test.name).string()}, {"passed", test.failure.empty()}};
+  for (const auto& [test, found, change, verdict, seeds] : cases) {
+    SeededScenario scenario{(fs::path(test.folder) / test.name).string()};
+    if (strict) scenario.set.emplace_back("strict=true");
+    Json entry{{"file", scenario.file}, {"passed", test.failure.empty()}};
     if (found) {
       entry["verdict"] = found->verdict;
       entry["fingerprint"] = found->fingerprint;
       entry["decisions_fingerprint"] = found->decisions;
+    }
+    if (verdict) {
+      entry["status"] = name_of(verdict->status);
+      entry["failed_checks"] = checks_json(verdict->failures());
+      add_counts_json(seeds, scenario, entry);
     }
     if (!change.empty()) entry["change"] = change;
     entry["wall_time_s"] = test.wall_time_s;
     if (!test.failure.empty()) entry["failure"] = test.failure, failed++;
     list.push_back(std::move(entry));
   }
-  const Json all{{"passed", cases.size() - failed}, {"failed", failed}, {"scenarios", std::move(list)}};
+  const Json all{{"passed", cases.size() - failed},
+                 {"failed", failed},
+                 {"without_result", runs_without_result(cases)},
+                 {"scenarios", std::move(list)}};
   fmt::print("{}\n", json_line(all));
 }
 
@@ -87,12 +115,20 @@ int run_tests(const TestCommand& command) {
 
   std::size_t width = 0;
   for (const fs::path& scenario : selection.scenarios) width = std::max(width, scenario.string().size());
+  std::size_t done = 0;
   const std::optional<SuiteResult> result = run_suite(selection, command, [&](const SuiteCase& each) {
-    if (command.by_lines()) print_case(each.test, each.found, width, style);
+    done++;
+    if (!command.by_lines()) return;
+    print_case(each.test, each.found, width, style);
+    print_case_advisories(each);
   });
-  if (!result) return kExitInterrupted;
+  if (!result) {
+    fmt::print(stderr, "interrupted: {} of {} scenarios have no result\n", selection.scenarios.size() - done,
+               selection.scenarios.size());
+    return kExitInterrupted;
+  }
   // After all lines, so that no change is lost among many scenarios.
-  for (const auto& [test, found, change] : result->cases)
+  for (const auto& [test, found, change, verdict, seeds] : result->cases)
     if (!change.empty())
       fmt::print(command.by_lines() ? stdout : stderr, "! {}: {}\n", (fs::path(test.folder) / test.name).string(),
                  indented(change, 2));
@@ -101,12 +137,14 @@ int run_tests(const TestCommand& command) {
   for (const SuiteCase& each : result->cases) cases.push_back(each.test);
   if (junit) junit->write(junit_xml("conclave test", cases)), junit->close();
   const auto failed = std::count_if(cases.begin(), cases.end(), [](const auto& test) { return !test.failure.empty(); });
+  const std::uint64_t missing = runs_without_result(result->cases);
   if (command.json)
-    print_json(result->cases);
+    print_json(result->cases, command.strict);
   else if (command.tap)
     fmt::print("{}", tap(cases));
   else
-    fmt::print("{} passed, {} failed\n", cases.size() - static_cast<std::size_t>(failed), failed);
+    fmt::print("{} passed, {} failed{}\n", cases.size() - static_cast<std::size_t>(failed), failed,
+               missing == 0 ? "" : fmt::format("; {} without a result", counted(missing, "run")));
   if (command.github) tell_github(cases);
   return failed == 0 ? kExitOk : kExitCheckFailed;
 }
@@ -134,6 +172,8 @@ void add_test(const Command& app) {
             "record the current results in expected.txt, except checks that begin to fail");
   test.flag("--decisions", command->decisions, "compare only verdicts and decisions, not their timing");
   test.flag("--strict", command->strict, "give a run with any warning the verdict `fail`");
+  test.option("--seeds", command->seeds, "require the verdict and `expect` on N consecutive seeds (default: 1)")
+      .between(1, 100'000);
   test.option("--against", command->against, "another build of conclave, run to find the first event that differs")
       .of("PROGRAM");
   test.flag("--json", command->json, "print one JSON object");

@@ -130,7 +130,9 @@ std::vector<ResultKeys> run_keys() {
       {"sim_time_s", "simulated time of the last event"},
       {"settled_at_ns", "when all work had settled"},
       {"wall_time_s", "wall-clock time of the run"},
-      {"verdict$ checks[]{name$ verdict$ detail$ reworded$ kind$ judged values{...} subject{...}}", "the verdicts"},
+      {"verdict$ checks[]{name$ verdict$ state$ detail$ reworded$ kind$ judged values{...} subject{...}} "
+       "expectations[]{name$ met detail$}",
+       "the verdicts"},
       {"warnings[]$ notes[]$ advisories[]{level$ kind$ text$ values{...}}", "the warnings and notes"},
       {"causes[]$ cause_test{...}", "possible and tested causes of a failure"},
       {"fingerprint$ decisions_fingerprint$", "hashes of all events, and of the decisions"},

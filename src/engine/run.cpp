@@ -266,6 +266,8 @@ RunEnd Run::rehearse(const Scenario& variant, const RunOptions& options) const {
   simulation->core_speeds = parts_->simulation->core_speeds;
   run_without_sharing(*simulation, executor);
   simulation->stream.settle(kNever);
+  if (simulation->early_end.by == kNobody && !executor.interrupted() && !executor.has_activities())
+    report_idle_run(*simulation, options.observers);
   return end_of_run(*simulation, executor);
 }
 

@@ -7,6 +7,7 @@
 #include "explorer/deviation.hpp"
 #include "explorer/timer_probe.hpp"
 #include "observe/fault_recorder.hpp"
+#include "run/advisers.hpp"
 #include "run/checker_set.hpp"
 #include "run/fault_coverage.hpp"
 #include "run/idle_declarations.hpp"
@@ -80,6 +81,8 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
       run_.estimate(), &recorder};
   CheckerSet checkers(timed_, facts);
   checkers.subscribe(options.observers);
+  std::optional<WarningSources> sources;
+  if (advises_) sources.emplace(timed_, options.observers);
   std::optional<SettledEnd> settled;
   if (quiet_ && IdleDeclarations(timed_).all_idle()) {
     settled.emplace(
@@ -101,10 +104,16 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
   judgement.events = polls * kEventsPerPoll;
   end.interrupted = end.interrupted || ends_early_;
   std::vector<CheckResult> results = checkers.conclude(end);
+  if (sources) {
+    std::vector<Advisory> warnings, notes;
+    sources->advise(facts, warnings, notes);
+    add_checker_advisories(checkers, results, warnings, notes);
+    judgement.advisories = listed_advisories(warnings, notes);
+  }
   for (std::uint32_t i = 0; i < results.size(); i++) {
     // Faults can leave a history from which nothing follows.
     const bool undecided = results[i].verdict.kind == "undecided" && failure_is_final(timed_, i);
-    if (undecided || results[i].vacuity == Vacuity::failed || results[i].vacuity == Vacuity::family_absent)
+    if (undecided || results[i].state() == CheckState::vacuous || results[i].vacuity == Vacuity::family_absent)
       judgement.vacuous.push_back(i);
     // An exception in a user's module is the cause of whatever else fails.
     if (!undecided && results[i].violated() &&

@@ -10,6 +10,7 @@
 #include "core/checker.hpp"
 #include "engine/run.hpp"
 #include "explorer/search_scenario.hpp"
+#include "run/run_verdict.hpp"
 
 namespace conclave {
 
@@ -32,10 +33,11 @@ struct Failure {
 
 struct Judgement {
   std::optional<Failure> failure;
-  std::vector<std::uint32_t> vacuous;  ///< checks that examined nothing, by index
-  Duration stop_at{};                  ///< of the execution that decided
-  std::optional<Time> cut_at;          ///< it had kExecutionEventsMax events by then, and was stopped
-  std::uint64_t events = 0;            ///< rounded down to a multiple of kEventsPerPoll
+  std::vector<std::uint32_t> vacuous;   ///< checks that examined nothing, by index
+  Duration stop_at{};                   ///< of the execution that decided
+  std::optional<Time> cut_at;           ///< it had kExecutionEventsMax events by then, and was stopped
+  std::uint64_t events = 0;             ///< rounded down to a multiple of kEventsPerPoll
+  std::vector<RunAdvisory> advisories;  ///< only after CheckedExecution::collect_advisories()
 };
 
 class CheckedExecution {
@@ -45,13 +47,15 @@ class CheckedExecution {
 
   /// For observers. As in a timed run, a suspect is faulty from the moment that its fault triggers.
   const Roster& roster() const { return changing_ ? *changing_ : variant_.roster; }
-  /// Ends the execution by the rule of run/settled_end.hpp, once `heal_at` and the faults of `timed` are this long
-  /// past, and so is the last emitted event. Work that is open then fails its check. Has no effect unless all
+  /// Ends the execution by the rule of run/settled_end.hpp, once `heal_at` and the faults of `timed` are this
+  /// long past, and so is the last emitted event. Work that is open then fails its check. Has no effect unless all
   /// components are idle when silent.
   void end_when_quiet(Duration quiet) { quiet_ = quiet; }
   /// Interrupts the execution at this time, so the checks do not judge liveness.
   void end_at(Duration end) { variant_.stop_at = end, ends_early_ = true; }
   void limit_events(std::uint64_t most) { events_most_ = most; }
+  /// Also asks the checkers and the warning sources for their warnings and notes.
+  void collect_advisories() { advises_ = true; }
 
   /// Call it once. Only the check `wanted` can fail, if that is set. Throws ExecutionStopped.
   Judgement run(std::vector<Observer*> observers, const StopCondition& stop,
@@ -64,6 +68,7 @@ class CheckedExecution {
   std::optional<Roster> changing_;
   std::optional<Duration> quiet_;
   bool ends_early_ = false;
+  bool advises_ = false;
   std::uint64_t events_most_ = kExecutionEventsMax;
 };
 

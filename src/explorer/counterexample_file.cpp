@@ -1,13 +1,17 @@
 #include "explorer/counterexample_file.hpp"
 
+#include <fmt/core.h>
+
 #include <utility>
 
 #include "core/join_text.hpp"
 #include "core/user_error.hpp"
+#include "run/report.hpp"
 #include "scenario/include.hpp"
 #include "scenario/named_file.hpp"
 #include "scenario/override.hpp"
 #include "scenario/yaml.hpp"
+#include "trace/output.hpp"
 
 namespace conclave {
 
@@ -96,6 +100,16 @@ Value expect_pass(Value document) {
   expect.set("verdict", Value::scalar("pass"));
   if (!may_be_vacuous.entries.empty()) expect.set("checks", std::move(may_be_vacuous));
   return document;
+}
+
+void write_counterexample(const fs::path& file, const std::string& comment, const Value& document) {
+  const std::string content = fmt::format("# {}\n{}", comment, write_yaml(document));
+  try {
+    write_file(file, content);
+  } catch (const OutputError&) {
+    fmt::print(stderr, "# This counterexample cannot be written to {}.\n{}\n", file.string(), content);
+    throw;
+  }
 }
 
 }  // namespace conclave

@@ -29,4 +29,8 @@ void expect_failure(Value& document, const std::string& check, const std::string
 /// A document with expect_failure() as a regression test: `conclave test` fails it until the bug is fixed.
 Value expect_pass(Value document);
 
+/// Writes a comment and the document. If that fails, it prints them to standard error, so that the counterexample is
+/// not lost, and throws OutputError.
+void write_counterexample(const std::filesystem::path& file, const std::string& comment, const Value& document);
+
 }  // namespace conclave

@@ -6,7 +6,7 @@
 
 #include "explorer/exact_shrinking.hpp"
 #include "explorer/fault_causes.hpp"
-#include "run/judged_run.hpp"
+#include "run/trial.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -82,9 +82,9 @@ std::optional<bool> fails_perturbed(const FailingScenario& failing, const std::s
   Scenario& scenario = *loaded.scenario;
   if (latency_percent != 0 && !scale_latencies(scenario.platform, latency_percent)) return std::nullopt;
   scenario.crypto.signatures = SignatureScheme::modelled;
-  Run run(scenario);
-  return std::ranges::any_of(judge_run(scenario, run).checks,
-                             [&](const CheckResult& each) { return each.name == failing.check && each.violated(); });
+  const RunVerdict verdict = run_trial(scenario);
+  if (!verdict.has_result()) return std::nullopt;
+  return verdict.violation_of(failing.check) != nullptr;
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "explorer/fault_causes.hpp"
 #include "explorer/no_return.hpp"
 #include "explorer/search_control.hpp"
+#include "run/verdict_tally.hpp"
 
 namespace conclave {
 
@@ -55,7 +57,15 @@ struct FailingScenario {
   bool complete = true;            ///< no limit ended the shrinking
   std::vector<FaultStory> causes;  ///< by fault, if they were explained
   Robustness held;
+  bool repeats = true;    ///< false if the same execution has also passed
+  StatusCounts trials{};  ///< of the timed runs that `shrink` has tried
 };
+
+/// What to tell the user about a failure that does not repeat.
+inline constexpr std::string_view kNotDeterministic =
+    "the failure does not repeat, so the code under test is not deterministic. The usual causes are iteration over a "
+    "set of objects that are hashed by their address, `id()` or pointers as keys, and state that outlives a run in "
+    "installed modules, static variables or files";
 
 /// Runs the scenario on the timed engine with 2 other seeds, and with 1% more and 1% less latency. The latencies of a
 /// platform file are not changed. The document is loaded as if it stood in `file`.

@@ -20,7 +20,9 @@
 #include "run/given_scenario.hpp"
 #include "run/output_guard.hpp"
 #include "run/report.hpp"
+#include "scenario/python_checks.hpp"
 #include "scenario/yaml.hpp"
+#include "trace/output.hpp"
 
 namespace conclave {
 
@@ -66,8 +68,8 @@ std::string removed_losses_warning(const SearchScenario& searched) {
   if (reason && searched.written.heal_at == Duration::zero())
     reason = "gossip survives them only with some probability";
   return fmt::format(
-      "the scenario's `loss` and `partition` faults were left out, because {}; --lossy keeps them, and `{} run "
-      "--seeds N` tests them without a search",
+      "the scenario's faults that lose messages, such as `loss` and `partition`, were left out, because {}; --lossy "
+      "keeps them, and `{} run --seeds N` tests them without a search",
       reason.value_or(needs_reliable_links(scenario).value_or("")), program_name());
 }
 
@@ -80,16 +82,33 @@ void check_outputs(const ExplorationOptions& request, const Scenario& scenario, 
       throw UserError(out + " would hold both the counterexample and the saved state: change --out or --state");
   }
   check_output_of(scenario, inputs, request.state, OutputKind::search_state, "--state");
+  prepare_output(request.out);
+  if (!request.state.empty()) prepare_output(request.state);
+}
+
+/// The warnings of Python code are mistakes that no fault excuses. A strict search adds the check that fails on them,
+/// so they are shrunk, confirmed and kept like any other violation.
+ExplorationOptions with_strict_checks(ExplorationOptions request) {
+  const Loaded loaded = load_scenario(request.file, {.set = request.set});
+  if (!loaded.scenario || loaded.scenario->python.empty() || !(request.strict || loaded.scenario->strict))
+    return request;
+  if (std::ranges::count(loaded.scenario->checks, kPythonWarningCheck, &CheckerCatalog::Chosen::name) > 0)
+    return request;
+  const Value document = own_document(request.file, request.set);
+  const Value* own = document.find("checks");
+  Value checks = Value::list(own ? own->items : std::vector<Value>());
+  checks.items.push_back(Value::scalar(std::string(kPythonWarningCheck)));
+  request.set.push_back("checks=" + flow_text(checks));
+  return request;
 }
 
 /// Its stages return nothing after an interrupt.
 class Exploration {
  public:
   Exploration(const ExplorationOptions& request, const ExplorationMonitor& monitor)
-      : request_(request), control_(monitor, request.seconds) {}
+      : request_(with_strict_checks(request)), control_(monitor, request.seconds) {}
 
   std::optional<ExplorationResult> run() const {
-    require_scenario(request_.file);
     SearchScenarioOptions loading{request_.set, request_.requests, request_.faults.links == LinkAssumption::lossy};
     const SearchScenario first = load_for_search(request_.file, loading);
     check_outputs(request_, first.concurrent.quick, inputs_);
@@ -132,12 +151,14 @@ class Exploration {
     adversary.relays = survey->relays;
     if (survey->suspects_after && !loading.lossy && adversary.may_lengthen())
       adversary.link_faults_most = *survey->suspects_after / kSuspicionMargin;
-    return search_and_shrink({searched, adversary, control_}, *survey, outages.events);
+    return search_and_shrink({searched, adversary, control_}, *written, *survey, outages.events);
   }
 
  private:
   std::optional<WrittenRun> check_as_written(const Scenario& scenario) const try {
     return run_as_written(scenario, control_);
+  } catch (const UserError&) {
+    throw;
   } catch (const std::runtime_error& error) {
     Value document = own_document(request_.file, request_.set);
     move_document(document, scenario, inputs_, request_.out);
@@ -170,16 +191,34 @@ class Exploration {
     result.warnings = search_warnings(searched.written, {.warnings = written.warnings}, adversary, {Counterexample()});
     ShrinkOptions options{request_.file, {.set = request_.set}, written.violated, request_.jobs};
     options.out = request_.out;
-    const std::optional<ShrunkScenario> small = shrink_failure(searched.written, inputs_, options, control_);
-    if (!small && interrupt_asked) return std::nullopt;
-    if (!small)
-      throw UserError(
-          fmt::format("{} fails `{}` without a search; use `{} run`", request_.file, options.check, program_name()));
-    publish(result.found.emplace(Finding{*small}), result.warnings);
+    const ShrinkResult small = shrink_failure(searched.written, inputs_, options, control_);
+    Finding& found = result.found.emplace(small.shrunk ? Finding{*small.shrunk} : unshrunk(searched.written, written));
+    if (!small.shrunk) found.repeats = !small.original.has_result();
+    publish(found, result.warnings);
     return result;
   }
 
-  ExplorationResult search_and_shrink(const SearchContext& context, const Survey& survey,
+  /// For a failure whose first repetition has passed, or has no result.
+  Finding unshrunk(const Scenario& scenario, const WrittenRun& written) const {
+    const CheckVerdict& failure = *written.verdict.violation_of(written.violated);
+    Finding found{{own_document(request_.file, request_.set), failure.name, failure.detail, failure.reworded, false}};
+    move_document(found.document, scenario, inputs_, request_.out);
+    expect_failure(found.document, found.check, found.detail, {});
+    return found;
+  }
+
+  SeenAdvisories with_commands(SeenAdvisories seen, const SearchContext& context, const WrittenRun& written) const {
+    for (SeenAdvisory& each : seen.all)
+      each.command = SearchedDocuments{request_, inputs_, context.scenario.of(each.workload)}.command(
+          each.schedule, context.adversary.layered);
+    std::string command = fmt::format("{} run {}", program_name(), shell_word(request_.file));
+    for (const std::string& change : request_.set) command += " --set " + shell_word(change);
+    for (const RunAdvisory& advisory : written.verdict.advisories)
+      if (advisory.level == AdvisoryLevel::note) seen.merge({.example = advisory, .command = command});
+    return seen;
+  }
+
+  ExplorationResult search_and_shrink(const SearchContext& context, const WrittenRun& written, const Survey& survey,
                                       std::uint64_t outage_events) const {
     const auto& [searched, adversary, control] = context;
     const Scenario& scenario = searched.concurrent.quick;
@@ -196,10 +235,18 @@ class Exploration {
     const SearchName name = name_of_search(request_, scenario, adversary);
     const std::optional<SearchState> known = saved_state(request_, name, scenario.roster.size());
     if (known) options.known = &*known;
+    std::string unsaved;  // an error here must not cost a counterexample
     if (!request_.state.empty())
-      options.remember = [&](const SearchState& state) { write_file(request_.state, write_state(state, name)); };
+      options.remember = [&](const SearchState& state) {
+        try {
+          write_file(request_.state, write_state(state, name));
+        } catch (const OutputError& error) {
+          unsaved = error.what();
+        }
+      };
 
     SearchResult outcome = search(context, options);
+    if (!unsaved.empty() && !outcome.found && !outcome.crash) throw UserError(unsaved);
     if (const std::optional<SearchCrash>& crash = outcome.crash) {
       const std::string when = fmt::format("after {} schedules", outcome.state.schedules);
       if (!crash->schedule) throw std::runtime_error(fmt::format("an execution crashed {}: {}", when, crash->cause));
@@ -214,7 +261,10 @@ class Exploration {
     }
     result.warnings = search_warnings(scenario, survey, adversary, outcome);
     if (searched.losses_removed) result.warnings.push_back(removed_losses_warning(searched));
+    if (!unsaved.empty()) result.warnings.push_back(unsaved);
     if (result.found) publish(*result.found, result.warnings);
+    result.missed_expectations = written.verdict.missed_expectations();
+    result.advisories = with_commands(std::move(outcome.advisories), context, written);
     return result;
   }
 
@@ -223,11 +273,15 @@ class Exploration {
     write(out, request_.regression ? expect_pass(found.document) : found.document);
     if (found.good) write(good_file(out), *found.good);
     const std::string advice = fmt::format("; continue with `{} shrink {}`", program_name(), shell_word(out));
-    if (found.origin && !found.exact)
+    if (!found.repeats)
+      warnings.emplace_back(kNotDeterministic);
+    else if (found.origin && !found.exact)
       warnings.push_back("the faults are as the search found them, because no exact ones were confirmed" + advice);
     else if (!found.complete)
       warnings.push_back("a limit of time or work ended the shrinking" + advice);
-    if (!found.confirmed) warnings.push_back(out + " holds a counterexample that no timed run has confirmed yet");
+    if (!found.confirmed)
+      warnings.push_back(out + " holds a counterexample that no timed run has confirmed" +
+                         (found.doubt.empty() ? " yet" : ": " + found.doubt));
   }
 
   Value document_of(const SearchVariant& variant, const Schedule& schedule, Duration stop_at,
@@ -237,8 +291,7 @@ class Exploration {
   }
 
   void write(const std::string& file, const Value& document) const {
-    write_file(file,
-               fmt::format("# Found by `conclave explore {}`.\n{}", shell_word(request_.file), write_yaml(document)));
+    write_counterexample(file, fmt::format("Found by `conclave explore {}`.", shell_word(request_.file)), document);
   }
 
   /// Writes the scenario of an execution that crashed, and throws std::runtime_error.
@@ -249,8 +302,8 @@ class Exploration {
                                          program_name(), shell_word(request_.out)));
   }
 
-  const ExplorationOptions& request_;
-  InputRecord inputs_;
+  InputRecord inputs_;  ///< first, because it must record the first loading of the scenario
+  const ExplorationOptions request_;
   const SearchControl control_;
 };
 
@@ -261,6 +314,7 @@ std::string good_file(const std::string& out) {
 }
 
 std::optional<ExplorationResult> explore(const ExplorationOptions& options, const ExplorationMonitor& monitor) {
+  require_scenario(options.file);
   return Exploration(options, monitor).run();
 }
 

@@ -9,6 +9,7 @@
 
 #include "explorer/adversary.hpp"
 #include "explorer/exact_counterexample.hpp"
+#include "explorer/execution_advisories.hpp"
 #include "explorer/search_state.hpp"
 
 namespace conclave {
@@ -30,6 +31,7 @@ struct ExplorationOptions {
   std::vector<std::string> set;
   std::string out = "found.yaml";
   bool regression = false;  ///< see expect_pass()
+  bool strict = false;      ///< a warning that no fault excuses is a violation
 };
 
 struct Finding : FailingScenario {
@@ -41,6 +43,7 @@ struct Finding : FailingScenario {
   std::vector<std::string> at_no_return;     ///< the events at the point of no return
   std::optional<Value> good;                 ///< the closest scenario that passes
   std::uint64_t further_searches = 0;        ///< that it took to replace the first finding
+  std::string doubt{};                       ///< why it is not confirmed, unless a limit was the reason
 };
 
 struct ExplorationResult {
@@ -50,6 +53,8 @@ struct ExplorationResult {
   double search_s = 0;
   std::vector<std::string> warnings{};
   std::optional<Finding> found{};
+  SeenAdvisories advisories{};  ///< those of the executions, and the notes of the scenario as written
+  std::vector<ExpectationResult> missed_expectations{};  ///< by the scenario as written
 };
 
 /// The file for Finding::good.

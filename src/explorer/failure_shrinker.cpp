@@ -8,22 +8,13 @@
 #include "explorer/counterexample_file.hpp"
 #include "explorer/shrink_scenario.hpp"
 #include "process/jobs.hpp"
-#include "run/judged_run.hpp"
+#include "run/trial.hpp"
 #include "scenario/link_loss.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
 
 namespace {
-
-/// A failed check, without the numbers of its events, which differ from run to run.
-struct TimedFailure {
-  std::string check, detail, reworded;
-  std::vector<AgentId> agents;
-  std::vector<std::pair<std::string, std::uint64_t>> things;
-  auto members() { return std::tie(check, detail, reworded, agents, things); }
-  auto subject() const { return std::tie(check, agents, things); }
-};
 
 /// Nobody has said which faults the protocol tolerates, so replacements have only the kinds that the scenario has.
 std::optional<Adversary> model_of_own_faults(const Scenario& scenario) {
@@ -43,7 +34,7 @@ class FailureShrinker {
  public:
   FailureShrinker(const ShrinkOptions& options, const SearchControl& control) : options_(options), control_(control) {}
 
-  std::optional<ShrunkScenario> shrink(const Scenario& scenario, const InputRecord& inputs) {
+  ShrinkResult shrink(const Scenario& scenario, const InputRecord& inputs) {
     Value document = own_document(options_.file, options_.overrides.set);
     document.set("seed", Value::scalar(fmt::format("{}", scenario.seed)));
     if (options_.overrides.swarm) {
@@ -51,22 +42,29 @@ class FailureShrinker {
       document.set("faults", *scenario.resolved.find("faults"));
     }
     move_document(document, scenario, inputs, options_.out);
-    if (!first_that_fails({document})) return std::nullopt;
+    RunVerdict original = run_one(document);
+    control_.show_progress(++control_.schedules());
+    const std::optional<CheckVerdict> first = wanted_failure(original);
+    if (!first) return {std::move(original), std::nullopt};
+    failure_ = *first;
     ShrunkScenario shrunk;
     shrunk.faults_before = faults_in(document).size();
     shrunk.document =
         shrink_document(document, scenario.roster, options_.jobs, [this](const std::vector<Value>& batch) {
           return control_.should_stop() ? std::nullopt : first_that_fails(batch);
         });
-    shrunk.check = failure_.check;
+    shrunk.check = failure_.name;
     shrunk.complete = !control_.should_stop();
     make_faults_exact(shrunk);
     shrunk.detail = failure_.detail;
     shrunk.reworded = failure_.reworded;
     shrunk.runs = control_.schedules();
+    shrunk.trials = trials_;
+    if (const RunVerdict again = control_.should_stop() ? RunVerdict() : run_one(shrunk.document); again.has_result())
+      shrunk.repeats = wanted_failure(again).has_value();
     shrunk.held = test_robustness(shrunk, options_.out, control_, options_.time_limit);
     expect_failure(shrunk.document, shrunk.check, shrunk.detail, shrunk.causes);
-    return shrunk;
+    return {std::move(original), std::move(shrunk)};
   }
 
  private:
@@ -92,33 +90,36 @@ class FailureShrinker {
     shrunk.complete = exact->complete;
   }
 
-  /// Runs in the child process. A vacuous check is chosen only if no other fails.
-  std::optional<TimedFailure> judge(const Value& document) const {
-    const Loaded loaded = load_scenario_text(write_yaml(document), options_.out);
-    if (!loaded.scenario) return std::nullopt;
-    Run run(*loaded.scenario);
-    std::vector<CheckResult> checks = judge_run(*loaded.scenario, run).checks;
-    std::stable_partition(checks.begin(), checks.end(),
-                          [](const CheckResult& check) { return check.verdict.judged != 0; });
-    for (const CheckResult& check : checks) {
-      const Verdict& verdict = check.verdict;
-      if (verdict.holds || (!options_.check.empty() && check.name != options_.check)) continue;
-      const Things& things = verdict.subject.things;
-      TimedFailure failure{
-          check.name, verdict.detail, verdict.reworded, verdict.subject.agents, {things.begin(), things.end()}};
-      if (failure_.check.empty() || failure.subject() == failure_.subject()) return failure;
-    }
+  /// Runs in the child process.
+  std::string output_of(const Value& document) const {
+    return trial_output(run_trial(load_scenario_text(write_yaml(document), options_.out)));
+  }
+
+  RunVerdict run_one(const Value& document) const {
+    const std::optional<JobResult> ended = run_job([&] { return output_of(document); }, {1, options_.time_limit});
+    return ended ? read_trial(*ended).verdict : RunVerdict();
+  }
+
+  /// A vacuous check is chosen only if no other fails. A candidate must fail on the subject of the original.
+  std::optional<CheckVerdict> wanted_failure(const RunVerdict& verdict) const {
+    const auto subject = [](const CheckVerdict& check) { return std::tie(check.name, check.agents, check.things); };
+    for (const CheckVerdict& check : verdict.failures())
+      if (failure_.name.empty() ? options_.check.empty() || check.name == options_.check
+                                : subject(check) == subject(failure_))
+        return check;
     return std::nullopt;
   }
 
   /// Runs the candidates in parallel. The first in their order wins, so the number of jobs changes nothing.
   std::optional<std::size_t> first_that_fails(const std::vector<Value>& documents) {
     std::optional<std::size_t> first;
-    const auto job = [&](std::size_t number) { return to_transferred(judge(documents[number])); };
+    const auto job = [&](std::size_t number) { return output_of(documents[number]); };
     run_jobs(documents.size(), {options_.jobs, options_.time_limit}, job, [&](JobResult&& ended) {
       control_.show_progress(++control_.schedules());
-      if (ended.timed_out || !crash_of(ended).empty() || (first && *first < ended.tag)) return;
-      if (auto failure = from_transferred<std::optional<TimedFailure>>(ended.output)) {
+      const RunVerdict verdict = read_trial(ended).verdict;
+      trials_.add(verdict.status);
+      if (first && *first < ended.tag) return;
+      if (std::optional<CheckVerdict> failure = wanted_failure(verdict)) {
         first = ended.tag;
         failure_ = std::move(*failure);
       }
@@ -128,13 +129,14 @@ class FailureShrinker {
 
   const ShrinkOptions& options_;
   const SearchControl& control_;
-  TimedFailure failure_;  ///< of the last accepted candidate; empty until the original scenario has failed
+  StatusCounts trials_;
+  CheckVerdict failure_;  ///< of the last accepted candidate; empty until the original scenario has failed
 };
 
 }  // namespace
 
-std::optional<ShrunkScenario> shrink_failure(const Scenario& scenario, const InputRecord& inputs,
-                                             const ShrinkOptions& options, const SearchControl& control) {
+ShrinkResult shrink_failure(const Scenario& scenario, const InputRecord& inputs, const ShrinkOptions& options,
+                            const SearchControl& control) {
   return FailureShrinker(options, control).shrink(scenario, inputs);
 }
 

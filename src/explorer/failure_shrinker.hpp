@@ -26,10 +26,14 @@ struct ShrunkScenario : FailingScenario {
   std::uint64_t runs = 0;
 };
 
+struct ShrinkResult {
+  RunVerdict original;                   ///< of the scenario as it is given
+  std::optional<ShrunkScenario> shrunk;  ///< nothing if that has no result, or does not fail the wanted check
+};
+
 /// `scenario` is the file, loaded with the overrides while `inputs` recorded. The control's progress counts runs. After
-/// an interrupt or its time limit, it returns the smallest scenario so far. Returns nothing if the scenario does not
-/// fail, or if an interrupt came first.
-std::optional<ShrunkScenario> shrink_failure(const Scenario& scenario, const InputRecord& inputs,
-                                             const ShrinkOptions& options, const SearchControl& control);
+/// an interrupt or its time limit, it returns the smallest scenario so far. Requires that the folder of `out` exists.
+ShrinkResult shrink_failure(const Scenario& scenario, const InputRecord& inputs, const ShrinkOptions& options,
+                            const SearchControl& control);
 
 }  // namespace conclave

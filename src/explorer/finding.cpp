@@ -9,9 +9,10 @@
 
 #include "explorer/counterexample_file.hpp"
 #include "process/scratch.hpp"
+#include "process/shell_word.hpp"
 #include "report/causal_trace.hpp"
 #include "report/phrases.hpp"
-#include "run/judged_run.hpp"
+#include "run/trial.hpp"
 #include "scenario/stake_section.hpp"
 #include "scenario/yaml.hpp"
 #include "trace/trace_writer.hpp"
@@ -28,26 +29,32 @@ constexpr std::uint64_t kFurtherSchedulesFactor = 4, kFurtherSchedulesMin = 1000
 /// A counterexample with more faults gets the first further search, and one with more than kDeviationsMax gets all.
 constexpr std::size_t kShortFaults = 4;
 
-struct Confirmation {
-  bool fails = false;
-  std::string detail, reworded;
-  std::vector<std::string> at_no_return;
-  auto members() { return std::tie(fails, detail, reworded, at_no_return); }
-};
+/// How often a failing schedule is executed again to see that it repeats.
+constexpr int kRepetitions = 6;
 
-/// Runs in a child process, on the timed engine. The trace goes to `folder`.
-Confirmation confirm(const Finding& found, const std::optional<NoReturn>& no_return, const std::string& file,
-                     const std::filesystem::path& folder) {
-  const Loaded loaded = load_scenario_text(write_yaml(found.document), file);
-  if (!loaded.scenario) return {};
-  Run run(*loaded.scenario);
-  const Report report = no_return ? record_run(*loaded.scenario, run, {folder}) : judge_run(*loaded.scenario, run);
-  Confirmation result;
-  for (const CheckResult& check : report.checks)
-    if (!result.fails && check.name == found.check && check.violated())
-      result = {true, check.verdict.detail, check.verdict.reworded};
-  if (no_return) result.at_no_return = what_happened(CausalTrace(folder / kTraceFile), nanoseconds(no_return->at));
-  return result;
+/// Runs in a child process, on the timed engine. Also returns the events at the point of no return, for which the trace
+/// goes to `folder`.
+TrialResult<std::vector<std::string>> confirm(const Finding& found, const std::optional<NoReturn>& no_return,
+                                              const std::string& file, const std::filesystem::path& folder) {
+  const Recording recording{no_return ? folder : std::filesystem::path()};
+  TrialResult<std::vector<std::string>> trial{
+      run_trial(load_scenario_text(write_yaml(found.document), file), {.recording = recording})};
+  if (no_return && trial.verdict.has_result())
+    trial.figures = what_happened(CausalTrace(folder / kTraceFile), nanoseconds(no_return->at));
+  return trial;
+}
+
+/// Runs in a child process. Executions without faults come in between, so that objects get other addresses each time.
+std::optional<bool> fails_each_time(const SearchContext& context, const Counterexample& origin) {
+  const SearchVariant& variant = context.scenario.of(origin.workload);
+  const Run run(variant.quick);
+  ScheduleRunner runner(variant, run, context.adversary.layered);
+  runner.end_when_quiet(context.adversary.timeouts);
+  for (int i = 0; i < kRepetitions; i++) {
+    if (!runner.run(origin.schedule).failure) return false;
+    runner.run_with_timers({});
+  }
+  return true;
 }
 
 /// Ends the faults and the requests with the violation. The run then lasts long enough for a repaired protocol to
@@ -62,10 +69,9 @@ Value ending_soon(const SearchedDocuments& documents, const Adversary& model, co
   return documents.of(faults, documents.variant.overrides(heal_at, std::min(stop_at, kLongestDuration)));
 }
 
-/// Nothing if a timed run passes, or the scenario is invalid. Without a document it has the length of the execution.
-std::optional<Finding> confirmed_finding(const SearchedDocuments& documents, const SearchControl& control,
-                                         const std::string& check, const ExactCounterexample& exact,
-                                         std::optional<Value> document = std::nullopt) {
+/// Without a document it has the length of the execution.
+Finding unconfirmed_finding(const SearchedDocuments& documents, const std::string& check,
+                            const ExactCounterexample& exact, std::optional<Value> document = std::nullopt) {
   const std::string& out = documents.request.out;
   Finding found{{document ? std::move(*document) : documents.of(exact.failing, exact.stop_at, exact.cut_at), check,
                  exact.detail, "", exact.complete, exact.causes}};
@@ -77,16 +83,27 @@ std::optional<Finding> confirmed_finding(const SearchedDocuments& documents, con
     found.good = documents.of(exact.no_return->good, exact.stop_at);
     expect.set("good", Value::scalar(std::filesystem::path(good_file(out)).filename(), true));
   }
+  found.confirmed = false;
+  return found;
+}
+
+/// Nothing if a timed run passes, or the scenario is invalid.
+std::optional<Finding> confirmed_finding(const SearchedDocuments& documents, const SearchControl& control,
+                                         const std::string& check, const ExactCounterexample& exact,
+                                         std::optional<Value> document = std::nullopt) {
+  const std::string& out = documents.request.out;
+  Finding found = unconfirmed_finding(documents, check, exact, std::move(document));
   const Scratch scratch;
-  const auto run = control.in_child([&] { return confirm(found, exact.no_return, out, scratch.path() / "run"); },
-                                    kConfirmGraceSeconds);
-  found.confirmed = run.has_value();
-  if (!run) return found;
-  if (!run->fails) return std::nullopt;
-  found.detail = run->detail;
-  expect.set("because", Value::scalar(found.detail, true));
-  found.reworded = run->reworded;
-  found.at_no_return = run->at_no_return;
+  const auto trial = control.in_child([&] { return confirm(found, exact.no_return, out, scratch.path() / "run"); },
+                                      kConfirmGraceSeconds);
+  if (!trial) return found;
+  const CheckVerdict* violation = trial->verdict.violation_of(check);
+  if (!violation) return std::nullopt;
+  found.confirmed = true;
+  found.detail = violation->detail;
+  found.document.find("expect")->set("because", Value::scalar(found.detail, true));
+  found.reworded = violation->reworded;
+  found.at_no_return = trial->figures;
   found.held = test_robustness(found, out, control);
   return found;
 }
@@ -100,26 +117,40 @@ Finding finding_of(const ExplorationOptions& request, const InputRecord& inputs,
   const FaultList own = documents.case_of({}).faults;
   const FaultCase failing = documents.case_of(origin.schedule, adversary.layered);
   const Adversary model = adversary.in(variant.quick);
-  const auto exact = make_exact({variant.quick, origin.check, &variant}, failing, {&model, &own}, control);
+  const ExactCounterexample as_found{failing, origin.detail, origin.stop_at, origin.cut_at};
   std::optional<Finding> found;
-  if (exact && exact->over_at && (!exact->cut_at || Time(2 * *exact->over_at) < *exact->cut_at))
-    found = confirmed_finding(documents, control, check, *exact,
-                              ending_soon(documents, model, exact->failing, *exact->over_at));
-  if (found && found->detail != exact->detail && !failure_is_final(variant.quick, origin.check)) found.reset();
-  if (exact && !found) found = confirmed_finding(documents, control, check, *exact);
-  if (found) found->exact = exact;
-  if (!found)
-    found = confirmed_finding(documents, control, check, {failing, origin.detail, origin.stop_at, origin.cut_at});
-  if (!found)
-    throw std::logic_error(
-        fmt::format("`{}` fails in the search but not in a timed run, with the seed {} and the faults {}", check,
-                    failing.seed, flow_text(Value::list(failing.faults))));
+  std::string doubt = "a timed run does not fail; there, computations and transfers share cores and links";
+  try {
+    const auto exact = make_exact({variant.quick, origin.check, &variant}, failing, {&model, &own}, control);
+    if (exact && exact->over_at && (!exact->cut_at || Time(2 * *exact->over_at) < *exact->cut_at))
+      found = confirmed_finding(documents, control, check, *exact,
+                                ending_soon(documents, model, exact->failing, *exact->over_at));
+    if (found && found->detail != exact->detail && !failure_is_final(variant.quick, origin.check)) found.reset();
+    if (exact && !found) found = confirmed_finding(documents, control, check, *exact);
+    if (found) found->exact = exact;
+    if (!found) found = confirmed_finding(documents, control, check, as_found);
+  } catch (const std::runtime_error& error) {
+    doubt = fmt::format("the attempt ended with an error: {}", error.what());
+  }
+  const bool doubted = !found;
+  if (!found) found = unconfirmed_finding(documents, check, as_found);
+  if (doubted || (!variant.quick.python.empty() && !origin.cut_at))
+    found->repeats = control.try_in_child([&] { return fails_each_time(context, origin); }, kConfirmGraceSeconds,
+                                          kNoTimeLimit) != false;
+  if (doubted && found->repeats) found->doubt = std::move(doubt);
   found->origin = origin;
   for (const Value& fault : faults_in(found->document))
     found->deviations +=
         std::ranges::none_of(own, [&](const Value& each) { return flow_text(each) == flow_text(fault); });
   found->deviations = std::min(found->deviations, count_faults(origin.schedule));
   return std::move(*found);
+}
+
+/// An error, such as a lack of processes, must not cost the counterexample that is already known.
+std::optional<Counterexample> search_again(const SearchContext& context, const SearchOptions& options) try {
+  return search(context, options).found;
+} catch (const std::runtime_error&) {
+  return std::nullopt;
 }
 
 /// Of a counterexample; less is better.
@@ -167,11 +198,27 @@ Value SearchedDocuments::of(const FaultCase& faults, const std::vector<std::stri
   return document;
 }
 
+std::string SearchedDocuments::command(const Schedule& schedule, bool layered) const {
+  const FaultCase faults = case_of(schedule, layered);
+  std::vector<std::string> set = variant.overrides(variant.quick.stop_at);
+  const Value own = own_document(request.file, set);
+  Value pinned = own;
+  pin_stake(pinned, variant.quick);
+  if (!faults.faults.empty()) pinned.set("faults", Value::list(faults.faults));
+  for (const Value::Entry& entry : pinned.entries)
+    if (const Value* before = own.find(entry.key); !before || flow_text(*before) != flow_text(entry.value))
+      set.push_back(fmt::format("{}={}", entry.key, flow_text(entry.value)));
+  std::string line = fmt::format("{} run {} --seed {}", program_name(), shell_word(request.file), faults.seed);
+  for (const std::string& change : set) line += " --set " + shell_word(change);
+  return line;
+}
+
 /// Shrinking stays close to one execution. It cannot widen every race with a timer, because no fault makes a message
 /// faster, nor shorten a long way to the failure. So a weak counterexample is replaced by those of further searches.
 Finding best_finding(const ExplorationOptions& request, const InputRecord& inputs, const SearchContext& context,
                      SearchOptions options, const Counterexample& first, std::uint64_t schedules) {
   Finding best = finding_of(request, inputs, context, first);
+  if (!best.repeats) return best;
   if (first.generator.empty()) {  // every seed would find the same single deviation
     if (options.method != SearchMethod::all || best.deviations == 0) return best;
     options.method = SearchMethod::random;
@@ -189,7 +236,7 @@ Finding best_finding(const ExplorationOptions& request, const InputRecord& input
     SearchOptions again = options;
     again.seed += further - timed;
     if (further == timed) again.method = SearchMethod::timed;
-    const std::optional<Counterexample> other = search(context, again).found;
+    const std::optional<Counterexample> other = search_again(context, again);
     if (!other || other->check != first.check) {
       if (further == timed) continue;
       break;

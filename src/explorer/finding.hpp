@@ -21,9 +21,12 @@ struct SearchedDocuments {
   Value of(const FaultCase& faults, Duration stop_at, std::optional<Time> cut_at = std::nullopt) const;
   /// With these overrides of the file.
   Value of(const FaultCase& faults, const std::vector<std::string>& set) const;
+  /// The command that runs the user's file as the search has executed it under this schedule.
+  std::string command(const Schedule& schedule, bool layered) const;
 };
 
-/// `first` is what a search with these options has found in so many schedules. Further searches may replace it.
+/// `first` is what a search with these options has found in so many schedules. Further searches may replace it. If
+/// shrinking or confirming ends with an error, the result is `first` as it is, unconfirmed.
 Finding best_finding(const ExplorationOptions& request, const InputRecord& inputs, const SearchContext& context,
                      SearchOptions options, const Counterexample& first, std::uint64_t schedules);
 

@@ -327,6 +327,7 @@ LinkFault ScheduleRunner::link_fault(const Deviation& deviation) const {
 Execution ScheduleRunner::execute(Observer* observer, std::optional<Duration> quiet) {
   CheckedExecution checked(run_, variant_, scenario_);
   checked.limit_events(events_most_);
+  checked.collect_advisories();
   if (quiet) checked.end_when_quiet(*quiet);
   CoverageObserver coverage(checked.roster(), agents_with_layers(scenario_), agents_with_disks(scenario_));
   StateCoverage states(checked.roster());

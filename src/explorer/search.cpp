@@ -279,6 +279,7 @@ class Search {
     for (std::size_t i = 0; i < seen.tried.size(); i++) state_.tried[i] += seen.tried[i];
     state_.longest_outage = std::max(state_.longest_outage, seen.longest_outage);
     result_.cut += seen.cut;
+    for (const SeenAdvisory& advisory : seen.advisories.all) result_.advisories.merge(advisory);
     result_.examined.insert(seen.examined.begin(), seen.examined.end());
     result_.found = std::move(seen.failing);
     if (options_.method == SearchMethod::all && has_lasting_faults(job.method)) return;

@@ -42,6 +42,7 @@ struct SearchResult {
   std::set<std::uint32_t> examined;  ///< the checks that were not vacuous in some execution
   std::uint64_t cut = 0;             ///< executions of this call that reached kExecutionEventsMax
   std::optional<SearchCrash> crash;
+  SeenAdvisories advisories;  ///< of the executions of this call
 };
 
 /// Ends within about a second once the context's control says so. Requires that this process has no SimGrid engine.

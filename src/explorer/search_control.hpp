@@ -10,8 +10,8 @@
 
 #include "core/time.hpp"
 #include "explorer/shared_memory.hpp"
-#include "explorer/transfer.hpp"
 #include "process/jobs.hpp"
+#include "process/transfer.hpp"
 
 namespace conclave {
 

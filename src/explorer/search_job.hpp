@@ -12,6 +12,7 @@
 #include "core/random.hpp"
 #include "explorer/adversary.hpp"
 #include "explorer/corpus.hpp"
+#include "explorer/execution_advisories.hpp"
 #include "explorer/search_control.hpp"
 #include "explorer/search_scenario.hpp"
 
@@ -59,9 +60,10 @@ struct SearchJobResult {
   std::optional<Counterexample> failing;
   std::vector<SearchState::Entry> novel;
   std::vector<std::pair<StateFeature, std::uint64_t>> hits;
+  SeenAdvisories advisories;
   auto members() {
     return std::tie(executions, cut, singles, situations, tried, longest_outage, stopped, examined, failing, novel,
-                    hits);
+                    hits, advisories);
   }
 };
 

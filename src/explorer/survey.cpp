@@ -11,7 +11,8 @@
 #include "observe/fault_timeline.hpp"
 #include "process/interrupt.hpp"
 #include "run/checker_set.hpp"
-#include "run/judged_run.hpp"
+#include "run/fault_coverage.hpp"
+#include "run/trial.hpp"
 #include "scenario/python_files.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
@@ -96,34 +97,38 @@ class ActivityCounter final : public Observer {
 };
 
 /// Runs in a child process.
-WrittenRun judge_written(Scenario scenario, const SearchControl& control) {
+RunVerdict judge_written(Scenario scenario, const SearchControl& control) {
   scenario.crypto.signatures = SignatureScheme::modelled;
   scenario.strict = false;
-  Run run(scenario);
   ActivityCounter activity;
   const auto stop = [&](Time) { return activity.count > kExecutionEventsMax || control.should_stop(); };
-  const Report report = judge_run(scenario, run, {.observers = {&activity}, .poll = stop});
-  WrittenRun written{{}, {}, texts_of(scenario.warnings)};
-  for (const Advisory& warning : run.option_warnings()) written.warnings.push_back(warning.text);
-  const RunEnd& end = report.result.end;
-  if (end.interrupted)
-    written.warnings.push_back(fmt::format("the scenario as written was checked only until {}; use `conclave run`",
-                                           rounded(end.at - kStartOfRun)));
-  for (const CheckResult& check : report.checks) {
-    if (check.violated() && (written.violated.empty() || check.name == kExceptionCheck)) written.violated = check.name;
-    if (!check.verdict.holds && !check.violated() && !end.interrupted) written.vacuous.push_back(check.name);
-  }
-  return written;
+  return run_trial(scenario, {.run = {.observers = {&activity}, .poll = stop}});
 }
 
 }  // namespace
 
 std::optional<WrittenRun> run_as_written(const Scenario& scenario, const SearchControl& control) {
-  auto answer = control.in_child([&] { return judge_written(scenario, control); }, -control.limit_s() / 2);
+  const auto verdict = control.in_child([&] { return judge_written(scenario, control); }, -control.limit_s() / 2);
   if (interrupt_asked) return std::nullopt;
-  if (answer) return answer;
-  WrittenRun written{{}, {}, texts_of(scenario.warnings)};
-  written.warnings.emplace_back("the scenario as written takes more than half of --seconds, and was not checked");
+  if (!verdict) {
+    WrittenRun written{.warnings = texts_of(scenario.warnings)};
+    written.warnings.emplace_back("the scenario as written takes more than half of --seconds, and was not checked");
+    return written;
+  }
+  if (verdict->status == RunStatus::invalid) throw InvalidScenario(verdict->reason + "\n");
+  WrittenRun written{*verdict};
+  for (const RunAdvisory& advisory : verdict->advisories) {
+    const bool may_yet_trigger =
+        !verdict->has_result() && (advisory.kind == kIdleBehaviour || advisory.kind == kIdleLinkFault);
+    if (advisory.level == AdvisoryLevel::warning && !may_yet_trigger) written.warnings.push_back(advisory.text);
+  }
+  if (!verdict->has_result())
+    written.warnings.push_back(fmt::format("the scenario as written was {}; use `conclave run`", verdict->reason));
+  for (const CheckVerdict& check : verdict->checks) {
+    if (check.state == CheckState::violated && (written.violated.empty() || check.name == kExceptionCheck))
+      written.violated = check.name;
+    if (check.state == CheckState::vacuous && verdict->has_result()) written.vacuous.push_back(check.name);
+  }
   return written;
 }
 

@@ -16,14 +16,14 @@ namespace conclave {
 
 /// The result of `conclave run` for the scenario with the user's overrides.
 struct WrittenRun {
-  std::string violated;               ///< the first check that fails, other than as vacuous; empty if none does
-  std::vector<std::string> vacuous;   ///< the checks that fail as vacuous
-  std::vector<std::string> warnings;  ///< from loading it, and if the run was not complete
-  auto members() { return std::tie(violated, vacuous, warnings); }
+  RunVerdict verdict;                   ///< `interrupted` if a limit has stopped the run
+  std::string violated{};               ///< the first check that fails, other than as vacuous; empty if none does
+  std::vector<std::string> vacuous{};   ///< the checks that fail as vacuous
+  std::vector<std::string> warnings{};  ///< of the run, and one if it was not complete
 };
 
 /// Stops the run after kExecutionEventsMax messages and timers, or after half of the time limit. Returns nothing after
-/// an interrupt. Throws std::runtime_error if the run crashes.
+/// an interrupt. Throws UserError if the platform is invalid, and std::runtime_error if the run crashes.
 std::optional<WrittenRun> run_as_written(const Scenario& scenario, const SearchControl& control);
 
 struct Survey {

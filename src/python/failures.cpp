@@ -124,51 +124,21 @@ class ExceptionCheck final : public Checker {
   std::optional<EventPlace> event_;
 };
 
-/// Probable mistakes in Python code that raise no exception. `conclave/_interpreter/_warnings.py` collects them.
-class PythonWarnings final : public WarningSource, public IdleRunReader {
- public:
-  EventKinds interests() const override { return {}; }
-  void observe(const Event&) override {}
-  void note_idle_run() override { idle_ = true; }
-
-  Advisories advisories(const RunFacts& facts) const override {
-    if (exception_checks == 0) return {};
-    Advisories found{collected("run_warnings"), collected("run_notes")};
-    if (!idle_ || failures.first) return found;  // an exception explains why others wait
-    if (waiting_.empty()) waiting_ = waiting_tasks(facts);
-    for (const std::string& text : waiting_.at(0)) found.warn("deadlocked_tasks", text);
-    for (const std::string& text : waiting_.at(1)) found.note("waiting_tasks", text);
-    return found;
-  }
-
- private:
-  static std::vector<Advisory> collected(const char* function) {
-    std::vector<Advisory> found;
-    for (const auto& entry : runtime(function)().as<std::vector<std::vector<std::string>>>())
-      found.emplace_back(entry.at(1), entry.at(0));
-    return found;
-  }
-
-  std::vector<std::vector<std::string>> waiting_tasks(const RunFacts& facts) const {
-    const FaultTimeline faults(facts);
-    std::vector<std::optional<std::string>> names(facts.roster.size());
-    for (std::size_t i = 0; i < names.size(); i++)
-      if (faults.live(agent(i), facts.stop_at)) names[i] = facts.roster.name(agent(i));
-    return runtime("waiting_tasks")(names).as<std::vector<std::vector<std::string>>>();
-  }
-
-  bool idle_ = false;
-  mutable std::vector<std::vector<std::string>> waiting_;
-};
-
 const bool registered =
-    add_warning_source<PythonWarnings>("python", "any") &&
     add_phrases({{"exception_raised", "raises {exception} in {function}"}, {"run_end_requested", "ends the run"}}) &&
     add_native<0>("entries", [](Arguments) { return ContextScope::entries(); }) &&
     add_native<0>("interrupt_asked", [](Arguments) { return interrupt_asked.load(); }) &&
     add_native<0>("abort", [](Arguments) { aborted = true; });
 
 }  // namespace
+
+bool is_python_execution() {
+  return exception_checks > 0;
+}
+
+bool has_raised() {
+  return failures.first.has_value();
+}
 
 FinalCall::FinalCall() {
   final_calls.push_back(this);

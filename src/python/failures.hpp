@@ -22,6 +22,11 @@ class FinalCall {
   ~FinalCall();
 };
 
+/// Whether the current execution has Python files.
+bool is_python_execution();
+/// Whether an exception has failed the current execution so far.
+bool has_raised();
+
 /// Declares the checker. Making it begins an execution of the library.
 void declare_exception_check(Library& library);
 

@@ -9,6 +9,7 @@
 #include "core/hash.hpp"
 #include "core/reporting.hpp"
 #include "core/user_error.hpp"
+#include "python/code_checks.hpp"
 #include "python/context.hpp"
 #include "python/failures.hpp"
 #include "python/native.hpp"
@@ -241,6 +242,7 @@ void Library::declare() {
   declare_exception_check(*this);
   for (Component& component : components_)
     at_declaration(component.declaration, [&] { binding_of(component).declare(component); });
+  declare_code_checks();
 }
 
 void Library::activate() {
@@ -265,6 +267,7 @@ void Library::deactivate() {
   for (const DeclaredKind& kind : library->kinds_) withdraw_record_type(kind);
   for (const Component& component : library->components_) binding_of(component).withdraw(component.name);
   CheckerCatalog::withdraw(kExceptionCheck);
+  withdraw_code_checks();
 }
 
 void Library::begin_execution(std::uint64_t seed) {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/time.hpp"
-#include "run/advisory_json.hpp"
+#include "run/run_verdict.hpp"
 
 namespace conclave {
 
@@ -24,11 +24,12 @@ struct SwarmOptions {
 struct SwarmRun {
   std::string file;
   std::uint64_t seed = 0;
-  std::string finding;  ///< failed checks, a crash or a timeout, in whole lines; empty if the run passed
+  RunVerdict verdict;
   double wall_time_s = 0;
-  std::vector<AdvisoryTopic> warnings{};  ///< from loading the scenario with its sampled faults
-  std::vector<AdvisoryTopic> notes{};     ///< likewise
 };
+
+/// Random faults often miss, and often cost some work, so a swarm lists the warnings about that apart from the others.
+bool is_usual_in_swarm(const RunAdvisory& advisory);
 
 /// Calls `report` as each run ends. An interrupt ends it early.
 void run_swarm(const SwarmOptions& options, const std::function<void(const SwarmRun&)>& report);

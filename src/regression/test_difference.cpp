@@ -13,7 +13,7 @@
 #include "process/jobs.hpp"
 #include "process/scratch.hpp"
 #include "process/shell_word.hpp"
-#include "run/judged_run.hpp"
+#include "run/trial.hpp"
 #include "trace/parting.hpp"
 #include "trace/run_folder.hpp"
 
@@ -58,7 +58,8 @@ std::string first_difference(const fs::path& scenario, const std::string& expect
       ::execlp(program.c_str(), program.c_str(), "run", scenario.c_str(), "--compress", "--out", then.c_str(), nullptr);
       throw std::runtime_error(std::strerror(errno));
     }
-    run_file(scenario, {}, {now, Recording::Trace::compressed});
+    const RunVerdict verdict = run_trial(load_scenario(scenario), {.recording = {now, Recording::Trace::compressed}});
+    if (!verdict.has_result()) throw std::runtime_error(verdict.reason);
     return std::string();
   };
   std::string problem;

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "run/cause_runs.hpp"
+#include "run/run_verdict.hpp"
 
 namespace conclave {
 

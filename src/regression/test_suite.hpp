@@ -1,33 +1,32 @@
 // Scenarios as regression tests: runs them, and compares each result with expected.txt and the scenario's `expect`.
 #pragma once
 
-#include <chrono>
 #include <filesystem>
 #include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "core/time.hpp"
 #include "regression/test_expectations.hpp"
 #include "regression/test_junit.hpp"
 #include "regression/test_selection.hpp"
+#include "regression/test_trials.hpp"
+#include "run/verdict_tally.hpp"
 
 namespace conclave {
 
-struct SuiteOptions {
+struct SuiteOptions : TrialPlan {
   bool update = false;     ///< record the results in expected.txt instead of comparing
   bool decisions = false;  ///< compare decisions instead of all events
-  bool strict = false;     ///< warnings fail a run
   std::string against;     ///< another build of Conclave, used to find the first event that differs
-  unsigned jobs = 1;
-  Duration time_limit = std::chrono::minutes(5);  ///< of each run
 };
 
 struct SuiteCase {
   TestCase test;
-  std::optional<Expectation> found;  ///< nothing if the scenario gave no result
-  std::string change{};              ///< a new failure or a changed verdict that `update` has recorded
+  std::optional<Expectation> found;     ///< nothing if the scenario gave no result
+  std::string change{};                 ///< a new failure or a changed verdict that `update` has recorded
+  std::optional<RunVerdict> verdict{};  ///< of its own seed; nothing if there is no such scenario
+  VerdictTally seeds{};                 ///< of all its seeds
 };
 
 struct SuiteResult {

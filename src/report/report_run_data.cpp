@@ -29,6 +29,7 @@
 #include "report/space_time_svg.hpp"
 #include "report/work_plots.hpp"
 #include "run/requirement.hpp"
+#include "run/run_verdict.hpp"
 #include "run/shown_verdict.hpp"
 #include "scenario/yaml.hpp"
 #include "trace/parting.hpp"
@@ -224,7 +225,7 @@ const Json* failed_check(const Json& checks) {
   for (const Json& check : checks) {
     if (check.at("verdict") == "pass") continue;
     const bool shows = !check.value("subject", Json::object()).value("events", Json::array()).empty();
-    const int worth = shows ? 3 : check.value("judged", std::uint64_t{1}) > 0 ? 2 : 1;
+    const int worth = shows ? 3 : stored_check_state(check) == CheckState::violated ? 2 : 1;
     if (worth > best) found = &check, best = worth;
   }
   return found;

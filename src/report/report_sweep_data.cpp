@@ -12,7 +12,6 @@
 #include "report/columns.hpp"
 #include "report/report_page.hpp"
 #include "report/sweep_report.hpp"
-#include "run/shown_verdict.hpp"
 #include "sweep/axis.hpp"
 #include "sweep/equal_points.hpp"
 #include "sweep/paths.hpp"
@@ -34,8 +33,9 @@ class SweepTable {
   void add(const RunRecord& run) {
     points_.push_back(static_cast<std::int64_t>(run.point));
     seeds_ += fmt::format("{} ", run.seed);
-    results_.push_back(number_of(result_of(run)));
-    failures_ += !run.ok() || run.verdict != "pass";
+    const RunVerdict verdict = stored_verdict(run);
+    results_.push_back(number_of(result_of(run, verdict)));
+    tally_.add(verdict, {run.point, run.seed});
   }
 
   /// `60 runs at 12 points: 20 failed.`, or `8 of 60 runs are done, at 12 points: all passed so far.`
@@ -47,8 +47,26 @@ class SweepTable {
     const std::string start = fmt::format("{} at {}", partial ? progress.text() + "," : counted(points_.size(), "run"),
                                           counted(points, "point"));
     if (points_.empty()) return start + ".";
-    return fmt::format("{}: {}{}.", start, failures_ == 0 ? "all passed" : fmt::format("{} failed", failures_),
-                       partial ? " so far" : "");
+    const std::uint64_t failed = tally_.statuses.of(RunStatus::failed);
+    std::vector<std::string> parts;
+    if (failed > 0) parts.push_back(fmt::format("{} failed", failed));
+    if (tally_.statuses.without_result() > 0) parts.push_back(tally_.statuses.without_result_text());
+    const bool passed = parts.empty();
+    if (passed) parts.emplace_back("all passed");
+    if (partial) parts.back() += " so far";
+    if (tally_.with_missed_expectations > 0)
+      parts.push_back(fmt::format("{} missed an expectation", tally_.with_missed_expectations));
+    if (passed && tally_.with_warnings > 0) parts.push_back(fmt::format("{} with warnings", tally_.with_warnings));
+    return fmt::format("{}: {}.", start, join_text(parts, ", "));
+  }
+
+  /// A sentence for each expectation that some run has missed.
+  std::vector<std::string> missed_expectations() const {
+    std::vector<std::string> sentences;
+    for (const auto& [name, count] : tally_.missed_expectations)
+      sentences.push_back(
+          fmt::format("{} of {} runs missed an expectation, for example {}.", count.runs, tally_.runs, count.text));
+    return sentences;
   }
 
   std::string pack(Json about) {
@@ -61,16 +79,15 @@ class SweepTable {
   }
 
  private:
-  static Json result_of(const RunRecord& run) {
+  static Json result_of(const RunRecord& run, const RunVerdict& verdict) {
     Json checks = Json::array();
-    for (const bool untested : {false, true})
-      for (const FailedCheck& check : run.failed_checks)
-        if (const ShownFailure shown = shown_stored_failure(check.name, check.message()); shown.untested == untested)
-          checks.push_back(Json::array({check.name + (untested ? " was not tested" : ""), shown.text}));
-    const RunTopics topics(run);
-    const auto listed = [](const std::vector<AdvisoryTopic>& all) {
+    for (const CheckVerdict& check : verdict.failures())
+      checks.push_back(
+          Json::array({check.name + (check.state == CheckState::vacuous ? " was not tested" : ""), check.text()}));
+    const auto listed = [&verdict](AdvisoryLevel level) {
       Json list = Json::array();
-      for (const AdvisoryTopic& topic : all) list.push_back(Json::array({topic.key, topic.text, topic.kind}));
+      for (const RunAdvisory& each : verdict.advisories)
+        if (each.level == level) list.push_back(Json::array({each.topic, each.text, each.kind}));
       return list;
     };
     return {{"status", run.status},
@@ -79,8 +96,8 @@ class SweepTable {
             {"failed_checks", std::move(checks)},
             {"warnings", run.warnings},
             {"notes", run.notes},
-            {"warning_topics", listed(topics.warnings)},
-            {"note_topics", listed(topics.notes)}};
+            {"warning_topics", listed(AdvisoryLevel::warning)},
+            {"note_topics", listed(AdvisoryLevel::note)}};
   }
 
   /// Most runs end alike, so each distinct result is stored once.
@@ -92,7 +109,7 @@ class SweepTable {
 
   std::vector<std::int64_t> points_, results_;
   std::string seeds_;  ///< as text, because a number in JavaScript has only 53 bits
-  std::size_t failures_ = 0;
+  VerdictTally tally_;
   std::map<std::string, std::size_t> result_numbers_;
   Json distinct_results_ = Json::array();
 };
@@ -160,6 +177,7 @@ class SweepPages {
       if (!sweep.precision.empty()) notes.push_back(prefix + precision_summary(sweep.plan, sweep.precision));
       for (const std::string& note : sweep.plan.notes) notes.push_back(prefix + note);
     }
+    for (std::string& missed : table_.missed_expectations()) notes.push_back(std::move(missed));
     const std::string title = join_text(titles, ", "), sentence = table_.summary(points_, progress);
     Json about{{"of", "sweep"}, {"title", title}, {"sentence", sentence}, {"notes", notes}};
     about["runs_done"] = progress.text();

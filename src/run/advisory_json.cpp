@@ -1,8 +1,9 @@
 #include "run/advisory_json.hpp"
 
 #include <algorithm>
-#include <map>
 #include <nlohmann/json.hpp>
+
+#include "core/json.hpp"
 
 namespace conclave {
 
@@ -27,22 +28,25 @@ nlohmann::ordered_json advisories_json(const std::vector<Advisory>& warnings, co
   return list;
 }
 
-std::vector<AdvisoryTopic> advisory_topics(const std::vector<std::string>& texts,
-                                           const nlohmann::ordered_json& advisories) {
-  std::vector<AdvisoryTopic> topics;
-  std::map<std::string, std::size_t> uses;
-  for (const std::string& text : texts) {
-    if (std::ranges::find(topics, text, &AdvisoryTopic::text) != topics.end()) continue;
-    AdvisoryTopic& topic = topics.emplace_back(AdvisoryTopic{text, std::string(kOtherAdvisory), text});
+std::vector<RunAdvisory> stored_advisories(const std::vector<std::string>& warnings,
+                                           const std::vector<std::string>& notes, std::string_view list) {
+  std::vector<RunAdvisory> advisories;
+  if (warnings.empty() && notes.empty()) return advisories;
+  const auto stored = parse_json<nlohmann::ordered_json>(list.empty() ? std::string_view("[]") : list);
+  const auto add = [&](AdvisoryLevel level, const std::string& text) {
+    Advisory advisory(text);
     const auto found =
-        std::find_if(advisories.begin(), advisories.end(), [&](const auto& one) { return one.at("text") == text; });
-    if (found == advisories.end() || found->at("kind") == topic.kind) continue;
-    topic.key = topic.kind = found->at("kind").get<std::string>();
-    for (const auto& value : found->at("values"))
-      if (value.is_string()) topic.key += " " + value.get<std::string>();
-    if (const std::size_t use = ++uses[topic.key]; use > 1) topic.key += " " + std::to_string(use);
-  }
-  return topics;
+        std::find_if(stored.begin(), stored.end(), [&](const auto& one) { return one.at("text") == text; });
+    if (found != stored.end()) {
+      advisory.kind = found->at("kind").get<std::string>();
+      for (const auto& value : found->at("values").items())
+        if (value.value().is_string()) advisory.values.emplace_back(value.key(), value.value().get<std::string>());
+    }
+    add_advisory(advisories, level, advisory);
+  };
+  for (const std::string& text : warnings) add(AdvisoryLevel::warning, text);
+  for (const std::string& text : notes) add(AdvisoryLevel::note, text);
+  return advisories;
 }
 
 }  // namespace conclave

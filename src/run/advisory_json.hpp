@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/advisory.hpp"
+#include "run/run_verdict.hpp"
 
 namespace conclave {
 
@@ -16,17 +17,9 @@ nlohmann::ordered_json named_values_json(const NamedValues& values);
 /// A list of `{level, kind, text, values}`: the warnings, then the notes.
 nlohmann::ordered_json advisories_json(const std::vector<Advisory>& warnings, const std::vector<Advisory>& notes);
 
-/// One warning or note of a run, for counts over many runs.
-struct AdvisoryTopic {
-  /// Its kind and the values that are texts, such as `incomplete_work requests`. It differs within a run.
-  std::string key;
-  std::string kind;
-  std::string text;
-};
-
-/// The topics of the `texts` of one level. `advisories` is the run's list in the form above. A text that is not in that
-/// list, or has the kind `other`, is its own key.
-std::vector<AdvisoryTopic> advisory_topics(const std::vector<std::string>& texts,
-                                           const nlohmann::ordered_json& advisories);
+/// The advisories of a stored run. `list` is the text of advisories_json(). Earlier releases stored none, so a text
+/// that is not in it gets the kind `other`.
+std::vector<RunAdvisory> stored_advisories(const std::vector<std::string>& warnings,
+                                           const std::vector<std::string>& notes, std::string_view list);
 
 }  // namespace conclave

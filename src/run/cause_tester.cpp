@@ -38,18 +38,17 @@ CauseJson test_failed_check(const CauseJson& failed, std::size_t faults, std::ui
   const auto position = failed.at("position").get<std::size_t>();
   const auto state = failed.at("state").get<CheckState>();
   const FaultRoles roles = find_fault_roles(faults, runs_most - runs.count(), [&](const FaultSet& kept) {
-    const RepeatedRun* run = runs.with(kept);
-    return run ? std::optional(run->checks.at(position) >= state) : std::nullopt;
+    const RunVerdict* run = runs.with(kept);
+    return run ? std::optional(run->checks.at(position).state >= state) : std::nullopt;
   });
   CauseJson check{{"name", failed.at("name")}, {"result", "undecided"}};
   if (state == CheckState::vacuous) check["vacuous"] = true;
   if (!roles.fails_without_faults) return check;
-  const RepeatedRun& fault_free = *runs.with({});
+  const CheckVerdict& fault_free = runs.with({})->checks.at(position);
   check["result"] = *roles.fails_without_faults ? "fails_without_faults" : "needs_faults";
-  check["without_faults"] = {{"verdict", fault_free.checks.at(position) == CheckState::holds ? "pass" : "fail"},
-                             {"detail", fault_free.details.at(position)}};
-  if (const std::string& reworded = fault_free.reworded.at(position); !reworded.empty())
-    check["without_faults"]["reworded"] = reworded;
+  check["without_faults"] = {{"verdict", fault_free.state == CheckState::holds ? "pass" : "fail"},
+                             {"detail", fault_free.detail}};
+  if (!fault_free.reworded.empty()) check["without_faults"]["reworded"] = fault_free.reworded;
   if (*roles.fails_without_faults) return check;
   check["necessary"] = roles.necessary;
   check["redundant"] = roles.redundant;
@@ -66,7 +65,7 @@ CauseJson answer_cause_request(const CauseJson& request, const std::filesystem::
   const auto runs_most = request.at("runs").get<std::uint64_t>();
   const FaultSet all = all_positions(list_faults(*resolved).size());
   CauseRuns runs(*resolved, file, runs_most, time);
-  const RepeatedRun* control = runs.with(all);
+  const RunVerdict* control = runs.with(all);
   if (!control) return untested_value(runs.problem());
   if (request.at("fingerprint") != control->fingerprint)
     return untested_value("a repeated run with all faults had another fingerprint, so the run is not reproducible");
@@ -86,7 +85,7 @@ CauseJson failed_checks_of(const Report& report) {
   CauseJson failed = CauseJson::array();
   for (std::size_t i = 0; i < report.scenario.checks.size(); i++)
     if (const CheckResult& check = report.checks[i]; !check.verdict.holds)
-      failed.push_back({{"name", check.name}, {"position", i}, {"state", state_of(check)}});
+      failed.push_back({{"name", check.name}, {"position", i}, {"state", check.state()}});
   return failed;
 }
 

@@ -9,6 +9,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "run/run_verdict.hpp"
 
 namespace conclave {
 
@@ -22,19 +23,19 @@ enum class Vacuity {
   family_absent,  ///< no agent runs a protocol of the checker's family; worth a warning
 };
 
-inline constexpr std::string_view kVacuousPrefix = "nothing was judged: ";
-
 struct CheckResult {
   std::string name;
   Verdict verdict;
   Vacuity vacuity = Vacuity::none;
 
-  /// The checker found a counterexample, as opposed to nothing to examine. A checker that counts only completed cases
+  /// A check that fails is violated if the checker found a counterexample. A checker that counts only completed cases
   /// can find one with a count of 0, and then names its subject.
-  bool violated() const {
-    return !verdict.holds &&
-           (verdict.judged != 0 || !verdict.subject.agents.empty() || !verdict.subject.events.empty());
+  CheckState state() const {
+    if (verdict.holds) return CheckState::holds;
+    const bool found = verdict.judged != 0 || !verdict.subject.agents.empty() || !verdict.subject.events.empty();
+    return found ? CheckState::violated : CheckState::vacuous;
   }
+  bool violated() const { return state() == CheckState::violated; }
 };
 
 /// Whether an agent of the scenario runs a protocol or layer of the family. True for the family `any`.

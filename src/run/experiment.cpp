@@ -5,9 +5,8 @@
 #include "core/diagnostics.hpp"
 #include "core/json.hpp"
 #include "core/units.hpp"
-#include "process/jobs.hpp"
-#include "run/judged_run.hpp"
 #include "run/output_guard.hpp"
+#include "run/trial.hpp"
 #include "scenario/shipped.hpp"
 
 namespace conclave {
@@ -114,14 +113,18 @@ ExperimentResult Experiment::run() const {
     if (!folder_.empty()) check_run_folder(folder_, scenario, scenario_inputs(scenario, inputs));
     Recording recording{folder_, trace_ ? Recording::Trace::plain : Recording::Trace::none};
     if (tables_) recording.keep_tables();
-    return json_line(run_scenario(scenario, recording));
+    nlohmann::json results;
+    RunVerdict verdict = run_trial(scenario, {.recording = recording, .results = &results});
+    return trial_output(std::move(verdict), json_line(results));
   };
   const JobResult ended = *run_job(job, {1, time_limit_.value_or(kNoTimeLimit), OnInterrupt::ignore});
-  if (ended.timed_out)
+  const auto [verdict, results] = read_trial<std::string>(ended);
+  if (verdict.status == RunStatus::timed_out)
     throw ExperimentError(fmt::format("the run exceeded its time limit of {}", rounded(*time_limit_)));
-  if (!ended.crash.empty()) throw ExperimentError((ended.signalled ? "the run crashed: " : "") + ended.crash);
-  auto all = parse_json<nlohmann::json>(ended.output, BadJson::discarded);
-  if (!all.is_object()) throw ExperimentError(fmt::format("the run of {} exited without a result", file_.string()));
+  if (verdict.status == RunStatus::crashed && ended.crash.empty())
+    throw ExperimentError(fmt::format("the run of {} exited without a result", file_.string()));
+  if (!verdict.has_result()) throw ExperimentError((ended.signalled ? "the run crashed: " : "") + verdict.reason);
+  auto all = parse_json<nlohmann::json>(results);
   all["wall_time_s"] = ended.wall_time_s;
   return result_of(std::move(all));
 }

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <memory>
 #include <optional>
-#include <stdexcept>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -13,13 +12,13 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/outcome.hpp"
-#include "core/reporting.hpp"
 #include "core/signature_count.hpp"
 #include "core/streamed_outcome.hpp"
 #include "observe/fault_recorder.hpp"
 #include "observe/served_work.hpp"
 #include "observe/user_work.hpp"
 #include "observe/work_recorder.hpp"
+#include "run/advisers.hpp"
 #include "run/cause_tester.hpp"
 #include "run/cost_notes.hpp"
 #include "run/fault_coverage.hpp"
@@ -60,19 +59,6 @@ void add_advisories(const Advisories& advisories, Report& report) {
   report.notes.insert(report.notes.end(), advisories.notes.begin(), advisories.notes.end());
 }
 
-/// Adds the texts of a checker or source that overrides warnings() or notes().
-Advisories with_bare_texts(Advisories advisories, const std::vector<std::string>& warnings,
-                           const std::vector<std::string>& notes) {
-  const auto add = [](std::vector<Advisory>& list, const std::vector<std::string>& texts) {
-    const std::vector<std::string> known = texts_of(list);
-    for (const std::string& text : texts)
-      if (std::ranges::find(known, text) == known.end()) list.emplace_back(text);
-  };
-  add(advisories.warnings, warnings);
-  add(advisories.notes, notes);
-  return advisories;
-}
-
 /// Requires the report's checks.
 void add_absent_families(Report& report) {
   for (const CheckResult& check : report.checks) {
@@ -85,27 +71,10 @@ void add_absent_families(Report& report) {
   }
 }
 
-/// Requires the report's checks.
-void add_checker_warnings(const CheckerSet& checkers, Report& report) {
-  for (std::size_t i = 0; i < report.checks.size(); i++) {
-    const CheckResult& check = report.checks[i];
-    const auto add = [&check](std::vector<Advisory>& list, std::vector<Advisory> own) {
-      for (Advisory& advisory : own) {
-        advisory.text = fmt::format("`{}`: {}", check.name, advisory.text);
-        advisory.values.emplace_back("check", check.name);
-        list.push_back(std::move(advisory));
-      }
-    };
-    Advisories advisories = with_bare_texts(checkers[i].advisories(), checkers[i].warnings(), checkers[i].notes());
-    add(report.notes, std::move(advisories.notes));
-    if (check.verdict.holds) add(report.warnings, std::move(advisories.warnings));
-  }
-}
-
 /// Requires the report's checks and work.
 void add_long_timers(const Run& run, const WorkLedger& ledger, Report& report) {
   const auto open = [&](const WorkCount& work) { return ledger.has_overdue(work); };
-  const auto vacuous = [](const CheckResult& check) { return check.vacuity == Vacuity::failed; };
+  const auto vacuous = [](const CheckResult& check) { return check.state() == CheckState::vacuous; };
   if (report.result.end.interrupted) return;
   if (std::ranges::none_of(report.work, open) && std::ranges::none_of(report.checks, vacuous)) return;
   if (auto warning = long_timers_warning(report.scenario, run.resolved()))
@@ -208,6 +177,8 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
                   const OutcomeFiles& files, bool finds_settled_point) {
   detail.auxiliary_work = scenario.over_time || files.work_table;
   if (scenario.results.lists == ListLength::brief) detail.shorten();
+  Expect expect = expect_in(scenario.resolved).value_or(Expect());
+  for (const ExpectedValue& value : expect.values) detail.cover(value.path);
   Roster roster = scenario.roster;
   FaultCoverage strikes(scenario, roster);
   if (!scenario.faults.empty() || !scenario.link_faults.empty()) options.observers.push_back(&strikes);
@@ -223,9 +194,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   for (const auto& [name, outcome] : outcomes) options.observers.push_back(outcome.get());
   const FaultLog faults(roster, recorder.timeline());
 
-  std::vector<std::unique_ptr<WarningSource>> sources;
-  for (const WarningSourceInfo& source : warning_sources())
-    if (has_family(scenario, source.family)) options.observers.push_back(sources.emplace_back(source.make()).get());
+  const WarningSources sources(scenario, options.observers);
 
   const UserWork& user_work = work.source<UserWork>(facts);
   StallTraffic stall(scenario, facts);
@@ -250,13 +219,13 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
   const RunEnd& end = report.result.end;
   report.detail = detail;
+  report.expect = std::move(expect);
   add_setup_advisories(scenario, run, strikes, report);
   report.checks = checkers.conclude(end);  // first, because users' checkers can cause warnings
-  for (const auto& source : sources)
-    add_advisories(with_bare_texts(source->advisories(facts), source->warnings(facts), source->notes(facts)), report);
+  sources.advise(facts, report.warnings, report.notes);
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
   add_absent_families(report);
-  add_checker_warnings(checkers, report);
+  add_checker_advisories(checkers, report.checks, report.warnings, report.notes);
   add_outcomes(outcomes, files.outcome, report);
   std::vector<const Outcome*> observed;
   for (const auto& [name, outcome] : outcomes) observed.push_back(outcome.get());
@@ -329,23 +298,6 @@ Report record_run(const Scenario& scenario, Run& run, const Recording& recording
 Report record_streamed_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
                            std::ifstream& outcome) {
   return record_into(scenario, run, recording, std::move(options), &outcome);
-}
-
-nlohmann::ordered_json run_file(const std::filesystem::path& file, const Overrides& overrides,
-                                const Recording& recording) {
-  const Loaded loaded = load_scenario(file, overrides);
-  if (!loaded.scenario) throw std::runtime_error(loaded.errors);
-  return run_scenario(*loaded.scenario, recording);
-}
-
-nlohmann::ordered_json run_scenario(const Scenario& scenario, const Recording& recording) {
-  try {
-    Run run(scenario);
-    return report_value(recording.folder.empty() ? judge_run(scenario, run, {}, recording.detail)
-                                                 : record_run(scenario, run, recording));
-  } catch (const PlatformError& error) {
-    throw std::runtime_error(fmt::format("{}: error: platform: {}", scenario.file.string(), error.what()));
-  }
 }
 
 }  // namespace conclave

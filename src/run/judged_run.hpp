@@ -41,11 +41,4 @@ struct Recording {
 /// The same, and publishes the results in a folder. Throws OutputError.
 Report record_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options = {});
 
-/// A scenario from its file to the object of `conclave run --json`, recorded unless the folder has no name: for
-/// commands that run scenarios in processes of their own. Throws std::runtime_error with what `conclave run` would say.
-nlohmann::ordered_json run_file(const std::filesystem::path& file, const Overrides& overrides,
-                                const Recording& recording);
-/// The same for a scenario that is already loaded.
-nlohmann::ordered_json run_scenario(const Scenario& scenario, const Recording& recording);
-
 }  // namespace conclave

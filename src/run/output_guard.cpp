@@ -1,8 +1,10 @@
 #include "run/output_guard.hpp"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <fstream>
 #include <optional>
 #include <string>
@@ -78,6 +80,16 @@ void check_output(const fs::path& target, OutputKind kind, const InputPaths& inp
   if (is_among(target, inputs)) refuse("an input of this command");
   const std::optional<ProtectedContent> content = protected_content(fs::canonical(target));
   if (content && content->replaced_by != kind) refuse(content->description);
+}
+
+void prepare_output(const fs::path& target) {
+  std::error_code failed;
+  const fs::path folder = target.has_parent_path() ? target.parent_path() : fs::path(".");
+  fs::create_directories(folder, failed);
+  if (failed) throw OutputError(target, "cannot create its folder", failed.value());
+  if (fs::is_directory(target, failed)) throw OutputError(target, "cannot write the file", EISDIR);
+  if (::access((fs::exists(target, failed) ? target : folder).c_str(), W_OK) != 0)
+    throw OutputError(target, "cannot write the file", errno);
 }
 
 void check_run_folder(const fs::path& folder, const Scenario& scenario, const InputPaths& inputs) {

@@ -20,6 +20,10 @@ using InputPaths = std::vector<std::filesystem::path>;
 void check_output(const std::filesystem::path& target, OutputKind kind, const InputPaths& inputs,
                   std::string_view option);
 
+/// Creates the folder of a file that a command writes after long work. Throws OutputError if that fails, or if the file
+/// cannot be written there.
+void prepare_output(const std::filesystem::path& target);
+
 /// Throws OutputError if publishing a run of the scenario in `folder` would change or remove one of its inputs.
 void check_run_folder(const std::filesystem::path& folder, const Scenario& scenario, const InputPaths& inputs);
 

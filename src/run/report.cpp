@@ -44,6 +44,7 @@ Json value_of(const CheckResult& check, const Roster& roster) {
   Json out{{"name", check.name}, {"verdict", verdict.holds ? "pass" : "fail"}, {"detail", verdict.detail}};
   if (verdict.judged) out["judged"] = *verdict.judged;
   if (!verdict.holds) out["subject"] = value_of(verdict.subject, roster);
+  out["state"] = name_of(check.state());
   out["kind"] = verdict_kind(check);
   out["values"] = named_values_json(verdict.values);
   if (!verdict.reworded.empty()) out["reworded"] = verdict.reworded;
@@ -73,8 +74,7 @@ Json outcome_value(const Report& report) {
 Json verdict_value(const Report& report) {
   Json checks = Json::array();
   for (const CheckResult& check : report.checks) checks.push_back(value_of(check, report.scenario.roster));
-  std::vector<Advisory> warnings = report.warnings;
-  warnings.insert(warnings.end(), report.result.warnings.begin(), report.result.warnings.end());
+  const std::vector<Advisory> warnings = report.all_warnings();
   Json out{{"scenario", report.scenario.file.string()},
            {"title", report.scenario.title},
            {"seed", report.scenario.seed},
@@ -107,6 +107,12 @@ Json verdict_value(const Report& report) {
 
 }  // namespace
 
+std::vector<Advisory> Report::all_warnings() const {
+  std::vector<Advisory> all = warnings;
+  all.insert(all.end(), result.warnings.begin(), result.warnings.end());
+  return all;
+}
+
 bool Report::passed() const {
   return std::all_of(checks.begin(), checks.end(), [](const CheckResult& check) { return check.verdict.holds; });
 }
@@ -116,8 +122,37 @@ std::string Report::verdict() const {
   return passed() ? "pass" : "fail";
 }
 
+CheckVerdict verdict_of(const CheckResult& check) {
+  const Verdict& verdict = check.verdict;
+  const Things& things = verdict.subject.things;
+  return {check.name,
+          verdict.detail,
+          verdict.reworded,
+          check.state(),
+          verdict_kind(check),
+          verdict.subject.agents,
+          {things.begin(), things.end()}};
+}
+
+RunVerdict verdict_of(const Report& report) {
+  RunVerdict verdict{.status = report.passed() ? RunStatus::passed : RunStatus::failed,
+                     .seed = report.scenario.seed,
+                     .fingerprint = report.result.fingerprint.text(),
+                     .decisions_fingerprint = report.result.decisions_fingerprint.text(),
+                     .advisories = listed_advisories(report.all_warnings(), report.notes),
+                     .expectations = report.expectations,
+                     .drawn = report.scenario.drawn};
+  for (const CheckResult& check : report.checks) verdict.checks.push_back(verdict_of(check));
+  if (report.result.end.interrupted) {
+    verdict.status = RunStatus::interrupted;
+    verdict.reason = "checked only until " + rounded(report.result.end.at - kStartOfRun);
+  }
+  return verdict;
+}
+
 Json report_value(const Report& report) {
   Json out = verdict_value(report);
+  if (!report.expectations.empty()) out["expectations"] = expectations_json(report.expectations);
   out["drawn"] = report.scenario.drawn;
   out["wall_time_s"] = report.wall_time_s;
   out["results"] = report.folder;

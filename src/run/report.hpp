@@ -12,6 +12,7 @@
 #include "engine/run.hpp"
 #include "run/checker_set.hpp"
 #include "run/disk_use.hpp"
+#include "scenario/expect.hpp"
 #include "scenario/scenario.hpp"
 #include "trace/input_copy.hpp"
 #include "trace/run_folder.hpp"
@@ -47,11 +48,18 @@ struct Report {
   std::vector<std::string> injected_faults{};  ///< those that triggered, in words
   std::vector<InputCopy> input_copies{};       ///< set by write_results()
   nlohmann::ordered_json performance{};        ///< see run/performance.hpp; may be null
+  Expect expect{};                             ///< the scenario's
+  std::vector<ExpectationResult> expectations{};  ///< see run/expectations.hpp; no part of the run folder
 
+  /// `warnings`, and then those of the engine.
+  std::vector<Advisory> all_warnings() const;
   bool passed() const;
   /// "pass", "fail" or "interrupted".
   std::string verdict() const;
 };
+
+CheckVerdict verdict_of(const CheckResult& check);
+RunVerdict verdict_of(const Report& report);
 
 /// The object of `conclave run --json`, a contract with scripts.
 nlohmann::ordered_json report_value(const Report& report);

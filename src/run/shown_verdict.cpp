@@ -4,12 +4,11 @@
 
 #include <algorithm>
 #include <charconv>
-#include <nlohmann/json.hpp>
 #include <set>
+#include <vector>
 
 #include "core/component.hpp"
 #include "core/wording.hpp"
-#include "run/checker_set.hpp"
 
 namespace conclave {
 
@@ -65,28 +64,6 @@ std::string shown_verdict(std::string_view check, std::string_view text) {
 
 std::string shown_finding(std::string_view text) {
   return std::ranges::all_of(all_components(), &ComponentInfo::built_in) ? with_singulars(text) : std::string(text);
-}
-
-std::string shown_untested(std::string_view check, std::string_view text) {
-  if (text.starts_with(kVacuousPrefix)) text.remove_prefix(kVacuousPrefix.size());
-  return "not tested: " + shown_verdict(check, text);
-}
-
-ShownFailure shown_stored_failure(const std::string& check, std::string_view text) {
-  const bool untested = text.starts_with(kVacuousPrefix);
-  return {check, shown_verdict(check, text.substr(untested ? kVacuousPrefix.size() : 0)), untested};
-}
-
-std::vector<ShownFailure> shown_failures(const nlohmann::json& checks) {
-  std::vector<ShownFailure> failures;
-  for (const nlohmann::json& check : checks) {
-    if (check.value("verdict", "fail") != "fail") continue;
-    const std::string name = check.at("name"), text = check.value("reworded", check.at("detail").get<std::string>());
-    const bool untested = check.value("kind", "") == "vacuous";
-    failures.push_back({name, (untested ? shown_untested : shown_verdict)(name, text), untested});
-  }
-  std::ranges::stable_sort(failures, {}, &ShownFailure::untested);
-  return failures;
 }
 
 }  // namespace conclave

@@ -63,6 +63,42 @@ std::string aligned_rows(const TextRows& rows) {
   return text;
 }
 
+/// The letters that qualify a mean.
+class CaveatMarks {
+ public:
+  /// `complete` is false if some runs of the point are not done.
+  std::string of(const PointCaveats& caveats, const PointEstimate& estimate, bool complete) {
+    std::string found;
+    if (caveats.failed > 0) found += use('F', "failed: a run failed a check or has no results");
+    if (caveats.incomplete > 0)
+      found += use('I', "incomplete: a run has failed or overdue work, which its latency omits");
+    if (estimate.values < caveats.with_results || !complete)
+      found += use('M', "missing: some runs are not done, or lack the metric");
+    if (caveats.is_saturated())
+      found += use('S', "saturated: the backlog kept growing, so the latency depends on the length of the run");
+    return found.empty() ? found : " " + found;
+  }
+
+  char use(char mark, std::string_view meaning) {
+    meanings_[mark] = meaning;
+    return mark;
+  }
+
+  /// A line for each mark that was used.
+  std::string legend() const {
+    std::string lines;
+    for (const auto& [mark, meaning] : meanings_) lines += fmt::format("  {}  {}\n", mark, meaning);
+    return lines;
+  }
+
+ private:
+  std::map<char, std::string_view> meanings_;
+};
+
+std::string metric_heading(const MetricSamples& metric, const std::string& unit) {
+  return unit.empty() ? metric.label : fmt::format("{} [{}]", metric.label, unit);
+}
+
 class SweepComparison {
  public:
   SweepComparison(const Store& store, const SweepPlan& plan, const Where& where) : plan_(plan) {
@@ -89,7 +125,7 @@ class SweepComparison {
         "\n{}{}\n",
         has_intervals_ ? "means with 95% confidence intervals" : "single runs, so raise `repetitions` for intervals",
         designs_.size() > 1 ? fmt::format("; differences to {}, paired by seed", designs_.front()) : "");
-    for (const auto& [mark, meaning] : marks_) out += fmt::format("  {}  {}\n", mark, meaning);
+    out += marks_.legend();
     std::vector<std::string> omitted;
     if (metrics.size() > kComparedMetricsMax)
       omitted.push_back(counted(metrics.size() - kComparedMetricsMax, "metric"));
@@ -148,21 +184,6 @@ class SweepComparison {
       cells_[{group, design, column}] = point;
   }
 
-  std::string marks(std::size_t point, const PointEstimate& estimate) {
-    const PointCaveats caveats = statistics_.caveats(point);
-    std::string found;
-    const auto mark = [&](bool applies, char sign, std::string_view meaning) {
-      if (applies) marks_[(found += sign).back()] = meaning;
-    };
-    mark(caveats.failed > 0, 'F', "failed: a run failed a check or has no results");
-    mark(caveats.incomplete > 0, 'I', "incomplete: a run has failed or overdue work, which its latency omits");
-    mark(estimate.values < caveats.with_results || !progress_.of_point(plan_, point).complete(), 'M',
-         "missing: some runs are not done, or lack the metric");
-    mark(caveats.is_saturated(), 'S',
-         "saturated: the backlog kept growing, so the latency depends on the length of the run");
-    return found.empty() ? found : " " + found;
-  }
-
   void add_rows(const MetricSamples& metric, double factor, const std::string& group, const std::string& design,
                 TextRows& rows) {
     std::vector<std::string> means{design_.empty() ? group : design}, differences{"  difference"};
@@ -172,7 +193,8 @@ class SweepComparison {
       std::string &mean = means.emplace_back(), &difference = differences.emplace_back();
       if (own == cells_.end()) continue;
       const PointEstimate estimate = metric.at(own->second);
-      mean = estimate_text(estimate, factor, false) + marks(own->second, estimate);
+      mean = estimate_text(estimate, factor, false) +
+             marks_.of(statistics_.caveats(own->second), estimate, progress_.of_point(plan_, own->second).complete());
       present = true;
       has_intervals_ = has_intervals_ || estimate.half_width;
       if (first == cells_.end() || first == own) continue;
@@ -180,7 +202,7 @@ class SweepComparison {
       difference = estimate_text(paired, factor, true);
       if (paired.values < std::max(estimate.values, metric.at(first->second).values)) {
         difference += " U";
-        marks_['U'] = "unpaired: the difference omits seeds for which only one design has a value";
+        marks_.use('U', "unpaired: the difference omits seeds for which only one design has a value");
       }
       compared = true;
     }
@@ -196,7 +218,7 @@ class SweepComparison {
       if (!design_.empty() && !group.empty()) rows.push_back({group + ":"});
       for (const std::string& design : designs_) add_rows(metric, factor, group, design, rows);
     }
-    return fmt::format("\n{}{}\n{}", metric.label, unit.empty() ? "" : " [" + unit + "]", aligned_rows(rows));
+    return fmt::format("\n{}\n{}", metric_heading(metric, unit), aligned_rows(rows));
   }
 
   const SweepPlan& plan_;
@@ -209,13 +231,26 @@ class SweepComparison {
   bool has_intervals_ = false;
   std::size_t groups_max_ = 0;
   std::map<std::array<std::string, 3>, std::size_t> cells_;  ///< the points by group, design and column
-  std::map<char, std::string_view> marks_;                   ///< those that were used
+  CaveatMarks marks_;
 };
 
 }  // namespace
 
 std::string comparison_text(const Store& store, const SweepPlan& plan, const Where& where) {
   return SweepComparison(store, plan, where).text();
+}
+
+std::string point_table(const std::vector<MetricSamples>& metrics, const PointCaveats& caveats, bool complete) {
+  if (metrics.empty()) return {};
+  CaveatMarks marks;
+  TextRows rows;
+  for (const MetricSamples& metric : metrics) {
+    const auto [unit, factor] = metric.display_unit();
+    const PointEstimate estimate = metric.at(0);
+    rows.emplace_back().push_back(metric_heading(metric, unit));
+    rows.back().push_back(estimate_text(estimate, factor, false) + marks.of(caveats, estimate, complete));
+  }
+  return aligned_rows(rows) + "\nmeans with 95% confidence intervals; --verbose prints all results\n" + marks.legend();
 }
 
 }  // namespace conclave

@@ -96,14 +96,11 @@ class Exporter {
                {"program", from.program},
                {"scenario", scenario_of(run)},
                {"content", from.content}}}};
-    row["failed_checks"] = Json::array();
-    for (const FailedCheck& check : run.failed_checks) {
-      row["failed_checks"].push_back({{"name", check.name}, {"detail", check.detail}});
-      if (!check.reworded.empty()) row["failed_checks"].back()["reworded"] = check.reworded;
-    }
+    row["failed_checks"] = checks_json(run.failed_checks);
     row["warnings"] = run.warnings;
     row["notes"] = run.notes;
     if (!run.advisories.empty()) row["advisories"] = parse_json<Json>(run.advisories);
+    if (!run.missed_expectations.empty()) row["missed_expectations"] = expectations_json(run.missed_expectations);
     if (options_.times) row["wall_time_s"] = run.wall_time_s, row["host"] = run.host;
     return row;
   }

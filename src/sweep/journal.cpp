@@ -105,10 +105,15 @@ Json to_json(const RunRecord& run) {
             {"host", run.host},
             {"resolved", run.resolved},
             {"metrics", std::move(metrics)}};
-  for (const FailedCheck& check : run.failed_checks) {
+  std::vector<std::size_t> vacuous;  // positions in `failed_checks`
+  for (const CheckVerdict& check : run.failed_checks) {
     line["failed_checks"].push_back(Json::array({check.name, check.detail}));
     if (!check.reworded.empty()) line["failed_checks"].back().push_back(check.reworded);
+    if (check.state == CheckState::vacuous) vacuous.push_back(line["failed_checks"].size() - 1);
   }
+  if (!vacuous.empty()) line["vacuous_checks"] = vacuous;
+  for (const ExpectationResult& missed : run.missed_expectations)
+    line["missed_expectations"].push_back(Json::array({missed.name, missed.detail()}));
   if (!run.warnings.empty()) line["warnings"] = run.warnings;
   if (!run.notes.empty()) line["notes"] = run.notes;
   if (!run.advisories.empty()) line["advisories"] = run.advisories;
@@ -129,8 +134,15 @@ RunRecord run_of(const Json& line) {
                 .host = line.at("host"),
                 .resolved = line.value("resolved", "")};
   for (const Json& metric : line.at("metrics")) run.metrics.push_back({metric.at(0), metric.at(1), metric.at(2)});
-  for (const Json& check : line.value("failed_checks", Json::array()))
-    run.failed_checks.push_back({check.at(0), check.at(1), check.size() > 2 ? check.at(2).get<std::string>() : ""});
+  const auto vacuous = line.value("vacuous_checks", std::vector<std::size_t>());
+  for (const Json& check : line.value("failed_checks", Json::array())) {
+    CheckVerdict failure = stored_failure(check.at(0), check.at(1));
+    if (check.size() > 2) failure.reworded = check.at(2).get<std::string>();
+    if (std::ranges::count(vacuous, run.failed_checks.size()) > 0) failure.state = CheckState::vacuous;
+    run.failed_checks.push_back(std::move(failure));
+  }
+  for (const Json& missed : line.value("missed_expectations", Json::array()))
+    run.missed_expectations.push_back({missed.at(0).get<std::string>(), {missed.at(1).get<std::string>()}});
   run.warnings = line.value("warnings", std::vector<std::string>());
   run.notes = line.value("notes", std::vector<std::string>());
   run.advisories = line.value("advisories", "");

@@ -7,7 +7,6 @@
 #include "core/json.hpp"
 #include "sweep/paths.hpp"
 #include "sweep/stop_rule.hpp"
-#include "sweep/tally.hpp"
 
 namespace conclave {
 
@@ -62,6 +61,14 @@ std::pair<std::string, double> MetricSamples::display_unit() const {
   return {unit == "1" ? "" : unit, 1};
 }
 
+void PointCaveats::add(const RunVerdict& verdict) {
+  runs++;
+  with_results += verdict.has_result();
+  failed += verdict.status != RunStatus::passed;
+  saturated += verdict.has_advisory(AdvisoryLevel::note, "saturated");
+  incomplete += verdict.has_advisory(AdvisoryLevel::warning, "incomplete_work");
+}
+
 void PointStatistics::present(const SweepPlan& plan) {
   if (plan.presentation.empty()) return;
   const auto presentation = parse_json<nlohmann::ordered_json>(plan.presentation);
@@ -87,13 +94,7 @@ void PointStatistics::add(const RunRecord& run) {
     samples.add(run.point, run.seed, metric.value);
   }
   caveats_.resize(std::max(caveats_.size(), run.point + 1));
-  PointCaveats& counts = caveats_[run.point];
-  const RunTopics topics(run);
-  counts.runs++;
-  counts.with_results += run.ok();
-  counts.failed += !run.ok() || run.verdict != "pass";
-  counts.saturated += std::ranges::count(topics.notes, "saturated", &AdvisoryTopic::kind) > 0;
-  counts.incomplete += std::ranges::count(topics.warnings, "incomplete_work", &AdvisoryTopic::kind) > 0;
+  caveats_[run.point].add(stored_verdict(run));
 }
 
 std::vector<const MetricSamples*> PointStatistics::metrics(bool all) const {

@@ -47,6 +47,7 @@ struct PointCaveats {
   std::size_t saturated = 0;
   std::size_t incomplete = 0;  ///< some work failed or is overdue
 
+  void add(const RunVerdict& verdict);
   bool is_saturated() const { return saturated > 0 && 2 * saturated >= with_results; }
 };
 

@@ -12,12 +12,11 @@
 #include "core/result_units.hpp"
 #include "engine/platform/platform.hpp"
 #include "run/advisory_json.hpp"
-#include "run/judged_run.hpp"
 #include "run/pooled_runs.hpp"
+#include "run/trial.hpp"
 #include "sweep/named_inputs.hpp"
 #include "sweep/program_files.hpp"
 #include "sweep/run_inputs.hpp"
-#include "sweep/run_report.hpp"
 #include "trace/result_path.hpp"
 #include "trace/stored_results.hpp"
 
@@ -27,20 +26,17 @@ namespace {
 
 using SortedJson = nlohmann::json;
 
-/// A reason is shown in a table.
-std::string one_line(std::string text) {
-  while (!text.empty() && text.back() == '\n') text.pop_back();
-  for (char& c : text)
-    if (c == '\n') c = ' ';
-  return text;
-}
-
-RunReport refusal(const std::string& why) {
-  return {.run = {.status = std::string(kRunRefused), .reason = one_line(why)}};
-}
+/// What a sweep keeps of a run beside its verdict. The members are those of RunRecord.
+struct PointFigures {
+  std::vector<Metric> metrics;
+  std::vector<std::pair<std::string, std::string>> missing;  ///< the metrics that the run lacks, with hints
+  std::string resolved, packed_results, advisories;
+  std::vector<RunInput> inputs;
+  auto members() { return std::tie(metrics, missing, resolved, packed_results, advisories, inputs); }
+};
 
 void keep_arithmetic(const MetricSpec& spec, const Expression& expression, const SortedJson& results,
-                     RunReport& report) {
+                     PointFigures& figures) {
   std::string hint = "its value is undefined, as after a division by zero";
   const std::optional<double> value = expression.number([&](const std::string& path) {
     const std::optional<double> operand = find_number(results, path);
@@ -48,32 +44,34 @@ void keep_arithmetic(const MetricSpec& spec, const Expression& expression, const
     return operand;
   });
   if (value)
-    report.run.metrics.push_back({spec.name, spec.unit, *value});
+    figures.metrics.push_back({spec.name, spec.unit, *value});
   else
-    report.missing[spec.name] = hint;
+    figures.missing.emplace_back(spec.name, hint);
 }
 
 /// The metrics that are kept, and hints for those that are not there.
-void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& results, RunReport& report) {
-  std::vector<Metric>& metrics = report.run.metrics;
+void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& results, PointFigures& figures) {
+  std::vector<Metric>& metrics = figures.metrics;
   if (specs.empty()) {
     for (const std::string& path : number_paths(results))
       metrics.push_back({path, unit_of_path(path), *find_number(results, path)});
   }
   for (const MetricSpec& spec : specs) {
     if (spec.arithmetic) {
-      keep_arithmetic(spec, *spec.arithmetic, results, report);
+      keep_arithmetic(spec, *spec.arithmetic, results, figures);
     } else if (const auto value = find_number(results, spec.path)) {
       metrics.push_back({spec.name, spec.unit, *value});
     } else if (const auto series = find_series(results, spec.path); !series.empty()) {
       for (std::size_t i = 0; i < series.size(); i++)
         if (series[i]) metrics.push_back({fmt::format("{}[{}]", spec.name, i), spec.unit, *series[i]});
     } else if (const auto found = find_result(results, spec.path); found && found->is_null()) {
-      report.missing[spec.name] = fmt::format("`{}` exists, but is null: there was nothing to measure", spec.path);
+      figures.missing.emplace_back(spec.name,
+                                   fmt::format("`{}` exists, but is null: there was nothing to measure", spec.path));
     } else if (spec.path.starts_with("performance.")) {
-      report.missing[spec.name] = "the runs have no work, or several kinds; `measure` in the scenario selects one";
+      figures.missing.emplace_back(spec.name,
+                                   "the runs have no work, or several kinds; `measure` in the scenario selects one");
     } else {
-      report.missing[spec.name] = suggestion(spec.path, number_paths(results));
+      figures.missing.emplace_back(spec.name, suggestion(spec.path, number_paths(results)));
     }
   }
 }
@@ -109,60 +107,37 @@ std::string key_of_scenario(const Campaign& campaign, const Scenario& scenario, 
   return resolved_key(campaign.plan.provenance, scenario.resolved, hashes + given_options(scenario));
 }
 
-void keep_verdict(const SortedJson& results, RunRecord& run) {
-  run.status = kRunOk;
-  run.verdict = results.at("verdict").get<std::string>();
-  run.fingerprint = results.at("fingerprint").get<std::string>();
-  run.decisions_fingerprint = results.at("decisions_fingerprint").get<std::string>();
-  for (const SortedJson& check : results.at("checks"))
-    if (check.at("verdict") != "pass")
-      run.failed_checks.push_back(
-          {check.at("name"), one_line(check.at("detail")), one_line(check.value("reworded", ""))});
-}
-
-void keep_advisories(SortedJson advisories, RunRecord& run) {
-  for (SortedJson& advisory : advisories) {
-    advisory["text"] = one_line(advisory.at("text"));
-    (advisory.at("level") == "note" ? run.notes : run.warnings).push_back(advisory.at("text"));
-  }
-  if (!advisories.empty()) run.advisories = json_line(advisories);
-}
-
 /// `used` gets the files that programs have read.
-RunReport simulate_point(const Campaign& campaign, const Scenario& scenario, const InputRecord& files,
-                         std::map<std::filesystem::path, std::string>& used) {
-  try {
-    RunReport report{.run = {.resolved = key_of_scenario(campaign, scenario, files)}};
-    const ProgramFiles program_files(scenario);
-    const SortedJson results = [&] {  // the programs and their working folders end with the run
-      ResultDetail detail;
-      for (const MetricSpec& metric : campaign.sweep.metrics)
-        for (const std::string& path : metric.paths()) detail.cover(path);
-      Run run(scenario);
-      return report_value(judge_run(scenario, run, {}, detail));
-    }();
-    keep_verdict(results, report.run);
-    keep_metrics(campaign.sweep.metrics, results, report);
-    report.run.packed_results = pack_results(results);
-    used = program_files.hashes();
-    SortedJson advisories = results.at("advisories");
-    for (const std::filesystem::path& file : program_files.too_large()) {
-      const std::string path = RunInputs(campaign.plan).relative_path(file);
-      const Advisory warning(
-          "unhashed_input",
-          fmt::format(
-              "a program read `{}`, which is larger than {} GiB and is not hashed; use --force after changing it", path,
-              kHashedBytesMax >> 30),
-          {{"file", path}});
-      advisories.emplace_back(advisories_json({warning}, {}).front());
-    }
-    keep_advisories(std::move(advisories), report.run);
-    return report;
-  } catch (const PlatformError& error) {
-    return refusal(fmt::format("platform: {}", error.what()));
-  } catch (const InputError& error) {
-    return refusal(error.what());
+RunVerdict simulate_point(const Campaign& campaign, const Scenario& scenario, const InputRecord& files,
+                          std::map<std::filesystem::path, std::string>& used, PointFigures& figures) try {
+  std::string resolved = key_of_scenario(campaign, scenario, files);
+  const ProgramFiles program_files(scenario);
+  SortedJson results;
+  TrialOptions options{.results = &results};
+  for (const MetricSpec& metric : campaign.sweep.metrics)
+    for (const std::string& path : metric.paths()) options.recording.detail.cover(path);
+  RunVerdict verdict = run_trial(scenario, std::move(options));
+  if (!verdict.has_result()) return verdict;
+  used = program_files.hashes();
+  figures.resolved = std::move(resolved);
+  keep_metrics(campaign.sweep.metrics, results, figures);
+  figures.packed_results = pack_results(results);
+  SortedJson& advisories = results.at("advisories");
+  for (const std::filesystem::path& file : program_files.too_large()) {
+    const std::string path = RunInputs(campaign.plan).relative_path(file);
+    const Advisory warning(
+        "unhashed_input",
+        fmt::format("a program read `{}`, which is larger than {} GiB and is not hashed; use --force after changing it",
+                    path, kHashedBytesMax >> 30),
+        {{"file", path}});
+    add_advisory(verdict.advisories, AdvisoryLevel::warning, warning);
+    advisories.emplace_back(advisories_json({warning}, {}).front());
   }
+  for (SortedJson& advisory : advisories) advisory["text"] = table_line(advisory.at("text"));
+  if (!advisories.empty()) figures.advisories = json_line(advisories);
+  return verdict;
+} catch (const InputError& error) {
+  return {RunStatus::invalid, error.what()};
 }
 
 }  // namespace
@@ -181,40 +156,35 @@ std::string run_point(const Campaign& campaign, SweepTask task) {
   const InputRecord files;
   const Loaded loaded = admit_to_process(campaign.load(task.point, task.repetition));
   std::map<std::filesystem::path, std::string> used;
-  RunReport report = loaded.scenario ? simulate_point(campaign, *loaded.scenario, files, used) : refusal(loaded.errors);
+  PointFigures figures;
+  RunVerdict verdict =
+      loaded.scenario ? simulate_point(campaign, *loaded.scenario, files, used, figures) : run_trial(loaded);
   for (const InputFile& file : files.files()) used.try_emplace(file.path, file.hash);
   for (const auto& [path, hash] : used)
     if (!campaign.identity_files.contains(path))
-      report.run.inputs.push_back({RunInputs(campaign.plan).relative_path(path), hash});
-  return report.bytes();
+      figures.inputs.push_back({RunInputs(campaign.plan).relative_path(path), hash});
+  return trial_output(std::move(verdict), std::move(figures));
 }
 
 std::optional<RunRecord> with_metrics_of(const Campaign& campaign, RunRecord stored) {
   const std::optional<SortedJson> results = unpack_results(std::exchange(stored.packed_results, {}));
   if (!results) return std::nullopt;
-  RunReport report{.run = std::move(stored)};
-  report.run.metrics.clear();
-  keep_metrics(campaign.sweep.metrics, *results, report);
-  if (!report.missing.empty()) return std::nullopt;  // a new run lists more, or tells why the metric is missing
-  return std::move(report.run);
+  PointFigures figures;
+  keep_metrics(campaign.sweep.metrics, *results, figures);
+  if (!figures.missing.empty()) return std::nullopt;  // a new run lists more, or tells why the metric is missing
+  stored.metrics = std::move(figures.metrics);
+  return stored;
 }
 
 RunRecord record_of(const Workers::Ended& ended, std::map<std::string, std::string>& missing) {
-  RunRecord run{.status = std::string(kRunCrashed)};
-  if (ended.timed_out) {
-    run.status = kRunTimedOut;
-    run.reason = "killed at the time limit";
-  } else if (ended.out_of_memory) {
-    run.status = kRunOutOfMemory;
-    run.reason = "killed at the memory limit";
-  } else if (!ended.crash.empty()) {
-    run.reason = one_line(ended.crash);
-  } else if (std::optional<RunReport> report = RunReport::read(ended.output)) {
-    run = std::move(report->run);
-    missing.merge(report->missing);
-  } else {
-    run.reason = "ended without a result";
-  }
+  auto [verdict, figures] = read_trial<PointFigures>(ended);
+  RunRecord run{.metrics = std::move(figures.metrics),
+                .resolved = std::move(figures.resolved),
+                .inputs = std::move(figures.inputs),
+                .packed_results = std::move(figures.packed_results),
+                .advisories = std::move(figures.advisories)};
+  store_verdict(verdict, run);
+  missing.insert(figures.missing.begin(), figures.missing.end());
   char host[256] = {};
   static_cast<void>(::gethostname(host, sizeof host - 1));
   run.wall_time_s = ended.wall_time_s;

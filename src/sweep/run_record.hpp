@@ -3,7 +3,10 @@
 
 #include <cstdint>
 #include <string>
+#include <tuple>
 #include <vector>
+
+#include "run/run_verdict.hpp"
 
 namespace conclave {
 
@@ -19,14 +22,7 @@ struct Metric {
   std::string unit;
   double value = 0;
   bool operator==(const Metric&) const = default;
-};
-
-struct FailedCheck {
-  std::string name;
-  std::string detail;
-  std::string reworded{};  ///< see Verdict; earlier versions stored none
-  const std::string& message() const { return reworded.empty() ? detail : reworded; }
-  bool operator==(const FailedCheck&) const = default;
+  auto members() { return std::tie(name, unit, value); }
 };
 
 /// A file that a run used and that is not part of its campaign's identity, such as a module that a program imported.
@@ -34,6 +30,7 @@ struct RunInput {
   std::string path;  ///< relative to the scenario's folder
   std::string hash;
   bool operator==(const RunInput&) const = default;
+  auto members() { return std::tie(path, hash); }
 };
 
 struct RunRecord {
@@ -51,23 +48,35 @@ struct RunRecord {
   /// Hash of all that the results hang on, as the run had it: equal for runs of equal results, however their sweeps say
   /// it. Empty without results.
   std::string resolved;
-  std::vector<FailedCheck> failed_checks{};  ///< empty, even if the verdict is "fail", in runs of plan revision 1
+  std::vector<CheckVerdict> failed_checks{};  ///< empty, even if the verdict is "fail", in runs of plan revision 1
   std::vector<std::string> warnings{};
   std::vector<RunInput> inputs{};  ///< the run is valid only while these files have these hashes
   std::vector<std::string> notes{};
   /// See trace/stored_results.hpp. Only a new run and Store::with_whole_results() have them; journals do not.
   std::string packed_results{};
   std::string results_key{};  ///< see results_key()
-  /// The kinds and values of `warnings` and `notes`, as JSON (run/advisory_json.hpp). Earlier versions stored none.
+  /// The kinds and values of `warnings` and `notes`, as advisories_json() writes them. Earlier versions stored none.
   std::string advisories{};
+  std::vector<ExpectationResult> missed_expectations{};  ///< earlier versions stored none
 
   bool ok() const { return status == kRunOk; }
 };
 
+/// A stored text has no line ends, because tables show it.
+std::string table_line(std::string text);
+
+/// Sets the status, the fingerprints, the failed checks, the texts of the advisories and the missed expectations.
+void store_verdict(const RunVerdict& verdict, RunRecord& run);
+/// The reverse. It lacks the checks that hold and the expectations that are met.
+RunVerdict stored_verdict(const RunRecord& run);
+/// A failed check as a database or journal lists it. Earlier versions did not store which checks are vacuous, so its
+/// text decides here, and the reader then applies the stored states.
+CheckVerdict stored_failure(std::string name, std::string detail);
+
 /// For example `agreement, progress`.
 inline std::string failed_check_names(const RunRecord& run) {
   std::string names;
-  for (const FailedCheck& check : run.failed_checks) names += (names.empty() ? "" : ", ") + check.name;
+  for (const CheckVerdict& check : run.failed_checks) names += (names.empty() ? "" : ", ") + check.name;
   return names;
 }
 

@@ -80,6 +80,14 @@ CREATE TABLE IF NOT EXISTS reworded_checks (
   run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, detail TEXT NOT NULL, reworded TEXT NOT NULL
 ) STRICT;
 CREATE INDEX IF NOT EXISTS reworded_checks_of_run ON reworded_checks (run);
+CREATE TABLE IF NOT EXISTS vacuous_checks (  -- those of failed_checks that had no case to examine
+  run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, name TEXT NOT NULL, detail TEXT NOT NULL
+) STRICT;
+CREATE INDEX IF NOT EXISTS vacuous_checks_of_run ON vacuous_checks (run);
+CREATE TABLE IF NOT EXISTS missed_expectations (
+  run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, name TEXT NOT NULL, detail TEXT NOT NULL
+) STRICT;
+CREATE INDEX IF NOT EXISTS missed_expectations_of_run ON missed_expectations (run);
 CREATE TABLE IF NOT EXISTS warnings (
   run INTEGER NOT NULL REFERENCES runs(id) ON DELETE CASCADE, text TEXT NOT NULL
 ) STRICT;
@@ -167,6 +175,7 @@ struct Store::Parts {
   bool has_run_notes = false;
   bool has_advisories = false;
   bool has_reworded_checks = false;
+  bool has_states = false;  ///< the tables vacuous_checks and missed_expectations
 
   /// Runs `work`, and tells its errors in terms of the file.
   template <class Work>
@@ -228,7 +237,10 @@ struct Store::Parts {
       database->exec("PRAGMA synchronous=NORMAL; PRAGMA foreign_keys=ON");
     }
     check_schema(writing);
-    if (writing && !(database->tableExists("run_results") && database->tableExists("run_advisories"))) migrate();
+    const auto has_table = [this](const char* name) { return database->tableExists(name); };
+    if (writing && !(has_table("run_results") && has_table("run_advisories") && has_table("missed_expectations")))
+      migrate();
+    has_states = has_table("missed_expectations");
     has_details = database->tableExists("run_inputs");
     has_run_notes = database->tableExists("run_notes");
     has_advisories = database->tableExists("run_advisories");
@@ -311,13 +323,24 @@ struct Store::Parts {
     };
     each_row("SELECT name, detail FROM failed_checks WHERE run = ? ORDER BY rowid",
              [&](const std::string& name, const std::string& detail) {
-               run.failed_checks.push_back({name, detail});
+               run.failed_checks.push_back(stored_failure(name, detail));
              });
     if (has_reworded_checks && !run.failed_checks.empty())
       each_row("SELECT detail, reworded FROM reworded_checks WHERE run = ?",
                [&](const std::string& detail, const std::string& reworded) {
-                 for (FailedCheck& check : run.failed_checks)
+                 for (CheckVerdict& check : run.failed_checks)
                    if (check.detail == detail) check.reworded = reworded;
+               });
+    if (has_states && !run.failed_checks.empty())
+      each_row("SELECT name, detail FROM vacuous_checks WHERE run = ?",
+               [&](const std::string& name, const std::string& detail) {
+                 for (CheckVerdict& check : run.failed_checks)
+                   if (check.name == name && check.detail == detail) check.state = CheckState::vacuous;
+               });
+    if (has_states)
+      each_row("SELECT name, detail FROM missed_expectations WHERE run = ? ORDER BY rowid",
+               [&](const std::string& name, const std::string& detail) {
+                 run.missed_expectations.push_back({name, {detail}});
                });
     each_row("SELECT text, '' FROM warnings WHERE run = ? ORDER BY rowid",
              [&](const std::string& text, const std::string&) { run.warnings.push_back(text); });
@@ -341,11 +364,15 @@ struct Store::Parts {
       (statement.bind(column++, texts), ...);
       statement.exec();
     };
-    for (const FailedCheck& check : run.failed_checks) {
+    for (const CheckVerdict& check : run.failed_checks) {
       insert_row("INSERT INTO failed_checks VALUES (?, ?, ?)", check.name, check.detail);
       if (!check.reworded.empty())
         insert_row("INSERT INTO reworded_checks VALUES (?, ?, ?)", check.detail, check.reworded);
+      if (check.state == CheckState::vacuous)
+        insert_row("INSERT INTO vacuous_checks VALUES (?, ?, ?)", check.name, check.detail);
     }
+    for (const ExpectationResult& missed : run.missed_expectations)
+      insert_row("INSERT INTO missed_expectations VALUES (?, ?, ?)", missed.name, missed.detail());
     for (const std::string& warning : run.warnings) insert_row("INSERT INTO warnings VALUES (?, ?)", warning);
     for (const std::string& note : run.notes) insert_row("INSERT INTO run_notes VALUES (?, ?)", note);
     if (!run.advisories.empty()) insert_row("INSERT OR REPLACE INTO run_advisories VALUES (?, ?)", run.advisories);

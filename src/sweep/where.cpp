@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::array<std::string_view, 4> kOfRuns{"seed", "status", "verdict", "failed_check"};
 
-std::string_view trimmed(std::string_view text) {
+std::string_view without_blanks(std::string_view text) {
   while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
   while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
   return text;
@@ -64,13 +64,13 @@ std::optional<Where> Where::parse(std::string_view text, const std::vector<std::
     const auto* found = std::find_if(std::begin(kOperators), std::end(kOperators), [&](const auto& entry) {
       return at != std::string_view::npos && part.substr(at).starts_with(entry.first);
     });
-    if (found == std::end(kOperators) || trimmed(part.substr(at + found->first.size())).empty()) {
-      problem =
-          fmt::format("`{}` is no condition: expected `NAME OPERATOR VALUE`, such as `count >= 7`", trimmed(part));
+    if (found == std::end(kOperators) || without_blanks(part.substr(at + found->first.size())).empty()) {
+      problem = fmt::format("`{}` is no condition: expected `NAME OPERATOR VALUE`, such as `count >= 7`",
+                            without_blanks(part));
       return std::nullopt;
     }
-    const std::string name(trimmed(part.substr(0, at)));
-    Condition condition{name, found->second, std::string(trimmed(part.substr(at + found->first.size())))};
+    const std::string name(without_blanks(part.substr(0, at)));
+    Condition condition{name, found->second, std::string(without_blanks(part.substr(at + found->first.size())))};
     condition.of_run = std::find(kOfRuns.begin(), kOfRuns.end(), name) != kOfRuns.end();
     if (name == "failed_check" && condition.op != Operator::equal && condition.op != Operator::unequal) {
       problem = "`failed_check` can only be compared with `=` or `!=`";
@@ -199,7 +199,7 @@ bool Where::has(const Point& point, const RunRecord& run) const {
            if (condition.name == "failed_check" && condition.of_run)
              return (condition.op == Operator::unequal) !=
                     std::any_of(run.failed_checks.begin(), run.failed_checks.end(),
-                                [&](const FailedCheck& check) { return check.name == condition.value; });
+                                [&](const CheckVerdict& check) { return check.name == condition.value; });
            return !condition.of_run || holds(condition, run.verdict);
          });
 }

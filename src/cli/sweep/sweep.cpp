@@ -24,15 +24,22 @@ constexpr std::uint64_t kRunsUnconfirmed = 10'000;
 constexpr std::size_t kSweepWarningsShown = 5;
 constexpr std::size_t kPrecisionsShown = 10;
 
-void print_frequent_topics(std::string_view noun, std::uint64_t runs, const RunTally::Topics& topics) {
+void print_first_run(const VerdictTally::Count& count, const SweepPlan& plan) {
+  fmt::print("  {:>8}    reproduce: {}\n", "",
+             reproduce_command(plan, RunRecord{.point = count.first.point, .seed = count.first.seed}));
+}
+
+/// With a plan, each also gets the command that reproduces it.
+void print_frequent_topics(std::string_view noun, std::uint64_t runs, const VerdictTally::Counts& topics,
+                           const SweepPlan* plan) {
   if (runs > 0) fmt::print("  {:>8}  with {}\n", runs, noun);
-  std::vector<const RunTally::Topic*> texts;
+  std::vector<const VerdictTally::Count*> texts;
   for (const auto& [key, topic] : topics) texts.push_back(&topic);
   std::stable_sort(texts.begin(), texts.end(), [](const auto* a, const auto* b) { return a->runs > b->runs; });
   for (std::size_t i = 0; i < std::min(texts.size(), kSweepWarningsShown); i++) {
-    const AdvisoryTopic& example = texts[i]->example;
-    fmt::print("  {:>8}    {}{}\n", texts[i]->runs, texts[i]->texts_differ ? example.kind + ", for example: " : "",
-               example.text);
+    const VerdictTally::Count& count = *texts[i];
+    fmt::print("  {:>8}    {}{}\n", count.runs, count.texts_differ ? count.name + ", for example: " : "", count.text);
+    if (plan) print_first_run(count, *plan);
   }
   if (texts.size() > kSweepWarningsShown)
     fmt::print("  {:>8}    `sweep export` has {} other {}\n", "", texts.size() - kSweepWarningsShown, noun);
@@ -44,7 +51,7 @@ void require_checker(const std::string& name, const Store* store) {
     if (component.kind == CheckerKind::kName) known.emplace(component.name);
   if (store && !known.contains(name))
     store->each_run([&](const RunRecord& run) {
-      for (const FailedCheck& check : run.failed_checks) known.insert(check.name);
+      for (const CheckVerdict& check : run.failed_checks) known.insert(check.name);
     });
   if (known.contains(name)) return;
   throw UserError(fmt::format("--where: `{}` is not a checker; {}", name,
@@ -149,14 +156,26 @@ void print_sweep_warning(const std::string& text) {
 }
 
 void print_checks_and_warnings(const RunTally& tally, const SweepPlan& plan) {
-  if (tally.with_failed_checks > 0)
-    fmt::print("  {:>8}  with failed checks{}\n", tally.with_failed_checks,
-               tally.by_check.empty() ? " (an earlier version did not store their names)" : "");
-  for (const auto& [key, check] : tally.by_check)
-    fmt::print("  {:>8}    {}{}, for example: {}\n  {:>8}    reproduce: {}\n", check.runs, key.second,
-               key.first ? " was not tested" : "", check.detail, "", reproduce_command(plan, check.first));
-  print_frequent_topics("warnings", tally.with_warnings, tally.warning_topics);
-  print_frequent_topics("notes", tally.with_notes, tally.note_topics);
+  const auto print_each = [&plan](const VerdictTally::Counts& counts, std::string_view remark) {
+    for (const auto& [name, count] : counts) {
+      fmt::print("  {:>8}    {}{}, for example: {}\n", count.runs, name, remark, count.text);
+      print_first_run(count, plan);
+    }
+  };
+  if (tally.with_failed_checks() > 0)
+    fmt::print(
+        "  {:>8}  with failed checks{}\n", tally.with_failed_checks(),
+        tally.violated.empty() && tally.vacuous.empty() ? " (an earlier version did not store their names)" : "");
+  print_each(tally.violated, "");
+  print_each(tally.vacuous, " was not tested");
+  if (tally.with_missed_expectations > 0)
+    fmt::print("  {:>8}  missed an expectation\n", tally.with_missed_expectations);
+  for (const auto& [name, count] : tally.missed_expectations) {
+    fmt::print("  {:>8}    for example: {}\n", count.runs, count.text);
+    print_first_run(count, plan);
+  }
+  print_frequent_topics("warnings", tally.with_warnings, tally.warnings, &plan);
+  print_frequent_topics("notes", tally.with_notes, tally.notes, nullptr);
 }
 
 void print_precision(const PrecisionTally& tally, const SweepPlan& plan) {

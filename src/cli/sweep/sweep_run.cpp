@@ -90,8 +90,8 @@ class SweepConsole {
     const double rate = static_cast<double>(state.done) / progress_.seconds();
     std::string text = fmt::format("{} runs done, {} at most to do · {:.1f} runs/s", state.done, state.left, rate);
     if (state.done > 0) text += fmt::format(" · {} left", duration_text(static_cast<double>(state.left) / rate));
-    if (state.tally.with_failed_checks > 0)
-      text += fmt::format(" · {} with failed checks", state.tally.with_failed_checks);
+    if (state.tally.with_failed_checks() > 0)
+      text += fmt::format(" · {} with failed checks", state.tally.with_failed_checks());
     if (state.tally.without_results > 0) text += fmt::format(" · {} without results", state.tally.without_results);
     return text;
   }

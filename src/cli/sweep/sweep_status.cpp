@@ -54,10 +54,10 @@ nlohmann::ordered_json precision_json(const std::vector<PointPrecision>& points)
   return list;
 }
 
-nlohmann::ordered_json topics_json(const RunTally::Topics& topics) {
+nlohmann::ordered_json topics_json(const VerdictTally::Counts& topics) {
   auto list = nlohmann::ordered_json::array();
   for (const auto& [key, topic] : topics)
-    list.push_back({{"kind", topic.example.kind}, {"runs", topic.runs}, {"example", topic.example.text}});
+    list.push_back({{"kind", topic.name}, {"runs", topic.runs}, {"example", topic.text}});
   return list;
 }
 
@@ -79,21 +79,26 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const SweepS
     if (status.parts) print_parts(*status.parts, command);
     return;
   }
-  std::map<std::string, std::uint64_t> by_check;
-  for (const auto& [key, check] : tally.by_check) by_check[key.second] += check.runs;
+  std::map<std::string, std::uint64_t> by_check, by_vacuous_check, by_expectation;
+  for (const auto& [name, count] : tally.violated) by_check[name] = count.runs;
+  for (const auto& [name, count] : tally.vacuous) by_check[name] += by_vacuous_check[name] = count.runs;
+  for (const auto& [name, count] : tally.missed_expectations) by_expectation[name] = count.runs;
   nlohmann::ordered_json json{{"sweep", plan.sweep},
                               {"points", plan.points.size()},
                               {"points_with_runs", touched},
                               {"runs", tally.runs},
                               {"by_status", tally.by_status},
-                              {"checks_failed", tally.with_failed_checks},
+                              {"checks_failed", tally.with_failed_checks()},
                               {"by_failed_check", by_check},
+                              {"by_vacuous_check", by_vacuous_check},
+                              {"with_missed_expectations", tally.with_missed_expectations},
+                              {"by_missed_expectation", by_expectation},
                               {"with_warnings", tally.with_warnings},
                               {"by_warning", tally.by_warning},
-                              {"warning_kinds", topics_json(tally.warning_topics)},
+                              {"warning_kinds", topics_json(tally.warnings)},
                               {"with_notes", tally.with_notes},
                               {"by_note", tally.by_note},
-                              {"note_kinds", topics_json(tally.note_topics)},
+                              {"note_kinds", topics_json(tally.notes)},
                               {"notes", plan.notes},
                               {"runs_per_point_least", *least},
                               {"runs_per_point_most", *most},

@@ -25,14 +25,14 @@ if TYPE_CHECKING:
     from ._commands import explore, run, sweep
     from ._components._history import History, Operation
     from ._program import ConclaveError, ScenarioError
-    from ._results import Check, Counterexample, Exploration, Run, Sweep
+    from ._results import Check, Counterexample, Expectation, Exploration, Run, Sweep
 
 __all__ = [
     "Agent", "AgentId", "Behaviour", "Check", "Checker", "ConclaveError", "Counterexample", "Digest", "Disk", "Duration",
     "Exploration", "InvalidSignature", "Layer", "Outcome", "Payload", "Record", "Run", "ScenarioError", "Signature", "Sweep",
     "Unsigned", "behaviour", "built_in", "checker", "digest", "event", "explore", "kind_of", "layer", "message", "on", "option",
     "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits", "WorkUnitEnded", "WorkUnitStarted", "Json", "plain",
-    "AgentMoved",
+    "AgentMoved", "Expectation",
     "History", "Operation", "invariant",
 ]
 
@@ -41,7 +41,7 @@ _DEFERRED = {
     "._commands": ("explore", "run", "sweep"),
     "._components._history": ("History", "Operation"),
     "._program": ("ConclaveError", "ScenarioError"),
-    "._results": ("Check", "Counterexample", "Exploration", "Run", "Sweep"),
+    "._results": ("Check", "Counterexample", "Expectation", "Exploration", "Run", "Sweep"),
 }
 _FAMILIES = ("auction", "consensus", "gateway", "hierarchy", "models")
 _OF_CONCLAVE_RESULTS = ("load_run", "load_sweep", "mean_ci", "number", "series", "short_names", "t95")

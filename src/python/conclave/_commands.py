@@ -46,6 +46,7 @@ def run(scenario: Path | Settings, *, seed: int | None = None, set: Settings | N
         if temporary:
             shutil.rmtree(temporary, ignore_errors=True)
         raise
+    sys.stderr.writelines(f"warning: {text}\n" for text in result.warnings)
     if temporary:
         weakref.finalize(result, shutil.rmtree, temporary, ignore_errors=True)
     return result
@@ -88,6 +89,8 @@ def explore(scenario: Path | Settings, *, set: Settings | None = None, out: Path
         done = call(["explore", *arguments, *_options(out=found), "--", file])
     result = Exploration(json.loads(done.stdout), done.returncode == 0)
     sys.stderr.writelines(f"warning: {text}\n" for text in result.warnings)
+    sys.stderr.writelines(f"warning in {each['executions']} of {result.schedules} executions: {each['text']}\n"
+                          for each in result.advisories if each["level"] == "warning")
     if result.counterexample:
         _found_by[result.counterexample.scenario] = search
     return result

@@ -51,6 +51,18 @@ class Check(_TrueIfPassed):
     detail: str
     kind: str = dataclasses.field(default="", compare=False)
     values: dict[str, Any] = dataclasses.field(default_factory=dict, compare=False)
+    state: str = dataclasses.field(default="", compare=False)  # "holds", "violated" or "vacuous"
+
+
+@dataclasses.dataclass(frozen=True)
+class Expectation:
+    """One statement of a scenario's `expect`, such as `verdict`, `checks.NAME` or `values.PATH`. It is true if it is met."""
+    name: str
+    met: bool
+    detail: str  # what was expected and found; empty if it is met
+
+    def __bool__(self) -> bool:
+        return self.met
 
 
 class Run(_TrueIfPassed):
@@ -59,8 +71,11 @@ class Run(_TrueIfPassed):
     def __init__(self, printed: dict[str, Any], folder: pathlib.Path, command: str, passed: bool, messages: str) -> None:
         self.json, self.folder, self.command, self.passed = printed, folder, command, passed
         self.fingerprint: str = printed["fingerprint"]
-        self.checks = [Check(check["name"], check["verdict"] == "pass", check["detail"], check["kind"], check["values"])
-                       for check in printed["checks"]]
+        self.checks = [Check(check["name"], check["verdict"] == "pass", check["detail"], check["kind"], check["values"],
+                             check["state"]) for check in printed["checks"]]
+        self.expectations = [Expectation(each["name"], each["met"], each["detail"]) for each in printed.get("expectations", [])]
+        self.performance: dict[str, Any] | None = printed.get("performance")  # None unless one kind of work is measured
+        self.notes: list[str] = printed["notes"]
         self.warnings: list[str] = printed["warnings"]
         self.advisories: list[dict[str, Any]] = printed["advisories"]
         self.metrics: dict[str, Any] = printed["metrics"]
@@ -80,9 +95,17 @@ class Run(_TrueIfPassed):
         """Raises AssertionError with the failed checks and the command that reproduces the run."""
         __tracebackhide__ = True  # for pytest
         if not self.passed:
-            failed = sorted((check for check in self.checks if not check.passed), key=lambda check: check.kind == "vacuous")
+            failed = sorted((check for check in self.checks if not check.passed), key=lambda check: check.state == "vacuous")
             failures = [f"{check.name}: {check.detail}" for check in failed] or [self._messages.strip()]
             raise AssertionError("\n".join([*failures, f"reproduce: {self.command}"]))
+
+    def assert_expected(self) -> None:
+        """Raises AssertionError unless the run meets every statement of the scenario's `expect`, and that has one."""
+        __tracebackhide__ = True
+        if not self.expectations:
+            raise AssertionError("the scenario's `expect` states nothing")
+        if missed := [each.detail for each in self.expectations if not each.met]:
+            raise AssertionError("\n".join([*missed, f"reproduce: {self.command}"]))
 
     def trace(self) -> Iterator[dict[str, Any]]:
         """Every line of the trace after its header."""
@@ -178,6 +201,7 @@ class Exploration(_TrueIfPassed):
         self.json = printed
         self.schedules: int = printed["schedules"]
         self.warnings: list[str] = printed["warnings"]
+        self.advisories: list[dict[str, Any]] = printed["advisories"]  # of the executions, by kind
         found = printed.get("found")
         self.counterexample: Counterexample | None = found and Counterexample(
             found["check"], found["detail"], found["faults"], pathlib.Path(found["scenario"]).absolute(),

@@ -56,13 +56,21 @@ def unobserved_exceptions() -> list[Any]:
     return found
 
 
-def waiting_tasks(names: tuple[str | None, ...]) -> tuple[list[str], list[str]]:
-    """Warnings and notes. Takes the name of each agent, or None for one that is down or Byzantine."""
+def waiting_tasks() -> list[Any]:
+    """Call it while the agents exist."""
     event_loop = sys.modules.get(f"{__package__}._loop._event_loop")
     if not event_loop:
-        return [], []
+        return []
+    from ._loop._waiting import find_waits
+    return find_waits(event_loop.open_loops)
+
+
+def describe_waits(waits: list[Any], names: tuple[str | None, ...]) -> list[list[str]]:
+    """Each as its text and its kind. Takes the name of each agent, or None for one that is down or Byzantine."""
+    if not waits:
+        return []
     from ._loop._waiting import report
-    return report(event_loop.open_loops, {agent: name for agent, name in enumerate(names) if name})
+    return report(waits, {agent: name for agent, name in enumerate(names) if name})
 
 
 class Description(NamedTuple):

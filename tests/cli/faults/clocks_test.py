@@ -195,10 +195,11 @@ class Swarm(ClockTest):
                   if "max_drift" in self.conclave("run", "swarm.yaml", "--swarm", "--seed", seed, "--no-trace").stdout]
         self.assertTrue(1 < len(warned) < 8, warned)
         swarm = ("swarm", "swarm.yaml", "--seeds", 8, "--jobs", 2)
-        warning, total = self.expect(OK, self.conclave(*swarm)).stdout.splitlines()
+        *lines, total = self.expect(OK, self.conclave(*swarm)).stdout.splitlines()
+        warning, = (line for line in lines if line.startswith("! warning"))
         self.assertIn(f"warning in {len(warned)} runs of swarm.yaml, first with seed {warned[0]}: `agents.replica.raft.max_drift`",
                       warning)
-        self.assertEqual("8 passed, 0 failed", total)
+        self.assertEqual("8 passed, 0 failed; 8 missed an expectation", total)  # its scenario expects a stale read
         summary, = json.loads(self.conclave(*swarm, "--json").stdout)["warnings"]
         self.assertEqual((len(warned), warned[0]), (summary["runs"], summary["seed"]))
 

@@ -267,8 +267,15 @@ class Waiting(PythonTest):
     def test_a_wait_that_can_be_intended_is_a_note(self):
         self.define(in_main("await asyncio.Queue().get()"))
         self.assertRegex(str(self.simulate("--strict")["notes"]), r"3 tasks wait, .* in Queue.get\(\) at mine.py:\d+ in main")
-        self.define(DEADLOCK.replace("ASKED", "1 - self.id"), "faults: [{ link: loss, probability: 100% }]")
+        self.define(in_main("if self.id: self.spawn(self.ask(0, Noted('')))"), "faults: [{ link: loss, probability: 100% }]")
         self.assertIn("in Agent.ask()", str(self.simulate("--strict")["notes"]))
+
+    def test_a_main_that_waits_for_a_lost_answer_is_a_warning(self):
+        for waiting in ("self.ask(0, Noted(''))", "asyncio.gather(self.spawn(self.ask(0, Noted(''))))"):
+            self.define(in_main(f"if self.id: await {waiting}"), "faults: [{ link: loss, probability: 100% }]")
+            warning, = self.simulate("--strict", code=CHECK_FAILED)["advisories"]
+            self.assertEqual(("warning", "stuck_main"), (warning["level"], warning["kind"]))
+            self.assertRegex(warning["text"], r"main\(\) cannot return: .* 2 tasks wait, the first of peer\[1\], in Agent.ask")
 
     def test_a_lock_is_a_deadlock_only_if_no_message_can_release_it(self):
         for waiting in ("await asyncio.Semaphore(0).acquire()", "await asyncio.gather(hold(self.receive), hold(self.receive))",

@@ -333,7 +333,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.write("sweep.yaml", RARE_SWEEP)
         self.expect(OK, self.conclave("sweep", "run", "sweep.yaml", "--where", "probability > 1%"))
         self.open(self.report("sweep.yaml"))
-        self.assertEqual("20 of 40 runs are done, at 2 points: all passed so far.", self.text("h1"))
+        self.assertRegex(self.text("h1"), r"^20 of 40 runs are done, at 2 points: all passed so far, \d+ with warnings\.$")
         values = len(self.expect(OK, self.conclave("sweep", "export", "sweep.yaml")).stdout.split(",latency,")) - 1
         self.assertTrue(1 < values < 20, values)
         self.assertEqual([("0 of 20", "0 of 0"), ("20", f"{values} of 20")],

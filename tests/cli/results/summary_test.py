@@ -46,7 +46,7 @@ class Summary(CliTest):
         self.expect(OK, self.conclave("sweep", "run", "s.yaml", "--shard", "1/1", "--journals", "parts"))
         self.expect(OK, self.conclave("sweep", "merge", "merged.sqlite", "parts"))
         self.assertRegex(self.conclave("sweep", "export", "merged.sqlite", "--format", "jsonl").stdout,
-                         r'"detail":"[^"]*hears of the end[^"]*","reworded":"[^"]*after its deadline')
+                         r'"detail":"[^"]*hears of the end[^"]*","state":"violated","reworded":"[^"]*after its deadline')
 
     def test_a_sample_of_losing_bidders_is_marked(self):
         for bidders, sampled in ((5, False), (70, True)):

@@ -263,13 +263,18 @@ class _AsyncEntry(_AgentEntry):
     def _main(self, agent: Agent) -> Any:
         return agent.main()
 
+    def _watched_main(self, agent: Agent) -> Any:
+        """Tells the checker `main_returns` when main() has returned."""
+        return _noting_return(agent.main)
+
     def _start(self, agent: Agent) -> Any:
         result = agent.on_start()
         if not self._has_main:
             return result
+        main = self._watched_main if native.note_main(False) else self._main
         if isinstance(result, types.CoroutineType):
-            return _main_after(agent._conclave_own_loop().start_handler(result), agent, self._main)
-        return self._main(agent)
+            return _main_after(agent._conclave_own_loop().start_handler(result), agent, main)
+        return main(agent)
 
     def _restart(self, agent: Agent) -> Any:
         agent._conclave_own_loop().resume_after_crash()
@@ -298,6 +303,17 @@ class _BlockingEntry(_AsyncEntry):
 
     def _main(self, agent: Any) -> Any:
         return agent.main() if is_async(agent.main) else agent._conclave_loop.call_in_thread(False, agent.main)
+
+    def _watched_main(self, agent: Any) -> Any:
+        def blocking_main() -> None:
+            agent.main()
+            native.note_main(True)
+        return _noting_return(agent.main) if is_async(agent.main) else agent._conclave_loop.call_in_thread(False, blocking_main)
+
+
+async def _noting_return(main: Hook) -> None:
+    await main()
+    native.note_main(True)
 
 
 async def _main_after(start: "asyncio.Task[Any]", agent: Agent, main: Hook) -> None:

@@ -7,7 +7,7 @@ from typing import Any, Callable, Mapping, NamedTuple
 from .._declarations import _registry
 from .._declarations._registry import ClassT
 from .._declarations._traits import Traits
-from .._interpreter._warnings import remark
+from .._interpreter._warnings import note, remark
 from .._native import native
 from ._component import Component, Entry, Hook, place_of, require_method
 from ._invariants import WatchedStates, invariants_of
@@ -141,9 +141,12 @@ def _report_ignored_code(instance: Checker, handled: int) -> None:
     used |= {each.__name__ for each in methods if hasattr(each, "_handles")} | set(invariants_of(cls))
     for unused in instance._conclave_states.unused():
         remark("ignored_check", f"an invariant of {cls.__name__} watches {unused.__name__}, which no agent runs")
+    # It is a warning if the checker has no other call of require(), and so has checked nothing.
+    report = remark if instance._conclave_required or any(
+        "require" in _names_in(each.__code__) for each in methods if each.__name__ in used) else note
     for each in methods:
         if each.__name__ not in used and "require" in each.__code__.co_names:
-            remark("ignored_check", f"{place_of(each)} calls require(), but it has no @on, is not named conclude(), and no "
+            report("ignored_check", f"{place_of(each)} calls require(), but it has no @on, is not named conclude(), and no "
                                     "other method calls it")
 
 

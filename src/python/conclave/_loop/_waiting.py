@@ -18,32 +18,66 @@ _SERVING = ("block_on()", "socket.accept()")
 _WAITS_FOR_HOLDER = ("Lock.acquire", "Semaphore.acquire")
 
 
-class Report(NamedTuple):
-    warnings: list[str]  # about deadlocks
-    notes: list[str]  # about waits that can be intended, such as that of a worker for its queue
+# By the kind of the advisory. The last is a note, because such a wait can be intended, as that of a worker for its queue.
+_HEADINGS = {"deadlocked_tasks": "deadlock: nothing is scheduled",
+             "stuck_main": "main() cannot return: nothing is scheduled",
+             "waiting_tasks": "nothing is scheduled"}
 
 
-def report(loops: Iterable[AgentLoop], names: dict[int, str]) -> Report:
-    """`names` has the agents that are up and not Byzantine."""
+class Wait(NamedTuple):
+    agent: int
+    kind: str
+    stack: str
+
+
+def find_waits(loops: Iterable[AgentLoop]) -> list[Wait]:
     deadlocked = _agents_in_cycles()
-    found: dict[bool, dict[str, list[str]]] = {True: {}, False: {}}  # the agent of each task, by stack
-    for loop in sorted((each for each in loops if each.agent in names), key=lambda each: each.agent):
-        stacks = [frames for task in loop.tasks()
-                  if task.get_loop().is_running() and not _waits_for_tasks(task) and (frames := list(_frames(task.get_coro())))]
+    explained = bool(native.ask_warnings())  # a handler has returned no answer, which has its own warning
+    waits = []
+    for loop in sorted(loops, key=lambda each: each.agent):
+        stacks = {task: frames for task in loop.tasks()
+                  if task.get_loop().is_running() and (frames := list(_frames(task.get_coro())))}
+        needed = {each for task, frames in stacks.items() if _runs_main(frames, loop) for each in _with_awaited_tasks(task)}
+        stacks = {task: frames for task, frames in stacks.items() if not _waits_for_tasks(task)}
         # If any task waits for something else, it may hold the lock, and a message may still release it.
-        locked = not loop.waiting_threads and all(map(_enters_lock, stacks))
-        for frames in stacks:
+        locked = not loop.waiting_threads and all(map(_enters_lock, stacks.values()))
+        for task, frames in stacks.items():
             operation = _operation(frames)
             if operation in _WAITS_FOR_INPUT:
                 continue
-            certain = locked or (loop.agent in deadlocked and operation in ("Agent.ask", *_WAITS_FOR_HOLDER))
+            kind = "stuck_main" if operation == "Agent.ask" and task in needed and not explained else "waiting_tasks"
+            if locked or (loop.agent in deadlocked and operation in ("Agent.ask", *_WAITS_FOR_HOLDER)):
+                kind = "deadlocked_tasks"
             places = [_place(frame) for frame in reversed(frames) if not _in_library(frame)]
             stack = f"in {operation}()" if operation else "for a future"
             stack += f" at {', called from '.join(places)}" if places else ""
-            found[certain].setdefault(stack, []).append(names[loop.agent])
-        for stack in _thread_stacks(loop):
-            found[False].setdefault(stack, []).append(names[loop.agent])
-    return Report(_lines("deadlock: nothing is scheduled", found[True]), _lines("nothing is scheduled", found[False]))
+            waits.append(Wait(loop.agent, kind, stack))
+        waits += [Wait(loop.agent, "waiting_tasks", stack) for stack in _thread_stacks(loop)]
+    return waits
+
+
+def report(waits: Iterable[Wait], names: dict[int, str]) -> list[list[str]]:
+    """Each advisory as its text and its kind. `names` has the agents that are up and not Byzantine."""
+    found: dict[str, dict[str, list[str]]] = {kind: {} for kind in _HEADINGS}  # the agent of each task, by stack
+    for wait in waits:
+        if wait.agent in names:
+            found[wait.kind].setdefault(wait.stack, []).append(names[wait.agent])
+    return [[line, kind] for kind, stacks in found.items() for line in _lines(_HEADINGS[kind], stacks)]
+
+
+def _runs_main(frames: list[types.FrameType], loop: AgentLoop) -> bool:
+    return any(frame.f_code.co_name == "main" and getattr(frame.f_locals.get("self"), "_conclave_loop", None) is loop
+               for frame in frames)
+
+
+def _with_awaited_tasks(task: Any) -> list[Any]:
+    """The task, and those that it awaits directly or through gather()."""
+    found, known = [task], {task}
+    for each in found:
+        awaited: list[Any] = [getattr(each, "_fut_waiter", None), *getattr(each, "_children", ())]
+        found += [other for other in awaited if other is not None and other not in known]
+        known.update(awaited)
+    return found
 
 
 def _thread_stacks(loop: AgentLoop) -> Iterator[str]:

@@ -1,4 +1,4 @@
-#include "regression/test_expect.hpp"
+#include "run/expectations.hpp"
 
 #include <fmt/core.h>
 
@@ -19,23 +19,21 @@ namespace conclave {
 
 namespace {
 
-using SortedJson = nlohmann::json;
-
-void judge_check(const ExpectedCheck& expected, const SortedJson& results, std::vector<std::string>& problems) {
+void judge_check(const ExpectedCheck& expected, const Report& report, std::vector<std::string>& problems) {
   const std::string wanted = expected.holds ? "pass" : "fail";
   bool found = false, verdict_met = false, words_met = false;
   std::string last;
-  for (const SortedJson& check : results.at("checks")) {  // a checker may be there several times
-    if (check.at("name") != expected.name) continue;
+  for (const CheckResult& check : report.checks) {  // a checker may be there several times
+    if (check.name != expected.name) continue;
     found = true;
-    last = fmt::format("{}: {}", check.at("verdict").get<std::string>(), check.at("detail").get<std::string>());
-    const bool met = check.at("verdict") == wanted;
+    last = fmt::format("{}: {}", check.verdict.holds ? "pass" : "fail", check.verdict.detail);
+    const bool met = check.verdict.holds == expected.holds;
     if (expected.holds && !met) {  // each of them must pass
       verdict_met = false;
       break;
     }
     verdict_met = verdict_met || met;
-    for (const std::string& words : {last, fmt::format("{}: {}", wanted, check.value("reworded", ""))})
+    for (const std::string& words : {last, fmt::format("{}: {}", wanted, check.verdict.reworded)})
       for (const std::string& form : {words, with_singulars(words), shown_verdict(expected.name, words)})
         words_met = words_met || (met && form.find(expected.says) != std::string::npos);
   }
@@ -48,11 +46,11 @@ void judge_check(const ExpectedCheck& expected, const SortedJson& results, std::
   }
 }
 
-void judge_value(const ExpectedValue& expected, const SortedJson& results, std::vector<std::string>& problems) {
+void judge_value(const ExpectedValue& expected, const nlohmann::json& results, std::vector<std::string>& problems) {
   const auto problem = [&](const std::string& found) {
     problems.push_back(fmt::format("{}: expected {}, found {}", expected.path, expected.written, found));
   };
-  const std::optional<SortedJson> found = find_result(results, expected.path);
+  const std::optional<nlohmann::json> found = find_result(results, expected.path);
   if (!found) {
     const std::string hint = suggestion(expected.path, number_paths(results));
     return problem(hint.empty() ? "nothing" : fmt::format("nothing; {}", hint));
@@ -74,28 +72,26 @@ void judge_value(const ExpectedValue& expected, const SortedJson& results, std::
   if (*number < low || *number > high) problem(text);
 }
 
-void judge_warnings(const std::vector<std::string>& kinds, const SortedJson& results,
-                    std::vector<std::string>& problems) {
+void judge_warnings(const std::vector<std::string>& kinds, const Report& report, std::vector<std::string>& problems) {
   std::vector<std::string> found;
-  for (const SortedJson& advisory : results.at("advisories")) {
-    if (advisory.at("level") != "warning") continue;
-    found.push_back(advisory.at("kind"));
-    if (!contains(kinds, found.back()))
-      problems.push_back(
-          fmt::format("warning {}: not expected, found: {}", found.back(), advisory.at("text").get<std::string>()));
+  for (const Advisory& warning : report.all_warnings()) {
+    found.push_back(warning.kind);
+    if (!contains(kinds, warning.kind))
+      problems.push_back(fmt::format("warning {}: not expected, found: {}", warning.kind, warning.text));
   }
   for (const std::string& kind : kinds)
     if (!contains(found, kind)) problems.push_back(fmt::format("warning {}: expected, and it is not there", kind));
 }
 
 /// A checker that has raised an exception has not found the expected violation, unless `says` names the exception.
-void judge_exceptions(const Expect& expect, const SortedJson& results, std::vector<std::string>& problems) {
-  for (const SortedJson& check : results.at("checks")) {
-    const std::string name = check.at("name");
+void judge_exceptions(const Report& report, std::vector<std::string>& problems) {
+  const Expect& expect = report.expect;
+  for (const CheckResult& check : report.checks) {
+    const std::string& name = check.name;
     const auto named = [&](const ExpectedCheck& each) { return each.name == name && !each.says.empty(); };
-    if (name == kExceptionCheck || check.value("kind", "") != "exception" || std::ranges::any_of(expect.checks, named))
+    if (name == kExceptionCheck || check.verdict.kind != "exception" || std::ranges::any_of(expect.checks, named))
       continue;
-    if (check.at("values").value("exception", "") != "AssertionError" &&
+    if (text_named(check.verdict.values, "exception") != "AssertionError" &&
         !expect.names_failure_of(std::string(kExceptionCheck)))
       problems.push_back(fmt::format("check {}: it raised an exception instead of giving a verdict", name));
   }
@@ -103,24 +99,27 @@ void judge_exceptions(const Expect& expect, const SortedJson& results, std::vect
 
 }  // namespace
 
-std::vector<std::string> unmet(const Expect& expect, const SortedJson& results) {
-  std::vector<std::string> problems;
-  if (expect.passes && results.at("verdict") != (*expect.passes ? "pass" : "fail"))
-    problems.push_back(fmt::format("verdict: expected {}, found {}", *expect.passes ? "pass" : "fail",
-                                   results.at("verdict").get<std::string>()));
-  for (const ExpectedCheck& check : expect.checks) judge_check(check, results, problems);
-  for (const ExpectedValue& value : expect.values) judge_value(value, results, problems);
-  if (expect.warnings) judge_warnings(*expect.warnings, results, problems);
-  judge_exceptions(expect, results, problems);
-  if (!problems.empty() && !expect.because.empty())
-    problems.push_back(fmt::format("what it should show: {}", expect.because));
-  return problems;
-}
-
-std::vector<std::string> unmet(const ExpectedValue& value, const SortedJson& results) {
-  std::vector<std::string> problems;
-  judge_value(value, results, problems);
-  return problems;
+std::vector<ExpectationResult> judge_expectations(const Report& report, const nlohmann::json& results) {
+  std::vector<ExpectationResult> all;
+  if (report.result.end.interrupted) return all;
+  const auto problems_of = [&all](std::string name) -> std::vector<std::string>& {
+    return all.emplace_back(ExpectationResult{std::move(name), {}}).problems;
+  };
+  const Expect& expect = report.expect;
+  if (expect.passes) {
+    std::vector<std::string>& problems = problems_of("verdict");
+    if (report.passed() != *expect.passes)
+      problems.push_back(
+          fmt::format("verdict: expected {}, found {}", *expect.passes ? "pass" : "fail", report.verdict()));
+  }
+  for (const ExpectedCheck& check : expect.checks) judge_check(check, report, problems_of("checks." + check.name));
+  for (const ExpectedValue& value : expect.values)
+    judge_value(value, results, problems_of(std::string(kValueExpectation) + value.path));
+  if (expect.warnings) judge_warnings(*expect.warnings, report, problems_of("warnings"));
+  if (all.empty()) return all;
+  judge_exceptions(report, problems_of("exceptions"));
+  if (all.back().met()) all.pop_back();  // the scenario has not stated it
+  return all;
 }
 
 }  // namespace conclave
