@@ -22,8 +22,8 @@
 #include "explorer/survey.hpp"
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
-#include "run/report.hpp"
-#include "run/shown_verdict.hpp"
+#include "run/results/report.hpp"
+#include "run/results/shown_verdict.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {

@@ -8,8 +8,8 @@
 #include "core/join_text.hpp"
 #include "explorer/counterexample_file.hpp"
 #include "process/shell_word.hpp"
-#include "run/report.hpp"
-#include "run/run_verdict.hpp"
+#include "run/results/report.hpp"
+#include "run/results/run_verdict.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {

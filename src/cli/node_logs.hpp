@@ -9,7 +9,7 @@
 
 #include "core/event.hpp"
 #include "process/scratch.hpp"
-#include "run/output_guard.hpp"
+#include "run/results/output_guard.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {

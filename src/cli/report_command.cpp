@@ -18,7 +18,7 @@
 #include "report/event_packer.hpp"
 #include "report/report_page.hpp"
 #include "report/sweep_report.hpp"
-#include "run/output_guard.hpp"
+#include "run/results/output_guard.hpp"
 #include "scenario/file_kind.hpp"
 
 namespace conclave {

@@ -14,7 +14,7 @@
 #include "core/result_units.hpp"
 #include "core/units.hpp"
 #include "process/interrupt.hpp"
-#include "run/seed_range.hpp"
+#include "run/trials/seed_range.hpp"
 #include "sweep/comparison.hpp"
 #include "sweep/stop_rule.hpp"
 

@@ -5,7 +5,7 @@
 
 #include "cli/verdict_counts.hpp"
 #include "core/time.hpp"
-#include "run/given_scenario.hpp"
+#include "run/trials/given_scenario.hpp"
 
 namespace conclave {
 

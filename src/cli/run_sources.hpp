@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/command.hpp"
-#include "run/recorded_runs.hpp"
+#include "run/trials/recorded_runs.hpp"
 
 namespace conclave {
 

@@ -16,10 +16,10 @@
 #include "core/utf8.hpp"
 #include "core/wording.hpp"
 #include "report/wrapped_line.hpp"
-#include "run/requirement.hpp"
-#include "run/shown_verdict.hpp"
-#include "run/tcp_summary.hpp"
-#include "run/work_summary.hpp"
+#include "run/results/requirement.hpp"
+#include "run/results/shown_verdict.hpp"
+#include "run/results/tcp_summary.hpp"
+#include "run/results/work_summary.hpp"
 
 namespace conclave {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "run/report.hpp"
+#include "run/results/report.hpp"
 
 namespace conclave {
 

@@ -18,8 +18,8 @@
 #include "explorer/failure_shrinker.hpp"
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
-#include "run/given_scenario.hpp"
-#include "run/output_guard.hpp"
+#include "run/results/output_guard.hpp"
+#include "run/trials/given_scenario.hpp"
 
 namespace conclave {
 

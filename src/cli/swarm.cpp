@@ -18,8 +18,8 @@
 #include "process/interrupt.hpp"
 #include "regression/swarm_runs.hpp"
 #include "regression/test_junit.hpp"
-#include "run/given_scenario.hpp"
-#include "run/output_guard.hpp"
+#include "run/results/output_guard.hpp"
+#include "run/trials/given_scenario.hpp"
 #include "scenario/load.hpp"
 #include "trace/output.hpp"
 

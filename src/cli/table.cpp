@@ -11,7 +11,7 @@
 
 #include "cli/commands.hpp"
 #include "core/json.hpp"
-#include "run/output_guard.hpp"
+#include "run/results/output_guard.hpp"
 #include "trace/output.hpp"
 #include "trace/result_table.hpp"
 #include "trace/run_folder.hpp"

@@ -19,7 +19,7 @@
 #include "regression/test_suite.hpp"
 #include "regression/test_tap.hpp"
 #include "regression/test_trials.hpp"
-#include "run/output_guard.hpp"
+#include "run/results/output_guard.hpp"
 #include "scenario/shipped.hpp"
 #include "trace/output.hpp"
 

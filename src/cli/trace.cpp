@@ -11,8 +11,8 @@
 #include "core/diagnostics.hpp"
 #include "core/join_text.hpp"
 #include "process/scratch.hpp"
-#include "run/output_guard.hpp"
-#include "run/recorded_runs.hpp"
+#include "run/results/output_guard.hpp"
+#include "run/trials/recorded_runs.hpp"
 #include "trace/exporters.hpp"
 #include "trace/trace_reader.hpp"
 

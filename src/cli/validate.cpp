@@ -13,7 +13,7 @@
 #include "core/user_error.hpp"
 #include "engine/run.hpp"
 #include "process/jobs.hpp"
-#include "run/given_scenario.hpp"
+#include "run/trials/given_scenario.hpp"
 #include "scenario/data_files.hpp"
 #include "scenario/file_kind.hpp"
 #include "scenario/input_files.hpp"

@@ -7,7 +7,7 @@
 #include "cli/style.hpp"
 #include "core/wording.hpp"
 #include "process/shell_word.hpp"
-#include "run/shown_verdict.hpp"
+#include "run/results/shown_verdict.hpp"
 
 namespace conclave {
 

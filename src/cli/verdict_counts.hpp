@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "run/verdict_tally.hpp"
+#include "run/trials/verdict_tally.hpp"
 
 namespace conclave {
 

@@ -25,6 +25,7 @@ set(CONCLAVE_UNITS
     "engine:engine/"
     "import:scenario/import/"
     "scenario:scenario/"
+    "run:run/"
     "sweep:sweep/"
     "python:python/"
     "cli:cli/")

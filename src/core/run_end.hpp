@@ -1,5 +1,5 @@
 // The ways in which a run is over before `stop_at`: an agent in Python ends it, nothing is left to happen, or all work
-// has settled (run/settled_end.hpp).
+// has settled (run/judge/settled_end.hpp).
 #pragma once
 
 #include <string_view>

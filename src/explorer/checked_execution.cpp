@@ -7,11 +7,11 @@
 #include "explorer/deviation.hpp"
 #include "explorer/timer_probe.hpp"
 #include "observe/fault_recorder.hpp"
-#include "run/advisers.hpp"
-#include "run/checker_set.hpp"
-#include "run/fault_coverage.hpp"
-#include "run/idle_declarations.hpp"
-#include "run/settled_end.hpp"
+#include "run/judge/advisers.hpp"
+#include "run/judge/checker_set.hpp"
+#include "run/judge/fault_coverage.hpp"
+#include "run/judge/idle_declarations.hpp"
+#include "run/judge/settled_end.hpp"
 #include "scenario/python_files.hpp"
 
 namespace conclave {

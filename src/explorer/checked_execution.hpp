@@ -10,7 +10,7 @@
 #include "core/checker.hpp"
 #include "engine/run.hpp"
 #include "explorer/search_scenario.hpp"
-#include "run/run_verdict.hpp"
+#include "run/results/run_verdict.hpp"
 
 namespace conclave {
 
@@ -47,7 +47,7 @@ class CheckedExecution {
 
   /// For observers. As in a timed run, a suspect is faulty from the moment that its fault triggers.
   const Roster& roster() const { return changing_ ? *changing_ : variant_.roster; }
-  /// Ends the execution by the rule of run/settled_end.hpp, once `heal_at` and the faults of `timed` are this
+  /// Ends the execution by the rule of run/judge/settled_end.hpp, once `heal_at` and the faults of `timed` are this
   /// long past, and so is the last emitted event. Work that is open then fails its check. Has no effect unless all
   /// components are idle when silent.
   void end_when_quiet(Duration quiet) { quiet_ = quiet; }

@@ -6,7 +6,7 @@
 
 #include "core/join_text.hpp"
 #include "core/user_error.hpp"
-#include "run/report.hpp"
+#include "run/results/report.hpp"
 #include "scenario/include.hpp"
 #include "scenario/named_file.hpp"
 #include "scenario/override.hpp"

@@ -6,7 +6,7 @@
 
 #include "explorer/exact_shrinking.hpp"
 #include "explorer/fault_causes.hpp"
-#include "run/trial.hpp"
+#include "run/trials/trial.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {

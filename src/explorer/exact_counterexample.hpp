@@ -12,7 +12,7 @@
 #include "explorer/fault_causes.hpp"
 #include "explorer/no_return.hpp"
 #include "explorer/search_control.hpp"
-#include "run/verdict_tally.hpp"
+#include "run/trials/verdict_tally.hpp"
 
 namespace conclave {
 

@@ -10,7 +10,7 @@
 #include "explorer/replacements.hpp"
 #include "explorer/schedule_runner.hpp"
 #include "explorer/shrink_scenario.hpp"
-#include "run/minimiser.hpp"
+#include "run/causes/minimiser.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {

@@ -8,7 +8,7 @@
 #include "explorer/counterexample_file.hpp"
 #include "explorer/shrink_scenario.hpp"
 #include "process/jobs.hpp"
-#include "run/trial.hpp"
+#include "run/trials/trial.hpp"
 #include "scenario/link_loss.hpp"
 #include "scenario/yaml.hpp"
 

@@ -16,7 +16,7 @@
 #include "core/wording.hpp"
 #include "explorer/schedule_runner.hpp"
 #include "report/phrases.hpp"
-#include "run/fault_list.hpp"
+#include "run/causes/fault_list.hpp"
 
 namespace conclave {
 

@@ -12,7 +12,7 @@
 #include "process/shell_word.hpp"
 #include "report/causal_trace.hpp"
 #include "report/phrases.hpp"
-#include "run/trial.hpp"
+#include "run/trials/trial.hpp"
 #include "scenario/stake_section.hpp"
 #include "scenario/yaml.hpp"
 #include "trace/trace_writer.hpp"

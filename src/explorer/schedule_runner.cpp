@@ -6,7 +6,7 @@
 
 #include "core/hash.hpp"
 #include "core/own_statement.hpp"
-#include "run/checker_set.hpp"
+#include "run/judge/checker_set.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/selection.hpp"
 #include "words/consensus/events.hpp"

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/params.hpp"
-#include "run/minimiser.hpp"
+#include "run/causes/minimiser.hpp"
 #include "scenario/selection.hpp"
 
 namespace conclave {

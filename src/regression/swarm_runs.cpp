@@ -1,8 +1,8 @@
 #include "regression/swarm_runs.hpp"
 
-#include "run/fault_coverage.hpp"
-#include "run/pooled_runs.hpp"
-#include "run/trial.hpp"
+#include "run/judge/fault_coverage.hpp"
+#include "run/trials/pooled_runs.hpp"
+#include "run/trials/trial.hpp"
 
 namespace conclave {
 

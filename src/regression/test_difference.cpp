@@ -13,7 +13,7 @@
 #include "process/jobs.hpp"
 #include "process/scratch.hpp"
 #include "process/shell_word.hpp"
-#include "run/trial.hpp"
+#include "run/trials/trial.hpp"
 #include "trace/parting.hpp"
 #include "trace/run_folder.hpp"
 

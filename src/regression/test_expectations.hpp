@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "run/run_verdict.hpp"
+#include "run/results/run_verdict.hpp"
 
 namespace conclave {
 

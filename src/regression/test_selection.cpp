@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/user_error.hpp"
-#include "run/given_scenario.hpp"
+#include "run/trials/given_scenario.hpp"
 #include "scenario/file_kind.hpp"
 #include "scenario/include.hpp"
 #include "scenario/named_file.hpp"

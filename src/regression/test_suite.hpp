@@ -11,7 +11,7 @@
 #include "regression/test_junit.hpp"
 #include "regression/test_selection.hpp"
 #include "regression/test_trials.hpp"
-#include "run/verdict_tally.hpp"
+#include "run/trials/verdict_tally.hpp"
 
 namespace conclave {
 

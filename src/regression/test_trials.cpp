@@ -7,7 +7,7 @@
 
 #include "core/units.hpp"
 #include "process/scratch.hpp"
-#include "run/trial.hpp"
+#include "run/trials/trial.hpp"
 
 namespace conclave {
 

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "report/causal_trace.hpp"
-#include "run/recorded_runs.hpp"
+#include "run/trials/recorded_runs.hpp"
 
 namespace conclave {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "report/causal_trace.hpp"
-#include "run/fault_list.hpp"
+#include "run/causes/fault_list.hpp"
 
 namespace conclave {
 

@@ -10,7 +10,7 @@
 #include "core/utf8.hpp"
 #include "core/wording.hpp"
 #include "report/job_result.hpp"
-#include "run/shown_verdict.hpp"
+#include "run/results/shown_verdict.hpp"
 #include "trace/line_fields.hpp"
 
 namespace conclave {

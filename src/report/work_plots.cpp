@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "run/time_series.hpp"
-#include "run/work_table.hpp"
+#include "run/results/time_series.hpp"
+#include "run/results/work_table.hpp"
 #include "trace/run_folder.hpp"
 
 namespace conclave {

@@ -5,8 +5,8 @@
 #include "core/diagnostics.hpp"
 #include "core/json.hpp"
 #include "core/units.hpp"
-#include "run/output_guard.hpp"
-#include "run/trial.hpp"
+#include "run/results/output_guard.hpp"
+#include "run/trials/trial.hpp"
 #include "scenario/shipped.hpp"
 
 namespace conclave {

@@ -237,7 +237,7 @@ struct OutageSection {
   static const ParamTable& params();
 };
 
-/// How the results tell the course of the run, see run/time_series.hpp.
+/// How the results tell the course of the run, see run/results/time_series.hpp.
 struct OverTimeSection {
   Duration every{};
   Duration after{};
@@ -292,7 +292,7 @@ struct Scenario {
   std::vector<Advisory> notes;                ///< found while loading; they do not fail `strict`
   int edition = 1;                            ///< selects the defaults of settings that the file leaves out
   bool signatures_given = false;              ///< the file sets `crypto.signatures`, so the edition does not
-  bool stop_early = false;                    ///< see run/settled_end.hpp
+  bool stop_early = false;                    ///< see run/judge/settled_end.hpp
   ResultsSection results;
 
   Roster roster;  ///< the groups' agents, faulty ones marked

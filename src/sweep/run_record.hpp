@@ -6,7 +6,7 @@
 #include <tuple>
 #include <vector>
 
-#include "run/run_verdict.hpp"
+#include "run/results/run_verdict.hpp"
 
 namespace conclave {
 

@@ -7,7 +7,7 @@
 
 #include "process/fork_server.hpp"
 #include "process/interrupt.hpp"
-#include "run/pooled_runs.hpp"
+#include "run/trials/pooled_runs.hpp"
 #include "sweep/cluster/submission.hpp"
 #include "sweep/known_runs.hpp"
 #include "sweep/run_point.hpp"

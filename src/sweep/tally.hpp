@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "run/verdict_tally.hpp"
+#include "run/trials/verdict_tally.hpp"
 #include "sweep/run_record.hpp"
 
 namespace conclave {

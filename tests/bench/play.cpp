@@ -8,7 +8,7 @@
 #include "bench/process.hpp"
 #include "engine/cores.hpp"
 #include "process/scratch.hpp"
-#include "run/judged_run.hpp"
+#include "run/judge/judged_run.hpp"
 #include "scenario/load.hpp"
 #include "trace/trace_writer.hpp"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/units.hpp"
-#include "run/checker_set.hpp"
+#include "run/judge/checker_set.hpp"
 
 namespace conclave::lab {
 

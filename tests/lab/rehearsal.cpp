@@ -5,7 +5,7 @@
 
 #include "core/raw_bytes.hpp"
 #include "core/stake.hpp"
-#include "run/checker_set.hpp"
+#include "run/judge/checker_set.hpp"
 
 namespace conclave::lab {
 

@@ -30,7 +30,7 @@
 #include "core/units.hpp"
 #include "disk_faults.hpp"
 #include "engine/run.hpp"
-#include "run/checker_set.hpp"
+#include "run/judge/checker_set.hpp"
 #include "scenario/load.hpp"
 #include "words/delivery/events.hpp"
 #include "work_marks.hpp"

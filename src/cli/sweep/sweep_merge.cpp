@@ -4,7 +4,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
-#include "run/output_guard.hpp"
+#include "run/results/output_guard.hpp"
 #include "sweep/merge.hpp"
 
 namespace conclave {

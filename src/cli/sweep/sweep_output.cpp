@@ -7,7 +7,7 @@
 
 #include "cli/sweep/sweep.hpp"
 #include "core/quantity.hpp"
-#include "run/output_guard.hpp"
+#include "run/results/output_guard.hpp"
 #include "sweep/cluster/submission.hpp"
 #include "sweep/run_inputs.hpp"
 #include "trace/output.hpp"

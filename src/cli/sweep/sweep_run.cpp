@@ -7,7 +7,7 @@
 #include "cli/style.hpp"
 #include "cli/sweep/sweep.hpp"
 #include "process/interrupt.hpp"
-#include "run/output_guard.hpp"
+#include "run/results/output_guard.hpp"
 #include "sweep/cluster/sweep_shard.hpp"
 #include "sweep/comparison.hpp"
 #include "sweep/runner.hpp"

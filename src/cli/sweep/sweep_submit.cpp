@@ -5,7 +5,7 @@
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
 #include "core/join_text.hpp"
-#include "run/output_guard.hpp"
+#include "run/results/output_guard.hpp"
 #include "sweep/cluster/submission.hpp"
 #include "sweep/cluster/submit.hpp"
 

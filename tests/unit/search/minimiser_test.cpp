@@ -1,4 +1,4 @@
-#include "run/minimiser.hpp"
+#include "run/causes/minimiser.hpp"
 
 #include <doctest/doctest.h>
 

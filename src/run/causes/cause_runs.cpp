@@ -1,0 +1,67 @@
+#include "run/causes/cause_runs.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "core/units.hpp"
+#include "process/jobs.hpp"
+#include "run/causes/fault_list.hpp"
+#include "run/trials/trial.hpp"
+#include "scenario/yaml.hpp"
+
+namespace conclave {
+
+CauseRuns::CauseRuns(Value resolved, std::filesystem::path file, std::uint64_t runs_most, Duration time)
+    : resolved_(std::move(resolved)), file_(std::move(file)), runs_most_(runs_most), time_(time) {}
+
+const RunVerdict* CauseRuns::with(const FaultSet& faults) {
+  if (const auto known = runs_.find(faults); known != runs_.end()) return known->second ? &*known->second : nullptr;
+  if (runs_.size() >= runs_most_) return give_up("the budget of runs is spent");
+  const std::string too_slow = fmt::format("the repeated runs took longer than {}", rounded(time_));
+  if (spent_ >= time_) return give_up(too_slow);
+  std::optional<RunVerdict>& run = runs_[faults];
+  const std::optional<JobResult> ended =
+      run_job([&] { return trial_output(perform(faults)); }, {.time_limit = time_ - spent_});
+  if (!ended) return give_up("the test was interrupted");
+  spent_ += std::chrono::duration_cast<Duration>(std::chrono::duration<double>(ended->wall_time_s));
+  RunVerdict verdict = read_trial(*ended).verdict;
+  if (verdict.status == RunStatus::timed_out) return give_up(too_slow);
+  if (!verdict.has_result())
+    return give_up("a repeated run gave no result: " + verdict.reason.substr(0, verdict.reason.find('\n')));
+  return &run.emplace(std::move(verdict));
+}
+
+std::nullptr_t CauseRuns::give_up(std::string problem) {
+  if (problem_.empty()) problem_ = std::move(problem);
+  return nullptr;
+}
+
+RunVerdict CauseRuns::perform(const FaultSet& faults) const {
+  const std::vector<ListedFault> listed = list_faults(resolved_);
+  const auto is_link = [&](std::size_t fault) { return listed[fault].type == ListedFault::Type::link; };
+  Value document = resolved_;
+  // A link rule's random numbers depend on its position. So one that precedes a kept rule stays, with an empty period.
+  std::vector<bool> idle_links;
+  std::size_t position = 0;
+  for (const char* section : {"faults", "outages"}) {
+    std::vector<Value>& entries = document.find(section)->items;
+    for (Value& entry : std::exchange(entries, {})) {
+      const std::size_t fault = position++;
+      const bool kept = std::ranges::binary_search(faults, fault);
+      const bool link = is_link(fault) && std::any_of(std::ranges::lower_bound(faults, fault), faults.end(), is_link);
+      if (link) idle_links.push_back(!kept);
+      if (std::optional<Value> left = kept || link ? entry : neutral_fault(entry)) entries.push_back(std::move(*left));
+    }
+  }
+  Loaded loaded = load_scenario_text(write_yaml(document), file_);
+  if (!loaded.scenario)
+    return {RunStatus::invalid, loaded.found.empty() ? loaded.errors : loaded.found.front().message};
+  Scenario& scenario = *loaded.scenario;
+  for (std::size_t i = 0; i < idle_links.size(); i++)
+    if (idle_links[i]) scenario.link_faults.at(i).from = scenario.link_faults.at(i).until = kStartOfRun;
+  return run_trial(scenario);
+}
+
+}  // namespace conclave

@@ -1,0 +1,44 @@
+// Repeats a failed run with subsets of its faults, each time in a child process, until a budget is spent.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/time.hpp"
+#include "core/value.hpp"
+#include "run/causes/cause_search.hpp"
+#include "run/results/run_verdict.hpp"
+
+namespace conclave {
+
+/// Requires a process that has not made a Run.
+class CauseRuns {
+ public:
+  /// `resolved` is the failed run's scenario, as if it stood in `file`. `time` is wall time, for all runs together.
+  CauseRuns(Value resolved, std::filesystem::path file, std::uint64_t runs_most, Duration time);
+
+  /// The run with only these faults; null if it gave no result or the budget is spent. No set is run twice.
+  const RunVerdict* with(const FaultSet& faults);
+  std::uint64_t count() const { return runs_.size(); }
+  /// Why with() first returned null; empty if it never did.
+  const std::string& problem() const { return problem_; }
+
+ private:
+  /// In the child process.
+  RunVerdict perform(const FaultSet& faults) const;
+  std::nullptr_t give_up(std::string problem);
+
+  const Value resolved_;
+  const std::filesystem::path file_;
+  const std::uint64_t runs_most_;
+  const Duration time_;
+  Duration spent_{};
+  std::map<FaultSet, std::optional<RunVerdict>> runs_;
+  std::string problem_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,179 @@
+#include "run/causes/cause_tester.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <stdexcept>
+#include <vector>
+
+#include "run/causes/cause_runs.hpp"
+#include "run/causes/cause_summary.hpp"
+#include "run/causes/fault_list.hpp"
+#include "run/causes/minimiser.hpp"
+#include "scenario/yaml.hpp"
+
+namespace conclave {
+
+namespace {
+
+using CauseJson = nlohmann::ordered_json;
+
+/// The control run, and the run without faults.
+constexpr std::uint64_t kCauseRunsLeast = 2;
+
+/// Unlike JSON text, CBOR carries any bytes that users have written.
+std::string as_cbor(const CauseJson& value) {
+  std::string bytes;
+  CauseJson::to_cbor(value, bytes);
+  return bytes;
+}
+
+CauseJson untested_value(const std::string& reason) {
+  return {{"status", "not_tested"}, {"reason", reason}};
+}
+
+/// `failed` names a check, and has its position and its state in the failed run.
+CauseJson test_failed_check(const CauseJson& failed, std::size_t faults, std::uint64_t runs_most, CauseRuns& runs) {
+  const auto position = failed.at("position").get<std::size_t>();
+  const auto state = failed.at("state").get<CheckState>();
+  const FaultRoles roles = find_fault_roles(faults, runs_most - runs.count(), [&](const FaultSet& kept) {
+    const RunVerdict* run = runs.with(kept);
+    return run ? std::optional(run->checks.at(position).state >= state) : std::nullopt;
+  });
+  CauseJson check{{"name", failed.at("name")}, {"result", "undecided"}};
+  if (state == CheckState::vacuous) check["vacuous"] = true;
+  if (!roles.fails_without_faults) return check;
+  const CheckVerdict& fault_free = runs.with({})->checks.at(position);
+  check["result"] = *roles.fails_without_faults ? "fails_without_faults" : "needs_faults";
+  check["without_faults"] = {{"verdict", fault_free.state == CheckState::holds ? "pass" : "fail"},
+                             {"detail", fault_free.detail}};
+  if (!fault_free.reworded.empty()) check["without_faults"]["reworded"] = fault_free.reworded;
+  if (*roles.fails_without_faults) return check;
+  check["necessary"] = roles.necessary;
+  check["redundant"] = roles.redundant;
+  check["untested"] = roles.untested;
+  check["sufficient"] = roles.sufficient;
+  return check;
+}
+
+/// In the standby process.
+CauseJson answer_cause_request(const CauseJson& request, const std::filesystem::path& file, Duration time) {
+  Diagnostics none;
+  const std::optional<Value> resolved = parse_yaml(request.at("scenario").get_ref<const std::string&>(), none);
+  if (!resolved) return untested_value("the resolved scenario is too large to load again");
+  const auto runs_most = request.at("runs").get<std::uint64_t>();
+  const FaultSet all = all_positions(list_faults(*resolved).size());
+  CauseRuns runs(*resolved, file, runs_most, time);
+  const RunVerdict* control = runs.with(all);
+  if (!control) return untested_value(runs.problem());
+  if (request.at("fingerprint") != control->fingerprint)
+    return untested_value("a repeated run with all faults had another fingerprint, so the run is not reproducible");
+  CauseJson checks = CauseJson::array();
+  for (const CauseJson& failed : request.at("checks"))
+    checks.push_back(test_failed_check(failed, all.size(), runs_most, runs));
+  CauseJson result{{"status", runs.problem().empty() ? "tested" : "incomplete"}};
+  if (!runs.problem().empty()) result["reason"] = runs.problem();
+  result["runs"] = runs.count();
+  result["runs_most"] = runs_most;
+  result["checks"] = std::move(checks);
+  return result;
+}
+
+/// Those of the scenario. `strict` and `deterministic` are about the run as a whole.
+CauseJson failed_checks_of(const Report& report) {
+  CauseJson failed = CauseJson::array();
+  for (std::size_t i = 0; i < report.scenario.checks.size(); i++)
+    if (const CheckResult& check = report.checks[i]; !check.verdict.holds)
+      failed.push_back({{"name", check.name}, {"position", i}, {"state", check.state()}});
+  return failed;
+}
+
+CauseJson fault_free_result(const CauseJson& failed) {
+  CauseJson result{{"status", "tested"}, {"runs", 0}};
+  for (const CauseJson& check : failed) {
+    result["checks"].push_back({{"name", check.at("name")}, {"result", "fails_without_faults"}});
+    if (check.at("state").get<CheckState>() == CheckState::vacuous) result["checks"].back()["vacuous"] = true;
+  }
+  return result;
+}
+
+/// A behaviour has its agents as ranges: the first number and the count.
+CauseJson tested_faults_value(const Scenario& scenario, const Value& resolved) {
+  CauseJson faults = CauseJson::array();
+  auto behaviour = scenario.faults.begin();
+  for (const ListedFault& fault : list_faults(resolved)) {
+    faults.push_back({{"entry", fault.entry}, {"text", fault.what + fault.when}});
+    if (fault.type != ListedFault::Type::behaviour || behaviour == scenario.faults.end()) continue;
+    std::vector<std::pair<std::uint32_t, std::uint32_t>> ranges;
+    for (const AgentId id : (behaviour++)->agents) {
+      if (ranges.empty() || ranges.back().first + ranges.back().second != index(id)) ranges.emplace_back(index(id), 0);
+      ranges.back().second++;
+    }
+    faults.back()["agents"] = ranges;
+  }
+  return faults;
+}
+
+/// True if every check is decided, and some fault is in none of their sufficient sets.
+bool rules_out_a_fault(const CauseJson& test) {
+  std::vector<bool> needed(test.at("faults").size());
+  for (const CauseJson& check : test.at("checks")) {
+    if (check.at("result") == "undecided") return false;
+    for (const CauseJson& fault : check.value("sufficient", CauseJson::array()))
+      needed[fault.get<std::size_t>()] = true;
+  }
+  return std::ranges::find(needed, false) != needed.end();
+}
+
+bool has_faults(const Scenario& scenario) {
+  return !scenario.faults.empty() || !scenario.link_faults.empty() || !scenario.outages.empty();
+}
+
+}  // namespace
+
+CauseTester::CauseTester(const Scenario& scenario, const CauseBudget& budget) : budget_(budget) {
+  if (!has_faults(scenario) || budget.runs < kCauseRunsLeast) return;
+  standby_.emplace([file = scenario.file, time = budget.time](const std::string& request) {
+    return as_cbor(answer_cause_request(CauseJson::from_cbor(request), file, time));
+  });
+}
+
+void CauseTester::test(Report& report, const Value& resolved) {
+  if (report.verdict() != "fail") return;
+  const CauseJson failed = failed_checks_of(report);
+  if (failed.empty()) return leave_causes_untested(report, "none of the scenario's checks failed");
+  CauseJson result = fault_free_result(failed);
+  if (has_faults(report.scenario)) {
+    if (!standby_)
+      return leave_causes_untested(
+          report, fmt::format("`--cause-runs` is {}, and a test takes at least {}", budget_.runs, kCauseRunsLeast));
+    const std::uint64_t events = std::max<std::uint64_t>(report.result.events, 1);
+    const std::uint64_t runs = std::min(budget_.runs, budget_.events ? *budget_.events / events : budget_.runs);
+    if (runs < kCauseRunsLeast)
+      return leave_causes_untested(report, fmt::format("the run is too large to repeat by default; `--cause-runs {}` "
+                                                       "repeats it without each fault",
+                                                       budget_.runs));
+    const JobResult answer = standby_->ask(as_cbor({{"scenario", write_yaml(resolved)},
+                                                    {"fingerprint", report.result.fingerprint.text()},
+                                                    {"runs", runs},
+                                                    {"checks", failed}}));
+    wall_time_s_ = answer.wall_time_s;
+    if (!answer.crash.empty()) return leave_causes_untested(report, "the test ended early: " + answer.crash);
+    result = CauseJson::from_cbor(answer.output);
+  }
+  if (result.contains("checks")) {
+    result["faults"] = tested_faults_value(report.scenario, resolved);
+    result["superseded_causes"] = rules_out_a_fault(result) ? report.fault_causes : std::vector<std::string>();
+  }
+  result["summary"] = cause_summary(result);
+  report.cause_test = std::move(result);
+}
+
+void leave_causes_untested(Report& report, const std::string& reason) {
+  if (report.verdict() != "fail") return;
+  report.cause_test = untested_value(reason);
+  report.cause_test["summary"] = cause_summary(report.cause_test);
+}
+
+}  // namespace conclave

@@ -1,0 +1,41 @@
+// Tests which faults a failure needs, by repeating the run without them. docs/reference/report-rules.md has the rules.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "process/standby.hpp"
+#include "run/results/report.hpp"
+
+namespace conclave {
+
+struct CauseBudget {
+  std::uint64_t runs = 20;
+  std::optional<std::uint64_t> events = 5'000'000;  ///< fewer runs are made if so many of the failed one had more
+  Duration time = std::chrono::seconds(30);         ///< wall time of all runs
+
+  /// The budget of `--cause-runs`.
+  static CauseBudget of_runs(std::uint64_t count) { return {count, std::nullopt, std::chrono::minutes(10)}; }
+};
+
+class CauseTester {
+ public:
+  /// Requires that this process has not made a Run yet.
+  CauseTester(const Scenario& scenario, const CauseBudget& budget);
+
+  /// Sets `cause_test` of a failed run. `resolved` is Run::resolved(). Call it at most once.
+  void test(Report& report, const Value& resolved);
+  /// How long test() has waited for the repeated runs.
+  double wall_time_s() const { return wall_time_s_; }
+
+ private:
+  const CauseBudget budget_;
+  std::optional<Standby> standby_;  ///< if there are faults to test
+  double wall_time_s_ = 0;
+};
+
+/// Sets `cause_test` of a failed run to say that nothing was tested, and why.
+void leave_causes_untested(Report& report, const std::string& reason);
+
+}  // namespace conclave

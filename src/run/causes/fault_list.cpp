@@ -1,0 +1,97 @@
+#include "run/causes/fault_list.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <optional>
+#include <string_view>
+
+#include "core/join_text.hpp"
+#include "core/params.hpp"
+#include "core/units.hpp"
+#include "host/clock_options.hpp"
+#include "scenario/yaml.hpp"
+
+namespace conclave {
+
+namespace {
+
+std::string plain_text(const Value& value, std::string_view separator) {
+  if (!value.is_list()) return value.is_scalar() ? value.text : flow_text(value);
+  std::vector<std::string> items;
+  items.reserve(value.items.size());
+  for (const Value& item : value.items) items.push_back(plain_text(item, ", "));
+  return join_text(items, separator);
+}
+
+/// Empty if the key is missing or has an empty value.
+std::string entry_text(const Value& entry, std::string_view key, std::string_view separator = ", ") {
+  const Value* value = entry.is_map() ? entry.find(key) : nullptr;
+  return !value || value->kind == Value::Kind::null ? std::string() : plain_text(*value, separator);
+}
+
+std::optional<Time> entry_time(const Value& entry, std::string_view key) {
+  const Value* value = entry.is_map() ? entry.find(key) : nullptr;
+  Diagnostics none;
+  const std::optional<Duration> time = value ? ParamType<Duration>::read(*value, none) : std::nullopt;
+  return time ? std::optional(Time(*time)) : std::nullopt;
+}
+
+}  // namespace
+
+ListedFault listed_fault(const Value& entry, bool outage) {
+  ListedFault fault;
+  const auto add = [&](std::string_view words, std::string_view key, std::string_view separator = ", ") {
+    if (const std::string value = entry_text(entry, key, separator); !value.empty())
+      fault.what += fmt::format(" {} {}", words, value);
+  };
+  if (outage) {
+    fault.type = ListedFault::Type::outage;
+    fault.what = "outage";
+    add("of host", "host");
+    add("of link", "link");
+  } else if (fault.name = entry_text(entry, "link"); !fault.name.empty()) {
+    fault.type = ListedFault::Type::link;
+    fault.what = fault.name;
+    if (entry_text(entry, "probability") != "100%") add("of", "probability");
+    add("of", "kinds");
+    add("at", "agents");
+    add("between", "between", " and ");
+    add("from", "senders");
+    add("to", "receivers");
+  } else {
+    fault.what = fault.name = entry_text(entry, "behaviour");
+    add("of", "agents");
+  }
+  const std::optional<Time> at = entry_time(entry, "at"), until = entry_time(entry, "until");
+  fault.window = {at.value_or(entry_time(entry, "from").value_or(kStartOfRun)), until.value_or(kNever)};
+  if (fault.window.from > kStartOfRun)
+    fault.when = fmt::format(" {} {}", at && !until ? "at" : "from", rounded(fault.window.from - kStartOfRun));
+  if (until) fault.when += " until " + rounded(*until - kStartOfRun);
+  if (const std::optional<Time> lasts = entry_time(entry, "lasts"); at && lasts)
+    fault.window.until = *at + (*lasts - kStartOfRun);
+  fault.selective = !entry_text(entry, "when").empty();
+  return fault;
+}
+
+std::vector<ListedFault> list_faults(const Value& resolved) {
+  std::vector<ListedFault> faults;
+  for (const std::string_view section : {"faults", "outages"}) {
+    const Value* entries = resolved.is_map() ? resolved.find(section) : nullptr;
+    for (std::size_t i = 0; entries && i < entries->items.size(); i++) {
+      faults.push_back(listed_fault(entries->items[i], section == "outages"));
+      faults.back().entry = fmt::format("{}[{}]", section, i);
+    }
+  }
+  return faults;
+}
+
+std::optional<Value> neutral_fault(Value entry) {
+  const std::vector<std::string> errors = ClockErrorOptions::params().names();
+  const auto is_error = [&](const Value::Entry& option) { return std::ranges::count(errors, option.key) > 0; };
+  if (!is_clock_fault(entry_text(entry, "behaviour")) || std::erase_if(entry.entries, is_error) == 0)
+    return std::nullopt;
+  return entry;
+}
+
+}  // namespace conclave

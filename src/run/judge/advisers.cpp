@@ -1,0 +1,59 @@
+#include "run/judge/advisers.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+namespace conclave {
+
+namespace {
+
+/// Adds the texts of a checker or source that overrides warnings() or notes().
+Advisories with_bare_texts(Advisories advisories, const std::vector<std::string>& warnings,
+                           const std::vector<std::string>& notes) {
+  const auto add = [](std::vector<Advisory>& list, const std::vector<std::string>& texts) {
+    const std::vector<std::string> known = texts_of(list);
+    for (const std::string& text : texts)
+      if (std::ranges::find(known, text) == known.end()) list.emplace_back(text);
+  };
+  add(advisories.warnings, warnings);
+  add(advisories.notes, notes);
+  return advisories;
+}
+
+}  // namespace
+
+WarningSources::WarningSources(const Scenario& scenario, std::vector<Observer*>& observers) {
+  for (const WarningSourceInfo& source : warning_sources())
+    if (has_family(scenario, source.family)) observers.push_back(sources_.emplace_back(source.make()).get());
+}
+
+void WarningSources::advise(const RunFacts& facts, std::vector<Advisory>& warnings,
+                            std::vector<Advisory>& notes) const {
+  for (const auto& source : sources_) {
+    const Advisories own = with_bare_texts(source->advisories(facts), source->warnings(facts), source->notes(facts));
+    warnings.insert(warnings.end(), own.warnings.begin(), own.warnings.end());
+    notes.insert(notes.end(), own.notes.begin(), own.notes.end());
+  }
+}
+
+void add_checker_advisories(const CheckerSet& checkers, std::span<const CheckResult> results,
+                            std::vector<Advisory>& warnings, std::vector<Advisory>& notes) {
+  for (std::size_t i = 0; i < results.size(); i++) {
+    const CheckResult& check = results[i];
+    const auto add = [&check](std::vector<Advisory>& list, std::vector<Advisory> own) {
+      for (Advisory& advisory : own) {
+        advisory.text = fmt::format("`{}`: {}", check.name, advisory.text);
+        advisory.values.emplace_back("check", check.name);
+        list.push_back(std::move(advisory));
+      }
+    };
+    Advisories advisories = with_bare_texts(checkers[i].advisories(), checkers[i].warnings(), checkers[i].notes());
+    add(notes, std::move(advisories.notes));
+    if (check.verdict.holds) add(warnings, std::move(advisories.warnings));
+  }
+}
+
+}  // namespace conclave

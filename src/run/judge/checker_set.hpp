@@ -1,0 +1,71 @@
+// The checkers of one execution, and the rule for vacuous checks. Every driver that checks an execution uses it.
+#pragma once
+
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "core/component.hpp"
+#include "run/results/run_verdict.hpp"
+
+namespace conclave {
+
+struct Scenario;
+
+/// A check is vacuous if it examined no case. That shows nothing, so it fails unless there is a reason for it.
+enum class Vacuity {
+  none,
+  failed,         ///< the verdict does not hold
+  expected,       ///< the scenario's `expect` names it as passing
+  family_absent,  ///< no agent runs a protocol of the checker's family; worth a warning
+};
+
+struct CheckResult {
+  std::string name;
+  Verdict verdict;
+  Vacuity vacuity = Vacuity::none;
+
+  /// A check that fails is violated if the checker found a counterexample. A checker that counts only completed cases
+  /// can find one with a count of 0, and then names its subject.
+  CheckState state() const {
+    if (verdict.holds) return CheckState::holds;
+    const bool found = verdict.judged != 0 || !verdict.subject.agents.empty() || !verdict.subject.events.empty();
+    return found ? CheckState::violated : CheckState::vacuous;
+  }
+  bool violated() const { return state() == CheckState::violated; }
+};
+
+/// Whether an agent of the scenario runs a protocol or layer of the family. True for the family `any`.
+bool has_family(const Scenario& scenario, std::string_view family);
+
+class CheckerSet {
+ public:
+  /// The scenario's checks. Borrows the scenario, and what `facts` refers to.
+  CheckerSet(const Scenario& scenario, const RunFacts& facts);
+  /// Checks without a scenario, for drivers that test single steps or the checkers themselves. A vacuous check counts
+  /// as expected.
+  CheckerSet(std::span<const CheckerCatalog::Chosen> checks, const RunFacts& facts);
+
+  /// Adds the checkers to the observers of a run.
+  void subscribe(std::vector<Observer*>& observers) const;
+  /// Shows recorded events to the checkers that are interested in them.
+  void replay(std::span<const Event> events);
+  /// In the order of the checks. Call it once.
+  std::vector<CheckResult> conclude(const RunEnd& end);
+  /// In the order of the checks.
+  const Checker& operator[](std::size_t check) const { return *checkers_[check]; }
+
+ private:
+  /// Whether no agent can have emitted an event for this checker, even if it does not count its cases.
+  bool has_no_subject(const std::string& name) const;
+  Vacuity vacuity_of(const std::string& name) const;
+
+  const Scenario* scenario_ = nullptr;
+  std::vector<std::string> names_;
+  std::vector<std::unique_ptr<Checker>> checkers_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,24 @@
+// Notes on the default settings that make a long run expensive.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "run/results/report.hpp"
+
+namespace conclave {
+
+inline constexpr std::string_view kSigningCost = "signing_cost";
+
+/// If real signatures take most of the time of a long run. It depends only on counts, so equal runs get equal notes.
+std::optional<Advisory> signing_note(const Report& report, std::uint64_t signatures);
+
+/// For a long run of a scenario without the key `edition`, if edition 2 would be much faster. It depends only on
+/// counts. `drops_trace` says that the run wrote a trace only because that is the default.
+std::optional<Advisory> edition_note(const Report& report, std::uint64_t signatures, bool drops_trace);
+
+/// If the run folder holds a large uncompressed trace.
+std::optional<Advisory> trace_size_note(const Report& report);
+
+}  // namespace conclave

@@ -1,0 +1,125 @@
+#include "run/judge/expectations.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <cmath>
+#include <nlohmann/json.hpp>
+
+#include "core/diagnostics.hpp"
+#include "core/json.hpp"
+#include "core/result_units.hpp"
+#include "core/units.hpp"
+#include "core/wording.hpp"
+#include "run/results/shown_verdict.hpp"
+#include "scenario/python_files.hpp"
+#include "trace/result_path.hpp"
+
+namespace conclave {
+
+namespace {
+
+void judge_check(const ExpectedCheck& expected, const Report& report, std::vector<std::string>& problems) {
+  const std::string wanted = expected.holds ? "pass" : "fail";
+  bool found = false, verdict_met = false, words_met = false;
+  std::string last;
+  for (const CheckResult& check : report.checks) {  // a checker may be there several times
+    if (check.name != expected.name) continue;
+    found = true;
+    last = fmt::format("{}: {}", check.verdict.holds ? "pass" : "fail", check.verdict.detail);
+    const bool met = check.verdict.holds == expected.holds;
+    if (expected.holds && !met) {  // each of them must pass
+      verdict_met = false;
+      break;
+    }
+    verdict_met = verdict_met || met;
+    for (const std::string& words : {last, fmt::format("{}: {}", wanted, check.verdict.reworded)})
+      for (const std::string& form : {words, with_singulars(words), shown_verdict(expected.name, words)})
+        words_met = words_met || (met && form.find(expected.says) != std::string::npos);
+  }
+  if (!found) {
+    problems.push_back(fmt::format("check {}: expected {}, and it is not there", expected.name, wanted));
+  } else if (!verdict_met) {
+    problems.push_back(fmt::format("check {}: expected {}, found {}", expected.name, wanted, last));
+  } else if (!words_met) {
+    problems.push_back(fmt::format("check {}: expected to say `{}`, found {}", expected.name, expected.says, last));
+  }
+}
+
+void judge_value(const ExpectedValue& expected, const nlohmann::json& results, std::vector<std::string>& problems) {
+  const auto problem = [&](const std::string& found) {
+    problems.push_back(fmt::format("{}: expected {}, found {}", expected.path, expected.written, found));
+  };
+  const std::optional<nlohmann::json> found = find_result(results, expected.path);
+  if (!found) {
+    const std::string hint = suggestion(expected.path, number_paths(results));
+    return problem(hint.empty() ? "nothing" : fmt::format("nothing; {}", hint));
+  }
+  std::optional<double> number = find_number(results, expected.path);
+  std::string text = found->is_string() ? found->get<std::string>() : json_line(*found);
+  if (!expected.range || !number) return text == expected.written ? void() : problem(text);
+  const auto [low, high, kind] = *expected.range;
+  if (!expected.share_of.empty()) {
+    const double all = find_number(results, expected.share_of).value_or(0);
+    text = fmt::format("{} of {} offered", text, all);
+    if (all == 0) return problem(text);
+    *number /= all;
+  } else if (kind == Quantity::Kind::probability && *number > 1 && std::isinf(high)) {
+    return problem(text + ", which is no share between 0 and 1; write the bound without `%`");
+  } else if (kind == Quantity::Kind::duration && unit_of_path(expected.path) == "ns") {
+    text = fmt::format("{} ({} ns)", rounded(Duration(std::llround(*number))), text);
+  }
+  if (*number < low || *number > high) problem(text);
+}
+
+void judge_warnings(const std::vector<std::string>& kinds, const Report& report, std::vector<std::string>& problems) {
+  std::vector<std::string> found;
+  for (const Advisory& warning : report.all_warnings()) {
+    found.push_back(warning.kind);
+    if (!contains(kinds, warning.kind))
+      problems.push_back(fmt::format("warning {}: not expected, found: {}", warning.kind, warning.text));
+  }
+  for (const std::string& kind : kinds)
+    if (!contains(found, kind)) problems.push_back(fmt::format("warning {}: expected, and it is not there", kind));
+}
+
+/// A checker that has raised an exception has not found the expected violation, unless `says` names the exception.
+void judge_exceptions(const Report& report, std::vector<std::string>& problems) {
+  const Expect& expect = report.expect;
+  for (const CheckResult& check : report.checks) {
+    const std::string& name = check.name;
+    const auto named = [&](const ExpectedCheck& each) { return each.name == name && !each.says.empty(); };
+    if (name == kExceptionCheck || check.verdict.kind != "exception" || std::ranges::any_of(expect.checks, named))
+      continue;
+    if (text_named(check.verdict.values, "exception") != "AssertionError" &&
+        !expect.names_failure_of(std::string(kExceptionCheck)))
+      problems.push_back(fmt::format("check {}: it raised an exception instead of giving a verdict", name));
+  }
+}
+
+}  // namespace
+
+std::vector<ExpectationResult> judge_expectations(const Report& report, const nlohmann::json& results) {
+  std::vector<ExpectationResult> all;
+  if (report.result.end.interrupted) return all;
+  const auto problems_of = [&all](std::string name) -> std::vector<std::string>& {
+    return all.emplace_back(ExpectationResult{std::move(name), {}}).problems;
+  };
+  const Expect& expect = report.expect;
+  if (expect.passes) {
+    std::vector<std::string>& problems = problems_of("verdict");
+    if (report.passed() != *expect.passes)
+      problems.push_back(
+          fmt::format("verdict: expected {}, found {}", *expect.passes ? "pass" : "fail", report.verdict()));
+  }
+  for (const ExpectedCheck& check : expect.checks) judge_check(check, report, problems_of("checks." + check.name));
+  for (const ExpectedValue& value : expect.values)
+    judge_value(value, results, problems_of(std::string(kValueExpectation) + value.path));
+  if (expect.warnings) judge_warnings(*expect.warnings, report, problems_of("warnings"));
+  if (all.empty()) return all;
+  judge_exceptions(report, problems_of("exceptions"));
+  if (all.back().met()) all.pop_back();  // the scenario has not stated it
+  return all;
+}
+
+}  // namespace conclave

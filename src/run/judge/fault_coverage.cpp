@@ -1,0 +1,183 @@
+#include "run/judge/fault_coverage.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <span>
+#include <string_view>
+
+#include "core/diagnostics.hpp"
+#include "core/fault_events.hpp"
+#include "core/meaning.hpp"
+#include "core/moment.hpp"
+#include "core/record.hpp"
+#include "core/units.hpp"
+
+namespace conclave {
+
+namespace {
+
+using SentKinds = std::map<std::string_view, std::uint64_t>;
+
+MessageRole role_of(std::string_view kind) {
+  const RecordType* type = find_record_type(kind);
+  return type ? type->make(nullptr)->meaning().role : MessageRole::none;
+}
+
+/// What was sent that does the same as messages of this kind, or else is called almost so; empty if nothing is.
+std::string counterpart(const std::string& kind, const SentKinds& sent) {
+  std::vector<std::string> names, alike;
+  const MessageRole role = role_of(kind);
+  for (const auto& [name, count] : sent) {
+    names.emplace_back(name);
+    if (role != MessageRole::none && role_of(name) == role) alike.emplace_back(name);
+  }
+  return alike.size() == 1 ? alike.front() : nearest(kind, alike.empty() ? names : alike);
+}
+
+/// Why a fault about these kinds of messages, or about all if there are none, never triggered.
+std::string reason(const std::vector<std::string>& kinds, const SentKinds& sent, std::string_view no_such_message) {
+  // The kinds inside envelopes are not counted, so any of them may have been sent.
+  if (std::any_of(sent.begin(), sent.end(), [](const auto& kind) { return find_record_type(kind.first)->enclosed; }))
+    return std::string(no_such_message);
+  std::string why;
+  bool suggested = false;
+  for (const std::string& kind : kinds) {
+    if (sent.contains(kind)) return std::string(no_such_message);
+    const std::string other = counterpart(kind, sent);
+    suggested = suggested || !other.empty();
+    why += fmt::format("{}no agent sent `{}`{}", why.empty() ? "" : ", ", kind,
+                       other.empty() ? "" : fmt::format(" (here that is `{}`)", other));
+  }
+  if (why.empty()) return std::string(no_such_message);
+  if (suggested) return why;
+  std::string spoken;
+  for (const auto& [name, count] : sent) spoken += fmt::format("{}`{}`", spoken.empty() ? "" : ", ", name);
+  return why + "; kinds sent: " + spoken;
+}
+
+void collect_phases(const Value& value, std::set<std::string>& phases) {
+  for (const Value& item : value.items) collect_phases(item, phases);
+  for (const Value::Entry& entry : value.entries) {
+    const Value* phase = entry.key == "when" && entry.value.is_map() ? entry.value.find("phase") : nullptr;
+    if (phase) phases.insert(phase->text);
+    collect_phases(entry.value, phases);
+  }
+}
+
+}  // namespace
+
+FaultCoverage::FaultCoverage(const Scenario& scenario, Roster& roster)
+    : scenario_(scenario), roster_(roster), has_acted_(scenario.fault_wholes.size()) {
+  if (const Value* faults = scenario.resolved.find("faults")) collect_phases(*faults, named_phases_);
+}
+
+EventKinds FaultCoverage::interests() const {
+  if (named_phases_.empty()) return {EventKind::emitted};
+  return {EventKind::emitted, EventKind::sent};
+}
+
+Advisories FaultCoverage::unknown_phases() const {
+  Advisories found;
+  const std::vector<std::string> sent(sent_phases_.begin(), sent_phases_.end());
+  for (const std::string& phase : named_phases_) {
+    Moment moment;
+    moment.phase = phase;
+    if (sent.empty() ||
+        std::ranges::any_of(sent, [&](const std::string& one) { return moment.covers({.phase = one}); }))
+      continue;
+    const std::string near = nearest(phase, sent);
+    const std::string problem =
+        fmt::format("a fault names the phase `{}`, which no message had: {}", phase, suggestion(phase, sent));
+    const NamedValues values{{"option", "faults.when.phase"}, {"name", phase}, {"nearest", near}};
+    near.empty() ? found.note("unknown_name", problem, values) : found.warn("unknown_name", problem, values);
+  }
+  return found;
+}
+
+void FaultCoverage::observe(const Event& event) {
+  if (event.kind == EventKind::sent) {
+    for (const Record* part = event.record.get(); part; part = part->enclosed())
+      if (const std::string_view phase = part->meaning().phase; !phase.empty() && !sent_phases_.contains(phase))
+        sent_phases_.emplace(phase);
+    return;
+  }
+  const auto* injected = event.record->as<FaultInjected>();
+  if (!injected) return;
+  if (scenario_.suspects.contains(event.agent)) roster_.mark(event.agent, fault_class_of(injected->behaviour));
+  for (const std::size_t entry : event.faults) has_acted_.at(entry) = true;
+}
+
+std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResult& result) const {
+  const auto has_triggered = [&](const ListedFault& fault, std::size_t i) -> bool {
+    if (fault.type == ListedFault::Type::outage) return fault.window.from <= result.end.at;
+    if (fault.type == ListedFault::Type::link) return result.links_struck.at(i);
+    // A behaviour that runs a second instance reports that only once, when the agent starts.
+    return has_acted_.at(scenario_.faults[i].entry) && result.last_event >= scenario_.faults[i].behaviour.window.from;
+  };
+  std::vector<WholeFault> wholes;
+  std::map<ListedFault::Type, std::size_t> counts;
+  auto next_name = scenario_.fault_wholes.begin();
+  for (ListedFault& fault : list_faults(scenario_.resolved)) {
+    const std::size_t position = counts[fault.type]++;
+    const bool triggered = has_triggered(fault, position);
+    const std::string name = next_name == scenario_.fault_wholes.end() ? "" : *next_name++;
+    const auto known = name.empty() ? wholes.end() : std::ranges::find(wholes, name, &WholeFault::name);
+    if (known == wholes.end())
+      wholes.push_back({std::move(fault), position, name, triggered});
+    else
+      known->triggered = known->triggered || triggered;
+  }
+  return wholes;
+}
+
+Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult& result) const {
+  const BehaviourFault& fault = scenario_.faults[whole.position];
+  std::vector<std::string> kinds;
+  if (const Value* named = fault.behaviour.options.find("kinds"))
+    for (const Value& kind : named->items) kinds.push_back(kind.text);
+  std::string why = reason(kinds, result.metrics.sent_by_kind.by_name(),
+                           kinds.empty() ? "nothing that it applies to happened while it was active"
+                                         : "no such message was sent by these agents while it was active");
+  const auto earlier = std::span(scenario_.faults).first(whole.position);
+  if (fault.leader_only && !result.leaders_found.at(std::ranges::count_if(earlier, &BehaviourFault::leader_only)))
+    why = "there was no leader at " + rounded(fault.behaviour.window.from - kStartOfRun);
+  const std::string& selection = whole.name.empty() ? fault.written : whole.name;
+  return {kIdleBehaviour,
+          fmt::format("`behaviour: {}` of {} never triggered: {}", fault.behaviour.name, selection, why),
+          {{"behaviour", fault.behaviour.name}, {"selection", selection}}};
+}
+
+Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult& result) const {
+  const LinkFault& fault = scenario_.link_faults[whole.position];
+  std::vector<std::string> kinds;
+  kinds.reserve(fault.kinds.size());
+  for (const RecordType* kind : fault.kinds) kinds.emplace_back(kind->name);
+  return {
+      kIdleLinkFault,
+      fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
+                  fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
+                  reason(kinds, result.metrics.sent_by_kind.by_name(), "it selected no message while it was active")),
+      {{"link", fault.rule.name}, {"line", fault.line}}};
+}
+
+std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {
+  std::vector<Advisory> behaviours, links;
+  for (const WholeFault& whole : whole_faults(result)) {
+    if (whole.triggered) continue;
+    if (whole.first.type == ListedFault::Type::behaviour) behaviours.push_back(idle_behaviour(whole, result));
+    if (whole.first.type == ListedFault::Type::link) links.push_back(idle_link_fault(whole, result));
+  }
+  behaviours.insert(behaviours.end(), links.begin(), links.end());
+  return behaviours;
+}
+
+std::vector<std::string> FaultCoverage::injected(const RunResult& result) const {
+  std::vector<std::string> all;
+  for (const auto& [first, position, name, triggered] : whole_faults(result))
+    if (triggered) all.push_back((name.empty() ? first.what : fmt::format("{} of {}", first.name, name)) + first.when);
+  return all;
+}
+
+}  // namespace conclave

@@ -1,0 +1,54 @@
+// Finds the faults that never triggered, and therefore tested nothing. An agent that a fault selects at run time is
+// faulty from then on, so this observer must come before the checkers.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/event.hpp"
+#include "core/roster.hpp"
+#include "engine/run.hpp"
+#include "run/causes/fault_list.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+inline constexpr std::string_view kIdleBehaviour = "idle_behaviour";
+inline constexpr std::string_view kIdleLinkFault = "idle_link_fault";
+
+class FaultCoverage final : public Observer {
+ public:
+  /// `roster` is the one that the checkers read.
+  FaultCoverage(const Scenario& scenario, Roster& roster);
+
+  EventKinds interests() const override;
+  void observe(const Event& event) override;
+
+  /// A warning for each entry of `faults` that never triggered. It suggests kinds of messages that were sent.
+  std::vector<Advisory> missed(const RunResult& result) const;
+  /// The faults that triggered and the outages that began, in words.
+  std::vector<std::string> injected(const RunResult& result) const;
+  /// Reports each `phase` of a fault that no message had. Only a name close to that of another phase is a warning.
+  Advisories unknown_phases() const;
+
+ private:
+  /// A fault as the user wrote it. The loader makes several entries of one about leaders.
+  struct WholeFault {
+    ListedFault first;
+    std::size_t position;  ///< of the first entry, among the scenario's faults of its type
+    std::string name;      ///< empty unless it has parts
+    bool triggered;
+  };
+  std::vector<WholeFault> whole_faults(const RunResult& result) const;
+  Advisory idle_behaviour(const WholeFault& whole, const RunResult& result) const;
+  Advisory idle_link_fault(const WholeFault& whole, const RunResult& result) const;
+
+  const Scenario& scenario_;
+  Roster& roster_;
+  std::vector<bool> has_acted_;  ///< by entry of `faults`
+  std::set<std::string> named_phases_;
+  std::set<std::string, std::less<>> sent_phases_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,68 @@
+#include "run/judge/fault_log.hpp"
+
+#include <fmt/core.h>
+
+#include <map>
+#include <string_view>
+#include <tuple>
+
+#include "core/fault_traits.hpp"
+#include "core/units.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr std::size_t kFaultPeriodsListed = 3;
+
+std::string_view downtime_text(Downtime::Cause cause) {
+  switch (cause) {
+    case Downtime::Cause::crash: return "down after a crash";
+    case Downtime::Cause::pause: return "paused";
+    case Downtime::Cause::host_off: break;
+  }
+  return "down in a host outage";
+}
+
+}  // namespace
+
+bool FaultLog::any_slow() const {
+  for (const AgentId id : AgentRange{agent(0), roster_->size()})
+    for (const Impairment& impairment : timeline_->impairments(id))
+      if (impairment.kind == BenignFault::slowness) return true;
+  return false;
+}
+
+std::vector<std::string> FaultLog::causes(Time end) const {
+  std::map<std::tuple<Time, Time, std::string_view>, std::vector<AgentId>> periods;
+  for (const AgentId id : AgentRange{agent(0), roster_->size()}) {
+    if (!roster_->truthful(id)) continue;
+    for (const Downtime& down : timeline_->downtimes(id))
+      periods[{down.began, down.window.until, downtime_text(down.cause)}].push_back(id);
+    // A step that outlasts the run leaves no event, so the planned period is reported.
+    for (const PlannedFault& fault : roster_->planned_faults(id))
+      if (fault.window.from < end && benign_fault(fault.behaviour) == BenignFault::slowness)
+        periods[{fault.window.from, fault.window.until, "slow"}].push_back(id);
+    for (const auto& [kind, window, noticed] : timeline_->impairments(id)) {
+      if (kind == BenignFault::clock) periods[{window.from, window.until, "on a faulty clock"}].push_back(id);
+      if (kind == BenignFault::isolation) periods[{window.from, window.until, "cut off"}].push_back(id);
+    }
+  }
+  std::vector<std::string> causes;
+  for (const auto& [period, agents] : periods) {
+    if (causes.size() == kFaultPeriodsListed) {
+      causes.back() += fmt::format("; {} periods of downtime or slowness in all", periods.size());
+      break;
+    }
+    const auto& [from, until, what] = period;
+    const std::string others = agents.size() == 1   ? "was"
+                               : agents.size() == 2 ? fmt::format("and {} were", roster_->name(agents.back()))
+                                                    : fmt::format("and {} others were", agents.size() - 1);
+    causes.push_back(fmt::format("{} {} {} from {} until {}", roster_->name(agents.front()), others, what,
+                                 from == kStartOfRun ? "the start" : rounded(from - kStartOfRun),
+                                 until >= end ? "the end" : rounded(until - kStartOfRun)));
+  }
+  return causes;
+}
+
+}  // namespace conclave

@@ -1,0 +1,303 @@
+#include "run/judge/judged_run.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "core/component.hpp"
+#include "core/outcome.hpp"
+#include "core/signature_count.hpp"
+#include "core/streamed_outcome.hpp"
+#include "observe/fault_recorder.hpp"
+#include "observe/served_work.hpp"
+#include "observe/user_work.hpp"
+#include "observe/work_recorder.hpp"
+#include "run/causes/cause_tester.hpp"
+#include "run/judge/advisers.hpp"
+#include "run/judge/cost_notes.hpp"
+#include "run/judge/fault_coverage.hpp"
+#include "run/judge/fault_log.hpp"
+#include "run/judge/idle_declarations.hpp"
+#include "run/judge/long_timers.hpp"
+#include "run/judge/settled_end.hpp"
+#include "run/judge/streamed_run.hpp"
+#include "run/results/performance.hpp"
+#include "run/results/stall_traffic.hpp"
+#include "run/results/trace_recorder.hpp"
+#include "run/results/work_ledger.hpp"
+#include "run/results/work_summary.hpp"
+#include "run/results/work_table.hpp"
+#include "trace/output.hpp"
+#include "trace/run_folder.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Warnings fail as a check, so that every command that lists failed checks reports them. Its one case is the run.
+CheckResult strict_check(const Report& report) {
+  std::vector<Advisory> all = report.result.warnings;
+  all.insert(all.end(), report.warnings.begin(), report.warnings.end());
+  if (all.empty()) return {"strict", {.detail = "no warnings", .judged = 1}};
+  const std::string count = all.size() == 1 ? "1 warning" : fmt::format("{} warnings, the first", all.size());
+  return {"strict",
+          {.holds = false,
+           .detail = fmt::format("{}: {}", count, all.front().text),
+           .judged = 1,
+           .kind = "warnings",
+           .values = {{"warnings", all.size()}, {"first", all.front().kind}}}};
+}
+
+void add_advisories(const Advisories& advisories, Report& report) {
+  report.warnings.insert(report.warnings.end(), advisories.warnings.begin(), advisories.warnings.end());
+  report.notes.insert(report.notes.end(), advisories.notes.begin(), advisories.notes.end());
+}
+
+/// Requires the report's checks.
+void add_absent_families(Report& report) {
+  for (const CheckResult& check : report.checks) {
+    if (check.vacuity != Vacuity::family_absent) continue;
+    const std::string_view family = find_component(CheckerKind::kName, check.name)->family;
+    report.warnings.push_back(
+        {"family_absent",
+         fmt::format("`{}` judged nothing: no agent runs a protocol of the {} family", check.name, family),
+         {{"check", check.name}, {"family", family}}});
+  }
+}
+
+/// Requires the report's checks and work.
+void add_long_timers(const Run& run, const WorkLedger& ledger, Report& report) {
+  const auto open = [&](const WorkCount& work) { return ledger.has_overdue(work); };
+  const auto vacuous = [](const CheckResult& check) { return check.state() == CheckState::vacuous; };
+  if (report.result.end.interrupted) return;
+  if (std::ranges::none_of(report.work, open) && std::ranges::none_of(report.checks, vacuous)) return;
+  if (auto warning = long_timers_warning(report.scenario, run.resolved()))
+    report.warnings.push_back(std::move(*warning));
+}
+
+using NamedOutcomes = std::vector<std::pair<std::string, std::unique_ptr<Outcome>>>;
+
+/// Those of the scenario's families. They borrow `detail`.
+NamedOutcomes make_outcomes(const Scenario& scenario, const RunFacts& facts, const ResultDetail& detail) {
+  NamedOutcomes outcomes;
+  for (const std::string& name : OutcomeCatalog::names()) {
+    if (!has_family(scenario, find_component(OutcomeKind::kName, name)->family)) continue;
+    Diagnostics none;
+    outcomes.emplace_back(name, OutcomeCatalog::configure(name, Value(), none).make(facts));
+    outcomes.back().second->set_result_detail(detail);
+  }
+  return outcomes;
+}
+
+/// Also adds the warnings about the work of users' protocols.
+WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work, Report& report) {
+  WorkLedger ledger(report.result.end.at);
+  for (const auto& [name, outcome] : outcomes)
+    for (const WorkAccount* account : outcome->work_accounts())
+      if (report.detail.auxiliary_work || account->kind().role != WorkRole::auxiliary) ledger.add(*account);
+  for (const WorkAccount* account : user_work.accounts()) ledger.add(*account);
+  for (auto& warning : user_work.warnings()) report.warnings.emplace_back(std::move(warning));
+  return ledger;
+}
+
+/// True if there was work, and all of it has ended. Auxiliary work is recorded only on demand, so it must not count.
+bool has_work_settled(const Scenario& scenario, const NamedOutcomes& outcomes, const UserWork& user_work) {
+  const RunEnd end{Time(scenario.stop_at), false};
+  std::vector<WorkCount> counts;
+  const auto add = [&](const std::vector<const WorkAccount*>& accounts) {
+    for (const WorkAccount* account : accounts)
+      if (account->kind().role != WorkRole::auxiliary) counts.push_back(account->count(end.at));
+  };
+  const auto offered = [](const WorkCount& count) { return count.offered > 0; };
+  add(user_work.accounts());
+  // Nothing shows when the requests of a workload end, if its protocol neither declares nor marks its work.
+  for (std::size_t i = 0; i < scenario.groups.size() && std::ranges::none_of(counts, offered); i++)
+    if (scenario.groups[i].workload && served_by(scenario.roster.groups()[i]).empty()) return false;
+  for (const auto& [name, outcome] : outcomes) {
+    add(outcome->work_accounts());
+    for (WorkCount& count : outcome->work(end)) counts.push_back(std::move(count));
+  }
+  return std::ranges::any_of(counts, offered) &&
+         std::ranges::none_of(counts, [](const WorkCount& count) { return count.open() > 0; });
+}
+
+/// Gives the sink the object of outcome.json.
+void write_outcomes(const NamedOutcomes& outcomes, const RunEnd& end, JsonSink& sink) {
+  sink.begin_object();
+  for (const auto& [name, outcome] : outcomes) {
+    if (const auto* streamed = dynamic_cast<const StreamedOutcome*>(outcome.get())) {
+      if (streamed->empty()) continue;
+      sink.key(name);
+      streamed->write(end, sink);
+    } else if (nlohmann::ordered_json value = outcome->value(end); !value.is_null()) {
+      sink.member(name, std::move(value));
+    }
+  }
+  sink.end();
+}
+
+/// The values go to the file if there is one, and otherwise to the report.
+void add_outcomes(const NamedOutcomes& outcomes, Output* file, Report& report) {
+  const RunEnd& end = report.result.end;
+  if (file) {
+    stream_json([&](JsonSink& sink) { write_outcomes(outcomes, end, sink); },
+                [&](std::string_view piece) { file->write(piece); });
+    file->write("\n");
+  }
+  for (const auto& [name, outcome] : outcomes)
+    report.outcomes.push_back(
+        {name, file ? nlohmann::ordered_json() : outcome->value(end), outcome->summary_figures(end)});
+}
+
+/// Those of the scenario, its options, the engine and the faults. Requires the report's result.
+void add_setup_advisories(const Scenario& scenario, const Run& run, const FaultCoverage& strikes, Report& report) {
+  report.warnings = strikes.missed(report.result);
+  report.injected_faults = strikes.injected(report.result);
+  report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
+  report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
+  for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
+    report.notes.insert(report.notes.end(), notes->begin(), notes->end());
+  add_advisories(strikes.unknown_phases(), report);
+}
+
+/// Files that are written while the outcomes still exist. Either may be null.
+struct OutcomeFiles {
+  Output* work_table;
+  Output* outcome;
+};
+
+/// `detail` and `files` are read again after the run, because an observer may give up the work table.
+Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail& detail,
+                  const OutcomeFiles& files, bool finds_settled_point) {
+  detail.auxiliary_work = scenario.over_time || files.work_table;
+  if (scenario.results.lists == ListLength::brief) detail.shorten();
+  Expect expect = expect_in(scenario.resolved).value_or(Expect());
+  for (const ExpectedValue& value : expect.values) detail.cover(value.path);
+  Roster roster = scenario.roster;
+  FaultCoverage strikes(scenario, roster);
+  if (!scenario.faults.empty() || !scenario.link_faults.empty()) options.observers.push_back(&strikes);
+  FaultRecorder recorder(roster);
+  WorkRecorder work;
+  options.observers.insert(options.observers.begin(), {&recorder, &work});
+  const RunFacts facts{
+      roster,         scenario.seed, Time(scenario.heal_at), Time(scenario.stop_at), scenario.crypto.signatures,
+      run.estimate(), &recorder,     &work};
+  CheckerSet checkers(scenario, facts);
+  const NamedOutcomes outcomes = make_outcomes(scenario, facts, detail);
+  checkers.subscribe(options.observers);
+  for (const auto& [name, outcome] : outcomes) options.observers.push_back(outcome.get());
+  const FaultLog faults(roster, recorder.timeline());
+
+  const WarningSources sources(scenario, options.observers);
+
+  const UserWork& user_work = work.source<UserWork>(facts);
+  StallTraffic stall(scenario, facts);
+  options.observers.push_back(&stall);
+
+  std::optional<DiskObserver> disks;
+  if (std::ranges::any_of(scenario.groups, [](const GroupSection& group) { return group.disk != nullptr; }))
+    options.observers.push_back(&disks.emplace());
+
+  PerformanceMeter performance(scenario, detail, options.observers);
+  SettledEnd settled(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); });
+  IdleDeclarations idle(scenario);
+  for (const auto& [name, outcome] : outcomes) idle.add(OutcomeKind::kName, name);
+  if (scenario.stop_early ? !idle.refused() : finds_settled_point && idle.all_idle()) {
+    for (const auto& [name, outcome] : outcomes) settled.consult(*outcome);
+    options.observers.push_back(&settled);
+    options.end_rule = &settled;
+    options.end_rule_ends = scenario.stop_early && idle.all_idle();
+  }
+
+  const std::uint64_t signed_before = ed25519_signatures_made();
+  Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
+  const RunEnd& end = report.result.end;
+  report.detail = detail;
+  report.expect = std::move(expect);
+  add_setup_advisories(scenario, run, strikes, report);
+  report.checks = checkers.conclude(end);  // first, because users' checkers can cause warnings
+  sources.advise(facts, report.warnings, report.notes);
+  if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
+  add_absent_families(report);
+  add_checker_advisories(checkers, report.checks, report.warnings, report.notes);
+  add_outcomes(outcomes, files.outcome, report);
+  std::vector<const Outcome*> observed;
+  for (const auto& [name, outcome] : outcomes) observed.push_back(outcome.get());
+  const WorkLedger ledger = collect_work(outcomes, user_work, report);
+  if (disks)
+    report.disk =
+        disks->conclude(facts, report.result.last_event, end.at, ledger.open_periods(), report.result.metrics.hosts);
+  if (scenario.over_time) report.over_time = ledger.series_value(*scenario.over_time);
+  if (files.work_table) write_work_table(ledger, roster, *files.work_table);
+  summarise_work(ledger, observed, faults, report);
+  for (const auto& [name, outcome] : outcomes) performance.add_cost(name, *outcome, end);
+  performance.conclude(ledger, report);
+  add_long_timers(run, ledger, report);
+  if (auto note = stall.note(ledger, report.result)) report.notes.push_back(*note);
+  if (auto note = idle.note(report.result, settled.last_event())) report.notes.push_back(*note);
+  if (scenario.strict) report.checks.push_back(strict_check(report));
+  return report;
+}
+
+/// Streams the outcome unless `streamed` is null.
+Report record_into(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
+                   std::ifstream* streamed) {
+  RunFolder folder(recording.folder);
+  std::optional<TraceRecorder> trace;
+  if (recording.trace != Recording::Trace::none)
+    options.observers.push_back(&trace.emplace(folder.path(), recording.trace == Recording::Trace::compressed,
+                                               trace_header(scenario, run.plan()), scenario.roster));
+  std::optional<Output> work_table;
+  if (trace || recording.work_table) work_table.emplace(folder.path() / kWorkTableFile);
+  std::optional<Output> outcome;
+  if (streamed) outcome.emplace(folder.path() / kOutcomeFile);
+  OutcomeFiles files{work_table ? &*work_table : nullptr, outcome ? &*outcome : nullptr};
+  ResultDetail detail = recording.detail;
+  bool omitted = false, interests_shrunk = false;
+  if (trace && recording.trace == Recording::Trace::small) {
+    options.aside = false;
+    options.interests_shrunk = &interests_shrunk;
+    trace->limit(kSmallTraceEventsMax, [&] {
+      omitted = interests_shrunk = true;
+      if (recording.work_table) return;
+      files.work_table = nullptr;
+      work_table.reset();
+      detail.auxiliary_work = scenario.over_time.has_value();
+    });
+  }
+  Report report = judge_into(scenario, run, std::move(options), detail, files, recording.finds_settled_point);
+  report.result.trace_omitted = omitted;
+  if (outcome) outcome->close();
+  if (streamed) streamed->open(folder.path() / kOutcomeFile, std::ios::binary);
+  if (work_table) work_table->close();
+  if (recording.amend) recording.amend(report);
+  if (trace) trace->close();
+  if (recording.causes) recording.causes->test(report, run.resolved());
+  (streamed ? write_results_but_outcome : write_results)(report, run.resolved(), folder);
+  folder.publish(report.result.end.interrupted ? RunEnding::interrupted : RunEnding::finished);
+  report.folder = folder.target().string();
+  return report;
+}
+
+}  // namespace
+
+Report judge_run(const Scenario& scenario, Run& run, RunOptions options, ResultDetail detail, Output* work_table) {
+  return judge_into(scenario, run, std::move(options), detail, {work_table, nullptr}, false);
+}
+
+Report record_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options) {
+  return record_into(scenario, run, recording, std::move(options), nullptr);
+}
+
+Report record_streamed_run(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
+                           std::ifstream& outcome) {
+  return record_into(scenario, run, recording, std::move(options), &outcome);
+}
+
+}  // namespace conclave

@@ -1,0 +1,131 @@
+#include "run/results/backlog.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <span>
+#include <vector>
+
+namespace conclave {
+
+namespace {
+
+/// The period of the offers is sampled at this many instants.
+constexpr std::size_t kBacklogSteps = 4096;
+/// Work must be offered in at least this many steps.
+constexpr std::ptrdiff_t kOfferingStepsLeast = 20;
+
+/// Latencies in seconds.
+struct LatencySample {
+  double count = 0, sum = 0, squares = 0;
+
+  void add(const LatencySample& other) {
+    count += other.count;
+    sum += other.sum;
+    squares += other.squares;
+  }
+  double mean() const { return sum / count; }
+  double variance_of_mean() const { return std::max(0.0, squares / count - mean() * mean()) / (count - 1); }
+};
+
+struct BacklogStep {
+  double offered = 0;
+  double ended = 0;
+  double backlog = 0;     ///< at its end
+  LatencySample latency;  ///< of the completed units that were offered in it
+};
+
+bool has_enough_offers(std::span<const BacklogStep> steps) {
+  return std::ranges::count_if(steps, [](const BacklogStep& step) { return step.offered > 0; }) >= kOfferingStepsLeast;
+}
+
+/// The rise of the mean backlog from the first quarter of the steps to the last. It is 0 unless it exceeds the standard
+/// deviation of the number of arrivals, and each quarter adds a twelfth of it, which a single jump does not.
+double steady_rise(std::span<const BacklogStep> steps) {
+  if (!has_enough_offers(steps)) return 0;
+  const std::size_t quarter = steps.size() / 4;
+  std::array<double, 4> means{};
+  double variance = 0;  // units that arrive together count as one large arrival
+  for (std::size_t i = 0; i < steps.size(); i++) {
+    means.at(i / quarter) += steps[i].backlog / static_cast<double>(quarter);
+    variance += steps[i].offered * steps[i].offered;
+  }
+  const double rise = means[3] - means[0];
+  const double least = std::min({means[1] - means[0], means[2] - means[1], means[3] - means[2]});
+  return rise > std::sqrt(variance) && 12 * least >= rise ? rise : 0;
+}
+
+/// A backlog also grows while an empty pipeline fills, but then later units take no longer than earlier ones.
+bool later_units_took_longer(std::span<const BacklogStep> steps) {
+  LatencySample all, earlier, later;
+  for (const BacklogStep& step : steps) all.add(step.latency);
+  for (const BacklogStep& step : steps) (2 * earlier.count < all.count ? earlier : later).add(step.latency);
+  if (earlier.count < 2 || later.count < 2) return false;
+  const double standard_error = std::sqrt(earlier.variance_of_mean() + later.variance_of_mean());
+  return later.mean() - earlier.mean() > std::max(0.1 * earlier.mean(), 2 * standard_error);
+}
+
+/// Leaves out the open units that were offered before `lost_before`.
+std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, TimeWindow offers, Time lost_before) {
+  std::vector<BacklogStep> steps(kBacklogSteps);
+  const double per_step = seconds(offers.until - offers.from) / static_cast<double>(kBacklogSteps);
+  const auto step_at = [&](Time at) -> BacklogStep& {
+    const double position = std::max(0.0, seconds(at - offers.from) / per_step);
+    return steps[std::min(static_cast<std::size_t>(position), kBacklogSteps - 1)];
+  };
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.deferred || !offers.contains(unit.offered)) return;
+    if (unit.state == WorkState::open && unit.offered < lost_before) return;
+    const auto count = static_cast<double>(unit.count);
+    BacklogStep& first = step_at(unit.offered);
+    first.offered += count;
+    if (unit.ended < offers.until) step_at(unit.ended).ended += count;
+    if (unit.state != WorkState::completed) return;
+    const double latency = seconds(unit.ended - unit.offered);
+    first.latency.add({1, latency, latency * latency});
+  });
+  double backlog = 0;
+  for (BacklogStep& step : steps) {
+    backlog += step.offered - step.ended;
+    step.backlog = backlog;
+  }
+  return steps;
+}
+
+}  // namespace
+
+BacklogTrend backlog_trend(const WorkAccount& account, Time end) {
+  TimeWindow offers = account.offer_period(end);
+  Duration worst{};
+  Time last = offers.from, oldest_open = kNever;
+  std::int64_t units = 0;
+  account.each(end, [&](const WorkUnit& unit) {
+    units++;
+    if (unit.state == WorkState::open) oldest_open = std::min(oldest_open, unit.offered);
+    if (unit.state != WorkState::completed) return;
+    worst = std::max(worst, unit.ended - unit.offered);
+    last = std::max(last, unit.ended);
+  });
+  // After the last completion the system has stalled, which says nothing about its capacity.
+  offers.until = std::min(offers.until, last);
+  // An open unit that is much older than any latency is lost or stuck, and waits in no queue.
+  const Duration usual = 2 * worst;
+  BacklogTrend trend{.loaded = last - offers.from};
+  const bool has_period = offers.until > offers.from && units >= kOfferingStepsLeast;
+  const auto steps = has_period ? backlog_steps(account, end, offers, last - usual) : std::vector<BacklogStep>();
+  if (has_enough_offers(steps)) {
+    const double whole = steady_rise(steps), second_half = steady_rise(std::span(steps).last(kBacklogSteps / 2));
+    trend.saturated = (whole > 0 || second_half > 0) && later_units_took_longer(steps);
+    // The middles of the first and the last quarter are three quarters of the steps apart.
+    if (*trend.saturated)
+      trend.growth_per_s = (whole > 0 ? whole : 2 * second_half) / (0.75 * seconds(offers.until - offers.from));
+  }
+  if (oldest_open == kNever) return trend;
+  // A few events without a workload, such as failures to detect, have no usual number in flight.
+  const bool is_flow = trend.saturated ? !*trend.saturated : account.kind().declared.has_value();
+  trend.only_in_flight =
+      is_flow && worst > Duration::zero() && end - oldest_open <= std::min(usual, (end - offers.from) / 4);
+  return trend;
+}
+
+}  // namespace conclave

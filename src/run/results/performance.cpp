@@ -1,0 +1,92 @@
+#include "run/results/performance.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "core/diagnostics.hpp"
+#include "run/results/report.hpp"
+#include "scenario/known_results.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Null if there is none, or several.
+const WorkLedger::Entry* measured_entry(const WorkLedger& ledger, Report& report) {
+  std::vector<std::string> present, kinds = measured_kinds(report.scenario);
+  for (const WorkLedger::Entry& entry : ledger.entries())
+    if (entry.account->kind().role != WorkRole::auxiliary) present.push_back(entry.name);
+  if (kinds.empty()) kinds = present;
+  if (kinds.size() != 1) return nullptr;
+  const std::string& kind = kinds.front();
+  if (std::ranges::count(present, kind) > 0)
+    return &*std::ranges::find(ledger.entries(), kind, &WorkLedger::Entry::name);
+  if (report.scenario.resolved.find("measure"))
+    report.warnings.push_back({"unmeasured_work",
+                               fmt::format("`measure`: the run has no work of the kind `{}`{}{}", kind,
+                                           present.empty() ? "" : "; ", suggestion(kind, present)),
+                               {{"work", kind}}});
+  return nullptr;
+}
+
+template <class Amount>
+nlohmann::ordered_json per_unit(Amount amount, std::uint64_t units) {
+  if (units == 0) return nullptr;
+  return static_cast<double>(amount) / static_cast<double>(units);
+}
+
+}  // namespace
+
+PerformanceMeter::PerformanceMeter(const Scenario& scenario, const ResultDetail& detail,
+                                   std::vector<Observer*>& observers) {
+  if (scenario.resolved.find("measure") || detail.asks_for("messages_per_unit") || detail.asks_for("bytes_per_unit"))
+    observers.push_back(&sends_.emplace());
+}
+
+void PerformanceMeter::add_cost(std::string_view name, const Outcome& outcome, const RunEnd& end) {
+  for (const OutcomeKeys& keys : declared_outcomes()) {
+    if (keys.outcome != name || keys.cost.empty()) continue;
+    const nlohmann::ordered_json value = outcome.value(end);
+    if (const auto cost = value.find(std::string(keys.cost)); cost != value.end() && cost->is_number())
+      cost_ = cost_.value_or(0) + cost->get<double>();
+  }
+}
+
+void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const {
+  using Figure = nlohmann::ordered_json;
+  const WorkLedger::Entry* entry = measured_entry(ledger, report);
+  if (!entry) return;
+  const WorkAccount& account = *entry->account;
+  const Time end = ledger.end(),
+             after = report.scenario.over_time ? Time(report.scenario.over_time->after) : kStartOfRun;
+  const bool warm_up = after > kStartOfRun;
+  std::uint64_t offered = entry->count.offered, completed = entry->count.completed;
+  if (warm_up)
+    account.each(end, [&](const WorkUnit& unit) {
+      if (unit.offered >= after) return;
+      offered -= unit.count;
+      if (unit.state == WorkState::completed) completed -= unit.count;
+    });
+  const Figure& timing = (warm_up ? report.over_time : report.work_timing).at(entry->name);
+  report.performance = {{"kind", entry->name},
+                        {"offered", offered},
+                        {"completed", completed},
+                        {"completed_share", per_unit(completed, offered)},
+                        {"completed_per_s", timing.at(warm_up ? "done_per_s" : "completed_per_s")},
+                        {"latency_ns", timing.at("latency_ns")},
+                        {"saturated", report.work_timing.at(entry->name).at("saturated")},
+                        {"cost_per_unit", cost_ ? per_unit(*cost_, entry->count.completed) : Figure()}};
+  if (!sends_) return;
+  TimeWindow active = account.period(end, after);  // a unit that never completes must not extend it to `stop_at`
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.state == WorkState::completed) active.until = std::max(active.until, unit.ended);
+  });
+  const SendLog::Totals sent = sends_->within(active);
+  const std::uint64_t units = account.completed_in(active, end);
+  report.performance["messages_per_unit"] = per_unit(sent.messages, units);
+  report.performance["bytes_per_unit"] = per_unit(sent.bytes, units);
+}
+
+}  // namespace conclave

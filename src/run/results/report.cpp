@@ -1,0 +1,220 @@
+#include "run/results/report.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "core/json.hpp"
+#include "core/units.hpp"
+#include "run/judge/streamed_run.hpp"
+#include "run/results/advisory_json.hpp"
+#include "run/results/movement_file.hpp"
+#include "run/results/stored_scenario.hpp"
+#include "run/results/work_summary.hpp"
+#include "trace/output.hpp"
+
+namespace conclave {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+/// Agents by name; events as the trace calls them.
+Json value_of(const Subject& subject, const Roster& roster) {
+  Json agents = Json::array(), events = Json::array();
+  for (const AgentId id : subject.agents)
+    if (id != kNobody) agents.push_back(roster.name(id));
+  for (const EventPlace& event : subject.events)
+    events.push_back({{"t", nanoseconds(event.time)}, {"agent", index(event.agent)}, {"n", event.number}});
+  Json out{{"agents", std::move(agents)}};
+  for (const auto& [kind, number] : subject.things) out[std::string(kind)] = number;
+  out["events"] = std::move(events);
+  return out;
+}
+
+std::string verdict_kind(const CheckResult& check) {
+  if (!check.verdict.kind.empty()) return check.verdict.kind;
+  if (check.vacuity != Vacuity::none) return "vacuous";
+  return check.verdict.holds ? "holds" : "violation";
+}
+
+Json value_of(const CheckResult& check, const Roster& roster) {
+  const Verdict& verdict = check.verdict;
+  Json out{{"name", check.name}, {"verdict", verdict.holds ? "pass" : "fail"}, {"detail", verdict.detail}};
+  if (verdict.judged) out["judged"] = *verdict.judged;
+  if (!verdict.holds) out["subject"] = value_of(verdict.subject, roster);
+  out["state"] = name_of(check.state());
+  out["kind"] = verdict_kind(check);
+  out["values"] = named_values_json(verdict.values);
+  if (!verdict.reworded.empty()) out["reworded"] = verdict.reworded;
+  return out;
+}
+
+Json metrics_value(const Report& report) {
+  Json metrics = report.result.metrics.value();
+  for (const char* key : {"hosts", "links"}) {
+    Json all = std::move(metrics[key]);
+    const std::size_t total = all.size(), listed = std::min(total, report.detail.entries_most(key, kUsesListed));
+    all.erase(all.begin() + static_cast<std::ptrdiff_t>(listed), all.end());
+    put_list(metrics, key, std::move(all), total);
+  }
+  if (report.disk) metrics["disk"] = report.disk->value();
+  return metrics;
+}
+
+Json outcome_value(const Report& report) {
+  Json out = Json::object();
+  for (const OutcomeResult& outcome : report.outcomes)
+    if (!outcome.value.is_null()) out[outcome.family] = outcome.value;
+  return out;
+}
+
+/// The part of the results that is equal for equal runs.
+Json verdict_value(const Report& report) {
+  Json checks = Json::array();
+  for (const CheckResult& check : report.checks) checks.push_back(value_of(check, report.scenario.roster));
+  const std::vector<Advisory> warnings = report.all_warnings();
+  Json out{{"scenario", report.scenario.file.string()},
+           {"title", report.scenario.title},
+           {"seed", report.scenario.seed},
+           {"version", CONCLAVE_VERSION},
+           {"executor", report.plan.executor},
+           {"network", report.plan.network},
+           {"simgrid", report.plan.simgrid_version},
+           {"fingerprint", report.result.fingerprint.text()},
+           {"decisions_fingerprint", report.result.decisions_fingerprint.text()},
+           {"verdict", report.verdict()},
+           {"checks", std::move(checks)},
+           {"warnings", texts_of(warnings)},
+           {"notes", texts_of(report.notes)},
+           {"advisories", advisories_json(warnings, report.notes)},
+           {"work", work_value(report.work)},
+           {"work_timing", report.work_timing},
+           {"causes", report.causes},
+           {"scenario_hash", report.scenario_hash},
+           {"sim_time_s", seconds(report.result.last_event)}};
+  if (!report.performance.is_null()) out["performance"] = report.performance;
+  for (const ColumnReading& read : report.scenario.columns_read)
+    out["columns_read"].push_back(
+        {{"file", read.file}, {"column", read.column}, {"as", read.read_as}, {"unit", read.unit}});
+  if (!report.input_copies.empty()) out[kInputCopies] = input_copies_value(report.input_copies);
+  if (report.result.settled_at != kNever) out["settled_at_ns"] = nanoseconds(report.result.settled_at);
+  if (report.result.trace_omitted) out["trace_omitted"] = true;
+  if (!report.cause_test.is_null()) out["cause_test"] = report.cause_test;
+  return out;
+}
+
+}  // namespace
+
+std::vector<Advisory> Report::all_warnings() const {
+  std::vector<Advisory> all = warnings;
+  all.insert(all.end(), result.warnings.begin(), result.warnings.end());
+  return all;
+}
+
+bool Report::passed() const {
+  return std::all_of(checks.begin(), checks.end(), [](const CheckResult& check) { return check.verdict.holds; });
+}
+
+std::string Report::verdict() const {
+  if (result.end.interrupted) return "interrupted";
+  return passed() ? "pass" : "fail";
+}
+
+CheckVerdict verdict_of(const CheckResult& check) {
+  const Verdict& verdict = check.verdict;
+  const Things& things = verdict.subject.things;
+  return {check.name,
+          verdict.detail,
+          verdict.reworded,
+          check.state(),
+          verdict_kind(check),
+          verdict.subject.agents,
+          {things.begin(), things.end()}};
+}
+
+RunVerdict verdict_of(const Report& report) {
+  RunVerdict verdict{.status = report.passed() ? RunStatus::passed : RunStatus::failed,
+                     .seed = report.scenario.seed,
+                     .fingerprint = report.result.fingerprint.text(),
+                     .decisions_fingerprint = report.result.decisions_fingerprint.text(),
+                     .advisories = listed_advisories(report.all_warnings(), report.notes),
+                     .expectations = report.expectations,
+                     .drawn = report.scenario.drawn};
+  for (const CheckResult& check : report.checks) verdict.checks.push_back(verdict_of(check));
+  if (report.result.end.interrupted) {
+    verdict.status = RunStatus::interrupted;
+    verdict.reason = "checked only until " + rounded(report.result.end.at - kStartOfRun);
+  }
+  return verdict;
+}
+
+Json report_value(const Report& report) {
+  Json out = verdict_value(report);
+  if (!report.expectations.empty()) out["expectations"] = expectations_json(report.expectations);
+  out["drawn"] = report.scenario.drawn;
+  out["wall_time_s"] = report.wall_time_s;
+  out["results"] = report.folder;
+  out["metrics"] = metrics_value(report);
+  out["outcome"] = outcome_value(report);
+  if (!report.over_time.is_null()) out["over_time"] = report.over_time;
+  return out;
+}
+
+std::string trace_header(const Scenario& scenario, const RunPlan& plan) {
+  Json header{{"conclave", CONCLAVE_VERSION}, {"scenario", scenario.name},       {"seed", scenario.seed},
+              {"network", plan.network},      {"simgrid", plan.simgrid_version}, {"executor", plan.executor},
+              {"hosts", plan.hosts}};
+  for (const AgentId id : scenario.suspects) header["suspects"].push_back(index(id));
+  // A report of the run's folder does not import the Python files.
+  if (!scenario.phrases.empty()) header["phrases"] = scenario.phrases;
+  if (!scenario.fault_wholes.empty()) header["fault_sources"] = true;
+  return json_line(header);
+}
+
+void write_file(const std::filesystem::path& path, std::string_view text) {
+  Output out(path);
+  out.write(text);
+  out.write("\n");
+  out.close();
+}
+
+void print_streamed_report(const Report& report, std::istream& outcome, Output& out) {
+  Json before = report_value(report);
+  before.erase("outcome");
+  before.erase("over_time");
+  std::string text = json_line(before);
+  text.back() = ',';
+  out.write(text + "\"outcome\":");
+  text.resize(Output::kReserveMax);
+  while (outcome.read(text.data(), static_cast<std::streamsize>(text.size())).gcount() > 0) {
+    const std::string_view piece(text.data(), static_cast<std::size_t>(outcome.gcount()));
+    out.write(piece.substr(0, piece.find('\n')));
+  }
+  if (!outcome.eof()) throw OutputError(std::filesystem::path(report.folder) / kOutcomeFile, "cannot read the file");
+  if (!report.over_time.is_null()) out.write(",\"over_time\":" + json_line(report.over_time));
+  out.write("}\n");
+}
+
+void write_results(Report& report, const Value& resolved, const RunFolder& folder) {
+  write_file(folder.path() / kOutcomeFile, json_line(outcome_value(report)));
+  write_results_but_outcome(report, resolved, folder);
+}
+
+void write_results_but_outcome(Report& report, const Value& resolved, const RunFolder& folder) {
+  const StoredScenario stored(report.scenario, resolved);
+  stored.write_copies(folder.path());
+  report.input_copies = stored.copies();
+  report.notes.insert(report.notes.end(), stored.notes().begin(), stored.notes().end());
+  const std::string& scenario = stored.text();
+  write_file(folder.path() / "scenario.yaml", scenario);
+  report.scenario_hash = scenario_hash(scenario + "\n");
+  write_file(folder.path() / "metrics.json", json_line(metrics_value(report)));
+  if (!report.over_time.is_null()) write_file(folder.path() / "over_time.json", json_line(report.over_time));
+  if (const auto& log = report.result.movement)
+    write_movement_file(*log, report.scenario.roster, report.result.end.at, folder.path() / kMovementFile);
+  write_file(folder.path() / kVerdictFile, json_line(verdict_value(report)));
+}
+
+}  // namespace conclave

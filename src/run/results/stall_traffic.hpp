@@ -1,0 +1,64 @@
+// Finds the kind of message that filled an access link during a run's longest stall, which is the longest time in which
+// work was open and none ended. Link times are estimated from the sizes of the messages. Only unicasts count towards a
+// downlink, because events do not list the receivers of a multicast. Small messages are sampled.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "core/advisory.hpp"
+#include "core/checker.hpp"
+#include "core/estimate.hpp"
+#include "run/results/report.hpp"
+#include "run/results/work_ledger.hpp"
+#include "trace/send_sample.hpp"
+
+namespace conclave {
+
+class StallTraffic final : public SendSampler {
+ public:
+  /// Watches only scenarios with faults, so that other runs need not build an event for each message.
+  StallTraffic(const Scenario& scenario, const RunFacts& facts);
+
+  EventKinds interests() const override { return links_.empty() ? EventKinds{} : EventKinds{EventKind::sent}; }
+  std::uint64_t small_bytes() const override { return small_bytes_; }
+  void observe(const Event& event) override;
+  /// To be called once, after the run.
+  std::optional<Advisory> note(const WorkLedger& ledger, const RunResult& result);
+
+ private:
+  /// The messages of one kind, as the time for which they occupy a link.
+  struct Share {
+    const RecordType* kind;
+    AgentId sender;  ///< of the first
+    Duration busy;
+  };
+  /// A short period of one link.
+  struct Span {
+    Bandwidth bandwidth;
+    TimeWindow window{kStartOfRun, kStartOfRun};
+    Duration busy{};  ///< the sum of the shares
+    std::vector<Share> shares{};
+  };
+  /// A span that one kind has filled for the most part.
+  struct FilledSpan {
+    std::size_t link;
+    TimeWindow window;
+    Share share;
+  };
+
+  /// Returns when the transmission begins.
+  Time transmit(std::size_t link, Time ready, const Share& sent);
+  void close(std::size_t link);
+  Advisory describe(TimeWindow stall, std::size_t link, const Share& share) const;
+
+  const Roster& roster_;
+  const NetworkEstimate& estimate_;
+  std::vector<Span> links_;  ///< the current span of each agent's uplink and then its downlink
+  std::vector<FilledSpan> filled_;
+  std::uint64_t small_bytes_ = UINT64_MAX;
+};
+
+}  // namespace conclave

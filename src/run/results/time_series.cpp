@@ -1,0 +1,144 @@
+#include "run/results/time_series.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <vector>
+
+namespace conclave {
+
+namespace {
+
+/// Sums of durations, which can exceed 64 bits.
+__extension__ using NanosecondSum = __int128;
+
+double mean_open(NanosecondSum open, Duration period) {
+  return period > Duration::zero() ? static_cast<double>(open) / static_cast<double>(period.count()) : 0;
+}
+
+/// What happened in the measurement period, including both its ends.
+struct PeriodTotals {
+  TimeWindow period;
+  std::uint64_t begun = 0, done = 0, failed = 0;
+  NanosecondSum open = 0;
+
+  void add(const WorkUnit& unit) {
+    const auto inside = [&](Time at) { return period.from <= at && at <= period.until; };
+    if (inside(unit.offered)) begun += unit.count;
+    if (inside(unit.ended)) (unit.state == WorkState::completed ? done : failed) += unit.count;
+    const Duration overlap = std::min(unit.ended, period.until) - std::max(unit.offered, period.from);
+    if (overlap > Duration::zero()) open += static_cast<NanosecondSum>(unit.count) * overlap.count();
+  }
+};
+
+class WorkSeries {
+ public:
+  WorkSeries(Time after, Duration every, Time until)
+      : after_(after),
+        every_(every),
+        until_(until),
+        steps_(std::max<std::size_t>(1, static_cast<std::size_t>((until - after + every - Duration(1)) / every))) {}
+
+  void add(const WorkUnit& unit) {
+    add_open(std::max(unit.offered, after_), std::min(unit.ended, until_), unit.count);
+    if (unit.offered >= after_) step_at(unit.offered).begun += unit.count;
+    if (unit.state == WorkState::open || unit.ended < after_) return;
+    Step& step = step_at(std::max(after_, unit.ended - Duration(1)));  // an end on a border is of the step before
+    (unit.state == WorkState::completed ? step.done : step.failed) += unit.count;
+    if (unit.state != WorkState::completed || unit.offered < after_) return;
+    step.timed++;
+    step.took += (unit.ended - unit.offered).count();
+    step.longest = std::max(step.longest, unit.ended - unit.offered);
+  }
+
+  nlohmann::ordered_json value() const {
+    auto list = nlohmann::ordered_json::array();
+    NanosecondSum throughout = 0;
+    for (std::size_t i = 0; i < steps_.size(); i++) {
+      const Step& step = steps_[i];
+      const Duration length = std::min(every_, until_ - start_of(i));
+      throughout += step.throughout;
+      if (length > Duration::zero())
+        list.push_back(step_value(step, start_of(i), length, step.open + throughout * length.count()));
+    }
+    return list;
+  }
+
+ private:
+  struct Step {
+    std::uint64_t begun = 0, done = 0, failed = 0;
+    std::uint64_t timed = 0;       ///< of those that are done: offered after the warm-up
+    Duration longest{};            ///< of the timed ones
+    NanosecondSum took = 0;        ///< likewise
+    NanosecondSum open = 0;        ///< of units that were open for a part of the step
+    NanosecondSum throughout = 0;  ///< units that are open for the whole step, less those of the step before
+  };
+
+  std::size_t position(Time at) const {
+    return std::min(static_cast<std::size_t>((at - after_) / every_), steps_.size() - 1);
+  }
+  Step& step_at(Time at) { return steps_[position(at)]; }
+  Time start_of(std::size_t step) const { return after_ + static_cast<std::int64_t>(step) * every_; }
+
+  void add_open(Time from, Time until, std::uint64_t count) {
+    if (until <= from) return;
+    const std::size_t first = position(from), last = position(until);
+    const auto units = static_cast<NanosecondSum>(count);
+    if (first == last) {
+      steps_[first].open += units * (until - from).count();
+      return;
+    }
+    steps_[first].open += units * (start_of(first + 1) - from).count();
+    steps_[first + 1].throughout += units;
+    steps_[last].throughout -= units;
+    steps_[last].open += units * (until - start_of(last)).count();
+  }
+
+  static nlohmann::ordered_json step_value(const Step& step, Time start, Duration length, NanosecondSum open) {
+    nlohmann::ordered_json mean, longest;
+    if (step.timed > 0) {
+      mean = static_cast<std::int64_t>(step.took / static_cast<std::int64_t>(step.timed));
+      longest = step.longest.count();
+    }
+    return {{"at_s", seconds(start)},
+            {"length_s", seconds(length)},
+            {"begun_per_s", rate_per_second(step.begun, length)},
+            {"done_per_s", rate_per_second(step.done, length)},
+            {"failed_per_s", rate_per_second(step.failed, length)},
+            {"open", mean_open(open, length)},
+            {"latency_ns", std::move(mean)},
+            {"latency_max_ns", std::move(longest)}};
+  }
+
+  const Time after_;
+  const Duration every_;
+  const Time until_;
+  std::vector<Step> steps_;
+};
+
+}  // namespace
+
+nlohmann::ordered_json time_series(const WorkAccount& account, Time after, Duration every, Time end) {
+  const TimeWindow period = account.period(end, after);
+  const Duration length = period.until - period.from;
+  PeriodTotals totals{period};
+  WorkSeries series(after, every, std::max(period.until, account.active_until(end)));
+  account.each(end, [&](const WorkUnit& unit) {
+    totals.add(unit);
+    series.add(unit);
+  });
+  nlohmann::ordered_json rate;
+  if (length > Duration::zero()) rate = rate_per_second(totals.done, length);
+  return {{"definition", account.kind().definition},
+          {"from_ns", nanoseconds(period.from)},
+          {"until_ns", nanoseconds(period.until)},
+          {"begun", totals.begun},
+          {"done", totals.done},
+          {"failed", totals.failed},
+          {"done_per_s", std::move(rate)},
+          {"open", mean_open(totals.open, length)},
+          {"latency_ns", account.summary(WorkSpan::latency, end, after).value()},
+          {"service_ns", account.summary(WorkSpan::service, end, after).value()},
+          {"steps", series.value()}};
+}
+
+}  // namespace conclave

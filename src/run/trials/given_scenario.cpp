@@ -1,0 +1,24 @@
+#include "run/trials/given_scenario.hpp"
+
+#include <fmt/format.h>
+
+#include "core/user_error.hpp"
+#include "process/shell_word.hpp"
+#include "scenario/file_kind.hpp"
+
+namespace conclave {
+
+void require_scenario(const std::filesystem::path& file) {
+  const auto refuse = [&](std::string_view found, std::string_view command) {
+    throw UserError(fmt::format("{} is {}, not a scenario\n      = use `{} {} {}`", file.string(), found,
+                                program_name(), command, shell_word(file.string())));
+  };
+  switch (file_kind(file)) {
+    case FileKind::sweep: return holds_its_scenario(file) ? void() : refuse("a sweep", "sweep run");
+    case FileKind::database: return refuse("a database", "sweep status");
+    case FileKind::journal: return refuse("a journal of a sweep", "sweep merge");
+    case FileKind::other: return;
+  }
+}
+
+}  // namespace conclave

@@ -1,0 +1,50 @@
+// Run folders for commands that accept either a folder or a scenario.
+#pragma once
+
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/event.hpp"
+#include "core/time.hpp"
+#include "core/user_error.hpp"
+#include "run/causes/cause_tester.hpp"
+#include "scenario/load.hpp"
+
+namespace conclave {
+
+struct RunSource {
+  std::filesystem::path path;  ///< a run folder or a scenario
+  Overrides overrides;
+
+  bool is_folder() const;
+};
+
+/// The run of a folder without a trace does not give the same events again.
+struct UnrepeatableRun : UserError {
+  using UserError::UserError;
+};
+
+/// True if the folder's run has ended, and its trace was not kept because it was large.
+bool has_omitted_trace(const std::filesystem::path& folder);
+
+/// Receives the events of a run in place of its trace.
+class TraceSubstitute : public Observer {
+ public:
+  /// `header` and `roster` are as for a TraceWriter. The roster outlives the substitute.
+  using Make = std::unique_ptr<TraceSubstitute> (*)(std::string header, const Roster& roster);
+  /// After the run.
+  virtual void write(const std::filesystem::path& folder) = 0;
+};
+
+/// A folder with a trace for each source. Scenarios run in parallel into subfolders of `scratch`, and with a budget the
+/// causes of their failures are tested. The run of a folder without a trace is repeated there too, and must have the
+/// same fingerprint. With a `substitute`, these runs write no trace. Throws UnrepeatableRun or another UserError.
+std::vector<std::filesystem::path> recorded_runs(const std::vector<RunSource>& sources,
+                                                 const std::filesystem::path& scratch, Duration time_limit,
+                                                 const std::optional<CauseBudget>& causes = std::nullopt,
+                                                 TraceSubstitute::Make substitute = nullptr);
+
+}  // namespace conclave

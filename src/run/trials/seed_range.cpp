@@ -1,0 +1,66 @@
+#include "run/trials/seed_range.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "run/trials/pooled_runs.hpp"
+#include "run/trials/trial.hpp"
+#include "trace/result_path.hpp"
+
+namespace conclave {
+
+namespace {
+
+using SeedNumbers = decltype(SeedRun::numbers);
+
+SeedNumbers numbers_in(const nlohmann::json& results) {
+  std::vector<std::string> paths = number_paths(results);
+  paths.insert(paths.end(), kSeedPerformancePaths.begin(), kSeedPerformancePaths.end());
+  SeedNumbers numbers;
+  for (const std::string& path : paths)
+    if (const std::optional<double> number = find_number(results, path)) numbers.emplace_back(path, *number);
+  return numbers;
+}
+
+}  // namespace
+
+std::map<std::string, std::vector<double>> SeedResults::numbers() const {
+  std::map<std::string, std::vector<double>> all;
+  std::size_t finished = 0;
+  for (const auto& [seed, run] : runs) {
+    finished += run.verdict.has_result();
+    for (const auto& [path, number] : run.numbers) all[path].push_back(number);
+  }
+  for (auto& [path, values] : all)
+    if (path.starts_with("metrics.")) values.resize(finished);
+  return all;
+}
+
+bool SeedResults::all_equal() const {
+  const auto like_first = [this](const auto& entry) {
+    const SeedRun &run = entry.second, &first = runs.begin()->second;
+    return run.verdict.has_result() && run.verdict.status == first.verdict.status && run.numbers == first.numbers;
+  };
+  return runs.size() > 1 && std::ranges::all_of(runs, like_first);
+}
+
+SeedResults run_seed_range(const GivenScenario& given, const Overrides& first, std::uint64_t count, unsigned jobs,
+                           Duration time_limit, const std::function<void(std::uint64_t)>& progress) {
+  const std::uint64_t first_seed = first.seed.value();
+  const auto job = [&](std::size_t offset) {
+    const Overrides overrides{.set = first.set, .seed = first_seed + offset, .swarm = first.swarm};
+    nlohmann::json results;
+    RunVerdict verdict = run_trial(admit_to_process(given.load(overrides)), {.results = &results});
+    SeedNumbers numbers = verdict.has_result() ? numbers_in(results) : SeedNumbers();
+    return trial_output(std::move(verdict), std::move(numbers));
+  };
+  SeedResults all;
+  run_in_pool(count, jobs, pooled_runs(job, time_limit), [&](JobResult&& ended) {
+    TrialResult<SeedNumbers> trial = read_trial<SeedNumbers>(ended);
+    all.runs[first_seed + ended.tag] = {std::move(trial.verdict), std::move(trial.figures)};
+    progress(all.runs.size());
+  });
+  return all;
+}
+
+}  // namespace conclave
