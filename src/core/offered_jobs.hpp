@@ -2,16 +2,23 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
+#include <string>
 
 namespace conclave {
+
+/// The most operations of one simulated task. One core of a recorded job must not exceed it.
+inline constexpr double kRecordedFlopsMax = 1e18;
 
 struct RecordedJob {
   std::uint32_t tasks = 1;
   std::uint32_t cores = 1;  ///< of each task
   double flops = 0;         ///< of each core
   std::optional<double> estimated_flops{};
+  std::shared_ptr<const std::string> file{};  ///< as the scenario names it
+  std::uint32_t line = 0;
 };
 
 /// The engine's OfferedLoad has this interface too.

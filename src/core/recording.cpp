@@ -71,7 +71,8 @@ Params<CallRecording> make_recording_params(RecordingUse use) {
   table
       .require("file", &CallRecording::file, "a table of calls, LLMPerf's individual responses, or OpenTelemetry spans")
       .add("model", &CallRecording::model, "the model whose calls are taken; required if the file has several")
-      .add("columns", &CallRecording::columns, "titles of the columns, if they are not the usual ones");
+      .add("columns", &CallRecording::columns, "titles of the columns, if they are not the usual ones")
+      .add("where", &CallRecording::where, "only the rows with these values are calls, as in `{ region: eu }`");
   if (use == RecordingUse::tokens) return table;
   table.add("time_unit", &CallRecording::time_unit, "duration of the number 1 in a table's columns that give no unit",
             {.least = Duration(1)});

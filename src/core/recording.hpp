@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/params.hpp"
+#include "core/row_filter.hpp"
 
 namespace conclave {
 
@@ -79,6 +80,7 @@ struct CallRecording {
   std::optional<Duration> time_unit;
   RecordingColumns columns;
   std::shared_ptr<const RecordedCalls> rows;
+  RowFilter where{};
 
   explicit operator bool() const { return rows != nullptr; }
   /// The call that a uniformly random word selects. Requires rows.

@@ -25,7 +25,11 @@ template <class T>
 struct ParamType<TableOf<T>> {
   using List = ParamType<std::vector<T>>;
   static std::string name() { return List::name() + std::string(kOrTable); }
-  static std::string schema() { return R"({"anyOf":[)" + List::schema() + R"(,{"type":"string"}]})"; }
+  static std::string schema() {
+    return R"({"anyOf":[)" + List::schema() +
+           R"(,{"type":"string"},{"type":"object","required":["file"],"additionalProperties":false,)"
+           R"("properties":{"file":{"type":"string"},"columns":{"type":"object"},"where":{"type":"object"}}}]})";
+  }
   static std::optional<TableOf<T>> read(const Value& value, Diagnostics& diagnostics) {
     std::optional<std::vector<T>> items = List::read(value, diagnostics);
     if (!items) return std::nullopt;

@@ -26,6 +26,14 @@ void add_file_texts(const std::string& file, const std::vector<std::string>& fou
 
 }  // namespace
 
+void take_column(std::optional<std::string>& own_key, const std::optional<std::string>& title, std::string_view column,
+                 Location at, Diagnostics& diagnostics) {
+  if (title && own_key && title != own_key)
+    diagnostics.error(at, fmt::format("the column `{}` is named twice, as `{}` and `{}`", column, *own_key, *title),
+                      "remove one of them");
+  if (title) own_key = title;
+}
+
 std::filesystem::path DataFiles::find(const std::string& file, Location at) {
   std::filesystem::path path;
   guard(file, at, [&] { path = find_named_file(files_.folder(at), file, at, diagnostics_); });

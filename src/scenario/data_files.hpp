@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,6 +19,11 @@ struct FileReading {
   std::string file;  ///< as the scenario names it
   FileReport report;
 };
+
+/// For a table whose columns also have keys of their own: gives such a key the title from `columns`, if there is one.
+/// Reports a column that is named in both places.
+void take_column(std::optional<std::string>& own_key, const std::optional<std::string>& title, std::string_view column,
+                 Location at, Diagnostics& diagnostics);
 
 class DataFiles {
  public:

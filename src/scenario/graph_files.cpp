@@ -47,6 +47,7 @@ const ParamTable& GraphSection::params() {
           .require("file", &GraphSection::file,
                    "edge list, Matrix Market, GraphML or GML file, relative to the scenario")
           .add("columns", &GraphSection::columns, "the columns to read, if their titles are not recognised")
+          .add("where", &GraphSection::where, "only the rows with these values are edges, as in `{ kind: fibre }`")
           .add("latency", &GraphSection::latency, "one-way latency of edges that have none in the file")
           .add("latency_per_km", &GraphSection::latency_per_km,
                "replaces `latency` by the great-circle distance times this, if both nodes have coordinates; 5us in "
@@ -66,14 +67,17 @@ const ParamTable& GraphSection::params() {
   return table;
 }
 
-const NamedGraph* GraphFiles::read(const Value& name, const GraphColumns& columns, Draft& draft) {
+const NamedGraph* GraphFiles::read(const Value& name, const GraphColumns& columns, const RowFilter& where,
+                                   Draft& draft) {
   const std::filesystem::path path = draft.data.find(name.text, name.at);
   if (path.empty()) return nullptr;
-  const std::string key = fmt::format("{}\n{}\n{}", path.string(), columns.from.value_or(""), columns.to.value_or(""));
+  const std::string key =
+      fmt::format("{}\n{}\n{}\n{}", path.string(), columns.from.value_or(""), columns.to.value_or(""),
+                  params_detail::inline_text(ParamType<RowFilter>::write(where)));
   if (const auto known = graphs_.find(key); known != graphs_.end()) return &known->second;
   const NamedGraph* graph = nullptr;
   draft.data.guard(name.text, name.at, [&] {
-    graph = &graphs_.emplace(key, NamedGraph{path, read_graph(text_of_file(path), columns)}).first->second;
+    graph = &graphs_.emplace(key, NamedGraph{path, read_graph(text_of_file(path), columns, where)}).first->second;
   });
   return graph;
 }
@@ -81,7 +85,7 @@ const NamedGraph* GraphFiles::read(const Value& name, const GraphColumns& column
 void GraphFiles::read_platform(GraphSection& section, const Value& written, Draft& draft) {
   const Value* name = written.find("file");
   const GraphColumns columns = section.columns.value_or(GraphColumnsSection{});
-  const NamedGraph* file = name && name->is_scalar() ? read(*name, columns, draft) : nullptr;
+  const NamedGraph* file = name && name->is_scalar() ? read(*name, columns, section.where, draft) : nullptr;
   if (!file) return;
   draft.data.guard(name->text, name->at, [&] {
     if (file->graph.nodes.size() > kHostsMax)
@@ -118,7 +122,9 @@ Value with_count_of_graph(Value entry, Draft& draft) {
   Diagnostics reported_later;
   if (const Value* written = overlay->find("columns"))
     GraphColumnsSection::params().read(*written, &columns, reported_later);
-  const NamedGraph* file = draft.graphs.read(*name, columns, draft);
+  const Value* filter = overlay->find("where");
+  const auto where = filter ? ParamType<RowFilter>::read(*filter, reported_later) : std::nullopt;
+  const NamedGraph* file = draft.graphs.read(*name, columns, where.value_or(RowFilter()), draft);
   const std::uint64_t count =
       file ? group_size_for(file->graph, group->text, joining_agents(*draft.document.find("agents"), group->text)) : 0;
   if (file && count == 0)

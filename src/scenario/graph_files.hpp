@@ -23,7 +23,7 @@ struct NamedGraph {
 class GraphFiles {
  public:
   /// `name` is the value of a key `file`. Returns null after reporting an error.
-  const NamedGraph* read(const Value& name, const GraphColumns& columns, Draft& draft);
+  const NamedGraph* read(const Value& name, const GraphColumns& columns, const RowFilter& where, Draft& draft);
 
   /// Sets the scenario's platform, and makes the section's path absolute.
   void read_platform(GraphSection& section, const Value& written, Draft& draft);
@@ -32,7 +32,7 @@ class GraphFiles {
   bool place_members(const GraphFile& graph, const EdgeList& list, const Overlay& overlay);
 
  private:
-  std::map<std::string, NamedGraph> graphs_;  ///< by path and columns of the ends
+  std::map<std::string, NamedGraph> graphs_;  ///< by path, columns of the ends and filter
   std::shared_ptr<PlatformGraph> platform_;
 };
 

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "core/join_text.hpp"
+#include "core/offered_jobs.hpp"
 #include "core/utf8.hpp"
 #include "scenario/import/workflow.hpp"
 #include "scenario/named_file.hpp"
@@ -128,6 +129,17 @@ void warn_of_missing_run_times(Workflow& workflow, const Value& job) {
       std::ranges::count_if(workflow.tasks, lacks_time), workflow.tasks.size(), cut_off(first->name, 60)));
 }
 
+/// Throws TableError.
+ComputeSpeed work_of(const std::string& task, double flops) {
+  if (flops > kRecordedFlopsMax)
+    throw TableError(
+        fmt::format("the task `{}` has {:.3g} operations, and the limit is {:.0e}; check its run time, or set a lower "
+                    "`speed` beside "
+                    "`file` and for the hosts",
+                    cut_off(task, 60), flops, kRecordedFlopsMax));
+  return {static_cast<std::uint64_t>(std::max(std::round(flops), 1.0))};
+}
+
 /// The tasks in the form of the option `graph`. Properties that no file gives come from `job`.
 Value graph_of(const std::vector<WorkflowTask>& tasks, const Value& job, const UsedNeeds& needs, Location at) {
   Value graph = Value::list({}, at);
@@ -142,9 +154,7 @@ Value graph_of(const std::vector<WorkflowTask>& tasks, const Value& job, const U
     for (const std::string_view key : {"work", "uncertainty", "failure_cost"})
       if (const Value* given = job.find(key)) written.set(std::string(key), *given);
     const std::uint32_t cores = needs.cores ? task.cores : 1;  // they share the work, so the run time stays
-    if (task.flops)
-      set("work",
-          text(ComputeSpeed{static_cast<std::uint64_t>(std::clamp(std::round(*task.flops * cores), 1.0, 1e18))}));
+    if (task.flops) set("work", text(work_of(task.name, *task.flops * cores)));
     if (cores > 1) set("cores", std::to_string(cores));
     if (needs.memory && task.memory_bytes > 0) set("memory", text(ByteCount{task.memory_bytes}));
     if (needs.lowest_priority)

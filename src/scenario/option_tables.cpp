@@ -19,7 +19,35 @@ constexpr std::string_view kOptionsOf = "options of ";
 
 /// Some options also accept a count, so a whole number is not a file name.
 bool names_file(const Value& value) {
+  if (value.is_map()) return value.find("file") != nullptr;
   return value.is_scalar() && value.text.find_first_not_of("0123456789") != std::string::npos;
+}
+
+/// The keys beside `file` in the long form. `keys` is null for a matrix of costs.
+RecordChoice record_choice(const Value& option, const ParamTable* keys, Diagnostics& diagnostics) {
+  RecordChoice choice;
+  for (const Value::Entry& entry : option.entries) {
+    if (entry.key == "file") continue;
+    if (!keys) {
+      diagnostics.error(entry.at, fmt::format("`{}` beside the `file` of a matrix", entry.key),
+                        "its rows are the agents, and each task takes the column with its name");
+    } else if (entry.key == "where") {
+      choice.where = ParamType<RowFilter>::read(entry.value, diagnostics).value_or(RowFilter());
+    } else if (entry.key != "columns") {
+      diagnostics.error(entry.at, fmt::format("unknown key `{}`", entry.key),
+                        suggestion(entry.key, {"file", "columns", "where"}));
+    } else if (!entry.value.is_map()) {
+      params_detail::wrong_type(entry.value, "options with their titles, such as `{ name: Task }`", diagnostics);
+    } else {
+      for (const Value::Entry& column : entry.value.entries) {
+        if (std::ranges::count(keys->names(), column.key) == 0)
+          diagnostics.error(column.at, fmt::format("unknown key `{}`", column.key),
+                            suggestion(column.key, keys->names()));
+        choice.titles[column.key] = ParamType<std::string>::read(column.value, diagnostics).value_or("");
+      }
+    }
+  }
+  return choice;
 }
 
 }  // namespace
@@ -74,10 +102,12 @@ void OptionTables::read_recording(Value& option, RecordingUse use) {
 }
 
 /// Returns an empty list after an error.
-Value OptionTables::read_table(const Value& name, const ParamTable* keys, std::size_t agents) {
+Value OptionTables::read_table(const Value& option, const ParamTable* keys, std::size_t agents) {
+  const Value& name = option.is_map() ? *option.find("file") : option;
   Value rows = Value::list({}, name.at);
   files_.read(name.text, name.at, [&](std::string_view text, const TableMessages& messages) {
-    rows = keys ? read_record_table(text, *keys, messages) : read_cost_table(text, agents, messages);
+    const RecordChoice choice = record_choice(option, keys, messages.diagnostics);
+    rows = keys ? read_record_table(text, *keys, messages, choice) : read_cost_table(text, agents, messages);
     rows.at = name.at;
   });
   return rows;

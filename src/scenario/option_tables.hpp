@@ -1,5 +1,5 @@
 // Options that are given as table files. Where an option's type is a list "or a table" (core/table_of.hpp), a text
-// names a file, and the file's rows replace the name. All later stages, and the resolved scenario, see a plain list.
+// or a map with `file` names a file, whose rows replace it. All later stages, and the resolved scenario, see a list.
 // A recording of model calls (core/recording.hpp) keeps its file's name, and gets the rows attached.
 #pragma once
 
@@ -25,7 +25,7 @@ class OptionTables {
   Value in_place(const Value& options, const ParamTable& declared, std::size_t agents);
 
  private:
-  Value read_table(const Value& name, const ParamTable* keys, std::size_t agents);
+  Value read_table(const Value& option, const ParamTable* keys, std::size_t agents);
   /// Of a section, a list of sections, or a map of names to sections, at any depth.
   void read_recordings(Value& value, const ParamTable& section);
   void read_recording(Value& option, RecordingUse use);

@@ -19,7 +19,7 @@ constexpr std::string_view kOverlayKinds = "random_regular, k_out, small_world, 
 void check_overlay_kind(const Value& written, Diagnostics& diagnostics) {
   const Value::Entry* kind = nullptr;
   for (const Value::Entry& entry : written.entries) {
-    if (entry.key == "seed" || entry.key == "columns") continue;
+    if (entry.key == "seed" || entry.key == "columns" || entry.key == "where") continue;
     if (kind)
       return diagnostics.error(entry.at, fmt::format("`{}` beside `{}`", entry.key, kind->key),
                                fmt::format("an overlay is exactly one of: {}", kOverlayKinds));
@@ -31,6 +31,8 @@ void check_overlay_kind(const Value& written, Diagnostics& diagnostics) {
     diagnostics.error(seed->at, fmt::format("`seed` beside `{}`", kind->key), "only a generated graph has a seed");
   if (const Value* seed = written.find("seed"); seed && kind->key == "within")
     diagnostics.error(seed->at, "`seed` beside `within`", "the graph follows from the agents' places");
+  if (const Value* where = written.find("where"); where && kind->key != "file")
+    diagnostics.error(where->at, fmt::format("`where` beside `{}`", kind->key), "only a file has rows");
   const Value* columns = written.find("columns");
   if (columns && kind->key != "file")
     diagnostics.error(columns->at, fmt::format("`columns` beside `{}`", kind->key), "only a file has columns");
@@ -149,7 +151,8 @@ class OverlayBuilder {
 
   std::shared_ptr<const Overlay> read_file() {
     const Value& name = *section_.written.find("file");
-    const NamedGraph* file = draft_.graphs.read(name, section_.columns.value_or(GraphColumnsSection{}), draft_);
+    const NamedGraph* file =
+        draft_.graphs.read(name, section_.columns.value_or(GraphColumnsSection{}), section_.where, draft_);
     if (!file) return nullptr;
     // The resolved scenario must be usable from any folder.
     const auto position = static_cast<std::size_t>(&owner_ - draft_.scenario.groups.data());
@@ -177,6 +180,7 @@ class OverlayBuilder {
     std::vector<std::string> unused;
     for (std::size_t i = 0; i < std::max(table.header.width(), table.rows[0].width()); i++) {
       if (i == table.ends[0] || i == table.ends[1]) continue;
+      if (std::ranges::count(table.report.columns, table.header.title(i), &FileReport::Column::title) > 0) continue;
       report.unused.push_back(table.header.title(i));
       if (!placed && !table.header.cell(i).empty() && is_datum(table.rows[0].cell(i)))
         unused.push_back(table.header.cells[i]);
@@ -273,6 +277,7 @@ const ParamTable& OverlaySection::params() {
                "edge list, Matrix Market, GraphML or GML file, relative to the scenario; the group's `count` may be "
                "omitted")
           .add("columns", &OverlaySection::columns, "the columns of `file` to read, if their titles are not recognised")
+          .add("where", &OverlaySection::where, "only the rows of `file` with these values are edges")
           .add("join", &OverlaySection::join, "group whose overlay also includes the agents of this group")
           .add("seed", &OverlaySection::seed, "seed of a generated graph; the seed of the run by default");
   return table;

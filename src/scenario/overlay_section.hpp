@@ -39,7 +39,7 @@ struct ScaleFreeSection {
   static const ParamTable& params();
 };
 
-/// Exactly one of the members other than `seed` and `columns` is set.
+/// Exactly one of the members other than `seed`, `columns` and `where` is set.
 struct OverlaySection {
   std::optional<RandomRegularSection> random_regular;
   std::optional<KOutSection> k_out;
@@ -48,6 +48,7 @@ struct OverlaySection {
   std::optional<Magnitude> within;
   std::optional<std::string> file;
   std::optional<GraphColumnsSection> columns;
+  RowFilter where;
   std::optional<std::string> join;
   std::optional<std::uint64_t> seed;
   Value written;  ///< for the positions of errors; null if the keys are malformed

@@ -8,7 +8,6 @@
 #include "core/geography.hpp"
 #include "core/wording.hpp"
 #include "scenario/draft.hpp"
-#include "scenario/import/track_table.hpp"
 
 namespace conclave {
 
@@ -43,6 +42,9 @@ GroupPlaces read_group_places(std::size_t position, const Value& written, Draft&
     reject("range", "a group's `range` needs `network.range`", "add `network: { range: { within: … } }`");
   if (const auto area = section.area; area && (std::min(area->x, area->y) < 0 || area->x + area->y < kMagnitudeMin))
     return reject("area", "the area is empty", "expected a width and a height, such as `[1000, 500]`"), places;
+  for (const char* key : {"columns", "where", "time_unit"})
+    if (written.find(key) && !section.file)
+      reject(key, fmt::format("`{}` has no effect here", key), "it applies only to `file`");
   if (section.at) {
     if (section.file) reject("file", "`file` beside `at`", "expected one of them");
     if (section.at->size() != group.agents.count)
@@ -50,9 +52,11 @@ GroupPlaces read_group_places(std::size_t position, const Value& written, Draft&
              "expected one for each agent");
     for (const Point2 place : *section.at) places.given.push_back({{Waypoint{kStartOfRun, place}}});
   } else if (section.file) {
+    const TrackChoice choice{section.columns.value_or(TrackColumnsSection()), section.where, section.time_unit};
     const auto path = draft.data.read(
         *section.file, place_of(written, "file"), [&](std::string_view text, const TableMessages& messages) {
-          places.given = reporting_position(messages, [&] { return read_track_table(text, group, messages.report); });
+          places.given =
+              reporting_position(messages, [&] { return read_track_table(text, group, messages.report, choice); });
         });
     draft.section.agents.written.items[position].find("places")->set("file", Value::scalar(path.string(), true));
   } else if (!section.area) {
@@ -112,6 +116,17 @@ Value ParamType<Point2>::write(Point2 point) {
   return Value::list({ParamType<Magnitude>::write({point.x}), ParamType<Magnitude>::write({point.y})});
 }
 
+const ParamTable& TrackColumnsSection::params() {
+  static const auto table =
+      Params<TrackColumnsSection>()
+          .add("agent", &TrackColumns::agent, "title of the agents' labels, or its number from 1; `none` ignores them")
+          .add("time", &TrackColumns::time,
+               "title of the times; a unit, a step or a rate may follow in brackets, as in `frame (25 fps)`")
+          .add("x", &TrackColumns::x, "title of the first coordinate")
+          .add("y", &TrackColumns::y, "title of the second coordinate");
+  return table;
+}
+
 const ParamTable& PlacesSection::params() {
   static const auto table =
       Params<PlacesSection>()
@@ -119,6 +134,10 @@ const ParamTable& PlacesSection::params() {
           .add("at", &PlacesSection::at, "where each agent starts")
           .add("file", &PlacesSection::file,
                "table with the columns `x` and `y`; with `agent` and `time`, it holds tracks that the agents follow")
+          .add("columns", &PlacesSection::columns, "the columns of `file` to read, if their titles are not recognised")
+          .add("where", &PlacesSection::where, "only the rows with these values are read, as in `{ type: bus }`")
+          .add("time_unit", &PlacesSection::time_unit,
+               "duration of the number 1 in times without a unit; 1s by default", {.least = Duration(1)})
           .add("speed", &PlacesSection::speed, "distance per second, for random waypoints or a protocol that steers")
           .add("random_waypoints", &PlacesSection::random_waypoints,
                "each agent travels from one random place in `area` to the next")

@@ -9,6 +9,7 @@
 
 #include "core/movement.hpp"
 #include "core/params.hpp"
+#include "scenario/import/track_table.hpp"
 
 namespace conclave {
 
@@ -33,10 +34,17 @@ struct ParamType<Point2> {
   static Value write(Point2 point);
 };
 
+struct TrackColumnsSection : TrackColumns {
+  static const ParamTable& params();
+};
+
 struct PlacesSection {
   std::optional<Point2> area;
   std::optional<std::vector<Point2>> at;
   std::optional<std::string> file;
+  std::optional<TrackColumnsSection> columns;
+  RowFilter where;
+  std::optional<Duration> time_unit;
   std::optional<Magnitude> speed;
   bool random_waypoints = false;
   Duration pause{};

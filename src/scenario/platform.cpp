@@ -3,6 +3,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "core/join_text.hpp"
 #include "scenario/draft.hpp"
@@ -28,14 +29,17 @@ void read_file(Draft& draft, std::string& file, Location at) {
 }
 
 /// Takes names and round trips from a table, so that the resolved scenario needs no file.
-void read_table(Draft& draft, RegionsPlatform& regions, const Value& written) {
-  for (const char* key : {"names", "round_trips"}) {
-    if (const Value* also = written.find(key))
-      draft.diagnostics.error(also->at, fmt::format("`{}` beside `file`", key), "the table has both");
-  }
+void read_table(Draft& draft, RegionsSection& regions, const Value& written) {
+  if (const Value* also = written.find("round_trips"))
+    draft.diagnostics.error(also->at, "`round_trips` beside `file`", "the table has them");
+  const RoundTripChoice choice{std::exchange(regions.columns, {}).value_or(GraphColumnsSection()),
+                               std::exchange(regions.where, {}), regions.names};
+  if (choice.columns.bandwidth || choice.columns.loss)
+    draft.diagnostics.error(place_of(written, "columns"), "a table of regions has only `from`, `to` and `latency`",
+                            "`platform: { graph: { file: FILE } }` also reads bandwidths and loss rates");
   const Location at = place_of(written, "file");
   const auto read = [&](std::string_view text, const TableMessages& messages) {
-    RoundTripTable table = read_round_trips(text);
+    RoundTripTable table = read_round_trips(text, choice);
     messages.report = std::move(table.report);
     regions.names = std::move(table.names);
     regions.round_trips = std::move(table.round_trips);
@@ -125,9 +129,13 @@ void check_regions(const RegionsPlatform& regions, const Value& written, Diagnos
   const Value* names = written.find("names");
   const Value* rows = written.find("round_trips");
   if (const Value* file = written.find("file")) {
+    if (names) return check_region_names(*names, diagnostics);
     for (const std::string& name : regions.names) check_place(name, file->at, diagnostics);
     return;
   }
+  for (const char* key : {"columns", "where"})
+    if (const Value* given = written.find(key))
+      diagnostics.error(given->at, fmt::format("`{}` has no effect here", key), "it applies only to `file`");
   for (const char* key : {"names", "round_trips"})
     if (!written.find(key))
       diagnostics.error(written.at, fmt::format("missing key `{}`", key), "or give a `file` that has both");
@@ -171,7 +179,7 @@ void read_platform(Draft& draft) {
   if (platform.regions) {
     if (platform.regions->file) read_table(draft, *platform.regions, kind);
     check_regions(*platform.regions, kind, draft.diagnostics);
-    draft.scenario.platform = *platform.regions;
+    draft.scenario.platform = static_cast<const RegionsPlatform&>(*platform.regions);
   }
   if (platform.cluster) {
     check_host_total(platform.cluster->racks, platform.cluster->hosts, kind.at, draft.diagnostics);

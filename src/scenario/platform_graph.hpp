@@ -20,6 +20,7 @@ struct GraphColumnsSection : GraphColumns {
 struct GraphSection {
   std::string file;
   std::optional<GraphColumnsSection> columns;
+  RowFilter where;
   std::optional<Duration> latency;
   std::optional<Duration> latency_per_km;
   Bandwidth edge_bandwidth{10'000'000'000};

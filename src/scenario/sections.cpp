@@ -74,13 +74,16 @@ const ParamTable& StarPlatform::params() {
   return table;
 }
 
-const ParamTable& RegionsPlatform::params() {
+const ParamTable& RegionsSection::params() {
   static const auto table =
-      Params<RegionsPlatform>()
+      Params<RegionsSection>()
           .add("file", &RegionsPlatform::file,
-               "CSV table of round-trip times in milliseconds, relative to the scenario, which replaces `names` and "
+               "CSV table of round-trip times in milliseconds, relative to the scenario, which replaces "
                "`round_trips`; one triangle is enough, and the two directions are averaged")
-          .add("names", &RegionsPlatform::names, "names of the regions")
+          .add("columns", &RegionsSection::columns,
+               "the columns `from`, `to` and `latency` of a table with a row for each pair")
+          .add("where", &RegionsSection::where, "only the rows of such a table with these values are read")
+          .add("names", &RegionsPlatform::names, "names of the regions; with `file`, those to take from it")
           .add("round_trips", &RegionsPlatform::round_trips,
                "symmetric matrix of round-trip times; the diagonal is the time within a region")
           .add("hosts", &RegionsPlatform::hosts, "hosts per region", kSomeHosts)

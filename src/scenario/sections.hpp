@@ -14,11 +14,18 @@
 
 namespace conclave {
 
+/// The loader reads the table, and leaves only the members of the base.
+struct RegionsSection : RegionsPlatform {
+  std::optional<GraphColumnsSection> columns;
+  RowFilter where;
+  static const ParamTable& params();
+};
+
 /// `platform`: exactly one of these.
 struct PlatformSection {
   std::optional<std::string> file;
   std::optional<StarPlatform> star;
-  std::optional<RegionsPlatform> regions;
+  std::optional<RegionsSection> regions;
   std::optional<ClusterPlatform> cluster;
   std::optional<GraphSection> graph;
   static const ParamTable& params();

@@ -51,6 +51,7 @@ void check_stake_keys(const StakeSection& stake, Diagnostics& diagnostics) {
   only_with("seed", law != StakeLaw::equal && law != StakeLaw::zipf, "random distributions");
   only_with("column", stake.file.has_value(), "`file`");
   only_with("host_column", stake.file.has_value(), "`file`");
+  only_with("columns", stake.file.has_value(), "`file`");
   only_with("where", stake.file.has_value(), "`file`");
   only_with("rows", stake.file.has_value(), "`file`");
 }
@@ -180,6 +181,13 @@ bool check_counts_stake(const GroupSection& group, Diagnostics& diagnostics) {
 
 }  // namespace
 
+const ParamTable& StakeColumnsSection::params() {
+  static const auto table = Params<StakeColumnsSection>()
+                                .add("stake", &StakeColumnsSection::stake, "title or number of the amounts")
+                                .add("host", &StakeColumnsSection::host, "title or number of the hosts or regions");
+  return table;
+}
+
 const ParamTable& StakeSection::params() {
   static const auto table =
       Params<StakeSection>()
@@ -196,6 +204,7 @@ const ParamTable& StakeSection::params() {
                "`weight`, `power` or `voting power`, or else the only column of numbers")
           .add("host_column", &StakeSection::host_column,
                "title or number of the column with each member's host or region; it replaces the group's `hosts`")
+          .add("columns", &StakeSection::columns, "`column` and `host_column` in the form that all tables share")
           .add("where", &StakeSection::where, "only the rows with these values are members, as in `{ jailed: false }`")
           .add("rows", &StakeSection::rows,
                "all: the table has exactly `count` rows; first: the first `count` rows; largest: the `count` largest "
@@ -215,6 +224,10 @@ std::optional<std::shared_ptr<const StakeSection>> ParamType<std::shared_ptr<con
   stake.written = value;
   if (value.is_map()) {
     StakeSection::params().read(value, &stake, diagnostics);
+    if (const auto& columns = stake.columns) {
+      take_column(stake.column, columns->stake, "stake", place_of(value, "columns"), diagnostics);
+      take_column(stake.host_column, columns->host, "host", place_of(value, "columns"), diagnostics);
+    }
     if (diagnostics.count() == errors_before) check_stake_keys(stake, diagnostics);
   } else if (!value.is_list()) {
     params_detail::wrong_type(value, "a list of amounts, `{ distribution: NAME }` or `{ file: NAME }`", diagnostics);

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "scenario/row_filter.hpp"
+#include "core/row_filter.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -17,6 +17,11 @@ struct Draft;
 enum class StakeLaw : std::uint8_t { equal, uniform, exponential, pareto, lognormal, zipf };
 enum class StakeRows : std::uint8_t { all, first, largest };
 
+struct StakeColumnsSection {
+  std::optional<std::string> stake, host;
+  static const ParamTable& params();
+};
+
 /// A list, a distribution or a table. The resolved scenario always has the list of the weights.
 struct StakeSection {
   std::optional<StakeLaw> distribution;
@@ -25,6 +30,7 @@ struct StakeSection {
   std::optional<std::string> file;
   std::optional<std::string> column;
   std::optional<std::string> host_column;
+  std::optional<StakeColumnsSection> columns;  ///< reading it sets the two above
   RowFilter where;
   StakeRows rows = StakeRows::all;
   Value written;                       ///< the list, or the map of the keys above

@@ -60,7 +60,7 @@ NOT_SHOWN.update({
     f"{option}.{key}": "it needs a file, so the tests of recordings cover it"
     for option, keys in (("model_provider.models.recording", ("time_unit", "first_token", "scale", "failures")),
                          ("model_provider.replies", ("time_unit",)), ("model_client.calls.recording", ()))
-    for key in ("file", "model", *COLUMNS, *keys)})
+    for key in ("file", "model", "where", *COLUMNS, *keys)})
 
 
 def with_accuracy(document, accuracy):

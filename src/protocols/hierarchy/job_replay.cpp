@@ -18,19 +18,31 @@ std::uint32_t cores_of_part(const RecordedJob& row, std::uint32_t parts, std::ui
   return row.cores / parts + (part < row.cores % parts ? 1 : 0);
 }
 
+static_assert(static_cast<double>(kTaskFlopsMax) == kRecordedFlopsMax);
+
 void check_replayed_limits(const ReplayedJobs& log, const RecordedJob& row) {
-  const auto number = &row - log.all().data() + 1;
-  if (log.tasks(row) > kTasksMax)
-    throw UserError(
-        fmt::format("job {} of the log would have {} tasks, and the limit is {}; give the members more cores, with "
-                    "`all_cores: true`",
-                    number, log.tasks(row), kTasksMax));
-  const double flops = std::max(row.flops, row.estimated_flops.value_or(0)) * cores_of_part(row, log.parts(row), 0);
-  if (const auto most = static_cast<double>(kTaskFlopsMax); flops > most)
-    throw UserError(
-        fmt::format("job {} of the log has a task of {:.3g} operations, and the limit is {:.3g}; divide "
-                    "`replay.jobs.core_speed` and the hosts' `speed` by the same factor",
-                    number, flops, most));
+  if (log.tasks(row) <= kTasksMax) return;
+  throw UserError(fmt::format(
+      "{}: line {}: the job would have {} tasks, and the limit is {}; give the members more cores, with `all_cores: "
+      "true`",
+      row.file ? *row.file : "the job log", row.line, log.tasks(row), kTasksMax));
+}
+
+void note_extreme_jobs(const ReplayedJobs& log, Derivation& derivation) {
+  const auto note = [&](const std::string& what, const auto& applies) {
+    const auto first = std::ranges::find_if(log.all(), applies);
+    if (first == log.all().end()) return;
+    derivation.note("option_advice", "job",
+                    fmt::format("has at most {:.0e} operations in a task, so {} ({} of {}, the first in line {})",
+                                kRecordedFlopsMax, what, std::ranges::count_if(log.all(), applies),
+                                counted(log.all().size(), "job"), first->line),
+                    {});
+  };
+  note("larger ones are divided by their cores",
+       [&](const RecordedJob& row) { return row.flops * std::min(row.cores, log.worker_cores()) > kRecordedFlopsMax; });
+  note("larger estimates are reduced to that", [&](const RecordedJob& row) {
+    return row.estimated_flops.value_or(0) * cores_of_part(row, log.parts(row), 0) > kRecordedFlopsMax;
+  });
 }
 
 }  // namespace
@@ -43,7 +55,7 @@ JobSection replayed_job(JobSection section, const ReplayedJobs& log, const Recor
   for (std::size_t i = 0; i < section.graph.size(); i++) {
     const std::uint32_t cores = cores_of_part(row, log.parts(row), i % log.parts(row));
     const auto work = [&](double flops) {
-      return ComputeSpeed{static_cast<std::uint64_t>(std::max(std::round(flops * cores), 1.0))};
+      return ComputeSpeed{static_cast<std::uint64_t>(std::clamp(std::round(flops * cores), 1.0, kRecordedFlopsMax))};
     };
     TaskSection& task = section.graph[i];
     task.cores = cores;
@@ -71,7 +83,9 @@ void report_replayed_jobs(const JobSection& section, const ReplayedJobs& log, De
   for (const std::string key : {"tasks", "layers", "work", "spread", "graph", "cores", "calls"})
     if (given.find(key) && (!usual.find(key) || !same_value(*given.find(key), *usual.find(key))))
       derivation.no_effect("job." + key, "has no effect, because the job log defines the tasks");
-  if (const auto wide = std::ranges::count_if(log.all(), [&](const RecordedJob& row) { return log.parts(row) > 1; }))
+  note_extreme_jobs(log, derivation);
+  const auto is_wide = [&](const RecordedJob& row) { return row.cores > log.worker_cores(); };
+  if (const auto wide = std::ranges::count_if(log.all(), is_wide))
     derivation.note(
         "option_advice", "members",
         fmt::format(

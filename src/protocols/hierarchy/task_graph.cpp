@@ -248,7 +248,9 @@ TaskAnalysed analyse(std::uint64_t job, const std::vector<JobTask>& tasks) {
   found.job = job;
   found.tasks = tasks.size();
   std::vector<std::uint64_t> finish(tasks.size()), depth(tasks.size()), at_depth(tasks.size());
-  std::uint64_t unsure = 0;  // in thousandths of flops, each share rounded down
+  __extension__ using Wide = unsigned __int128;
+  const auto saturated = [](Wide flops) { return static_cast<std::uint64_t>(std::min<Wide>(flops, UINT64_MAX)); };
+  Wide work = 0, unsure = 0;  // the second in thousandths of flops, each share rounded down
   for (std::size_t i = 0; i < tasks.size(); i++) {
     const JobTask& task = tasks[i];
     for (std::size_t k = 0; k < task.after.size(); k++) {
@@ -257,15 +259,16 @@ TaskAnalysed analyse(std::uint64_t job, const std::vector<JobTask>& tasks) {
       depth[i] = std::max(depth[i], depth[before] + 1);
       found.cut_bytes += bytes_taken(tasks, i, k);
     }
-    finish[i] += task.flops;
+    finish[i] = saturated(Wide{finish[i]} + task.flops);
     found.edges += task.after.size();
-    found.work_flops += task.flops;
+    work += task.flops;
     found.span_flops = std::max(found.span_flops, finish[i]);
     found.width = std::max(found.width, ++at_depth[depth[i]]);
     found.failure_cost += task.failure_cost;
     unsure += task.flops / 1000 * task.uncertainty;
   }
-  found.uncertainty = found.work_flops < 1000 ? 0 : unsure / (found.work_flops / 1000);
+  found.work_flops = saturated(work);
+  found.uncertainty = work < 1000 ? 0 : saturated(unsure / (work / 1000));
   return found;
 }
 

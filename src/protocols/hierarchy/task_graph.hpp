@@ -51,8 +51,8 @@ const TaskDetails& details_of(const JobTask& task);
 /// Kind of a task that takes no skill.
 inline constexpr std::uint32_t kNoSkill = UINT32_MAX;
 
-/// Work that a task may be, so that sums over a job do not overflow.
-inline constexpr std::uint64_t kTaskFlopsMax = 1'000'000'000'000'000;
+/// The most work of one task: 31 years of a core at 1Gf. A sum over tasks can exceed 64 bits.
+inline constexpr std::uint64_t kTaskFlopsMax = 1'000'000'000'000'000'000;
 inline constexpr std::uint32_t kTasksMax = 100'000;
 /// The upper limit of `created_most`.
 inline constexpr std::uint32_t kCreatedMax = 1'000'000;
@@ -114,7 +114,7 @@ std::uint64_t bytes_taken(const JobTask& task);
 /// False where a predecessor does not come before its task: such a graph could have a cycle.
 bool well_formed(const std::vector<JobTask>& tasks);
 
-/// Requires a well-formed graph. `job` goes into the record.
+/// Requires a well-formed graph. `job` goes into the record. Its work and span saturate at UINT64_MAX.
 TaskAnalysed analyse(std::uint64_t job, const std::vector<JobTask>& tasks);
 
 }  // namespace conclave

@@ -188,8 +188,8 @@ class JobModel(Component):
 
 
 def _whole_flops(flops: float | None) -> int | None:
-    if flops is not None and not 0 <= flops <= 1e15:
-        raise ValueError(f"flops must be between 0 and 1e15, not {flops!r}")
+    if flops is not None and not 0 <= flops <= 1e18:
+        raise ValueError(f"flops must be between 0 and 1e18, not {flops!r}")
     return None if flops is None else round(flops)
 
 

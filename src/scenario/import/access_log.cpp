@@ -27,12 +27,6 @@ std::optional<std::vector<std::string>> access_log_cells(std::string_view line) 
   return std::nullopt;
 }
 
-std::string_view take_log_line(std::string_view& text) {
-  const std::string_view line = text.substr(0, text.find('\n'));
-  text.remove_prefix(std::min(text.size(), line.size() + 1));
-  return line;
-}
-
 bool is_log_remark(std::string_view line) {
   return line.starts_with('#') || line.find_first_not_of(" \t") == line.npos;
 }
@@ -41,7 +35,7 @@ bool is_log_remark(std::string_view line) {
 
 bool is_access_log(std::string_view text) {
   std::string_view line;
-  while (!text.empty() && is_log_remark(line)) line = take_log_line(text);
+  while (!text.empty() && is_log_remark(line)) line = take_line(text);
   const auto cells = access_log_cells(line);
   return cells && scan_timestamp(cells->front());
 }
@@ -49,7 +43,7 @@ bool is_access_log(std::string_view text) {
 Sheet read_access_log(std::string_view text) {
   Sheet sheet{' ', {{1, {"time", "http_code", "response_bytes"}}}, true};
   for (std::size_t number = 1; !text.empty(); number++) {
-    const std::string_view line = take_log_line(text);
+    const std::string_view line = take_line(text);
     if (is_log_remark(line)) continue;
     auto cells = access_log_cells(line);
     if (!cells)

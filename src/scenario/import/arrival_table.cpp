@@ -82,8 +82,12 @@ class ArrivalReader {
       if (counted) out_.counts.push_back(read_count(arrival.row));
       if (!tokens_.empty()) out_.tokens.push_back(tokens_[arrival.call]);
     }
-    table_.report_columns(
-        counted || request_.jobs || !tokens_.empty() ? "" : "; each row is one request, unless `count` names a column");
+    const bool coreless = request_.jobs && !request_.jobs->cores &&
+                          std::ranges::all_of(out_.jobs, [](const RecordedJob& job) { return job.cores == 1; });
+    table_.report_columns(coreless ? "; each job has one core, unless `columns: { cores: TITLE }` names a column"
+                          : counted || request_.jobs || !tokens_.empty()
+                              ? ""
+                              : "; each row is one request, unless `count` names a column");
     return std::move(out_);
   }
 

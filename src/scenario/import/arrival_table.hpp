@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "core/recording.hpp"
+#include "core/row_filter.hpp"
 #include "core/units.hpp"
 #include "scenario/import/file_report.hpp"
 #include "scenario/import/job_log.hpp"
-#include "scenario/row_filter.hpp"
 
 namespace conclave {
 

@@ -121,7 +121,8 @@ std::optional<int> rank_of_title(const Column& column, const std::string& title)
   const std::string last = dot == std::string::npos ? parts.key : split_unit(title.substr(dot + 1), column.kind).key;
   if (const std::optional<int> position = dot == std::string::npos ? std::nullopt : position_among(column.titles, last))
     return ranked(kNestedRank, *position);
-  if (position_among(column.fallbacks, parts.key)) return kFallbackRank;
+  if (const std::optional<int> position = position_among(column.fallbacks, parts.key))
+    return ranked(kFallbackRank, *position);
   return position_among(column.fallbacks, last) ? std::optional(kFallbackRank - 1) : std::nullopt;
 }
 

@@ -41,12 +41,17 @@ struct Column {
   std::string default_unit{};
   bool option_unit_first = false;  ///< `option_unit` replaces the unit of a title
   bool identifies_header = false;  ///< a row with its title is the header, rather than one with several others
-  bool ordered = false;            ///< an earlier one of `titles` ranks above a later one
+  bool ordered = false;            ///< an earlier one of `titles` or `fallbacks` ranks above a later one
   bool nested = false;             ///< `usage.prompt_tokens`
   bool instants = false;           ///< its durations are points in time
   bool count = false;              ///< a title with a unit, such as `tokens (k)`, is something else
   bool number_first = false;       ///< a `chosen` number is a position even if it is also a title
 };
+
+/// The usual Column::option.
+inline std::string choice_option(const std::string& name) {
+  return "columns: { " + name + ": {} }";
+}
 
 struct ColumnMatch {
   std::size_t column = 0;  ///< position among the declared columns

@@ -25,7 +25,7 @@ std::vector<Column> edge_columns(const EdgeTable& table, const GraphColumns& cho
                                .words_with_unit = {"way", "oneway", "owd"},
                                .fallbacks = {"avg"},  // the summary of `ping` has the columns min, avg, max and mdev
                                .chosen = chosen.latency,
-                               .option = "columns: { latency: {} }",
+                               .option = choice_option("latency"),
                                .default_unit = "ms",
                                .number_first = true},
                               {.name = "bandwidth",
@@ -34,13 +34,13 @@ std::vector<Column> edge_columns(const EdgeTable& table, const GraphColumns& cho
                                .words = {"bandwidth", "bw", "bitrate", "throughput"},
                                .words_with_unit = {"capacity", "rate", "speed"},
                                .chosen = chosen.bandwidth,
-                               .option = "columns: { bandwidth: {} }",
+                               .option = choice_option("bandwidth"),
                                .number_first = true}};
   columns.push_back({.name = "loss",
                      .kind = QuantityKind::probability,
                      .titles = {"packet_loss", "loss", "loss_rate", "packet_loss_rate", "loss_probability"},
                      .chosen = chosen.loss,
-                     .option = "columns: { loss: {} }",
+                     .option = choice_option("loss"),
                      .ordered = true,
                      .number_first = true});
   if (chosen.loss == kNoColumn) columns.back() = {};

@@ -58,11 +58,12 @@ class GraphBuilder {
  public:
   explicit GraphBuilder(EdgeTable table) { out_.table = std::move(table); }
 
-  GraphFile build() {
+  GraphFile build(const RowFilter& where) {
     const EdgeTable& table = out_.table;
     if (table.rows.empty())
       throw TableError("there is no edge; expected rows such as `0,1`, `peer[0],peer[1]` or `Oslo,Riga`");
     out_.table.report.count_rows(table.rows, table.captions, table.separator);
+    keep_matching(out_.table, where, out_.table.report);
     for (const SheetRow& row : table.rows) out_.edges.push_back({add(row, table.ends[0]), add(row, table.ends[1])});
     for (const std::string& label : table.nodes) add({label});
     if (table.nodes.empty()) {
@@ -143,12 +144,12 @@ class GraphBuilder {
 
 }  // namespace
 
-GraphFile graph_of_edges(EdgeTable table) {
-  return GraphBuilder(std::move(table)).build();
+GraphFile graph_of_edges(EdgeTable table, const RowFilter& where) {
+  return GraphBuilder(std::move(table)).build(where);
 }
 
-GraphFile read_graph(std::string_view text, const GraphColumns& columns) {
-  return graph_of_edges(read_edge_table(text, columns));
+GraphFile read_graph(std::string_view text, const GraphColumns& columns, const RowFilter& where) {
+  return graph_of_edges(read_edge_table(text, columns), where);
 }
 
 }  // namespace conclave

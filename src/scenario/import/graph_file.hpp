@@ -25,9 +25,9 @@ struct GraphFile {
 };
 
 /// There is at least one edge. Throws TableError.
-GraphFile read_graph(std::string_view text, const GraphColumns& columns = {});
+GraphFile read_graph(std::string_view text, const GraphColumns& columns = {}, const RowFilter& where = {});
 
 /// The graph of a table that has been read. Throws TableError.
-GraphFile graph_of_edges(EdgeTable table);
+GraphFile graph_of_edges(EdgeTable table, const RowFilter& where);
 
 }  // namespace conclave

@@ -33,9 +33,9 @@ class GraphLinksBuilder {
     if (!values_.table().find(EdgeField::latency) && !defaults_.latency && !defaults_.latency_per_km)
       throw TableError(fmt::format(
           "no column has a title such as `latency_ms` or `rtt (us)`; name one with `columns: {{ latency: TITLE }}`, by "
-          "its title or number, or give all edges one `latency`{}",
-          has_positions ? "; or take latencies from the nodes' coordinates, with `latency_per_km: 5us` for fibre"
-                        : ""));
+          "its title or number, or give all edges one `latency`{}; {}",
+          has_positions ? "; or take latencies from the nodes' coordinates, with `latency_per_km: 5us` for fibre" : "",
+          values_.table().other_titles()));
     if (defaults_.latency_per_km) positions_ = read_positions(graph_.table.node_attributes, nodes_);
     for (std::size_t i = 0; i < graph_.edges.size(); i++)
       graph_.edges[i].from != graph_.edges[i].to ? add(graph_.edges[i], i)

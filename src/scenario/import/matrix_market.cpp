@@ -16,8 +16,7 @@ std::vector<SheetRow> matrix_market_rows(std::string_view text) {
   std::vector<SheetRow> rows;
   std::size_t cells = 0;
   for (std::size_t number = 1; !text.empty(); number++) {
-    const std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(text.size(), line.size() + 1));
+    const std::string_view line = take_line(text);
     SheetRow row{number, {}};
     for (std::size_t at = 0; (at = line.find_first_not_of(" \t", at)) != line.npos; at += row.cells.back().size()) {
       if (row.cells.empty() && line[at] == '%') break;

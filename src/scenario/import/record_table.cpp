@@ -15,10 +15,12 @@ namespace conclave {
 
 namespace {
 
-std::vector<Column> columns_of_keys(const ParamTable& keys) {
+std::vector<Column> columns_of_keys(const ParamTable& keys, const RecordChoice& choice) {
   std::vector<Column> columns;
-  for (const ParamTable::Param& key : keys.params())
+  for (const ParamTable::Param& key : keys.params()) {
     columns.push_back({.name = key.name, .kind = quantity_kind(key.type), .titles = {key.name}});
+    if (choice.titles.contains(key.name)) columns.back().chosen = choice.titles.at(key.name);
+  }
   return columns;
 }
 
@@ -56,9 +58,10 @@ void check_other_titles(const Table& table, std::span<const Column> columns, con
   constexpr std::size_t kSuggestedLengthMin = 4;  // a shorter title is near to any short key
   std::vector<std::string> names;
   names.reserve(columns.size());
-  for (const Column& column : columns) names.push_back(column.name);
+  for (const Column& column : columns) names.push_back(column.chosen ? "" : column.name);
   for (const TableRows::Other& other : table.unread()) {
     if (!match_title(columns, other.title).empty()) continue;
+    if (std::ranges::count(messages.report.columns, other.title, &FileReport::Column::title) > 0) continue;
     std::string title = folded(split_title(other.title).name);
     std::ranges::replace_if(
         title, [](char c) { return c == ' ' || c == '-'; }, '_');
@@ -76,13 +79,20 @@ void check_other_titles(const Table& table, std::span<const Column> columns, con
   }
 }
 
-Value read_records(std::string_view text, const ParamTable& keys, const TableMessages& messages) {
-  const std::vector<Column> columns = columns_of_keys(keys);
-  const TableRows rows = read_rows(decoded_text(text), columns, messages.report);
-  if (std::ranges::none_of(columns, [&](const Column& column) { return rows.has(column); }))
-    throw TableError(fmt::format("the table has no header: expected a row with some of the titles {}",
-                                 join_text(keys.names(), ", ")));
+Value read_records(std::string_view text, const ParamTable& keys, const TableMessages& messages,
+                   const RecordChoice& choice) {
+  const std::vector<Column> columns = columns_of_keys(keys, choice);
+  const TableRows rows = read_rows(decoded_text(text), columns, messages.report, choice.where);
+  if (choice.titles.empty() && std::ranges::none_of(columns, [&](const Column& column) { return rows.has(column); }))
+    throw TableError(
+        fmt::format("the table has no header: expected a row with some of the titles {}; name the columns{}{}, as in "
+                    "`{{ file: FILE, columns: {{ {}: TITLE }} }}`",
+                    join_text(keys.names(), ", "), rows.header.cells.empty() ? "" : " among ",
+                    listed_names(rows.header.cells, 60), columns.front().name));
+  if (rows.rows.empty()) throw TableError("there are no rows below the header");
   Table table(rows, columns, messages.report, {.surplus = TableRules::SurplusText::warn});
+  for (std::size_t key = 0; key < columns.size(); key++)
+    if (columns[key].chosen) table.require(key);
   Value list = Value::list();
   for (std::size_t row = 0; row < table.size(); row++)
     if (std::optional<Value> map = read_record(table, row, columns.size(), messages))
@@ -95,13 +105,10 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
 
 }  // namespace
 
-Value read_record_table(std::string_view text, const ParamTable& keys, const TableMessages& messages) {
-  try {
-    return read_records(text, keys, messages);
-  } catch (const CellError& error) {
-    messages.error(error);
-    return Value::list();
-  }
+Value read_record_table(std::string_view text, const ParamTable& keys, const TableMessages& messages,
+                        const RecordChoice& choice) {
+  const Value list = reporting_position(messages, [&] { return read_records(text, keys, messages, choice); });
+  return list.is_list() ? list : Value::list();
 }
 
 }  // namespace conclave

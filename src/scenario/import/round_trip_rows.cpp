@@ -17,12 +17,12 @@ constexpr std::size_t kPairedRegionsMax = 2048;
 constexpr std::size_t kRegionsWithGapsMax = 512;
 
 /// The times are in the column with a time in its title, or else in the only other column that has a title.
-std::vector<Column> round_trip_columns(const EdgeTable& table, FileReport& report) {
-  std::vector<Column> columns = edge_columns(table, {});
+std::vector<Column> round_trip_columns(const EdgeTable& table, const GraphColumns& chosen, FileReport& report) {
+  std::vector<Column> columns = edge_columns(table, chosen);
   columns.resize(EdgeField::latency + 1);
   Column& times = columns.back();
   times.name = "round-trip time";
-  times.option.clear();
+  if (times.chosen) return columns;
   std::vector<std::size_t> others;
   for (std::size_t index = 0; index < table.header.cells.size(); index++) {
     if (index == table.ends[0] || index == table.ends[1] || table.header.cells[index].empty()) continue;
@@ -30,20 +30,22 @@ std::vector<Column> round_trip_columns(const EdgeTable& table, FileReport& repor
     others.push_back(index);
   }
   if (others.size() != 1)
-    throw TableError(fmt::format("line {}: {}; give exactly one column a title such as `rtt_ms`", table.header.line,
-                                 others.empty()
-                                     ? "there is no column of times"
-                                     : fmt::format("both `{}` and `{}` may hold the times",
-                                                   table.header.cells[others[0]], table.header.cells[others[1]])));
+    throw TableError(
+        fmt::format("line {}: {}; give exactly one column a title such as `rtt_ms`, or name it, as in `columns: {{ "
+                    "latency: TITLE }}`",
+                    table.header.line,
+                    others.empty() ? "there is no column of times"
+                                   : fmt::format("both `{}` and `{}` may hold the times", table.header.cells[others[0]],
+                                                 table.header.cells[others[1]])));
   report.notes.push_back(fmt::format("no column has a title such as `rtt_ms`, so the times are read from `{}`",
                                      table.header.cells[others[0]]));
   times.chosen = std::to_string(others.front() + 1);
   return columns;
 }
 
-MeasuredRoundTrips mean_round_trips(const GraphFile& graph, FileReport& report) {
+MeasuredRoundTrips mean_round_trips(const GraphFile& graph, const GraphColumns& chosen, FileReport& report) {
   __extension__ using Wide = __int128;
-  EdgeValues values(graph.table, round_trip_columns(graph.table, report), report);
+  EdgeValues values(graph.table, round_trip_columns(graph.table, chosen, report), report);
   const std::size_t regions = graph.nodes.size();
   std::vector<Wide> sums(regions * regions);
   std::vector<std::uint32_t> counts(regions * regions);
@@ -107,14 +109,15 @@ void fill_gaps(MeasuredRoundTrips& times, RoundTripTable& table) {
 
 }  // namespace
 
-RoundTripTable read_round_trip_rows(Sheet sheet) {
-  const GraphFile graph = graph_of_edges(read_edge_rows(std::move(sheet), {}));
+RoundTripTable read_round_trip_rows(Sheet sheet, const RoundTripChoice& choice) {
+  const GraphFile graph = graph_of_edges(read_edge_rows(std::move(sheet), choice.columns), choice.where);
   if (graph.nodes.size() > kPairedRegionsMax)
     throw TableError(fmt::format("the table has {} regions; above {}, use `platform: {{ graph: {{ file: FILE }} }}`",
                                  graph.nodes.size(), kPairedRegionsMax));
   RoundTripTable table{.report = graph.table.report};
   for (const GraphNode& node : graph.nodes) table.names.push_back(node.label);
-  MeasuredRoundTrips times = mean_round_trips(graph, table.report);
+  MeasuredRoundTrips times = mean_round_trips(graph, choice.columns, table.report);
+  select_regions(choice.names, times, table);
   fill_gaps(times, table);
   complete_round_trips(times, table);
   return table;

@@ -33,7 +33,7 @@ class RoundTripReader {
       : numbers_(sheet.separator, SheetNumbers::IfAmbiguous::assume_decimals, out_.report.warnings),
         matrix_(read_matrix(std::move(sheet), {.square = true}, out_.report)) {}
 
-  RoundTripTable read() {
+  RoundTripTable read(const std::vector<std::string>& selected) {
     if (matrix_.rows.empty() || matrix_.columns.empty())
       throw TableError("there is no row of round-trip times, such as `Tokyo, 1.2, 230.5`");
     choose_columns();
@@ -41,10 +41,12 @@ class RoundTripReader {
       for (std::size_t to = 0; to < regions_in(row); to++) numbers_.learn(row.cells[columns_[to]], row.line);
     numbers_.check_totals(matrix_.rows, columns_, out_.report.notes);
     read_names();
+    for (std::size_t i = 0; i < labels_.size() && !by_position_; i++) add_region_of_row(i, !selected.empty());
     times_.resize(out_.names.size());
     for (std::size_t i = 0; i < matrix_.rows.size(); i++) read_row(matrix_.rows[i], region_of_row(i));
     report_columns();
     convert_to_round_trips(times_, corner(), captions(), out_.report);
+    select_regions(selected, times_, out_);
     complete_round_trips(times_, out_);
     return std::move(out_);
   }
@@ -155,11 +157,20 @@ class RoundTripReader {
             fmt::format("line {}: the row is shorter than the one above it; write `-` for missing times", row.line));
       return index;
     }
-    const auto found = regions_.find(labels_[index]);
-    if (found != regions_.end()) return found->second;
-    const std::string hint = suggestion(labels_[index], out_.names);
-    throw TableError(
-        fmt::format("line {}: no column is called `{}`{}{}", row.line, labels_[index], hint.empty() ? "" : "; ", hint));
+    return regions_.at(labels_[index]);
+  }
+
+  /// A region needs no column. But a label that is close to a column without a row is probably misspelt.
+  void add_region_of_row(std::size_t index, bool selected) {
+    const std::string& label = labels_[index];
+    if (regions_.contains(label)) return;
+    const std::string problem = fmt::format("line {}: no column is called `{}`", matrix_.rows[index].line, label);
+    const std::string near = nearest(label, out_.names);
+    if (!selected && !near.empty() && std::ranges::count(labels_, near) == 0)
+      throw TableError(
+          fmt::format("{}; did you mean `{}`? If they differ, list the regions in `names`", problem, near));
+    if (!selected) out_.report.warnings.push_back(problem + ", so this region has only the times of its row");
+    add_name(label, matrix_.rows[index].line, "rows");
   }
 
   void read_row(const SheetRow& row, std::size_t from) {
@@ -228,6 +239,22 @@ void convert_to_round_trips(MeasuredRoundTrips& times, const std::string& title,
       if (time) time = std::min(2 * *time, kLongestDuration);
 }
 
+void select_regions(const std::vector<std::string>& names, MeasuredRoundTrips& times, RoundTripTable& table) {
+  if (names.empty()) return;
+  std::vector<std::size_t> kept;
+  for (const std::string& name : names) {
+    kept.push_back(static_cast<std::size_t>(std::ranges::find(table.names, name) - table.names.begin()));
+    if (kept.back() == table.names.size())
+      throw TableError(fmt::format("the table has no region `{}`; {}", name, suggestion(name, table.names)));
+  }
+  MeasuredRoundTrips selected(kept.size());
+  for (std::size_t i = 0; i < kept.size(); i++)
+    for (const std::size_t to : kept)
+      selected[i].push_back(to < times[kept[i]].size() ? times[kept[i]][to] : std::nullopt);
+  times = std::move(selected);
+  table.names = names;
+}
+
 // A zero means "not measured" wherever there is another value to use: half tables are often filled with zeros.
 void complete_round_trips(const MeasuredRoundTrips& measured, RoundTripTable& table) {
   const std::vector<std::string>& names = table.names;
@@ -254,9 +281,13 @@ void complete_round_trips(const MeasuredRoundTrips& measured, RoundTripTable& ta
   }
 }
 
-RoundTripTable read_round_trips(std::string_view text) {
-  Sheet sheet = read_edge_sheet(text, {});
-  return has_edge_titles(sheet) ? read_round_trip_rows(std::move(sheet)) : RoundTripReader(std::move(sheet)).read();
+RoundTripTable read_round_trips(std::string_view text, const RoundTripChoice& choice) {
+  Sheet sheet = read_edge_sheet(text, choice.columns);
+  if (has_edge_titles(sheet) || choice.columns.from || choice.columns.to)
+    return read_round_trip_rows(std::move(sheet), choice);
+  if (choice.columns.latency || !choice.where.empty())
+    throw TableError("`columns` and `where` need the columns `from` and `to`; in a matrix, `names` selects regions");
+  return RoundTripReader(std::move(sheet)).read(choice.names);
 }
 
 }  // namespace conclave

@@ -343,17 +343,16 @@ bool holds_data(const SheetRow& row) {
   return std::ranges::any_of(row.cells, is_datum);
 }
 
-Sheet read_sheet(std::string_view text, const HeaderScore& score) {
+Sheet read_sheet(std::string_view text, const HeaderScore& score, char separator) {
   const std::string plain = decoded_text(text);
   if (static_cast<std::size_t>(std::count(plain.begin(), plain.end(), '\n')) > kSheetLinesMax)
     throw TableError(fmt::format("the table has more than {} lines", kSheetLinesMax));
   if (is_access_log(plain)) return read_access_log(plain);
   std::string_view rest = plain;
-  char separator = 0;
   if (rest.starts_with("sep=") && rest.size() > 4 && rest[4] != '\n') {  // Excel's declaration of the separator
     separator = rest[4];
     rest.remove_prefix(std::min(rest.find('\n'), rest.size()));
-  } else {
+  } else if (separator == 0) {
     separator = find_separator(rest, score);
   }
   Sheet sheet = RowSplitter(rest, separator).split();
@@ -362,6 +361,12 @@ Sheet read_sheet(std::string_view text, const HeaderScore& score) {
     remove_bold(sheet.rows);
   }
   return sheet;
+}
+
+std::string_view take_line(std::string_view& text) {
+  const std::string_view line = text.substr(0, text.find('\n'));
+  text.remove_prefix(std::min(text.size(), line.size() + 1));
+  return line;
 }
 
 std::string trimmed(std::string_view cell) {

@@ -57,9 +57,13 @@ std::string decoded_text(std::string_view text);
 /// How well a row names the columns that a reader wants; 0 if it names none.
 using HeaderScore = std::function<std::size_t(const SheetRow&)>;
 
-/// The separator is the one under which a header names the wanted columns and the rows have its width, or else the one
-/// that most lines have. Trims each cell. Throws TableError for invalid UTF-8, an unclosed quote or an exceeded limit.
-Sheet read_sheet(std::string_view text, const HeaderScore& score = {});
+/// Unless the `separator` is given, it is the one under which a header names the wanted columns and the rows have its
+/// width, or else the one that most lines have. Trims each cell. Throws TableError for invalid UTF-8, an unclosed quote
+/// or an exceeded limit.
+Sheet read_sheet(std::string_view text, const HeaderScore& score = {}, char separator = 0);
+
+/// Removes the first line from the text, and returns it without its end.
+std::string_view take_line(std::string_view& text);
 
 /// Removes spaces at both ends, and replaces non-breaking spaces with ordinary ones.
 std::string trimmed(std::string_view cell);

@@ -1,7 +1,6 @@
 #include "scenario/import/sheet_cell.hpp"
 
 #include <algorithm>
-#include <initializer_list>
 
 #include "core/utf8.hpp"
 #include "scenario/import/sheet.hpp"
@@ -9,10 +8,6 @@
 namespace conclave {
 
 namespace {
-
-bool is_one_of(std::string_view cell, std::initializer_list<std::string_view> words) {
-  return std::find(words.begin(), words.end(), cell) != words.end();
-}
 
 std::size_t leading_digits(std::string_view text) {
   return std::min(text.find_first_not_of("0123456789"), text.size());
@@ -90,6 +85,10 @@ std::optional<WrittenNumber> scan_number(std::string_view cell) {
   number.mark = *mark;
   number.suffix = trimmed(cell);
   return number;
+}
+
+bool is_one_of(std::string_view cell, std::initializer_list<std::string_view> words) {
+  return std::find(words.begin(), words.end(), cell) != words.end();
 }
 
 bool is_number(std::string_view cell) {

@@ -1,6 +1,7 @@
 // The syntax of a single table cell: numbers, missing values, and titles with units.
 #pragma once
 
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -25,6 +26,7 @@ struct WrittenNumber {
 /// The number at the start of a cell, if there is one.
 std::optional<WrittenNumber> scan_number(std::string_view cell);
 
+bool is_one_of(std::string_view cell, std::initializer_list<std::string_view> words);
 /// Whether the cell is a number without a suffix.
 bool is_number(std::string_view cell);
 /// Whether the cell holds only digits.

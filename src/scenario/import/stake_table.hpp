@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/row_filter.hpp"
 #include "scenario/import/table_options.hpp"
-#include "scenario/row_filter.hpp"
 
 namespace conclave {
 

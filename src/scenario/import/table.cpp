@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cmath>
+#include <cstdlib>
 #include <map>
 #include <utility>
 
@@ -63,6 +65,18 @@ bool is_about_other_column(const SheetRow& caption, const SheetRow& header, std:
         is_named(i))
       return true;
   return false;
+}
+
+/// A column of times can also count steps of a given length or rate: `frame (40ms)`, `frame (25 fps)`.
+std::optional<std::uint64_t> step_value(const std::string& written) {
+  const std::optional<WrittenNumber> number = scan_number(written);
+  if (!number) return std::nullopt;
+  const double value = std::strtod(written.c_str(), nullptr);
+  const double step = is_one_of(folded(number->suffix), {"fps", "hz"})
+                          ? 1e9 / std::max(value, 1e-9)
+                          : value * static_cast<double>(unit_value(QuantityKind::duration, number->suffix).value_or(0));
+  if (step < 1 || step > static_cast<double>(kLongestDuration.count())) return std::nullopt;
+  return static_cast<std::uint64_t>(std::llround(step));
 }
 
 std::string first_value(std::span<const SheetRow> rows, std::size_t column) {
@@ -239,27 +253,36 @@ std::optional<Table::NearTitle> Table::near(std::size_t column) const {
   return std::nullopt;
 }
 
-void Table::require(std::size_t column) const {
+std::string Table::other_titles() const {
+  if (rows_.is_sheet() && rows_.header.cells.empty())
+    return fmt::format("the table has no header, so its columns are numbered from 1 to {}", rows_.rows.front().width());
+  std::vector<std::string> titles;
+  for (const TableRows::Other& other : unread()) titles.push_back(other.title);
+  return titles.empty() ? "the file has no other" : "the file also has " + listed_names(titles, 60);
+}
+
+void Table::require(std::size_t column, std::span<const std::size_t> also) const {
   if (find(column)) return;
   const Column& declared = columns_[column];
-  const std::string choice =
-      declared.option.empty() ? "" : fmt::format("name it, as in `{}`", with_title(declared.option, "TITLE"));
-  const Location first = rows_.is_sheet() && !rows_.header.cells.empty() ? cell_place(rows_.header, 0) : place(0);
-  const std::string problem = fmt::format("there is no {} {}", noun(), expected_titles(column));
+  const bool numbered = rows_.is_sheet() && rows_.header.cells.empty();
+  const std::string blank = numbered ? "NUMBER" : "TITLE";
+  std::string option = declared.option.empty() ? "" : with_title(declared.option, blank);
+  for (const std::size_t other : also)
+    if (other != column && !find(other))
+      option.insert(option.size() - 2, fmt::format(", {}: {}", columns_[other].name, blank));
   const std::optional<NearTitle> close = near(column);
-  if (close && declared.chosen) throw CellError(close->at, problem, fmt::format("did you mean `{}`?", close->found));
-  if (close)
-    throw CellError(close->at, fmt::format("found the {} `{}`, expected `{}`", noun(), close->found, close->expected),
-                    choice.empty() ? "correct the title" : "correct the title, or " + choice);
-  std::vector<std::string> titles, hints;
-  for (const TableRows::Other& other : unread()) titles.push_back(other.title);
-  if (!choice.empty() && !declared.chosen) hints.push_back(choice);
-  hints.push_back(
-      rows_.is_sheet() && rows_.header.cells.empty()
-          ? fmt::format("the table has no header, so its columns are numbered from 1 to {}", rows_.rows.front().width())
-      : titles.empty() ? "the file has no other"
-                       : "the file also has " + listed_names(titles, 40));
-  throw CellError(first, problem, join_text(hints, "; "));
+  std::vector<std::string> hints;
+  if (close) hints.push_back(declared.chosen ? fmt::format("did you mean `{}`?", close->found) : "correct the title");
+  if (!option.empty() && !declared.chosen)
+    hints.push_back(fmt::format("{}name it, as in `{}`", close ? "or " : "", option));
+  hints.push_back(other_titles());
+  throw CellError(close                           ? close->at
+                  : rows_.is_sheet() && !numbered ? cell_place(rows_.header, 0)
+                                                  : place(0),
+                  close && !declared.chosen
+                      ? fmt::format("found the {} `{}`, expected `{}`", noun(), close->found, close->expected)
+                      : fmt::format("there is no {} {}", noun(), expected_titles(column)),
+                  join_text(hints, "; "));
 }
 
 CellError Table::missing(std::size_t row, std::size_t column, std::string_view subject) {
@@ -273,6 +296,11 @@ CellError Table::missing(std::size_t row, std::size_t column, std::string_view s
 std::optional<std::uint64_t> Table::stated_unit(Source& source, const std::string& cell) const {
   const Column& column = columns_[source.match.column];
   std::optional<std::uint64_t> unit = unit_value(column.kind, source.match.unit);
+  if (!unit && column.kind == QuantityKind::duration) unit = step_value(source.match.unit);
+  if (!unit && column.chosen && title_key(*column.chosen) != title_key(source.title) &&
+      !split_title(*column.chosen).unit.empty() && !column.default_unit.empty())
+    throw CellError(source.at, fmt::format("`{}` has an unknown unit", *column.chosen),
+                    "expected one such as `(ms)`, `(40ms)` or `(25 fps)`");
   if (column.option_unit && (column.option_unit_first || !unit)) unit = column.option_unit;
   if (unit && source.unit_used.empty() && is_number(cell)) source.unit_used = unit_text(column.kind, *unit);
   return unit;
@@ -343,10 +371,11 @@ Table::Instants Table::instants(std::size_t column, std::optional<std::size_t> d
     const Cell date = dates && stamp && !stamp->date && !stamp->elapsed ? cell(row, *dates) : Cell{};
     return date.text ? *date.text + " " + *own.text : *own.text;
   };
+  const auto is_known = [](const Cell& own) { return own.has_value() && *own.text != "Unknown"; };  // Slurm's word
   std::map<std::size_t, TimeColumn> readers;  // by the index of a source
   for (std::size_t row = 0; row < size(); row++) {
     const Cell own = cell(row, column);
-    if (!own.has_value()) continue;
+    if (!is_known(own)) continue;
     auto reader = readers.find(own.source->index);
     if (reader == readers.end()) {
       const std::optional<std::uint64_t> unit = stated_unit(*own.source, *own.text);
@@ -360,7 +389,7 @@ Table::Instants Table::instants(std::size_t column, std::optional<std::size_t> d
   std::optional<WideCount> earliest;
   for (std::size_t row = 0; row < size(); row++) {
     const Cell own = cell(row, column);
-    if (!own.has_value()) continue;
+    if (!is_known(own)) continue;
     TimeColumn& reader = readers.at(own.source->index);
     const std::optional<WideCount> time = at_cell(own, [&] { return reader.read(text_of(own, row), own.at.line); });
     if (!time) throw lacks_unit(own);

@@ -60,8 +60,9 @@ class Table {
   const Column& column(std::size_t column) const { return columns_[column]; }
   /// The best title for the column; null if there is none.
   const Source* find(std::size_t column) const;
-  /// Throws if there is none, and names a title that is close.
-  void require(std::size_t column) const;
+  /// Throws if there is none, with the file's titles and the option to write. That names the missing ones of `also`
+  /// too.
+  void require(std::size_t column, std::span<const std::size_t> also = {}) const;
   /// Where the row begins.
   Location place(std::size_t row) const;
   /// The error for a row without a value in the column. `subject` is what a row stands for: "the call".
@@ -83,6 +84,8 @@ class Table {
 
   /// The titles that are not read, in the order of the file.
   std::vector<TableRows::Other> unread() const;
+  /// A part of an error that lists them, or says that the columns have only numbers.
+  std::string other_titles() const;
   /// Reports each column as read or unused. Notes unused ones that hold numbers, times or truth values, with the
   /// `advice`, and titles that nearly name a column.
   void report_columns(std::string_view advice = {});

@@ -136,7 +136,16 @@ TableRows find_layout(Sheet sheet, std::span<const Column> columns, FileReport& 
   return table;
 }
 
-void keep_matching(TableRows& rows, std::span<const Column> columns, const RowFilter& where, FileReport& report) {
+void add_filter_columns(std::vector<Column>& columns, const RowFilter& where) {
+  for (const RowCondition& condition : where) columns.push_back({.name = "filter", .chosen = condition.title});
+}
+
+}  // namespace
+
+void keep_matching(TableRows& rows, const RowFilter& where, FileReport& report) {
+  if (where.empty() || rows.rows.empty()) return;
+  std::vector<Column> columns;
+  add_filter_columns(columns, where);
   Table table(rows, columns, report);
   std::vector<bool> removed(table.size());
   for (std::size_t i = 0; i < where.size(); i++) {
@@ -165,8 +174,6 @@ void keep_matching(TableRows& rows, std::span<const Column> columns, const RowFi
   rows.remove(removed);
 }
 
-}  // namespace
-
 bool TableRows::has(const Column& column) const {
   for (std::size_t i = 0; i < header.cells.size(); i++)
     if (!match_title({&column, 1}, header.cells[i], is_sheet() ? std::optional(i) : std::nullopt).empty()) return true;
@@ -189,19 +196,23 @@ bool holds_json(std::string_view text) {
   return begins_json_document(text.substr(skip_json_comments(text, 0)));
 }
 
-TableRows read_rows(std::string_view text, std::vector<Column> columns, FileReport& report, const RowFilter& where) {
-  for (const RowCondition& condition : where) columns.push_back({.name = "filter", .chosen = condition.title});
-  const bool swf =
-      columns.front().identifies_header && !chosen_position(columns.front().chosen.value_or("")) && is_swf(text);
-  const auto score = [&](const SheetRow& row) { return header_candidate(row, columns).score; };
-  TableRows rows = holds_json(text)
-                       ? read_record_rows(text, columns, report)
-                       : find_layout(swf ? read_swf(text, report) : read_sheet(text, score), columns, report);
+TableRows read_rows(std::string_view text, std::vector<Column> columns, FileReport& report, const RowFilter& where,
+                    RowGrouping group) {
+  add_filter_columns(columns, where);
+  const auto sheet = [&] {
+    const bool arrivals = columns.front().identifies_header;
+    if (arrivals && !chosen_position(columns.front().chosen.value_or("")) && is_swf(text))
+      return read_swf(text, report);
+    if (std::optional<Sheet> slurm = arrivals ? read_sacct(text, report) : std::nullopt) return *std::move(slurm);
+    return read_sheet(text, [&](const SheetRow& row) { return header_candidate(row, columns).score; });
+  };
+  TableRows rows = holds_json(text) ? read_record_rows(text, columns, report) : find_layout(sheet(), columns, report);
   report.count_rows(rows.rows, rows.captions, rows.separator);
   if (rows.rows.empty() && !rows.captions.empty() && rows.captions.back().line > rows.header.line && !rows.log)
     throw CellError(cell_place(rows.captions.back(), 0), "there are no rows below the header, only comments",
                     "remove the `#` from rows of data, or put another column first");
-  if (!where.empty() && !rows.rows.empty()) keep_matching(rows, std::span(columns).last(where.size()), where, report);
+  if (group && !rows.rows.empty()) group(rows, std::span(columns).first(columns.size() - where.size()), report);
+  keep_matching(rows, where, report);
   return rows;
 }
 

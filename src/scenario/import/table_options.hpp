@@ -1,17 +1,26 @@
 // Converts a table to the value of an option: a list of maps (record_table.cpp) or rows of costs (cost_table.cpp).
 #pragma once
 
+#include <map>
+#include <string>
 #include <string_view>
 
 #include "core/params.hpp"
+#include "core/row_filter.hpp"
 #include "scenario/import/file_report.hpp"
 
 namespace conclave {
 
+struct RecordChoice {
+  std::map<std::string, std::string> titles{};  ///< by key
+  RowFilter where{};
+};
+
 /// Returns a map for each row. Titles name the keys in any letter case and may give a unit: `Within (s)`. Rows above
 /// the header, comments, and columns whose titles are not keys are ignored. The list is empty after an error in the
 /// layout. Throws TableError.
-Value read_record_table(std::string_view text, const ParamTable& keys, const TableMessages& messages);
+Value read_record_table(std::string_view text, const ParamTable& keys, const TableMessages& messages,
+                        const RecordChoice& choice = {});
 
 /// Returns a text for each row, such as `52 - 40.5`, where `-` is a missing or infinite cost. A list of the column
 /// titles comes first if the table has any. `rows` is the expected number of rows, or 0. Also reads the assignment

@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
+#include "core/row_filter.hpp"
 #include "core/value.hpp"
 #include "scenario/import/column.hpp"
 #include "scenario/import/file_report.hpp"
-#include "scenario/row_filter.hpp"
 
 namespace conclave {
 
@@ -44,9 +44,14 @@ struct TableRows {
   void remove(const std::vector<bool>& removed);
 };
 
-/// Both take decoded text. The second throws TableError.
+/// Leaves one row for each thing that a file describes in several.
+using RowGrouping = void (*)(TableRows& rows, std::span<const Column> columns, FileReport& report);
+
+/// Both take decoded text. The second groups the rows before it applies `where`, and throws TableError.
 bool holds_json(std::string_view text);
-TableRows read_rows(std::string_view text, std::vector<Column> columns, FileReport& report,
-                    const RowFilter& where = {});
+TableRows read_rows(std::string_view text, std::vector<Column> columns, FileReport& report, const RowFilter& where = {},
+                    RowGrouping group = nullptr);
+/// Applies `where` to rows that the report has counted. Throws TableError.
+void keep_matching(TableRows& rows, const RowFilter& where, FileReport& report);
 
 }  // namespace conclave

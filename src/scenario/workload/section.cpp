@@ -50,6 +50,48 @@ void check_profile(const std::vector<RateStep>& steps, Location at, Diagnostics&
                       "use `replay` for a recording");
 }
 
+/// A column of a job implies `jobs`.
+void take_replay_columns(ReplaySection& replay, Location at, Diagnostics& diagnostics) {
+  if (!replay.columns) return;
+  const ReplayColumnsSection columns = *std::exchange(replay.columns, std::nullopt);
+  take_column(replay.time, columns.time, "time", at, diagnostics);
+  take_column(replay.payload, columns.payload, "payload", at, diagnostics);
+  take_column(replay.count, columns.count, "count", at, diagnostics);
+  take_column(replay.input_tokens, columns.input_tokens, "input_tokens", at, diagnostics);
+  take_column(replay.cached_tokens, columns.cached_tokens, "cached_tokens", at, diagnostics);
+  take_column(replay.output_tokens, columns.output_tokens, "output_tokens", at, diagnostics);
+  JobLogSection jobs = replay.jobs ? *replay.jobs : JobLogSection();
+  bool named = false;
+  for (const auto& [column, name] :
+       {std::pair(&JobColumns::run_time, "run_time"), std::pair(&JobColumns::estimate, "estimate"),
+        std::pair(&JobColumns::cores, "cores"), std::pair(&JobColumns::tasks, "tasks"),
+        std::pair(&JobColumns::start, "start"), std::pair(&JobColumns::end, "end"),
+        std::pair(&JobColumns::job, "job")}) {
+    take_column(jobs.*column, columns.*column, name, at, diagnostics);
+    named = named || columns.*column;
+  }
+  if (named && !jobs.enabled)
+    diagnostics.error(at, "`columns` describes jobs, but `jobs` is false", "remove one of them");
+  if (named) replay.jobs = std::make_shared<const JobLogSection>(std::move(jobs));
+}
+
+template <class Section>
+Params<Section>& add_job_columns(Params<Section>& table) {
+  return table
+      .add("run_time", &JobColumns::run_time,
+           "title of the column of actual times; by default one such as `run_time`, `elapsed` or `duration`")
+      .add("estimate", &JobColumns::estimate,
+           "title of the times that schedulers expect, such as `estimate`, `requested_time` or `time_limit`; with "
+           "`none` they know the actual times")
+      .add("cores", &JobColumns::cores,
+           "title of the cores of each task, such as `cores`, `processors` or `ncpus`; 1 with `none`")
+      .add("tasks", &JobColumns::tasks,
+           "title of the number of equal, independent tasks, such as `tasks`; 1 with `none`")
+      .add("start", &JobColumns::start, "title of the starts, which give the run times if no column has them")
+      .add("end", &JobColumns::end, "title of the ends, likewise")
+      .add("job", &JobColumns::job, "title of the identifiers, such as `JobID`, by which steps are recognised");
+}
+
 void check_generated(const WorkloadSection& workload, const Value& written, Diagnostics& diagnostics) {
   if (!written.find("requests") && !written.find("duration"))
     diagnostics.error(written.at, "the workload has no end", "expected `requests`, `duration` or `replay`");
@@ -128,7 +170,11 @@ bool read_replay_file(ReplaySection& replay, Location at, const GroupSection& gr
   bool has_rows = false;
   const auto read = [&](std::string_view text, const TableMessages& messages) {
     content.jobs = job_columns_of(replay, text, group, messages.report);
+    // No run reaches the later rows of a job log, unless `speed` brings them forward.
+    if (content.jobs && replay.speed.millionths <= Factor::kOne) content.beginning = true;
     replay.table = read_arrivals(text, replay, content, messages);
+    const auto name = std::make_shared<const std::string>(replay.file);
+    for (RecordedJob& job : replay.table.jobs) job.file = name;
     if (replay.table.times.empty()) return;
     if (!replay.table.models.empty() && !reads_of_workload(group, "workload.models"))
       messages.report.notes.push_back(
@@ -230,7 +276,8 @@ struct ParamType<std::shared_ptr<const ReplaySection>> {
     return fmt::format(R"({{"anyOf":[{{"type":"string"}},{}]}})", ReplaySection::params().schema());
   }
   static std::optional<std::shared_ptr<const ReplaySection>> read(const Value& value, Diagnostics& diagnostics) {
-    const auto replay = read_short_or_long<ReplaySection>(value, "file", diagnostics);
+    auto replay = read_short_or_long<ReplaySection>(value, "file", diagnostics);
+    if (replay && value.is_map()) take_replay_columns(*replay, place_of(value, "columns"), diagnostics);
     return replay ? std::optional(std::make_shared<const ReplaySection>(*replay)) : std::nullopt;
   }
   static Value write(const std::shared_ptr<const ReplaySection>& replay) {
@@ -263,19 +310,24 @@ template <>
 struct SectionOf<std::shared_ptr<const JobLogSection>> : SectionOf<JobLogSection> {};
 
 const ParamTable& JobLogSection::params() {
-  static const auto table =
-      Params<JobLogSection>()
-          .add("run_time", &JobLogSection::run_time,
-               "title of the column of actual times; by default one such as `run_time`, `elapsed` or `duration`")
-          .add("estimate", &JobLogSection::estimate,
-               "title of the times that schedulers expect, such as `estimate`, `requested_time` or `time_limit`; with "
-               "`none` they know the actual times")
-          .add("cores", &JobLogSection::cores,
-               "title of the cores of each task, such as `cores`, `processors` or `ncpus`; 1 with `none`")
-          .add("tasks", &JobLogSection::tasks,
-               "title of the number of equal, independent tasks, such as `tasks`; 1 with `none`")
-          .add("core_speed", &JobLogSection::core_speed, "speed of the cores on which the times were measured",
-               {.least = ComputeSpeed{1}});
+  static const auto table = [] {
+    Params<JobLogSection> keys;
+    return add_job_columns(keys).add("core_speed", &JobLogSection::core_speed,
+                                     "speed of the cores on which the times were measured", {.least = ComputeSpeed{1}});
+  }();
+  return table;
+}
+
+const ParamTable& ReplayColumnsSection::params() {
+  using Columns = ReplayColumnsSection;
+  static const auto table = add_job_columns(
+      Params<Columns>()
+          .add("time", &Columns::time, "title of the arrival times; a unit may follow in brackets, as in `when (ms)`")
+          .add("payload", &Columns::payload, "title of the sizes")
+          .add("count", &Columns::count, "title of the number of requests in each row")
+          .add("input_tokens", &Columns::input_tokens, "title of the input tokens")
+          .add("cached_tokens", &Columns::cached_tokens, "title of the cached input tokens")
+          .add("output_tokens", &Columns::output_tokens, "title of the output tokens"));
   return table;
 }
 
@@ -309,6 +361,8 @@ const ParamTable& ReplaySection::params() {
           .require("file", &ReplaySection::file,
                    "table, JSON records, spans or an access log with one entry per request; the agents take the rows "
                    "in turn")
+          .add("columns", &ReplaySection::columns,
+               "titles or numbers of the columns, if they are not the usual ones; a column of jobs implies `jobs`")
           .add("time", &ReplaySection::time,
                "title of the column of arrival times; by default one such as `time`, `timestamp` or `arrival`")
           .add("time_unit", &ReplaySection::time_unit,

@@ -31,8 +31,14 @@ struct JobLogSection : JobColumns {
   static const ParamTable& params();
 };
 
+struct ReplayColumnsSection : JobColumns {
+  std::optional<std::string> time, payload, count, input_tokens, cached_tokens, output_tokens;
+  static const ParamTable& params();
+};
+
 struct ReplaySection : ArrivalColumns {
   std::string file;
+  std::optional<ReplayColumnsSection> columns;  ///< reading it moves its titles to the other members and to `jobs`
   Factor speed{Factor::kOne};
   std::optional<Duration> interval;
   std::shared_ptr<const JobLogSection> jobs;

@@ -22,6 +22,12 @@ ReplayedJobs::ReplayedJobs(const NetworkEstimate& estimate, const Roster& roster
     worker_cores_ = std::max(estimate.of(members->agents).host_cores, 1u);
 }
 
+std::uint32_t ReplayedJobs::parts(const RecordedJob& job) const {
+  const double fitting = kRecordedFlopsMax / std::max(job.flops, 1.0);
+  const auto cores = static_cast<std::uint32_t>(std::clamp(fitting, 1.0, static_cast<double>(worker_cores_)));
+  return (job.cores + cores - 1) / cores;
+}
+
 const RecordedJob* ReplayedJobs::find(AgentId owner, std::uint64_t number) const {
   const std::uint64_t row = (number - 1) * owners_.count + owners_.rank(owner);
   return row < jobs_.size() ? &jobs_[row] : nullptr;

@@ -1,5 +1,5 @@
 // The rows of a job log as the jobs of a group of owners. A task runs on one worker, so a recorded task with more cores
-// than any worker has becomes several parts.
+// than any worker has, or with more work than a task can hold, becomes several parts.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@ class ReplayedJobs {
 
   std::uint32_t worker_cores() const { return worker_cores_; }
   /// Of each recorded task.
-  std::uint32_t parts(const RecordedJob& job) const { return (job.cores + worker_cores_ - 1) / worker_cores_; }
+  std::uint32_t parts(const RecordedJob& job) const;
   std::uint64_t tasks(const RecordedJob& job) const { return std::uint64_t{job.tasks} * parts(job); }
   /// Of `count` successive requests.
   std::uint64_t tasks(AgentId owner, std::uint64_t first, std::uint64_t count) const;

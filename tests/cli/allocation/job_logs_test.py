@@ -17,6 +17,22 @@ def swf(jobs, status=1):
                                         for i, (at, time, cores, estimate) in enumerate(jobs))
 
 
+def sacct(fields, steps=True, ruled=False, **texts):
+    """JOBS as Slurm prints them. Each job timed out or completed, and is followed by steps that completed."""
+    rows = [fields.split(",")]
+    for number, (at, time, cores, limit) in enumerate(JOBS):
+        job = {"JobID": number, "JobIDRaw": number, "Submit": f"2024-03-04T10:00:{at:02}", "Elapsed": f"00:00:{time:02}",
+               "Start": "2024-03-04T11:00:00", "End": f"2024-03-04T11:00:{time:02}", "ElapsedRaw": time, "NCPUS": cores,
+               "ReqCPUS": cores, "AllocTRES": f"billing=9,cpu={cores},mem=1G,node=1", "State": "COMPLETED" if at else "TIMEOUT",
+               "Timelimit": f"00:{limit // 60:02}:{limit % 60:02}", **texts}
+        for step in ("", ".batch", ".extern", ".0") if steps else ("",):
+            own = {"JobID": f"{number}{step}", "JobIDRaw": f"{number}{step}", "Timelimit": "", "State": "COMPLETED"}
+            rows.append([str({**job, **(own if step else {})}[field]) for field in rows[0]])
+    if ruled:
+        rows.insert(1, ["-" * 19] * len(rows[0]))
+    return "".join((" ".join(cell.rjust(19) for cell in row) if ruled else "|".join(row)) + "\n" for row in rows)
+
+
 def first_come_waits(jobs, cores):
     """Each job starts in its turn, as soon as enough cores are free."""
     free, waits, start = [0.0] * cores, [], 0
@@ -76,6 +92,77 @@ class JobLogs(CliTest):
                 self.replay(log, **keys)
                 self.assertEqual(expected, self.results["fingerprint"])
 
+    def test_steps_are_no_jobs_in_any_form_of_sacct(self):
+        self.replay(swf(JOBS))
+        expected = self.results["fingerprint"]
+        pending = "9|2024-03-04T10:00:30|Unknown|Unknown|1|00:01:00\n"
+        for log in (sacct("Submit,Elapsed,Timelimit,NCPUS"), sacct("Submit,Elapsed,Timelimit,NCPUS", steps=False),
+                    sacct("JobIDRaw,Submit,ElapsedRaw,Timelimit,ReqCPUS"),
+                    sacct("JobID,Timelimit,Submit,Elapsed,NCPUS", ruled=True),
+                    sacct("JobID,Submit,Start,End,NCPUS,Timelimit") + pending,
+                    sacct("JobID,JobName,Submit,Constraints,Elapsed,Timelimit,AllocTRES", JobName="x", Constraints="a|b|c"),
+                    sacct("JobID,JobName,Submit,Constraints,Elapsed,Timelimit,AllocTRES", JobName="x|y", Constraints="")):
+            with self.subTest(log):
+                self.replay(log, jobs=True)
+                self.assertEqual(expected, self.results["fingerprint"])
+
+    def test_steps_are_removed_before_rows_are_selected(self):
+        log = sacct("JobID,Submit,Elapsed,NCPUS,State")
+        self.assertEqual([5, 2], self.latencies(log, jobs=True, where={"State": "COMPLETED"}))
+        self.assertEqual([3], self.latencies("JobID,Submit,Elapsed\n7.server,0s,00:00:03\n", jobs=True))
+
+    def test_steps_that_cannot_be_recognised_give_a_warning(self):
+        for steps in (True, False):
+            self.replay(sacct("Submit,Elapsed,NCPUS", steps=steps), jobs=True)
+            self.assertIn("sacct -X", "".join(self.results["warnings" if steps else "notes"]))
+
+    def test_the_parts_of_a_job_are_added_up(self):
+        log = "".join(f"{job} {at} 0 {time} 2 -1 -1 2 600 -1 {status} 1 1 -1 1 -1 -1 -1\n"
+                      for job, at, time, status in ((1, 0, 5, 0), (2, 6, 10, 2), (2, -1, 20, 3), (1, 0, 5, 4)))
+        self.assertEqual([5, 30], self.latencies(log))
+        self.assertIn("added up for 1 job", "".join(self.results["notes"]))
+        self.assertEqual([30], self.latencies(log, where={"status": 1}))
+
+    def test_columns_name_the_fields_of_any_table(self):
+        self.replay(swf(JOBS))
+        expected = self.results["fingerprint"]
+        rows = "".join(f"{at},{time * 1000},{cores},{limit}\n" for at, time, cores, limit in JOBS)
+        for log, keys in ((swf(JOBS).replace("-1 -1 -1\n", "-1 -1 -1 {3,4} long\n"), {}),
+                          (rows, {"columns": {"time": 1, "run_time": "2 (ms)", "cores": 3, "estimate": 4}}),
+                          ("when,took_ms,width,estimate\n" + rows,
+                           {"columns": {"time": "when", "run_time": "took", "cores": "width"}}),
+                          ("submission_time,execution_time_ms,requested_number_of_resources,requested_time\n" + rows,
+                           {"jobs": True})):
+            with self.subTest(log):
+                self.replay(log, **keys)
+                self.assertEqual(expected, self.results["fingerprint"])
+        self.assertIn("are read as seconds", "".join(self.results["notes"]))
+        self.replay("submit,duration_ms,width,estimate\n" + rows, jobs=True)
+        self.assertIn("each job has one core", "".join(self.results["notes"]))
+
+    def test_long_and_wide_jobs_take_their_recorded_time(self):
+        """The second exceeds the work of one task, and the third has a time limit of 31 years."""
+        for time, cores, limit, tasks in ((36_000, 32, 43_200, 1), (600_000, 4096, 600_000, 3), (100, 64, 999_999_999, 1)):
+            with self.subTest(cores=cores):
+                scenario = self.scenario(swf([(0, time, cores, limit)]), cores=cores)
+                results = self.run_json(scenario, "--no-trace", "--set", "stop_at=200h",
+                                        "--set", "agents.owner.job_owner.retry=10h")
+                self.assertAlmostEqual(time, results["outcome"]["hierarchy"]["jobs"][0]["latency_ns"] / 1e9, delta=1)
+                self.assertEqual(tasks, results["work"]["job_tasks"]["completed"])
+
+    def test_a_long_task_of_a_workflow_runs_or_is_named(self):
+        def workflow(seconds):
+            self.write("w.json", json.dumps({"schemaVersion": "1.5", "workflow": {
+                "specification": {"tasks": [{"name": "assemble", "id": "assemble", "parents": [], "children": []}], "files": []},
+                "execution": {"tasks": [{"id": "assemble", "runtimeInSeconds": seconds, "coreCount": 64}]}}}))
+            document = json.loads(self.scenario("", cores=64).read_text())
+            document["agents"][1].update(workload={"requests": 1}, job_owner={"job": {"file": "w.json"}, "retry": "1h"})
+            return self.write("s.yaml", json.dumps(document))
+
+        job = self.run_json(workflow(30_000), "--no-trace")["outcome"]["hierarchy"]["jobs"][0]
+        self.assertAlmostEqual(30_000, job["latency_ns"] / 1e9, delta=1)
+        self.assertIn("w.json: the task `assemble` has", self.expect(USAGE, self.conclave("validate", workflow(10**8))).stderr)
+
     def test_options_select_and_scale_the_jobs(self):
         self.assertEqual([3, 2], self.latencies(swf(JOBS), where={"user": 0}))
         self.assertEqual([3, 2, 5], self.latencies(swf(JOBS), owners=2))
@@ -94,8 +181,11 @@ class JobLogs(CliTest):
     def test_bad_logs(self):
         for log, message in ((swf(JOBS) + "4 30 1\n", "line 5, column 3: the line does not have the 18 fields"),
                              (swf([(0, -1, 1, 1)]), "no job has a run time"), (swf([(0, 1, 1.5, 1)]), "whole number of cores"),
-                             (swf([(0, 900_000, 4, 1)]), "core_speed"), (swf([(0, 1, 900_000, 1)]), "225000 tasks"),
-                             ("submit_s,took\n0,1\n", "`jobs: { run_time: TITLE }`")):
+                             (swf([(0, 2 * 10**9, 4, 1)]), "log: line 2, column 1: the job has 2e+18 operations"),
+                             (swf([(0, 1, 900_000, 1)]), "log: line 2: the job would have 225000 tasks"),
+                             ("JobID|Submit|Elapsed\n7.batch|2024-03-04T10:00:00|00:00:01\n", "all rows are steps"),
+                             ("Submit|Elapsed|NCPUS\n2024-03-04T10:00:00|x|00:00:01|4\n", "--delimiter"),
+                             ("submit_s,took\n0,1\n", "`columns: { run_time: TITLE }`; the file also has `took`")):
             with self.subTest(log):
                 self.assertIn(message, self.expect(USAGE, self.conclave("validate", self.scenario(log, jobs=True))).stderr)
         self.assertIn("`jobs: true`", self.expect(OK, self.conclave("validate", self.scenario("time_s,run_time_s\n0,1\n"))).stderr)

@@ -173,6 +173,28 @@ class MovementTest(CliTest):
             self.simulate(group("beacon", 1, {"file": "t.csv"}), **fault)
             self.assertEqual([[0, 0, 0], [10e9, 10, 0], [40e9, 10, 0], [100e9, 70, 0]], self.tracks()[0])
 
+    def test_a_table_of_tracks_names_its_columns_and_selects_rows(self):
+        rows = "0,bus,0,0\n0,car,0,5\n{0},bus,100,0\n{0},car,200,5\n"
+        expected = [[[0, 0, 0], [10e9, 100, 0]], [[0, 0, 5], [10e9, 200, 5]]]
+        for table, keys in (
+                ("timestep_time,vehicle_id,vehicle_x,vehicle_y\n" + rows.format(10) + "11,,,\n", {}),
+                ("t,Device ID,x_location,y_location\n" + rows.format(10_000), {"time_unit": "1ms"}),
+                ("frame,who,east,north\n" + rows.format(250),
+                 {"columns": {"time": "frame (25 fps)", "agent": "who", "x": "east", "y": 4}}),
+                (rows.format(25), {"columns": {"time": "1 (400ms)", "agent": 2, "x": 3, "y": 4}}),
+                ("t,id,x,y\n0,van,1,1\n" + rows.format(10), {"where": {"id": ["bus", "car"]}})):
+            with self.subTest(table):
+                self.write("t.csv", table)
+                self.simulate(group("gossip_peer", 2, {"file": "t.csv", **keys}, layers=["flood"], messages=1))
+                self.assertEqual(expected, self.tracks())
+                self.run_json("out/scenario.yaml", "--out", "again")
+                self.assertEqual(self.movement(), json.loads((self.folder / "again/movement.json").read_text()))
+
+    def test_selected_tracks_keep_the_time_axis_of_their_file(self):
+        self.write("t.csv", "t,id,x,y\n1700000000,a,0,0\n1700000005,b,1,1\n1700000009,b,2,2\n")
+        self.simulate(group("beacon", 1, {"file": "t.csv", "where": {"id": "b"}}, how="never"))
+        self.assertEqual([[0, 1, 1], [5e9, 1, 1], [9e9, 2, 2]], self.tracks()[0])
+
     def test_stop_early_waits_for_open_legs(self):
         self.write("t.csv", "time_s,x,y\n0,0,0\n50,100,0\n")
         client = group("consensus_client", 1, {"file": "t.csv"}, keys={"workload": {"requests": 1}})
@@ -251,7 +273,13 @@ class MovementTest(CliTest):
     def test_errors(self):
         self.write("twice.csv", "agent,x,y\n0,0,0\n0,1,0\n")
         self.write("units.csv", "x (km),y (m)\n0,0\n0,1\n")
+        self.write("other.csv", "frame,who,east,north\n0,a,0,0\n0,b,0,0\n1,a,0,0\n")
         for text, agents, sections in (
+                ("`columns: { x: TITLE, y: TITLE, agent: TITLE, time: TITLE }`; the file also has `frame`, `who`, `east`, `north`",
+                 group("cbba", 2, {"file": "other.csv"}), {}),
+                ("unknown unit",
+                 group("cbba", 2, {"file": "other.csv", "columns": {"time": "1 (ticks)", "agent": 2, "x": 3, "y": 4}}), {}),
+                ("applies only to `file`", group("cbba", 2, {**WAYPOINTS, "where": {"id": 1}}), {}),
                 ("`range` beside `transport: tcp`", group("cbba", 2, WAYPOINTS),
                  {"radio": {"within": 1}, "network": {"transport": "tcp"}}),
                 ("no agent has a position", group("cbba", 2, None), {"radio": {"within": 1}}),

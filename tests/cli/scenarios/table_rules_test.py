@@ -261,6 +261,46 @@ class TableRules(CliTest):
             self.assertIn("`exited`", self.refusal(self.staked(where={"status": "bonded"}), table))
             self.assertIn("did you mean `jailed`?", self.refusal(self.staked(where={"jaild": False}), table))
 
+    def test_every_reader_takes_columns_with_units_and_where(self):
+        def long_form(part, keys):
+            if isinstance(part, list):
+                return [long_form(each, keys) for each in part]
+            if part in ("t", {"file": "t"}):
+                return {"file": "t", **keys}
+            return {key: long_form(each, keys) for key, each in part.items()} if isinstance(part, dict) else part
+
+        def check(reader):
+            expected = self.results(reader, self.table(reader))["fingerprint"]
+            header, *rows = self.table(reader, unit="").replace(reader.measured, "zeit").splitlines()
+            table = f"{header},lot\n{rows[0].replace('20.5', '7')},old\n" + "".join(f"{row},new\n" for row in rows)
+            column = "latency" if reader.name == "round trips" else reader.read_as
+            keys = {"columns": {column: "zeit" + " (ms)" * reader.timed}, "where": {"lot": "new"}}
+            chosen = dataclasses.replace(reader, scenario=long_form(reader.scenario, keys))
+            self.assertEqual(expected, self.results(chosen, table)["fingerprint"])
+            self.assertEqual(expected, self.run_json("results/s-1/scenario.yaml", "--no-trace", "--out", "again")["fingerprint"])
+            self.assertRegex(self.refusal(chosen, table.replace("zeit", "other")), "there is no column `zeit.*also has .*`other`")
+        self.each_reader(check)
+
+    def test_names_select_regions_and_a_region_needs_only_a_row_or_a_column(self):
+        reader = READERS[1]
+        expected = self.results(reader, self.table(reader))["fingerprint"]
+        platform = {"regions": {"file": "t", "names": ["a", "b", "c"]}}
+        chosen = dataclasses.replace(reader, scenario={"platform": platform, "agents": PEERS})
+        for table in (",c,z,b\na,31,1,20.5\nb,42.5,1,\nfar,1,1,1\n", self.table(reader) + "a,z,5\n"):
+            self.assertEqual(expected, self.results(chosen, table)["fingerprint"])
+        self.assertIn("the table has no region `c`", self.refusal(chosen, ",a,b\na,,1\nb,,\n"))
+        warnings = self.results(reader, ",Oslo,Pune\nLima,20.5,31\nOslo,,42.5\n")["warnings"]
+        self.assertIn("`Lima`, so this region has only the times of its row", "".join(warnings))
+
+    def test_an_overlay_selects_its_edges(self):
+        def overlay(**keys):
+            group = {"group": "peer", "stack": ["flood", "gossip_peer"], "gossip_peer": {"messages": 1},
+                     "overlay": {"file": "t", **keys}}
+            return dataclasses.replace(READERS[2], scenario={"agents": [group]})
+
+        self.assertEqual(self.results(overlay(), "from,to\na,b\nb,c\n")["fingerprint"],
+                         self.results(overlay(where={"up": 1}), "from,to,up\na,b,1\nb,c,1\nc,d,0\n")["fingerprint"])
+
     def test_a_shifted_row_is_an_error(self):
         self.each_reader(lambda reader: self.assertIn(
             f"line 2, column {len(reader.others) + 2}: the row has", self.refusal(reader, self.table(reader, cells=["5"]))))

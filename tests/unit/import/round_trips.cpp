@@ -75,7 +75,7 @@ TEST_CASE("a table that cannot be read says where and why") {
   CHECK(problem(",a,b\na,1,inf\nb,inf,1\n") == "there is no round-trip time between `a` and `b`");
   CHECK(problem(",a,b\na,1,\"2\nb,2,1\n") == "line 2: a cell begins with `\"` but has no closing quote");
   CHECK(problem("PK\x03\x04").starts_with("the file is a spreadsheet workbook"));
-  CHECK(problem(",a,b\na,1,2\nbb,2,1\n") == "line 3: no column is called `bb`; did you mean `b`?");
+  CHECK(problem(",a,b\na,1,2\nbb,2,1\n").starts_with("line 3: no column is called `bb`; did you mean `b`?"));
   CHECK(problem(",a,b\na,1,far\nb,2,1\n").find("line 2: round-trip time from `a` to `b`: found `far`") == 0);
   CHECK(problem(",a,b,c\na,1,2,3\nb,2,1,\nc,,,\n") == "there is no round-trip time between `b` and `c`");
   CHECK(problem(",a,a\na,1,2\n") == "line 1: there are two columns `a`");

@@ -160,8 +160,9 @@ std::uint64_t Labour::flops_of(const HierarchyDelegate& order) const {
   const std::uint64_t has = kind + 1 < truth_.abilities.size() ? truth_.abilities[kind + 1] : 0;
   const std::uint64_t needs = kind < needs_.size() ? needs_[kind] : kAbilityMost;
   if (has >= needs) return flops;
-  if (has * kSlowdownMax <= needs) return flops * kSlowdownMax;
-  return flops / has * needs + flops % has * needs / has;
+  __extension__ using Wide = unsigned __int128;
+  const Wide slowed = has * kSlowdownMax <= needs ? Wide{flops} * kSlowdownMax : Wide{flops} * needs / has;
+  return static_cast<std::uint64_t>(std::min(slowed, Wide{kTaskFlopsMax} * 10));
 }
 
 void Labour::say_finished(const HierarchyDelegate& order, const HierarchyResult& result, Duration took,

@@ -89,8 +89,11 @@ std::vector<std::uint64_t> Timetable::fair_turns(const TaskLedger& ledger) {
   const std::uint64_t weight = std::max<std::uint64_t>(ledger.offered()->weight.value_or(Factor::kOne), 1);
   std::uint64_t& next = owner_turns_[ledger.owner()];
   next = std::max(next, served_);
-  for (const std::uint32_t task : sorted_tasks(written, more_urgent))
-    turns[task] = std::exchange(next, next + tasks[task].flops / 1000 * Factor::kOne / weight + 1);
+  __extension__ using Wide = unsigned __int128;
+  for (const std::uint32_t task : sorted_tasks(written, more_urgent)) {
+    const Wide later = next + Wide{tasks[task].flops / 1000} * Factor::kOne / weight + 1;
+    turns[task] = std::exchange(next, static_cast<std::uint64_t>(std::min<Wide>(later, UINT64_MAX)));
+  }
   for (std::size_t task = written; task < tasks.size(); task++)
     if (const std::uint32_t creator = details_of(tasks[task]).creator; creator < task) turns[task] = turns[creator];
   return turns;

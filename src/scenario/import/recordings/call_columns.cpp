@@ -3,7 +3,6 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <initializer_list>
 
 #include "core/utf8.hpp"
 #include "scenario/import/recordings/call_spans.hpp"
@@ -17,10 +16,6 @@ namespace {
 constexpr std::string_view kRedundantCallTitles[] = {"span.start_time",       "total_tokens",
                                                      "token_count.total",     "max_tokens",
                                                      "inter_token_latency_s", "request_output_throughput_token_per_s"};
-
-bool is_any_word(std::string_view word, std::initializer_list<std::string_view> words) {
-  return std::ranges::find(words, word) != words.end();
-}
 
 void declare_times(std::vector<Column>& all, const CallRequest& request, bool sheet) {
   const auto instant = [](const char* name, std::vector<std::string> titles) {
@@ -36,7 +31,8 @@ void declare_times(std::vector<Column>& all, const CallRequest& request, bool sh
   if (request.jobs) {  // a job's start is not its arrival
     start.titles = {"submit_time",  "submit", "submission_time", "submitted", "arrival",
                     "arrival_time", "time",   "timestamp"};
-    start.fallbacks.clear();
+    start.fallbacks = {"time_submit", "submitted_time", "subtime"};
+    start.default_unit = "s";
     start.ordered = true;
   }
   all[CallField::date] = instant("time", {"date"});
@@ -111,9 +107,7 @@ void apply_options(std::vector<Column>& all, const CallRequest& request, bool sp
   const auto choose = [&](std::size_t field, const std::optional<std::string>& title) {
     Column& column = all[field];
     column.chosen = title;
-    if (!request.arrivals) column.option = fmt::format("columns: {{ {}: {{}} }}", column.name);
-    if (request.arrivals && column.kind != QuantityKind::text)
-      column.option = fmt::format("replay: {{ {}: {{}} }}", column.name);
+    if (!request.arrivals || column.kind != QuantityKind::text) column.option = choice_option(column.name);
   };
   const RecordingColumns& titles = request.titles;
   if (request.arrivals && !spans) choose(CallField::start, request.time);
@@ -185,7 +179,12 @@ std::vector<Column> call_columns(const CallRequest& request, TableRows::Format f
   for (std::size_t field = 0; field < all.size(); field++)
     if (!is_field_read(request, field)) all[field] = {.name = all[field].name};
   if (!request.jobs) return all;
-  for (Column& column : job_columns(*request.jobs, request.time_unit)) all.push_back(std::move(column));
+  for (Column& column : job_columns(*request.jobs, request.time_unit)) {
+    // A log without submissions can arrive at its starts, which still give the run times.
+    if (column.name == "start" && request.time && !match_title({&column, 1}, *request.time).empty())
+      column.chosen = request.time;
+    all.push_back(std::move(column));
+  }
   return all;
 }
 
@@ -205,7 +204,7 @@ TableRows CallTable::read(std::string_view bytes, const CallRequest& request, Fi
     throw TableError("`where` does not apply to spans; `model` selects among them");
   if (format == Format::spans) return read_span_rows(text, columns_, report);
   if (json) reject_other_exports(text);
-  TableRows rows = read_rows(text, columns_, report, request.where);
+  TableRows rows = read_rows(text, columns_, report, request.where, request.jobs ? drop_job_steps : nullptr);
   const auto is_titled = [&](const Column& column) { return rows.has(column); };
   if (!json && !rows.log && !chosen_position(request.time.value_or("")) && std::ranges::none_of(columns_, is_titled))
     reject_other_log(rows);
@@ -226,9 +225,9 @@ RecordedCall::Status status_of_cell(std::size_t field, const std::string& cell) 
     return code == "0" || (code.size() == 3 && code[0] == '2') ? Status::answered : Status::failed;
   }
   const std::string word = title_key(cell);
-  if (is_any_word(word, {"null", "none", "ok", "unset", "statuscodeok", "statuscodeunset", "success", "successful",
-                         "succeeded", "completed", "complete", "finished", "answered"}) ||
-      (field == CallField::error ? is_any_word(word, {"false", "no"}) : is_any_word(word, {"true", "yes"})))
+  if (is_one_of(word, {"null", "none", "ok", "unset", "statuscodeok", "statuscodeunset", "success", "successful",
+                       "succeeded", "completed", "complete", "finished", "answered"}) ||
+      (field == CallField::error ? is_one_of(word, {"false", "no"}) : is_one_of(word, {"true", "yes"})))
     return Status::answered;
   for (const std::string_view sign : {"ratelimit", "toomanyrequests", "resourceexhausted", "throttl", "code429"})
     if (word.find(sign) != word.npos) return Status::refused;

@@ -43,7 +43,7 @@ struct CallRequest {
   RowFilter where{};
   std::optional<Duration> time_unit{};
   std::optional<ByteCount> payload_unit{};
-  bool arrivals = false;  ///< for a workload, whose options have no key `columns`
+  bool arrivals = false;  ///< for a workload
   bool sizes = false;
   bool tokens = true;  ///< with models and errors
   bool durations = false;

@@ -126,6 +126,7 @@ RecordedCalls replies_of(CallSelection& selection, Table& table) {
 RecordedCalls read_recorded_calls(std::string_view text, const CallRecording& option, RecordingUse use,
                                   const TableMessages& messages) {
   const CallRequest request{.titles = option.columns,
+                            .where = option.where,
                             .time_unit = option.time_unit,
                             .durations = use != RecordingUse::tokens,
                             .replies = use == RecordingUse::replies};

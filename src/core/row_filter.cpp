@@ -1,4 +1,4 @@
-#include "scenario/row_filter.hpp"
+#include "core/row_filter.hpp"
 
 #include <utility>
 
