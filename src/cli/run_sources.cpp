@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "core/user_error.hpp"
 
@@ -24,11 +25,32 @@ void CauseRunsOption::declare(const Command& command) {
       .between(0, kRunsMax);
 }
 
+void FolderCodeOption::declare(const Command& command) {
+  command
+      .option("--folder-code", given_,
+              "the run of a folder without a trace is repeated, which executes its code, such as Python files. `ask`: "
+              "unless your own run wrote the folder, name the files and, at a terminal, ask first; `allow`: do not "
+              "ask; `forbid`: never execute them (default: CONCLAVE_FOLDER_CODE, or `ask`)")
+      .one_of({"ask", "allow", "forbid"});
+}
+
+FolderCode FolderCodeOption::policy(bool has_folder) const {
+  if (!has_folder && !given_.empty())
+    fmt::print(stderr, "conclave: warning: --folder-code has no effect, because no run folder is named\n");
+  const char* variable = std::getenv("CONCLAVE_FOLDER_CODE");
+  const std::string chosen = given_.empty() && variable ? variable : given_;
+  if (chosen == "allow") return FolderCode::allow;
+  if (chosen == "forbid") return FolderCode::forbid;
+  if (chosen == "ask" || chosen.empty()) return FolderCode::ask;
+  throw UserError(fmt::format("CONCLAVE_FOLDER_CODE is `{}`\n      = expected `ask`, `allow` or `forbid`", chosen));
+}
+
 void RunSourceOptions::declare(const Command& command) {
   command.changes("--set", set, "override one value in each scenario, as in agents.replica.count=7");
   command.changes("--set-b", set_second, "override one value in the second scenario only");
   command.seed(seed, "use this seed instead of each scenario's");
   command.time_limit(time_limit);
+  folder_code.declare(command);
 }
 
 std::vector<RunSource> RunSourceOptions::sources() const {
@@ -49,6 +71,8 @@ std::vector<RunSource> RunSourceOptions::sources() const {
     if (!set.empty()) refuse("--set", all.front());
     if (seed) refuse("--seed", all.front());
   }
+  const FolderCode code = folder_code.policy(std::ranges::any_of(all, &RunSource::is_folder));
+  for (RunSource& source : all) source.code = code;
   return all;
 }
 

@@ -26,6 +26,17 @@ class CauseRunsOption {
   std::uint64_t runs_ = kNotGiven;
 };
 
+/// `--folder-code`, which the commands that repeat a folder's run share.
+class FolderCodeOption {
+ public:
+  void declare(const Command& command);
+  /// That of the flag, or else of the environment. Warns if there is a flag but no folder. Throws UserError.
+  FolderCode policy(bool has_folder) const;
+
+ private:
+  std::string given_;
+};
+
 struct RunSourceOptions {
   std::string first;
   std::string second;  ///< may be empty
@@ -33,8 +44,9 @@ struct RunSourceOptions {
   std::vector<std::string> set_second;
   std::optional<std::uint64_t> seed;
   Duration time_limit = std::chrono::minutes(10);
+  FolderCodeOption folder_code;
 
-  /// Declares --set, --set-b, --seed and --time-limit.
+  /// Declares --set, --set-b, --seed, --time-limit and --folder-code.
   void declare(const Command& command);
   /// Throws UserError for an option that applies to none of the sources.
   std::vector<RunSource> sources() const;

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "cli/commands.hpp"
+#include "cli/run_sources.hpp"
 #include "core/diagnostics.hpp"
 #include "core/join_text.hpp"
 #include "process/scratch.hpp"
@@ -27,6 +28,7 @@ struct TraceExport {
   std::string format;
   std::string output;  ///< empty for the format's own name in the folder, `-` for the standard output
   Duration time_limit = std::chrono::minutes(10);
+  FolderCodeOption folder_code;
 };
 
 int export_trace(const TraceExport& options) {
@@ -34,7 +36,8 @@ int export_trace(const TraceExport& options) {
   if (!exporter)
     throw UserError(fmt::format("there is no trace format `{}`\n      = {}", options.format,
                                 suggestion(options.format, export_formats())));
-  const RunSource source{options.folder, {}};
+  RunSource source{options.folder, {}};
+  source.code = options.folder_code.policy(source.is_folder());
   const Scratch scratch;
   const fs::path trace = find_trace(
       source.is_folder() ? recorded_runs({source}, scratch.path(), options.time_limit).front() : source.path);
@@ -70,6 +73,7 @@ void add_trace(const Command& app) {
               "the file to write; `-` is standard output (default: a file in the run folder)")
       .of("FILE");
   command.time_limit(options->time_limit);
+  options->folder_code.declare(command);
   const std::string examples = R"(conclave trace export results/pbft_4-7 --format perfetto
 conclave trace export results/pbft_4-7 --format shiviz -o run.log)";
   trace.examples(examples);

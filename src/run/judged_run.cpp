@@ -21,6 +21,7 @@
 #include "observe/user_work.hpp"
 #include "observe/work_recorder.hpp"
 #include "run/cause_tester.hpp"
+#include "run/code_gate.hpp"
 #include "run/cost_notes.hpp"
 #include "run/fault_coverage.hpp"
 #include "run/fault_log.hpp"
@@ -313,6 +314,7 @@ Report record_into(const Scenario& scenario, Run& run, const Recording& recordin
   (streamed ? write_results_but_outcome : write_results)(report, run.resolved(), folder);
   folder.publish(report.result.end.interrupted ? RunEnding::interrupted : RunEnding::finished);
   report.folder = folder.target().string();
+  if (scenario.python_inputs || has_compiled_platform(scenario)) remember_own_folder(folder.target());
   return report;
 }
 

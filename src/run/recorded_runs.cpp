@@ -75,16 +75,29 @@ void record_source(const RunSource& source, const fs::path& folder, const std::o
 
 enum class RepeatedWith : std::uint8_t { copies, originals };
 
+Loaded load_stored(const fs::path& original, RepeatedWith inputs) {
+  const fs::path file = original / "scenario.yaml";
+  std::string text = *read_input(file, InputKind::yaml).text;
+  if (inputs == RepeatedWith::originals) text = with_original_inputs(text, input_copies_in(stored_verdict(original)));
+  return load_scenario_text(text, file, {});
+}
+
+/// Whether the repetition may execute code. Throws UnrepeatableRun if it needs to, and may not.
+bool pass_code_gate(const RunSource& source, RepeatedWith inputs, Duration time_limit) {
+  const CodeAdmission code =
+      admit_code(source.path, source.code, time_limit, [&] { return load_stored(source.path, inputs); });
+  if (code.refusal.empty()) return code.admitted;
+  throw UnrepeatableRun(fmt::format("the run of {} is not repeated: {}", source.path.string(), code.refusal));
+}
+
 /// The new folder gets the verdict of the original, which has the tested causes. Throws std::runtime_error.
-void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs,
+void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith inputs, bool with_code,
                 TraceSubstitute::Make substitute) {
   const nlohmann::json stored = stored_verdict(original);
   if (stored.value("verdict", "") == "interrupted")
     throw std::runtime_error("it was interrupted\n      = run its scenario again with `--trace`");
-  const fs::path file = original / "scenario.yaml";
-  std::string text = *read_input(file, InputKind::yaml).text;
-  if (inputs == RepeatedWith::originals) text = with_original_inputs(text, input_copies_in(stored));
-  Scenario scenario = for_report(load_scenario_text(text, file, {}));
+  const auto load = [&] { return load_stored(original, inputs); };
+  Scenario scenario = for_report(with_code ? load() : load_without_code(load));
   if (has_external_programs(scenario))
     throw std::runtime_error("it has external programs\n      = run its scenario again with `--trace`");
   scenario.name = fs::path(stored.value("scenario", scenario.name)).stem().string();
@@ -100,11 +113,12 @@ void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith i
 }
 
 /// Python code can read files that a run does not see, as a compiled library does. The copies then lack them.
-bool repeats_with_originals(const fs::path& original, const fs::path& folder, const JobOptions& options,
+bool repeats_with_originals(const RunSource& source, const fs::path& folder, const JobOptions& options,
                             TraceSubstitute::Make substitute) {
-  if (input_copies_in(stored_verdict(original)).empty()) return false;
+  if (input_copies_in(stored_verdict(source.path)).empty()) return false;
+  const bool with_code = pass_code_gate(source, RepeatedWith::originals, options.time_limit);
   const auto job = [&](std::size_t) {
-    repeat_run(original, folder, RepeatedWith::originals, substitute);
+    repeat_run(source.path, folder, RepeatedWith::originals, with_code, substitute);
     return std::string();
   };
   bool repeated = false;
@@ -128,10 +142,12 @@ std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const
                                     const std::optional<CauseBudget>& causes, TraceSubstitute::Make substitute) {
   std::vector<fs::path> folders;
   std::vector<std::size_t> to_run;
+  std::vector<bool> with_code;
   for (const RunSource& source : sources) {
     if (!source.is_folder()) require_scenario(source.path);
     const bool repeated = source.is_folder() && lacks_trace(source.path);
     if (repeated) fmt::print(stderr, "conclave: {} has no trace, so its run is repeated\n", source.path.string());
+    with_code.push_back(repeated && pass_code_gate(source, RepeatedWith::copies, time_limit));
     const bool runs = repeated || !source.is_folder();
     if (runs) to_run.push_back(folders.size());
     folders.push_back(runs ? scratch / fmt::format("{}", folders.size()) : source.path);
@@ -139,7 +155,7 @@ std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const
   const auto job = [&](std::size_t number) {
     const RunSource& source = sources[to_run[number]];
     const fs::path& folder = folders[to_run[number]];
-    source.is_folder() ? repeat_run(source.path, folder, RepeatedWith::copies, substitute)
+    source.is_folder() ? repeat_run(source.path, folder, RepeatedWith::copies, with_code[to_run[number]], substitute)
                        : record_source(source, folder, causes, substitute);
     return std::string();
   };
@@ -158,7 +174,7 @@ std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const
                  : fmt::format("the run of {} {}: {}", source.path.string(), what, run.crash);
     };
     if (!source.is_folder()) throw UserError(problem("failed"));
-    if (run.timed_out || !repeats_with_originals(source.path, folders[to_run[run.tag]], options, substitute))
+    if (run.timed_out || !repeats_with_originals(source, folders[to_run[run.tag]], options, substitute))
       throw UnrepeatableRun(problem("cannot be repeated"));
   }
   return folders;

@@ -11,6 +11,7 @@
 #include "core/time.hpp"
 #include "core/user_error.hpp"
 #include "run/cause_tester.hpp"
+#include "run/code_gate.hpp"
 #include "scenario/load.hpp"
 
 namespace conclave {
@@ -18,11 +19,12 @@ namespace conclave {
 struct RunSource {
   std::filesystem::path path;  ///< a run folder or a scenario
   Overrides overrides;
+  FolderCode code = FolderCode::ask;
 
   bool is_folder() const;
 };
 
-/// The run of a folder without a trace does not give the same events again.
+/// The run of a folder without a trace does not give the same events again, or its code may not be executed.
 struct UnrepeatableRun : UserError {
   using UserError::UserError;
 };
