@@ -7,9 +7,11 @@
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
+#include <iostream>
 #include <new>
 
 #include "cli/commands.hpp"
+#include "cli/terminal.hpp"
 #include "core/assert.hpp"
 #include "core/diagnostics.hpp"
 #include "process/shell_word.hpp"
@@ -122,11 +124,13 @@ int main(int argc, char** argv) {
   // A file that reaches the size limit then fails at write(), which is reported, instead of killing the process.
   std::signal(SIGXFSZ, SIG_IGN);
   try {
+    conclave::escape_control_characters();
     std::string command;
     for (int i = 0; i < argc; i++) command += (i > 0 ? " " : "") + conclave::shell_word(argv[i]);
     conclave::set_reproducing_command(std::move(command));
     const int exit_code = conclave::run_command_line(argc, argv);
-    if (std::fflush(stdout) == 0) conclave::leave(exit_code);
+    // The parser prints help through std::cout, which still has the original stream.
+    if (std::fflush(stdout) == 0 && std::cout.flush()) conclave::leave(exit_code);
     fmt::print(stderr, "conclave: error: cannot write to the standard output\n");
     return conclave::kExitUsage;
   } catch (const std::bad_alloc&) {

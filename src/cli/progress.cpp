@@ -9,6 +9,16 @@
 
 namespace conclave {
 
+namespace {
+
+/// Bypasses `stderr`, which escapes control characters.
+void erase_line() {
+  constexpr std::string_view kErase = "\r\x1b[K";
+  static_cast<void>(!::write(STDERR_FILENO, kErase.data(), kErase.size()));
+}
+
+}  // namespace
+
 Progress::Progress(Clock::duration patience)
     : terminal_(isatty(STDERR_FILENO) == 1), started_(Clock::now()), next_(started_ + patience) {}
 
@@ -18,7 +28,8 @@ void Progress::show(const std::function<std::string()>& text) {
   if (now < next_) return;
   next_ = now + std::chrono::milliseconds(200);
   shown_ = true;
-  fmt::print(stderr, "\r\x1b[K  {}", text());
+  erase_line();
+  fmt::print(stderr, "  {}", text());
   std::fflush(stderr);
 }
 
@@ -31,8 +42,7 @@ void Progress::show(Time now, Duration stop_at) {
 
 void Progress::clear() {
   if (!shown_) return;
-  fmt::print(stderr, "\r\x1b[K");
-  std::fflush(stderr);
+  erase_line();
 }
 
 }  // namespace conclave

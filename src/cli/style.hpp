@@ -9,6 +9,8 @@
 #include <string>
 #include <string_view>
 
+#include "cli/terminal.hpp"
+
 namespace conclave {
 
 /// True for a terminal, unless NO_COLOR (see no-color.org) or a dumb terminal forbids it.
@@ -24,14 +26,15 @@ inline bool colour_allowed(std::FILE* stream) {
 class Style {
  public:
   explicit Style(bool colour) : colour_(colour) {}
-  std::string bold(std::string_view text) const { return with("1", text); }
-  std::string dim(std::string_view text) const { return with("2", text); }
-  std::string red(std::string_view text) const { return with("31", text); }
-  std::string green(std::string_view text) const { return with("32", text); }
+  std::string bold(std::string_view text) const { return with(ColourMark::bold, text); }
+  std::string dim(std::string_view text) const { return with(ColourMark::dim, text); }
+  std::string red(std::string_view text) const { return with(ColourMark::red, text); }
+  std::string green(std::string_view text) const { return with(ColourMark::green, text); }
 
  private:
-  std::string with(std::string_view code, std::string_view text) const {
-    return colour_ ? fmt::format("\033[{}m{}\033[0m", code, text) : std::string(text);
+  std::string with(ColourMark mark, std::string_view text) const {
+    if (!colour_) return std::string(text);
+    return static_cast<char>(mark) + std::string(text) + static_cast<char>(ColourMark::reset);
   }
   bool colour_;
 };

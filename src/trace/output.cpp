@@ -134,6 +134,10 @@ void Output::compress(const char* bytes, std::size_t size, bool last) {
 }
 
 void Output::write_file(const char* bytes, std::size_t size) {
+  if (standard_ && ::isatty(file_) == 1) {  // the command line escapes the control characters in this stream
+    if (std::fwrite(bytes, 1, size, stdout) == size && std::fflush(stdout) == 0) return;
+    throw OutputError(path_, "cannot write the file", errno);
+  }
   if (written_ > 0 && written_ + size > room_) make_room();
   while (size > 0) {
     const ssize_t written = ::write(file_, bytes, size);

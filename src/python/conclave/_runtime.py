@@ -75,12 +75,22 @@ def describe(error: BaseException) -> Description:
     """The text has the exception in its first line, and then the traceback without the simulator's own frames."""
     import traceback
     _warnings.lost_exceptions[:] = [each for each in _warnings.lost_exceptions if each.exception is not error]
-    described = traceback.TracebackException.from_exception(error)
-    _hide_own_frames(described)
-    lines = "".join(described.format()).rstrip().splitlines()
-    headline = f"{type(error).__name__}: {error}".removesuffix(": ").splitlines()[0]
+    name, function, lines = type(error).__name__, "", []
+    try:
+        message = str(error)
+    except BaseException:  # the user's `__str__` can raise anything
+        message = "<exception str() failed>"
+    try:
+        described = traceback.TracebackException.from_exception(error)
+        _hide_own_frames(described)
+        function = described.stack[-1].name if described.stack else ""
+        lines = "".join(described.format()).rstrip().splitlines()
+    except BaseException:  # so can its `__notes__`, or the fields of a SyntaxError
+        pass
+    headline = "".join(f"{name}: {message}".removesuffix(": ").splitlines()[:1])
     text = "\n".join([headline, *lines] if len(lines) > 1 else [headline])
-    return Description(type(error).__name__, described.stack[-1].name if described.stack else "", text)
+    # UTF-8 cannot encode half a surrogate pair.
+    return Description(*(each.encode(errors="backslashreplace").decode() for each in (name, function, text)))
 
 
 def _hide_own_frames(described: Any) -> None:

@@ -56,6 +56,15 @@ class OnATerminal(CliTest):
     def test_summary_is_coloured(self):
         self.assertIn(COLOUR, self.run_there())
 
+    def test_control_characters_of_a_title_are_escaped(self):
+        title = "a\x1b]0;x\x07\x1b[31m\x9b\rz «ø»"
+        change = ("--set", f"title={json.dumps(title)}")
+        escaped = r"a\u001b]0;x\u0007\u001b[31m\u009b\u000dz «ø»"
+        self.assertIn(escaped, self.run_there(*change))
+        self.assertIn(escaped, self.expect(OK, self.conclave("run", "small.yaml", *change)).stdout)
+        self.assertEqual(title, self.run_json("small.yaml", *change)["title"])
+        self.assertIn(r"x\u001b[2J", self.conclave("run", "x\x1b[2J").stderr)
+
     def test_no_color(self):
         for environment in ({"NO_COLOR": "1"}, {"TERM": "dumb"}):
             with self.subTest(environment):

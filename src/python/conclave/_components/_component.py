@@ -50,7 +50,7 @@ class Entry:
         try:
             self._configured(options, agent, peers).check_options()
         except ValueError as error:
-            return str(error)
+            return str(error).encode(errors="backslashreplace").decode()
         return None
 
 
