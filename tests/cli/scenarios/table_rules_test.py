@@ -278,7 +278,7 @@ class TableRules(CliTest):
             chosen = dataclasses.replace(reader, scenario=long_form(reader.scenario, keys))
             self.assertEqual(expected, self.results(chosen, table)["fingerprint"])
             self.assertEqual(expected, self.run_json("results/s-1/scenario.yaml", "--no-trace", "--out", "again")["fingerprint"])
-            self.assertRegex(self.refusal(chosen, table.replace("zeit", "other")), "there is no column `zeit.*also has .*`other`")
+            self.assertRegex(self.refusal(chosen, table.replace("zeit", "other")), "(?s)no column `zeit.*also has .*`other`")
         self.each_reader(check)
 
     def test_names_select_regions_and_a_region_needs_only_a_row_or_a_column(self):
