@@ -142,11 +142,11 @@ class JobLogs(CliTest):
 
     def test_long_and_wide_jobs_take_their_recorded_time(self):
         """The second exceeds the work of one task, and the third has a time limit of 31 years."""
-        for time, cores, limit, tasks in ((36_000, 32, 43_200, 1), (600_000, 4096, 600_000, 3), (100, 64, 999_999_999, 1)):
+        for time, cores, limit, tasks in ((36_000, 32, 43_200, 1), (4_000_000, 256, 4_000_000, 2), (100, 64, 999_999_999, 1)):
             with self.subTest(cores=cores):
                 scenario = self.scenario(swf([(0, time, cores, limit)]), cores=cores)
-                results = self.run_json(scenario, "--no-trace", "--set", "stop_at=200h",
-                                        "--set", "agents.owner.job_owner.retry=10h")
+                results = self.run_json(scenario, "--no-trace", "--set", "stop_at=1200h",
+                                        "--set", "agents.owner.job_owner.retry=100h")
                 self.assertAlmostEqual(time, results["outcome"]["hierarchy"]["jobs"][0]["latency_ns"] / 1e9, delta=1)
                 self.assertEqual(tasks, results["work"]["job_tasks"]["completed"])
 
@@ -181,7 +181,7 @@ class JobLogs(CliTest):
     def test_bad_logs(self):
         for log, message in ((swf(JOBS) + "4 30 1\n", "line 5, column 3: the line does not have the 18 fields"),
                              (swf([(0, -1, 1, 1)]), "no job has a run time"), (swf([(0, 1, 1.5, 1)]), "whole number of cores"),
-                             (swf([(0, 2 * 10**9, 4, 1)]), "log: line 2, column 1: the job has 2e+18 operations"),
+                             (swf([(0, 2 * 10**9, 4, 1)]), "log, line 2, column 1: the job has 2e+18 operations"),
                              (swf([(0, 1, 900_000, 1)]), "log: line 2: the job would have 225000 tasks"),
                              ("JobID|Submit|Elapsed\n7.batch|2024-03-04T10:00:00|00:00:01\n", "all rows are steps"),
                              ("Submit|Elapsed|NCPUS\n2024-03-04T10:00:00|x|00:00:01|4\n", "--delimiter"),

@@ -21,9 +21,9 @@ class SharedLink {
     advance(at);
     ends_.emplace(served_ + alone, task);
   }
-  /// When the next one is in; kLongestDuration if none is under way.
+  /// When the next one is in; Duration::max() if none is under way.
   Duration next() const {
-    if (ends_.empty()) return kLongestDuration;
+    if (ends_.empty()) return Duration::max();
     return now_ + (ends_.begin()->first - served_) * static_cast<std::int64_t>(ends_.size());
   }
   std::uint32_t pop() {
@@ -85,7 +85,7 @@ class Forecast {
       missing_[i] += tasks_[i].after.size();
       if (missing_[i] == 0) moments_.insert({Duration::zero(), true, -rank_[i], i});
     }
-    while (!depths_.empty() && (!moments_.empty() || link_in_.next() < kLongestDuration)) {
+    while (!depths_.empty() && (!moments_.empty() || link_in_.next() < Duration::max())) {
       const Duration coming = link_in_.next();
       if (moments_.empty() || coming < std::get<0>(*moments_.begin())) {
         note_result(link_in_.pop(), coming);
