@@ -33,6 +33,7 @@
 #include "run/results/work_ledger.hpp"
 #include "run/results/work_summary.hpp"
 #include "run/results/work_table.hpp"
+#include "run/trials/code_gate.hpp"
 #include "trace/output.hpp"
 #include "trace/run_folder.hpp"
 
@@ -282,6 +283,7 @@ Report record_into(const Scenario& scenario, Run& run, const Recording& recordin
   (streamed ? write_results_but_outcome : write_results)(report, run.resolved(), folder);
   folder.publish(report.result.end.interrupted ? RunEnding::interrupted : RunEnding::finished);
   report.folder = folder.target().string();
+  if (scenario.python_inputs || has_compiled_platform(scenario)) remember_own_folder(folder.target());
   return report;
 }
 
