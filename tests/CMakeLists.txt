@@ -36,7 +36,7 @@ set_source_files_properties(source_dir.cpp PROPERTIES COMPILE_DEFINITIONS CONCLA
 # What programs of tests share: doctest's runner, the lab's world, and a precompiled header.
 add_library(conclave_test_main OBJECT main.cpp source_dir.cpp)
 target_link_libraries(conclave_test_main PUBLIC conclave_options conclave_test_options)
-file(GLOB LAB_SOURCES lab/agent_host.cpp lab/rehearsal.cpp lab/words.cpp lab/world.cpp)
+file(GLOB LAB_SOURCES lab/agent_host.cpp lab/rehearsal.cpp lab/timed_process.cpp lab/words.cpp lab/world.cpp)
 add_library(conclave_lab OBJECT ${LAB_SOURCES})
 target_link_libraries(conclave_lab PUBLIC conclave_options conclave_test_options)
 target_precompile_headers(conclave_lab PRIVATE <deque> <filesystem> <fstream> <set> <sstream> <doctest/doctest.h> <fmt/format.h>

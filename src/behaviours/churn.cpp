@@ -7,13 +7,31 @@
 #include <string>
 #include <utility>
 
-#include "behaviours/restarting.hpp"
+#include "behaviours/queued_messages.hpp"
 #include "core/random_duration.hpp"
+#include "host/stop.hpp"
 
 namespace conclave {
 namespace {
 
-class Churn final : public Restarting {
+/// Samples the absences of one agent, one after the other.
+struct Absences {
+  RandomDuration up;
+  RandomDuration down;
+  Stream draws;
+  Time returned;  ///< the end of the previous absence
+  Time until;
+  std::uint64_t periods = 0;
+
+  TimeWindow operator()() {
+    const Time leaves = returned + up.sample(draws.child(periods++));
+    if (leaves >= until) return {kNever, kNever};
+    returned = std::min(leaves + down.sample(draws.child(periods++)), until);
+    return {leaves, returned};
+  }
+};
+
+class Churn final : public Stop {
  public:
   struct Options : WindowOptions {
     RandomDuration up;
@@ -35,15 +53,15 @@ class Churn final : public Restarting {
   };
 
   Churn(const Options& options, const Deployment& deployment)
-      : Restarting("churn", deployment, {options, {}}, options.state, options.queued),
-        up_(options.up),
-        down_(options.down),
-        periods_(Stream(deployment.seed, "churn periods")
-                     .child(deployment.roster.random_key(deployment.self))
-                     .child(static_cast<std::uint64_t>(options.from.count()))),
-        change_at_(options.from) {
-    plan_period();
-  }
+      : Stop({.name = "churn",
+              .kind = crash_kind(options.state),
+              .state = options.state,
+              .loses_unsent = options.queued == QueuedMessages::lost,
+              .next_period = Absences{options.up, options.down,
+                                      Stream(deployment.seed, "churn periods")
+                                          .child(deployment.roster.random_key(deployment.self))
+                                          .child(static_cast<std::uint64_t>(options.from.count())),
+                                      Time(options.from), options.window().until}}) {}
 
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
     constexpr Duration kShortestMean = std::chrono::milliseconds(1);
@@ -54,39 +72,6 @@ class Churn final : public Restarting {
                           "expected 1ms or more");
     }
   }
-
- private:
-  /// An agent that was busy or whose host was off may have missed several periods, which count as one departure.
-  void follow_schedule(const View& view, bool boots, Outbox& out) override {
-    const bool due = view.now >= change_at_;
-    if (!due && !boots) return;
-    if (!is_down() && (due || is_absence())) stop_process(view, out);
-    skip_past(view.now);
-    if (change_at_ != kNever) out.set_timer(timer(0), change_at_ - view.now);
-    if (is_down() && !is_absence()) start_process(view, out);
-  }
-
-  void skip_past(Time now) override {
-    while (now >= change_at_) {
-      period_++;
-      plan_period();
-    }
-  }
-
-  bool is_absence() const { return period_ % 2 == 1; }
-
-  /// Samples the end of the current period, which began at `change_at_`.
-  void plan_period() {
-    const Time end = change_at_ + (is_absence() ? down_ : up_).sample(periods_.child(period_));
-    const Time until = window().until;
-    change_at_ = end < until ? end : is_absence() ? until : kNever;
-  }
-
-  const RandomDuration up_;
-  const RandomDuration down_;
-  const Stream periods_;
-  std::uint64_t period_ = 0;  ///< the agent is up in even periods
-  Time change_at_;            ///< the end of the current period
 };
 
 const bool registered = BehaviourCatalog::add<Churn>(

@@ -1,5 +1,5 @@
 // Crash and recover: down from `at` until `until`, then back. Messages that come while it is down are lost, and so are
-// the timers and the work that were pending.
+// the inputs that waited, the step in progress, the timers and the work that were pending.
 //
 // With `when` it crashes as it is about to say something of that moment of the protocol, which is not said any more,
 // and is down for as long as `lasts` says. What it has done by then it has done: that stands in the trace. With `after`
@@ -8,12 +8,13 @@
 // With `state: lost` it forgets what it has voted for, so it may vote otherwise: amnesia, which protocols have to count
 // among the Byzantine faults.
 
-#include "behaviours/restarting.hpp"
+#include "behaviours/queued_messages.hpp"
+#include "host/stop.hpp"
 
 namespace conclave {
 namespace {
 
-class CrashRecover final : public Restarting {
+class CrashRecover final : public Stop {
  public:
   struct Options {
     std::optional<Duration> at;
@@ -43,16 +44,15 @@ class CrashRecover final : public Restarting {
       return table;
     }
   };
-  CrashRecover(const Options& options, const Deployment& deployment)
-      : Restarting("crash_recover", deployment, {{}, {}, Probability::of(1), options.when}, options.state,
-                   options.queued),
-        tied_(options.when),
-        trigger_(options.after),
-        lasts_(options.lasts.value_or(Duration::zero())),
-        down_from_(options.at ? Time(*options.at) : kNever),
-        down_until_(options.until ? Time(*options.until)
-                    : options.at  ? down_from_ + lasts_
-                                  : kNever) {}
+  CrashRecover(const Options& options, const Deployment&)
+      : Stop({.name = "crash_recover",
+              .kind = crash_kind(options.state),
+              .state = options.state,
+              .loses_unsent = options.queued == QueuedMessages::lost,
+              .period = options.at ? options.window() : TimeWindow{kNever, kNever},
+              .when = options.when,
+              .after = options.after,
+              .lasts = options.lasts}) {}
 
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
     if (options.at.has_value() + options.when.has_value() + options.after.has_value() != 1)
@@ -69,47 +69,6 @@ class CrashRecover final : public Restarting {
           written.at, "`crash_recover` needs exactly one of `until` and `lasts`",
           "expected the restart time, such as `until: 3s`, or the length of the downtime, such as `lasts: 1s`");
   }
-
- protected:
-  void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
-    if (const std::optional<Duration> wait = trigger_.fires(wanted)) {
-      down_from_ = view.now + *wait;
-      down_until_ = down_from_ + lasts_;
-      out.set_timer(timer(kCrash), *wait);
-      out.set_timer(timer(kReturn), *wait + lasts_);
-    }
-    const std::optional<Outgoing> message = tied_ && !crashed_ ? outgoing(view, wanted) : std::nullopt;
-    if (message && strikes(view, *message->body)) {
-      down_until_ = view.now + lasts_;
-      out.set_timer(timer(kReturn), lasts_);
-      crashed_ = true;
-      stop_within_step(out);
-    }
-    Restarting::on_effect(view, wanted, out);
-  }
-
- private:
-  enum Alarm : std::uint32_t { kCrash, kReturn };
-
-  void follow_schedule(const View& view, bool boots, Outbox& out) override {
-    if (boots) set_alarms(view, out);
-    if (view.now >= down_from_ && !std::exchange(crashed_, true)) stop_process(view, out);
-    if (is_down() && view.now >= down_until_) start_process(view, out);
-  }
-
-  void skip_past(Time now) override { crashed_ = now >= down_until_; }
-
-  void set_alarms(const View& view, Outbox& out) {
-    if (view.now < down_from_ && down_from_ != kNever) out.set_timer(timer(kCrash), down_from_ - view.now);
-    if (view.now < down_until_ && down_until_ != kNever) out.set_timer(timer(kReturn), down_until_ - view.now);
-  }
-
-  const bool tied_;  ///< to a moment of the protocol
-  StepTrigger trigger_;
-  const Duration lasts_;
-  Time down_from_;        ///< kNever where it is tied to a moment, and until the trigger has fired
-  Time down_until_;       ///< kNever until that moment or step has come
-  bool crashed_ = false;  ///< now or earlier
 };
 
 const bool registered = BehaviourCatalog::add<CrashRecover>(
@@ -119,7 +78,8 @@ const bool registered = BehaviourCatalog::add<CrashRecover>(
      .silences = true,
      .benign = true,
      .about = "The agent is down from `at` until `until`, or from a protocol step for the time in `lasts`. Messages"
-              " that arrive meanwhile are lost, as are pending timers and work. With `state: kept` the protocol "
+              " that wait or arrive meanwhile are lost, as are the step in progress, pending timers and work. "
+              "With `state: kept` the protocol "
               "continues from its state, as if read from disk, and gets Restarted. With `state: lost` a new "
               "instance gets Start: it has forgotten its votes and may vote differently. With `state: disk` it "
               "recovers from its `disk`, as after `power_failure`. This tests recovery, state"

@@ -154,6 +154,8 @@ struct Use {
   Duration waited{};  ///< by all that had to wait for it, together
 };
 
+struct AgentProcess;
+
 struct Agent {
   AgentId id{};
   std::uint32_t host = 0;
@@ -161,10 +163,12 @@ struct Agent {
   bool started = false;
   bool running = false;      ///< its host is on and it has started
   std::uint32_t outage = 0;  ///< index of its host's next outage
+  std::uint32_t incarnation = 0;  ///< how often a stop has ended its process
   AgentRange peers;
   Duration handling{};
 
   std::unique_ptr<Protocol> protocol;
+  std::shared_ptr<AgentProcess> process;  ///< null if only outages can stop it
   /// The protocol, if it takes votes in batches. A VerifyingAbsorber if verifying a signature takes time.
   Absorber* absorber = nullptr;
   Random random;

@@ -11,44 +11,61 @@
 namespace conclave {
 
 AgentBehaviours::AgentBehaviours(Simulation& simulation)
-    : by_agent_(simulation.scenario.roster.size()), choices_(simulation.scenario.groups.size()) {
+    : by_agent_(simulation.scenario.roster.size()),
+      choices_(simulation.scenario.groups.size()),
+      resets_streams_(!simulation.link_faults.resets().empty()) {
   for (const BehaviourFault& fault : simulation.scenario.faults) {
-    BehaviourCatalog::Chosen& behaviour = behaviours_.emplace_back(fault.behaviour);
     const LayerGate* gate = fault.leader_only ? &choose_leader(fault, simulation) : nullptr;
-    behaviour.make = [make = fault.behaviour.make, entry = fault.entry, gate](const Deployment& deployment) {
+    faults_.push_back({fault.behaviour, fault.entry, gate});
+    faults_.back().behaviour.make = [make = fault.behaviour.make, entry = fault.entry,
+                                     gate](const Deployment& deployment) {
       std::unique_ptr<Layer> layer = make(deployment);
       layer->set_fault(entry);
       if (gate) layer->set_gate(*gate);
       return layer;
     };
-    for (const AgentId id : fault.agents) by_agent_[index(id)].push_back(&behaviour);
+    for (const AgentId id : fault.agents) by_agent_[index(id)].push_back(&faults_.back());
   }
-  const HostRebooted rebooted = [&simulation](AgentId id, Time since, Time now) {
+  rebooted_ = [&simulation](AgentId id, Time since, Time now) {
     return ends_during(simulation.outages.of_host(simulation.agents[index(id)].host), since, now);
   };
-  for (const GroupSection& group : simulation.scenario.groups)
-    disks_.push_back(group.disk ? disk_layer(group.disk, rebooted) : MakeLayer());
 }
 
-std::shared_ptr<const StackPlan> AgentBehaviours::plan(AgentId id, std::size_t position, const GroupSection& group,
-                                                       const std::shared_ptr<const StackPlan>& honest) const {
-  const auto& own = by_agent_[index(id)];
-  const MakeLayer& disk = disks_[position];
-  if (own.empty() && !disk) return honest;
-  if (choices_[position].empty())
-    return std::make_shared<const StackPlan>(with_behaviours(*honest, group.stack, own, disk));
+AgentBehaviours::Planned AgentBehaviours::plan(const Deployment& deployment, std::size_t position,
+                                               const GroupSection& group,
+                                               const std::shared_ptr<const StackPlan>& honest) const {
+  const std::vector<const Fault*>& faults = by_agent_[index(deployment.self)];
+  if (faults.empty() && !group.disk && !resets_streams_) return {honest, nullptr};
+  auto process = std::make_shared<AgentProcess>(group.disk != nullptr);
+  std::vector<const BehaviourCatalog::Chosen*> layers;
+  for (const Fault* fault : faults) {
+    std::optional<StopPlan> stop = stop_plan_of(fault->behaviour, deployment);
+    stop ? process->add_stop(std::move(*stop), fault->entry, fault->gate) : layers.push_back(&fault->behaviour);
+  }
+  if (layers.size() == faults.size() && !resets_streams_) process = nullptr;
+  MakeLayer disk;
+  if (group.disk) disk = disk_layer(group.disk, rebooted_, process);
+  if (process && process->needs_restart_layer()) disk = restart_layer(process);
+  return {std::make_shared<const StackPlan>(
+              stack(process ? with_host_sockets(*honest, process) : *honest, position, group, layers, disk)),
+          process};
+}
+
+StackPlan AgentBehaviours::stack(const StackPlan& honest, std::size_t position, const GroupSection& group,
+                                 const std::vector<const BehaviourCatalog::Chosen*>& own, const MakeLayer& disk) const {
+  if (choices_[position].empty()) return with_behaviours(honest, group.stack, own, disk);
   // Any element of the stack may be the one with a leader, and layers further out hide its messages.
-  StackPlan observed{.protocol = honest->protocol, .layers = {}};
-  for (std::size_t inside = 0; inside <= honest->layers.size(); inside++) {
+  StackPlan observed{.protocol = honest.protocol, .layers = {}};
+  for (std::size_t inside = 0; inside <= honest.layers.size(); inside++) {
     for (LeaderChoice* choice : choices_[position])
       observed.layers.emplace_back([choice](const Deployment&) { return choice->make_observer(); });
-    if (inside < honest->layers.size()) observed.layers.push_back(honest->layers[inside]);
+    if (inside < honest.layers.size()) observed.layers.push_back(honest.layers[inside]);
   }
   std::vector<std::string> names;  // an observer goes by the name of the element that it observes
   for (const std::string& name : group.stack) names.insert(names.end(), choices_[position].size() + 1, name);
   if (observed.layers.size() + own.size() + (disk ? 1 : 0) > kLayersMax)
     throw PlatformError("faults: too many faults are about the leader of `" + group.name + "` at a given time");
-  return std::make_shared<const StackPlan>(with_behaviours(observed, names, own, disk));
+  return with_behaviours(observed, names, own, disk);
 }
 
 const LeaderChoice& AgentBehaviours::choose_leader(const BehaviourFault& fault, Simulation& simulation) {

@@ -1,4 +1,4 @@
-// Adds disks, and the behaviours in a scenario's `faults`, to the stacks of its agents.
+// Adds disks, and the behaviours in a scenario's `faults`, to the stacks of its agents. Stops go to their processes.
 #pragma once
 
 #include <deque>
@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/stack.hpp"
+#include "engine/agent_process.hpp"
 #include "engine/simulation.hpp"
 #include "host/disk_layer.hpp"
 
@@ -17,17 +18,30 @@ class AgentBehaviours {
   /// simulation's routes and options.
   explicit AgentBehaviours(Simulation& simulation);
 
-  /// The plan of an agent of the group at this position. Agents without a disk or behaviours share the honest plan.
-  std::shared_ptr<const StackPlan> plan(AgentId id, std::size_t position, const GroupSection& group,
-                                        const std::shared_ptr<const StackPlan>& honest) const;
+  struct Planned {
+    std::shared_ptr<const StackPlan> stack;  ///< agents without a disk or faults share the honest plan
+    std::shared_ptr<AgentProcess> process;   ///< null if the agent needs none
+  };
+  /// For an agent of the group at this position.
+  Planned plan(const Deployment& deployment, std::size_t position, const GroupSection& group,
+               const std::shared_ptr<const StackPlan>& honest) const;
 
  private:
+  struct Fault {
+    BehaviourCatalog::Chosen behaviour;
+    std::uint32_t entry;
+    const LayerGate* gate;
+  };
+
+  StackPlan stack(const StackPlan& honest, std::size_t position, const GroupSection& group,
+                  const std::vector<const BehaviourCatalog::Chosen*>& own, const MakeLayer& disk) const;
   const LeaderChoice& choose_leader(const BehaviourFault& fault, Simulation& simulation);
 
-  std::vector<std::vector<const BehaviourCatalog::Chosen*>> by_agent_;
+  std::vector<std::vector<const Fault*>> by_agent_;
   std::vector<std::vector<LeaderChoice*>> choices_;  ///< by position of the group
-  std::vector<MakeLayer> disks_;                     ///< likewise; empty without a disk
-  std::deque<BehaviourCatalog::Chosen> behaviours_;
+  std::deque<Fault> faults_;
+  HostRebooted rebooted_;
+  const bool resets_streams_;
 };
 
 }  // namespace conclave

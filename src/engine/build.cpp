@@ -350,16 +350,20 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
       if (!honest)
         honest = std::make_shared<const StackPlan>(
             plan_of(stack, asked.empty() ? stack.protocol : with_answer(stack.protocol, answer)));
-      const auto plan = behaviours.plan(id, position, section, honest);
       const Deployment deployment{scenario.roster, group, id, scenario.seed, 0, *simulation.estimate};
+      const auto [with_faults, process] = behaviours.plan(deployment, position, section, honest);
+      const auto plan = clocks.plan(id, section, with_faults);
+      if (process) process->set_height(static_cast<std::uint32_t>(plan->layers.size()));
       simulation.agents.push_back({.id = id,
                                    .host = placed[index(id)],
                                    .group = position,
                                    .peers = group.agents,
                                    .handling = section.handling,
-                                   .protocol = make_stack(clocks.plan(id, section, plan), deployment),
+                                   .protocol = make_stack(plan, deployment),
+                                   .process = process,
                                    .random = Random(draws.child(scenario.roster.random_key(id))),
                                    .crypto = Crypto(*simulation.keys, id, cost)});
+      if (process) continue;  // its votes cannot be counted ahead of a stop
       Agent& added = simulation.agents.back();
       added.absorber = cost.verify == Duration::zero() ? dynamic_cast<Absorber*>(added.protocol.get())
                                                        : dynamic_cast<VerifyingAbsorber*>(added.protocol.get());

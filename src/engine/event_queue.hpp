@@ -14,6 +14,8 @@ enum class Occurrence : std::uint8_t {
   power,          ///< SimGrid switches a host or link on: before anybody wants to use it
   outage_begins,  ///< the agent's host is switched off
   outage_ends,    ///< and on again
+  alarm,          ///< a stop of the agent's process begins or ends
+  reset,          ///< a link fault resets its streams
   acknowledged,   ///< TCP has an acknowledgement: before any step, which then sees its effect
   wake,           ///< the agent is free for what waits in its inbox
   begin,          ///< the agent starts

@@ -15,15 +15,14 @@ namespace {
 /// worth.
 constexpr std::uint64_t kPollEvery = 4096;
 
-Wire::Copy next_copy(Wire& wire, AgentId to, const Fate& by_distance) {
-  Wire::Copy copy = wire.next(to, by_distance.delay);
-  if (by_distance.lost == DropReason::range || !copy.lost) copy.lost = by_distance.lost;
-  return copy;
+std::optional<DropReason> either_loss(std::optional<DropReason> on_wire, std::optional<DropReason> by_distance) {
+  return by_distance == DropReason::range || !on_wire ? by_distance : on_wire;
 }
 
 /// A transfer retransmits what fades, so only the range stops it.
 void apply_distance(Mobility& mobility, Time now, Errand& flow) {
   if (flow.kind == Errand::Kind::transfer) mobility.transmit(flow.agent, now, Recipients::one(flow.to));
+  flow.signal = mobility.signal();
   const Fate fate = mobility.fate(flow.to);
   flow.fate.delay += fate.delay;
   if (fate.lost == DropReason::range || (!flow.fate.lost && flow.kind == Errand::Kind::message))
@@ -99,7 +98,11 @@ void ExactExecutor::on_arrival(const QueueEntry& entry) {
   last ? queue_.pop() : queue_.replace_top(flight.entry(entry.slot));
   Agent& to = agent(arrival.to);
   const bool local = to.host == agent(flight.id.from).host;
-  receive(to, {flight.id.with_copy(arrival.copy), flight.body}, flight.bytes, local, arrival.lost);
+  std::optional<DropReason> lost = arrival.lost;
+  if (flight.signal.range > 0)
+    lost = either_loss(lost, simulation_.mobility->loss(flight.signal, to.id, {arrival.leaves, arrival.left},
+                                                        arrival.by_distance));
+  receive(to, {flight.id.with_copy(arrival.copy), flight.body}, flight.bytes, local, lost);
   if (last) {
     flight.body.reset();
     flights_.give_back(entry.slot);
@@ -122,18 +125,21 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
   flight.body = departure.body;
   flight.arrivals.clear();
   flight.next = 0;
+  if (simulation_.mobility) flight.signal = simulation_.mobility->signal();
   if (simulation_.routes.on_demand()) look_up_routes(from, departure);
   share_with_incoming(from, departure.id.departed);
   MessageTraffic* const traffic = simulation_.traffic ? &*simulation_.traffic : nullptr;
   if (traffic) traffic->now = now_;
   Wire wire(simulation_, from, departure);
   departure.to.each(from.id, [&](AgentId id, std::uint32_t) {
-    const Wire::Copy first = simulation_.mobility ? next_copy(wire, id, simulation_.mobility->fate(id)) : wire.next(id);
+    const Fate by_distance = simulation_.mobility ? simulation_.mobility->fate(id) : Fate{};
+    Wire::Copy first = wire.next(id, by_distance.delay);
+    flight.arrivals.push_back({first.tail, id, 0, first.lost, wire.leaves_at(), wire.left_at(), by_distance.lost});
+    first.lost = either_loss(first.lost, by_distance.lost);
     if (traffic && !first.lost) note_coming(departure.bytes, first.tail, from, agent(id));
-    flight.arrivals.push_back({first.tail, id, 0, first.lost, wire.left_at()});
     each_further_copy(first, [&](std::uint32_t copy, Time tail) {
       metrics_.messages_duplicated++;
-      flight.arrivals.push_back({tail, id, copy, std::nullopt, wire.left_at()});
+      flight.arrivals.push_back({tail, id, copy, std::nullopt, wire.leaves_at(), wire.left_at(), std::nullopt});
     });
   });
   const Time begins = std::max(departure.id.departed, from.uplink_free);
@@ -203,6 +209,7 @@ void ExactExecutor::launch_flows(Agent& from, const Departure& departure) {
 void ExactExecutor::begin_errand(Time at, Errand&& errand) {
   activities_++;
   errand.serial = ++serials_;
+  errand.incarnation = agent(errand.agent).incarnation;
   const AgentId asked = errand.agent;
   const std::uint64_t number = errand.id.number;
   const std::uint32_t slot = errands_.take();
@@ -243,7 +250,7 @@ void ExactExecutor::finished(Ticket ticket, Time at, bool completed, std::uint64
   errands_.give_back(ticket);
   if (at <= simulation_.last_instant()) activities_--;
   const Time when = std::max(at, now_);
-  if (completed) note_use(errand);
+  note_use(errand, completed ? 0 : flops_left);
   if (completed && !errand.fate.lost) errand.fate.lost = interruption(errand, when);
   if (errand.kind != Errand::Kind::compute) land_flow(errand, when + errand.fate.delay, completed);
   if (errand.kind == Errand::Kind::message) return;
@@ -251,7 +258,8 @@ void ExactExecutor::finished(Ticket ticket, Time at, bool completed, std::uint64
   incoming_[slot] = {
       {.kind = WaitingInput::Kind::worked, .completed = completed && !errand.fate.lost, .of = errand.work},
       agent(errand.agent).outage,
-      std::nullopt};
+      std::nullopt,
+      errand.incarnation};
   queue_.push({.time = when,
                .agent = errand.agent,
                .what = Occurrence::worked,
@@ -260,12 +268,16 @@ void ExactExecutor::finished(Ticket ticket, Time at, bool completed, std::uint64
                .number = errand.work.id});
 }
 
-/// A partition that begins while a flow is leaving loses it. That shows when the flow would have ended.
+/// A flow is lost if a partition begins while it is leaving, or if its receiver leaves the range. That shows when the
+/// flow would have ended.
 std::optional<DropReason> ExactExecutor::interruption(const Errand& errand, Time ended) const {
   const auto* flow = std::get_if<StartFlow>(&errand.request);
-  if (!flow || flow->from == flow->to || !simulation_.link_faults.any()) return std::nullopt;
+  if (!flow || flow->from == flow->to) return std::nullopt;
   const RouteTable& routes = simulation_.routes;
   const Time left = routes.on_demand() ? ended : ended - routes.latency(flow->from, flow->to);
+  if (errand.signal.range > 0 && simulation_.mobility->interrupts(errand.signal, errand.to, {errand.id.departed, left}))
+    return DropReason::range;
+  if (!simulation_.link_faults.any()) return std::nullopt;
   const Envelope envelope = errand.id.envelope(errand.to, errand.id.departed, left);
   const std::optional<DropReason> lost = simulation_.link_faults.interruption(*errand.body, envelope);
   if (lost) simulation_.departures.add(envelope);
@@ -286,12 +298,13 @@ void ExactExecutor::note_progress(Errand& errand, Time at, std::uint64_t flops_l
 }
 
 /// What SimGrid has done counts as use of the hosts that took part.
-void ExactExecutor::note_use(const Errand& errand) {
+void ExactExecutor::note_use(const Errand& errand, std::uint64_t bytes_left) {
   const auto* flow = std::get_if<StartFlow>(&errand.request);
   if (!flow || flow->from == flow->to) return;
   const std::vector<Access>& access = simulation_.routes.access;
-  agent(errand.agent).sending.busy += access[flow->from].up.of(flow->bytes);
-  agent(errand.to).receiving.busy += access[flow->to].down.of(flow->bytes);
+  const std::uint64_t bytes = flow->bytes - std::min(flow->bytes, bytes_left);
+  agent(errand.agent).sending.busy += access[flow->from].up.of(bytes);
+  agent(errand.to).receiving.busy += access[flow->to].down.of(bytes);
 }
 
 /// What a flow has carried arrives, all copies of it.

@@ -19,7 +19,7 @@
 #include "engine/ended_processes.hpp"
 #include "engine/event_queue.hpp"
 #include "engine/executor.hpp"
-#include "engine/mechanics.hpp"
+#include "engine/mechanics_stops.hpp"
 
 namespace conclave {
 
@@ -48,13 +48,16 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
       AgentId to;
       std::uint32_t copy;
       std::optional<DropReason> lost;
-      Time left;  ///< its last bit, from the sender
+      Time leaves;  ///< its first bit, from the sender
+      Time left;    ///< its last bit
+      std::optional<DropReason> by_distance;  ///< as it seemed when the message was queued
     };
     CopyId id;  ///< of the message itself
     std::uint64_t bytes = 0;
     RecordPtr body;
     std::vector<Arrival> arrivals;  ///< ascending by (tail, to, copy)
     std::size_t next = 0;
+    Mobility::Signal signal;
 
     /// Of the next arrival. Requires that there is one.
     QueueEntry entry(std::uint32_t slot) const {
@@ -78,12 +81,13 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
   void launch_flows(Agent& from, const Departure& departure);
   void begin_errand(Time at, Errand&& errand);
   std::optional<DropReason> interruption(const Errand& errand, Time ended) const;
-  void note_use(const Errand& errand);
+  void note_use(const Errand& errand, std::uint64_t bytes_left);
   void note_progress(Errand& errand, Time at, std::uint64_t flops_left);
   void land_flow(const Errand& errand, Time when, bool completed);
 
   // In exact_stops.cpp.
   void control_work(Agent& owner, Time at, const RecordPtr& record);
+  bool computes(const Agent& owner) const;
   void apply_control(const Errand& request);
   void apply_to_own(const WorkControl& control, Ticket ticket);
   void stop_activity(Ticket ticket, AgentId crashed = kNobody);

@@ -43,6 +43,11 @@ void ExactExecutor::control_work(Agent& owner, Time at, const RecordPtr& record)
       {.time = at, .agent = owner.id, .what = Occurrence::activity, .source = 1, .slot = slot, .number = serials_});
 }
 
+bool ExactExecutor::computes(const Agent& owner) const {
+  return std::ranges::any_of(tickets_of(begun_by_, owner.id),
+                             [this](Ticket ticket) { return errands_[ticket].kind == Errand::Kind::compute; });
+}
+
 void ExactExecutor::apply_control(const Errand& request) {
   const WorkControl& control = *request.body->as<WorkControl>();
   for (const Ticket ticket : tickets_of(begun_by_, request.agent))
@@ -99,7 +104,7 @@ void ExactExecutor::refuse_transfer(Ticket ticket) {
   const RouteTable& routes = simulation_.routes;
   if (routes.on_demand() && !routes.looked_up.contains(RouteTable::pair(routes.zone[flow.from], routes.zone[flow.to])))
     simulation_.look_up_route(flow.from, flow.to);
-  finished(ticket, now_ + 2 * routes.latency(flow.from, flow.to), false, 0);
+  finished(ticket, now_ + 2 * routes.latency(flow.from, flow.to), false, flow.bytes);
 }
 
 /// As after an outage, the receivers record the losses when the messages would have arrived.

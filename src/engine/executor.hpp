@@ -20,7 +20,8 @@ class Executor {
   /// Handles everything up to and including `horizon`, or until SimGrid is wanted: then requests() is not empty and
   /// now() is the instant.
   virtual void run_until(Time horizon) = 0;
-  /// What was asked for under this ticket has ended. A computation has not done `flops_left`.
+  /// What was asked for under this ticket has ended. A computation has not done `flops_left`, and a flow has not
+  /// carried so many bytes.
   virtual void finished(Ticket ticket, Time at, bool completed, std::uint64_t flops_left) = 0;
   /// Called once when the run is over, before the agents' statistics are read.
   virtual void conclude() {}

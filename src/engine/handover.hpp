@@ -23,6 +23,8 @@ struct Errand {
   std::uint64_t serial = 0;  ///< ascends in the order of effects
   State state = State::scheduled;
   std::vector<std::uint32_t> paused_by{};  ///< layers
+  std::uint32_t incarnation = 0;           ///< of the process that asked
+  Mobility::Signal signal{};               ///< of a message or transfer
 };
 
 /// What comes from SimGrid: a message that it has carried, or the end of work.
@@ -30,6 +32,7 @@ struct Incoming {
   WaitingInput input;
   std::uint32_t outage = 0;          ///< of the receiver when it began: if another has come since, it is lost
   std::optional<DropReason> lost{};  ///< a message that SimGrid could not carry
+  std::uint32_t incarnation = 0;     ///< of the process that asked for the work
 };
 
 /// A message at its receiver: what its last events tell.

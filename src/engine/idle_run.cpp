@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/run_end.hpp"
+#include "engine/agent_process.hpp"
 #include "engine/simulation.hpp"
 
 namespace conclave {
@@ -11,7 +12,8 @@ namespace {
 
 bool has_pending_input(const Simulation& simulation, const Agent& agent) {
   const Time end = simulation.last_instant();
-  if (agent.busy_until > end || agent.timers.any_pending()) return true;
+  if (is_busy(agent, end + Duration(1)) || agent.timers.any_pending()) return true;
+  if (agent.process && agent.process->last_timer(kNever)) return true;
   const OfferSchedule offers = simulation.workloads->schedule(agent.group, agent.id);
   if (offers.before(end + Duration(1)) < offers.requests) return true;
   return std::ranges::any_of(simulation.outages.of_host(agent.host),

@@ -7,6 +7,8 @@
 //   post(entry, burst)               an event of TCP, at any agent or at a core link
 //   begin_errand(at, errand)         SimGrid is wanted
 //   control_work(agent, at, record)  a WorkControl takes effect
+//   computes(agent)                  whether it has a computation in progress
+// It also includes mechanics_stops.hpp, which defines how a stop applies.
 #pragma once
 
 #include <algorithm>
@@ -22,6 +24,7 @@
 #include "core/raw_bytes.hpp"
 #include "core/run_end.hpp"
 #include "core/work_control.hpp"
+#include "engine/agent_process.hpp"
 #include "engine/departure.hpp"
 #include "engine/event_queue.hpp"
 #include "engine/handover.hpp"
@@ -90,6 +93,27 @@ class Mechanics {
   static Carried carried(const WaitingInput& input) { return {input.of.id, input.body}; }
   void start(Agent& agent);
   void step(Agent& agent, const Input& input);
+  View view_of(Agent& agent);
+  /// Leaves the effects in `out_`, and returns how long the step takes at the reference speed.
+  Duration run_protocol(Agent& agent, const Input& input);
+
+  // In mechanics_stops.hpp. All require an agent with a process.
+  void prepare_resets(const Agent& agent);
+  void start_process(Agent& agent);
+  void step_of_process(Agent& agent, const Input& input);
+  void continue_step(Agent& agent, Time begun, Duration left);
+  void abandon_step(Agent& agent);
+  void on_alarm(Agent& agent);
+  void ring_alarms(Agent& agent);
+  void apply_state(Agent& agent);
+  void schedule_alarm(Agent& agent);
+  void hold(Agent& agent, const WaitingInput* input);
+  void lose_host(Agent& agent);
+  void regain_host(Agent& agent);
+  void on_reset(const QueueEntry& entry);
+  /// Executes at once what act(view, outbox) asks for. It is no step, so it takes no time.
+  template <class Act>
+  void act_as_host(Agent& agent, const Act& act);
 
   void execute(Agent& agent, Time done);
   void execute_timers(Agent& agent, Time done, std::span<const Effect> effects);
@@ -206,6 +230,7 @@ void Mechanics<Derived>::prepare(Agent& agent) {
   if (!outages.empty()) {
     derived().schedule({.time = outages.front().from, .agent = agent.id, .what = Occurrence::outage_begins});
   }
+  if (agent.process) prepare_resets(agent);
   const OfferSchedule offers = simulation_.workloads->schedule(agent.group, agent.id);
   if (offers.requests > 0)
     derived().schedule({.time = offers.at(1), .agent = agent.id, .what = Occurrence::request, .number = 1});
@@ -224,6 +249,8 @@ void Mechanics<Derived>::handle(const QueueEntry& entry) {
     case Occurrence::worked: return on_worked(entry);
     case Occurrence::outage_begins: return on_outage_begins(agent(entry.agent));
     case Occurrence::outage_ends: return on_outage_ends(agent(entry.agent));
+    case Occurrence::alarm: return on_alarm(agent(entry.agent));
+    case Occurrence::reset: return on_reset(entry);
     case Occurrence::acknowledged:
     case Occurrence::transport:
     case Occurrence::power:
@@ -366,6 +393,7 @@ void Mechanics<Derived>::on_wake(Agent& agent) {
 
 template <class Derived>
 void Mechanics<Derived>::on_outage_begins(Agent& agent) {
+  if (agent.running && agent.process) lose_host(agent);
   if (agent.running) stream_.stopped(agent.log, agent.id, now_);
   agent.running = false;
   if (simulation_.mobility) simulation_.mobility->switch_host(agent.id, now_, false);
@@ -397,7 +425,7 @@ void Mechanics<Derived>::on_outage_ends(Agent& agent) {
   if (!agent.started) return start(agent);
   agent.running = true;
   stream_.restarted(agent.log, agent.id, now_);
-  step(agent, Restarted{});
+  agent.process ? regain_host(agent) : step(agent, Restarted{});
 }
 
 template <class Derived>
@@ -405,7 +433,10 @@ void Mechanics<Derived>::on_worked(const QueueEntry& entry) {
   Incoming incoming = std::move(incoming_[entry.slot]);
   incoming_.give_back(entry.slot);
   Agent& worker = agent(entry.agent);
-  if (worker.running && worker.outage == incoming.outage) offer(worker, std::move(incoming.input));
+  if (!worker.running || worker.outage != incoming.outage) return;
+  // A process that is down only records the input. No later process may get it.
+  if (worker.incarnation == incoming.incarnation || worker.process->state() == Process::State::down)
+    offer(worker, std::move(incoming.input));
 }
 
 template <class Derived>
@@ -419,6 +450,8 @@ void Mechanics<Derived>::wait(Agent& agent, WaitingInput&& input) {
     derived().schedule({.time = agent.busy_until, .agent = agent.id, .what = Occurrence::wake});
   }
   input.since = now_;
+  if (agent.process) [[unlikely]]
+    hold(agent, &input);
   agent.inbox.push(std::move(input));
 }
 
@@ -510,25 +543,36 @@ void Mechanics<Derived>::start(Agent& agent) {
   CONCLAVE_ASSERT(!agent.started);
   agent.started = agent.running = true;
   stream_.started(agent.log, agent.id, now_);
-  step(agent, Start{});
+  agent.process ? start_process(agent) : step(agent, Start{});
+}
+
+template <class Derived>
+[[gnu::always_inline]] inline View Mechanics<Derived>::view_of(Agent& agent) {
+  return {.self = agent.id,
+          .now = now_,
+          .peers = agent.peers,
+          .roster = simulation_.scenario.roster,
+          .random = agent.random,
+          .crypto = agent.crypto,
+          .sent_until = agent.sent_until(),
+          .connections = tcp_ ? tcp_->view(now_, agent) : nullptr,
+          .link_queue = link_queue_.of(agent),
+          .body = simulation_.mobility ? simulation_.mobility->body(agent.id, now_) : nullptr};
+}
+
+template <class Derived>
+[[gnu::always_inline]] inline Duration Mechanics<Derived>::run_protocol(Agent& agent, const Input& input) {
+  out_.clear();
+  agent.protocol->step(view_of(agent), input, out_);
+  return agent.handling + agent.crypto.take_spent() + out_.spent();
 }
 
 template <class Derived>
 void Mechanics<Derived>::step(Agent& agent, const Input& input) {
   last_event_ = std::max(last_event_, now_);
-  out_.clear();
-  const View view{.self = agent.id,
-                  .now = now_,
-                  .peers = agent.peers,
-                  .roster = simulation_.scenario.roster,
-                  .random = agent.random,
-                  .crypto = agent.crypto,
-                  .sent_until = agent.sent_until(),
-                  .connections = tcp_ ? tcp_->view(now_, agent) : nullptr,
-                  .link_queue = link_queue_.of(agent),
-                  .body = simulation_.mobility ? simulation_.mobility->body(agent.id, now_) : nullptr};
-  agent.protocol->step(view, input, out_);
-  const Duration work = agent.handling + agent.crypto.take_spent() + out_.spent();
+  if (agent.process) [[unlikely]]
+    return step_of_process(agent, input);
+  const Duration work = run_protocol(agent, input);
   Processors::Turn turn{now_, now_ + work};
   if (!simulation_.processors.own()) [[unlikely]]
     turn = simulation_.processors.take(agent.host, now_, work);

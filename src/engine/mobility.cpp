@@ -1,7 +1,8 @@
 // Keeps the agents' tracks, and decides who hears a transmission.
 //
-// A track changes only from the current instant on, and a transmission is judged once, at the beginning of its step.
-// Broadcasts find their receivers in a grid. An agent's entry there is renewed only when the agent begins another leg,
+// A track changes only from the current instant on, so a copy is judged when it arrives, for the time in which it left.
+// Broadcasts find their receivers in a grid, at the beginning of their step.
+// An agent's entry there is renewed only when the agent begins another leg,
 // or may have moved further than a margin, so an agent out of range costs a broadcast nothing.
 
 #include "engine/mobility.hpp"
@@ -75,8 +76,8 @@ class PlaneMobility final : public Mobility {
     if (!sender.places || addressed == 0 || (to.is_one() && to.only() == from)) return to;
     log_->transmissions++;
     log_->addressed += addressed;
-    sent_ = {now, position(from, now), sender.places->range,
-             fading_draws_.child(sender.random_key).child(sender.transmissions++)};
+    sent_ = {from, now, sender.places->range, fading_draws_.child(sender.random_key).child(sender.transmissions++)};
+    origin_ = position(from, now);
     if (sent_.range == 0 || to.is_one() || to.as_list()) return to;
     find_hearers(from, to.as_range());
     log_->out_of_range += addressed - hearers_.size();
@@ -85,16 +86,36 @@ class PlaneMobility final : public Mobility {
     return narrowed_ = Recipients::list(hearers_);
   }
 
+  const Signal& signal() const override { return sent_; }
+
   Fate fate(AgentId to) override {
     if (sent_.range == 0 || !bodies_[index(to)].places) return {};
-    const Point2 place = position(to, sent_.time);
-    Fate fate{.lost = loss_at(to, place)};
+    const Point2 place = position(to, sent_.queued);
+    Fate fate{.lost = loss_at(sent_, to, origin_.squared_distance(place))};
     if (fate.lost == DropReason::range) {
       log_->out_of_range++;
     } else if (world_.signal_speed > 0) {
-      fate.delay = std::min(travel_time(sent_.origin, place, world_.signal_speed), kLongestDuration);
+      fate.delay = std::min(travel_time(origin_, place, world_.signal_speed), kLongestDuration);
     }
     return fate;
+  }
+
+  std::optional<DropReason> loss(const Signal& sent, AgentId to, TimeWindow leaving,
+                                 std::optional<DropReason> expected) override {
+    if (!bodies_[index(to)].places || (stands_since(sent.from, sent.queued) && stands_since(to, sent.queued)))
+      return expected;
+    std::optional<DropReason> lost = expected;
+    if (leaving.from > sent.queued) lost = loss_at(sent, to, squared_distance(sent.from, to, leaving.from));
+    if (strays(sent, to, leaving)) lost = DropReason::range;
+    if (expected == DropReason::range) log_->out_of_range--;
+    if (lost == DropReason::range) log_->out_of_range++;
+    return lost;
+  }
+
+  bool interrupts(const Signal& sent, AgentId to, TimeWindow leaving) override {
+    if (!bodies_[index(to)].places || !strays(sent, to, leaving)) return false;
+    log_->out_of_range++;
+    return true;
   }
 
   std::shared_ptr<const MovementLog> log() const override { return log_; }
@@ -109,12 +130,28 @@ class PlaneMobility final : public Mobility {
     Time down_since = kNever;
     std::vector<Waypoint> postponed{};  ///< while it is down
   };
-  struct Transmission {
-    Time time;
-    Point2 origin;
-    double range = 0;  ///< 0 if it has no limit
-    Stream draws;
-  };
+
+  bool stands_since(AgentId id, Time since) const {
+    const TrackLeg& leg = legs_[index(id)];
+    return leg.from.time <= since && leg.to.time == kNever;
+  }
+  bool is_on_known_leg(AgentId id, TimeWindow during) const {
+    return legs_[index(id)].from.time <= during.from && during.until < legs_[index(id)].to.time;
+  }
+  /// The time may be in the past.
+  double squared_distance(AgentId from, AgentId to, Time time) const {
+    const auto place = [&](AgentId id) {
+      return is_on_known_leg(id, {time, time}) ? legs_[index(id)].at(time) : log_->tracks[index(id)].at(time);
+    };
+    return place(from).squared_distance(place(to));
+  }
+  /// Does not look at the beginning of the time. Between two waypoints the distance is greatest at one of the ends.
+  bool strays(const Signal& sent, AgentId to, TimeWindow during) const {
+    const double reach = sent.range * reach_factor_;
+    if (is_on_known_leg(sent.from, during) && is_on_known_leg(to, during))
+      return squared_distance(sent.from, to, during.until) > reach * reach;
+    return log_->tracks[index(sent.from)].strays_from(log_->tracks[index(to)], reach, during);
+  }
 
   Point2 position(AgentId id, Time now) {
     if (now >= legs_[index(id)].to.time) renew(id, now);
@@ -151,11 +188,13 @@ class PlaneMobility final : public Mobility {
   }
 
   void find_hearers(AgentId from, AgentRange addressed) {
-    while (!expiries_.empty() && expiries_.begin()->first <= sent_.time) renew(expiries_.begin()->second, sent_.time);
+    while (!expiries_.empty() && expiries_.begin()->first <= sent_.queued)
+      renew(expiries_.begin()->second, sent_.queued);
     hearers_.clear();
-    grid_.each_near(sent_.origin, sent_.range * reach_factor_ + margin_, [&](std::uint32_t number) {
+    grid_.each_near(origin_, sent_.range * reach_factor_ + margin_, [&](std::uint32_t number) {
       const AgentId id = agent(number);
-      if (id != from && addressed.contains(id) && loss_at(id, legs_[number].at(sent_.time)) != DropReason::range)
+      if (id == from || !addressed.contains(id)) return;
+      if (loss_at(sent_, id, origin_.squared_distance(legs_[number].at(sent_.queued))) != DropReason::range)
         hearers_.push_back(id);
     });
     for (std::size_t i = 0; i < world_.groups.size(); i++) {  // no range applies to an agent without a position
@@ -168,13 +207,13 @@ class PlaneMobility final : public Mobility {
   }
 
   /// A copy that fades within the range is a random loss, which excuses nobody.
-  std::optional<DropReason> loss_at(AgentId to, Point2 place) const {
-    const double squared = sent_.origin.squared_distance(place), reach = sent_.range * reach_factor_;
+  std::optional<DropReason> loss_at(const Signal& sent, AgentId to, double squared) const {
+    const double reach = sent.range * reach_factor_;
     if (squared > reach * reach) return DropReason::range;
     if (world_.fading == 0 || squared == 0) return std::nullopt;
     // An exponential variable exceeds (d / R) ^ fading with probability exp(-(d / R) ^ fading).
-    const double ratio = std::sqrt(squared) / sent_.range;
-    if (natural_log(draw_exponential(sent_.draws.at(bodies_[index(to)].random_key))) >
+    const double ratio = std::sqrt(squared) / sent.range;
+    if (natural_log(draw_exponential(sent.draws.at(bodies_[index(to)].random_key))) >
         world_.fading * natural_log(ratio))
       return std::nullopt;
     return ratio > 1 ? DropReason::range : DropReason::loss;
@@ -192,7 +231,8 @@ class PlaneMobility final : public Mobility {
   std::set<std::pair<Time, AgentId>> expiries_;
   EndedProcesses ended_;
   BodyView view_;
-  Transmission sent_{};
+  Signal sent_{};
+  Point2 origin_{};  ///< of that transmission
   std::vector<AgentId> hearers_;
   Recipients narrowed_ = Recipients::range({});
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/agent_process.hpp"
 #include "engine/idle_run.hpp"
 #include "engine/windowed/windowed.hpp"
 #include "observe/movement_log.hpp"
@@ -89,7 +90,9 @@ PendingInputs PausingExecutor::pending_inputs(Time now) const {
   for (const Agent& agent : simulation_.agents) {
     if (const std::optional<Time> due = agent.timers.last_deadline(simulation_.stop_at))
       until = std::max({until, now, *due});
-    if (agent.running && std::max({agent.busy_until, agent.sent_until(), agent.downlink.free_at()}) >= now)
+    if (const auto due = agent.process ? agent.process->last_timer(simulation_.stop_at) : std::nullopt)
+      until = std::max({until, now, *due});
+    if (agent.running && (is_busy(agent, now) || std::max(agent.sent_until(), agent.downlink.free_at()) >= now))
       pending.busy.push_back(agent.id);
   }
   if (pending.messages) {

@@ -31,14 +31,24 @@ class Processors {
   /// Gives work to the core of a host that is free first. What takes no time waits for none.
   Turn take(std::uint32_t host, Time now, Duration work) {
     if (work <= Duration::zero()) return {now, now};
-    Host& at = hosts_[host];
+    return take_until(host, now, scaled(host, work), kNever);
+  }
+
+  /// How long a core of this host needs for the work.
+  Duration scaled(std::uint32_t host, Duration work) const {
+    if (own() || work <= Duration::zero()) return work;
     __extension__ using Wide = unsigned __int128;
-    const Wide scaled = static_cast<Wide>(work.count()) * at.slowness / kOne;
-    const Duration takes(static_cast<std::int64_t>(std::min<Wide>(scaled, kLongestDuration.count())));
-    Time& free = *std::min_element(at.cores.begin(), at.cores.end());
-    const Time begins = std::max(now, free);
-    free = std::min(begins + takes, kFarFuture);
-    return {begins, free};
+    const Wide takes = static_cast<Wide>(work.count()) * hosts_[host].slowness / kOne;
+    return Duration(static_cast<std::int64_t>(std::min<Wide>(takes, kLongestDuration.count())));
+  }
+
+  /// As take(), for a time that is scaled already. The core is not occupied beyond `limit`, although the turn is.
+  Turn take_until(std::uint32_t host, Time now, Duration takes, Time limit) {
+    std::vector<Time>& cores = hosts_[host].cores;
+    Time& free = *std::min_element(cores.begin(), cores.end());
+    const Time begins = std::max(now, free), done = std::min(begins + takes, kFarFuture);
+    if (begins < limit) free = std::min(done, limit);
+    return {begins, done};
   }
 
   /// The host is back: nothing of what it was at is left.

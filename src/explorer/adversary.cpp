@@ -243,7 +243,7 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
     exclude({static_cast<SearchedFault>(i)}, options.leaves_out(static_cast<SearchedFault>(i)), "--without");
   const bool timely = adversary.links == LinkAssumption::timely;
   exclude({disk_faults}, agents_with_disks(scenario) == 0, "no group has a `disk`");
-  exclude({losses, duplicates, partitions, one_way_partitions, restarts, disk_faults},
+  exclude({losses, duplicates, partitions, one_way_partitions, restarts, disk_faults, process_kills, connection_resets},
           adversary.links != LinkAssumption::lossy, timely ? "timely links" : "reliable links");
   AgentSet with_clock = 0;
   for (const GroupSection& group : scenario.groups)
@@ -258,7 +258,7 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
               : "no group declares a quorum; allow them with --crashes GROUP=N");
   if (!adversary.allows(permanent_crashes)) adversary.crashes.clear();
   exclude({duplicates}, scenario.network.tcp(), "TCP discards them");
-  exclude({restarts, pauses}, adversary.restartable == 0, "every agent has a behaviour");
+  exclude({restarts, pauses, process_kills}, adversary.restartable == 0, "every agent has a behaviour");
   exclude({byzantine}, adversary.byzantine == 0,
           adversary.stake && !options.byzantine ? "no member is within the tolerated stake" : "--byzantine is 0");
   if (!adversary.allows(byzantine)) adversary.byzantine = 0;
@@ -310,6 +310,12 @@ std::optional<std::string> needs_timely_gossip(const Scenario& scenario) {
     return fmt::format("`{}` excuses them before `heal_at`{}{}", check.name, mode.empty() ? "" : " if ", mode);
   }
   return std::nullopt;
+}
+
+void Adversary::set_streams(AgentSet agents) {
+  with_streams = agents;
+  for (const SearchedFault fault : {SearchedFault::process_kills, SearchedFault::connection_resets})
+    if (agents == 0) excluded[index(fault)] = "no agent uses streams";
 }
 
 bool Adversary::is_candidate(AgentId id) const {
@@ -385,7 +391,7 @@ bool Adversary::confine_link_fault(Deviation& deviation, Duration hop) const {
   return deviation.until > deviation.at;
 }
 
-/// A scenario cannot restart or pause an agent twice at the same time.
+/// Overlapping stops of one agent would only act as one.
 bool Adversary::confine_timed_fault(Deviation& deviation, const Schedule& earlier) const {
   if (deviation.at >= heal_at) return false;
   const bool for_good = deviation.act == Deviation::Act::crash;
@@ -412,6 +418,8 @@ void Adversary::confine(Schedule& schedule, Duration hop) const {
       if (colludes) colluders |= only(deviation.agent);
       chosen = with;
     }
+    const bool of_streams = deviation.act == Deviation::Act::kill || deviation.act == Deviation::Act::reset;
+    if (of_streams && (deviation.at >= heal_at || (with_streams & only(deviation.agent)) == 0)) continue;
     if (deviation.timed() && !confine_timed_fault(deviation, kept)) continue;
     if (deviation.of_link() && !confine_link_fault(deviation, hop)) continue;
     if (deviation.of_link() && link_time && !fit_link_fault(deviation, heal_at, *link_time)) continue;

@@ -64,8 +64,9 @@ struct Adversary {
   /// Set instead if the group has a plan, unless the user gave the number of Byzantine agents.
   std::optional<PlanBudget> plan;
   AgentSet restartable = 0;
-  AgentSet with_disk = 0;   ///< the agents that may lose power, in any number
-  AgentSet with_clock = 0;  ///< the agents whose clocks may be put at their declared bounds
+  AgentSet with_disk = 0;     ///< the agents that may lose power, in any number
+  AgentSet with_clock = 0;    ///< the agents whose clocks may be put at their declared bounds
+  AgentSet with_streams = 0;  ///< the agents that may be killed, and whose connections may be reset
   LinkAssumption links = LinkAssumption::lossy;
   Time heal_at;
   bool layered = false;                   ///< the group's protocol runs inside layers
@@ -81,6 +82,8 @@ struct Adversary {
   std::optional<Duration> link_faults_most;
 
   bool allows(SearchedFault fault) const { return excluded[index(fault)].empty(); }
+  /// Sets `with_streams`. Without any, kills and resets are not searched.
+  void set_streams(AgentSet agents);
   bool is_candidate(AgentId id) const;
   /// True if these agents may all be Byzantine in one schedule. Requires that they are candidates.
   bool admits(AgentSet agents) const;

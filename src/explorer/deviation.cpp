@@ -60,6 +60,7 @@ Value link_fault(const Deviation& deviation, const Roster& roster) {
 const char* timed_behaviour(Deviation::Act act) {
   switch (act) {
     case Deviation::Act::power_failure: return "power_failure";
+    case Deviation::Act::kill:
     case Deviation::Act::process_kill: return "process_kill";
     case Deviation::Act::disk_stall: return "disk_stall";
     case Deviation::Act::pause: return "pause";
@@ -78,6 +79,14 @@ Value timed_fault(const Deviation& deviation, const Roster& roster) {
   if (deviation.act == Deviation::Act::restart) entry.set("state", Value::scalar("kept"));
   if (deviation.act == Deviation::Act::power_failure)
     entry.set("keeps", Value::scalar(deviation.nth.any() ? "all" : std::to_string(deviation.nth.number)));
+  return entry;
+}
+
+Value connection_reset(const Deviation& deviation, const Roster& roster) {
+  Value entry = Value::map();
+  entry.set("link", Value::scalar(std::string(link_rule_of(deviation).first)));
+  entry.set("agents", selection_of(only(deviation.agent), roster));
+  entry.set("at", Value::scalar(text(deviation.at - kStartOfRun)));
   return entry;
 }
 
@@ -175,6 +184,7 @@ std::size_t count_faults(const Schedule& schedule) {
 
 std::pair<std::string_view, Value> link_rule_of(const Deviation& deviation) {
   Value options = Value::map();
+  if (deviation.act == Deviation::Act::reset) return {"reset", options};
   if (deviation.by == Duration::zero()) return {deviation.percent < 100 ? "loss" : "partition", options};
   const auto with = [&](std::string_view rule, const char* key) {
     options.set(key, Value::scalar(text(deviation.by)));
@@ -198,6 +208,10 @@ Value as_faults(const Schedule& schedule, const Scenario& scenario, bool layered
     }
     if (deviation.act == Deviation::Act::collude) {
       faults.items.push_back(collusion(deviation, roster));
+      continue;
+    }
+    if (deviation.act == Deviation::Act::reset) {
+      faults.items.push_back(connection_reset(deviation, roster));
       continue;
     }
     if (!deviation.byzantine()) {

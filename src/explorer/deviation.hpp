@@ -81,6 +81,8 @@ struct Deviation {
     skew,   ///< the clocks of `others` are fast and ahead, and all other clocks slow and behind, each at the bounds of
             ///< its group; with an `nth`, the offsets are reversed
     crash,  ///< the agent stops for good
+    kill,   ///< its process is killed, which closes its streams; it restarts from its disk, or without state
+    reset,  ///< its connections are reset at `at`
   };
   Act act{};
   AgentId agent = kNobody;           ///< the sender, or kNobody for all; for `part` see far_side()
@@ -104,7 +106,9 @@ struct Deviation {
   bool of_disk() const { return act >= Act::power_failure && act <= Act::disk_stall; }
   bool of_link() const { return act <= Act::part || act == Act::duplicate || act == Act::reorder; }
   /// It affects agents from `at` on for the time `by`, and does not select messages.
-  bool timed() const { return act == Act::restart || act == Act::pause || act == Act::crash || of_disk(); }
+  bool timed() const {
+    return act == Act::restart || act == Act::pause || act == Act::crash || act == Act::kill || of_disk();
+  }
   bool operator==(const Deviation&) const = default;
 };
 

@@ -130,6 +130,7 @@ class Exploration {
     if (adversary.allows(SearchedFault::long_outages))
       adversary.excluded[index(SearchedFault::long_outages)] = outages.excluded;
     adversary.relays = survey->relays;
+    adversary.set_streams(survey->with_streams);
     if (survey->suspects_after && !loading.lossy && adversary.may_lengthen())
       adversary.link_faults_most = *survey->suspects_after / kSuspicionMargin;
     return search_and_shrink({searched, adversary, control_}, *survey, outages.events);

@@ -55,6 +55,13 @@ std::string_view noun_of_fault(const std::string& behaviour) {
   }
 }
 
+std::string_view words_before_length(const std::string& behaviour) {
+  const FaultTraits& traits = traits_of(BehaviourKind::kName, behaviour).fault;
+  if (traits.kind != BenignFault::restart) return ", for";
+  const bool kills = traits.controls_disk && traits.kept_writes.empty();
+  return kills ? "; its connections close, and a new process starts after" : "; it restarts without its timers after";
+}
+
 class FaultExplainer {
  public:
   FaultExplainer(FaultTrials& trials, const FaultCase& failing)
@@ -145,7 +152,7 @@ class FaultExplainer {
 
   std::string of_link(std::size_t entry) const {
     const std::vector<AffectedCopy> copies = affected_copies(*log_, {entry});
-    if (copies.empty()) {  // it acts on bandwidth or on TCP segments
+    if (copies.empty()) {  // it acts on bandwidth, on connections or on TCP segments
       const ListedFault listed = listed_fault(failing_.faults[entry], false);
       return fmt::format("Link fault: {}{}.", listed.what, listed.when);
     }
@@ -188,10 +195,7 @@ class FaultExplainer {
     if (const auto trigger = trigger_of(fault, *log_, roster_))
       text += ", after it " + action(log_->events()[*trigger]);
     const std::optional<Time> end = end_of_fault(fault, begins);
-    if (end && *end > begins)
-      text += fmt::format(
-          "{} {}", benign_fault(name) == BenignFault::restart ? "; it restarts without its timers after" : ", for",
-          rounded(*end - begins));
+    if (end && *end > begins) text += fmt::format("{} {}", words_before_length(name), rounded(*end - begins));
     if (!end && benign_fault(name) == BenignFault::stop) return text + "; it never returns.";
     if (fault_class_of(name) == FaultClass::benign && (end || fault.find("after"))) return text + ".";
     std::vector<std::string> actions;

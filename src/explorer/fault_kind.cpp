@@ -10,6 +10,8 @@ std::optional<SearchedFault> fault_of(const Deviation& deviation) {
   if (deviation.of_disk()) return SearchedFault::disk_faults;
   if (deviation.act == Act::restart) return SearchedFault::restarts;
   if (deviation.act == Act::crash) return SearchedFault::permanent_crashes;
+  if (deviation.act == Act::kill) return SearchedFault::process_kills;
+  if (deviation.act == Act::reset) return SearchedFault::connection_resets;
   if (deviation.act == Act::pause) return SearchedFault::pauses;
   if (deviation.act == Act::duplicate) return SearchedFault::duplicates;
   if (deviation.by > Duration::zero()) return SearchedFault::delays;

@@ -24,11 +24,14 @@ enum class SearchedFault : std::uint8_t {
   late_requests,  ///< the paced workload
   clock_faults,
   permanent_crashes,
-  long_outages,  ///< see LongDuration
+  long_outages,   ///< see LongDuration
+  process_kills,  ///< of agents with streams
+  connection_resets,
 };
-inline constexpr std::array<std::string_view, 13> kSearchedFaults{
-    "losses",      "delays",    "duplicates",    "partitions",   "one_way_partitions", "restarts",    "pauses",
-    "disk_faults", "byzantine", "late_requests", "clock_faults", "permanent_crashes",  "long_outages"};
+inline constexpr std::array<std::string_view, 15> kSearchedFaults{
+    "losses",       "delays",        "duplicates",       "partitions",    "one_way_partitions", "restarts",
+    "pauses",       "disk_faults",   "byzantine",        "late_requests", "clock_faults",       "permanent_crashes",
+    "long_outages", "process_kills", "connection_resets"};
 
 /// Indexed by SearchedFault.
 template <class T>

@@ -274,7 +274,9 @@ void ScheduleRunner::change(const Schedule& schedule) {
   variant_.roster = scenario_.roster;
   Schedule of_agents;
   for (const Deviation& deviation : schedule)
-    deviation.of_link() ? variant_.link_faults.push_back(link_fault(deviation)) : of_agents.push_back(deviation);
+    deviation.of_link() || deviation.act == Deviation::Act::reset
+        ? variant_.link_faults.push_back(link_fault(deviation))
+        : of_agents.push_back(deviation);
   Value behaviours = as_faults(of_agents, scenario_, layered_);
   for (Value& entry : behaviours.items) add_behaviour(std::move(entry));
 }
@@ -289,7 +291,7 @@ void ScheduleRunner::add_behaviour(Value entry) {
     for (const AgentId id : range) {
       fault.agents.push_back(id);
       variant_.roster.plan_fault(id, {name, fault.behaviour.window});
-      if (!stays_honest(fault.behaviour, scenario_.roster.group_of(id))) variant_.roster.mark(id, fault_class_of(name));
+      if (!stays_honest(fault.behaviour, id, scenario_)) variant_.roster.mark(id, fault_class_of(name));
     }
   }
   variant_.faults.push_back(std::move(fault));
@@ -303,6 +305,9 @@ LinkFault ScheduleRunner::link_fault(const Deviation& deviation) const {
   if (deviation.act == Deviation::Act::part) {
     const LinkSide island = side(deviation.others, count), rest = side(far_side(deviation, scenario_.roster), count);
     fault.directions = {{island, {rest}}, {rest, {island}}};
+  } else if (deviation.act == Deviation::Act::reset) {
+    const LinkSide own = side(only(deviation.agent), count);
+    fault.directions = {{own, {LinkSide{}}}, {LinkSide{}, {own}}};
   } else {
     fault.directions = {{deviation.agent == kNobody ? LinkSide{} : side(only(deviation.agent), count),
                          {side(deviation.others, count)}}};

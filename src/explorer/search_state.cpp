@@ -59,7 +59,7 @@ Deviation read_deviation(const StateJson& json) {
     deviation.until = Time(Duration(json.at(12).get<Duration::rep>()));
     deviation.percent = json.at(13);
   }
-  if (deviation.act > Deviation::Act::crash || deviation.percent > 100) throw std::runtime_error("unknown deviation");
+  if (deviation.act > Deviation::Act::reset || deviation.percent > 100) throw std::runtime_error("unknown deviation");
   return deviation;
 }
 

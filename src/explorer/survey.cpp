@@ -43,6 +43,7 @@ class SurveyObserver final : public Observer {
     if (event.kind != EventKind::sent) return void(timeline.observe(event));
     const Meaning meaning = protocol_message(*event.record).meaning();
     survey.sends = true;
+    if (is_stream_packet(*event.record)) survey.with_streams |= only(event.agent);
     // Acknowledgements come from delivery layers, whatever the protocol inside declares.
     survey.declares_meaning |= meaning.role != MessageRole::none && meaning.role != MessageRole::acknowledgement;
     survey.has_views |= meaning.view.has_value();
@@ -153,8 +154,12 @@ std::optional<Survey> survey_scenario(const SearchVariant& scenario, const Writt
 std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversary& adversary,
                                                                   const SearchState& state) {
   std::vector<std::pair<std::string, std::string>> all;
+  const auto could_apply = [&](std::size_t kind) {
+    return adversary.with_streams != 0 ||
+           (kind != index(SearchedFault::process_kills) && kind != index(SearchedFault::connection_resets));
+  };
   for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
-    if (state.tried[i] == 0)
+    if (state.tried[i] == 0 && could_apply(i))
       all.emplace_back(kSearchedFaults[i], adversary.excluded[i].empty() ? "too few schedules" : adversary.excluded[i]);
   std::stable_partition(all.begin(), all.end(), [](const auto& each) {
     return each.first == kSearchedFaults[index(SearchedFault::permanent_crashes)];

@@ -35,11 +35,12 @@ struct Survey {
   AgentSet hosts_down = 0;             ///< agents whose hosts are off at some time from `heal_at` on
   std::vector<std::uint32_t> vacuous;  ///< checks that examined nothing, by index
   std::vector<std::string> warnings;   ///< those of the WrittenRun
+  AgentSet with_streams = 0;           ///< agents that send packets of streams
   RelayGraph relays{};
   std::optional<Duration> suspects_after;  ///< the shortest value of an option that this trait names
   auto members() {
     return std::tie(sends, relays, suspects_after, fails, declares_meaning, has_views, rotates_views, hosts_down,
-                    vacuous, warnings);
+                    vacuous, warnings, with_streams);
   }
 };
 

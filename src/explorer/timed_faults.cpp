@@ -13,7 +13,8 @@ namespace {
 constexpr Chance kFromStart = 80, kAddsScattered = 85, kNoiseLasts = 75, kSelective = 35, kSelectiveLoss = 50,
                  kLoss = 85, kSelectiveReorder = 35, kReorder = 70, kDuplicates = 45, kQuickDuplicates = 50,
                  kLosesKind = 70, kReordersKind = 40, kScattersOverAgents = 50, kScattersPower = 45,
-                 kScattersRestarts = 35, kScattersIsolation = 40, kScattersCuts = 20;
+                 kScattersRestarts = 35, kScattersIsolation = 40, kScattersCuts = 20, kScattersKills = 30,
+                 kScattersResets = 40;
 // The chances of `fault_sequence`.
 constexpr Chance kSequenceHasNoise = 38, kLongFault = 30, kBackToBack = 60;
 // The chances of `race`.
@@ -93,6 +94,9 @@ std::vector<Deviation> single_timed_faults(const Execution& execution, const Adv
     all.push_back({.act = Deviation::Act::restart, .agent = step.agent, .at = at, .by = 3 * hop});
     all.push_back({.act = Deviation::Act::pause, .agent = step.agent, .at = at, .by = outlasts});
     all.push_back({.act = Deviation::Act::part, .others = only(step.agent), .at = at, .until = at + outlasts});
+    if ((adversary.with_streams & only(step.agent)) == 0) continue;
+    all.push_back({.act = Deviation::Act::reset, .agent = step.agent, .at = at});
+    all.push_back({.act = Deviation::Act::kill, .agent = step.agent, .at = at, .by = 3 * hop});
   }
   return all;
 }
@@ -139,7 +143,9 @@ TimedFaults::TimedFaults(const GeneratorInput& input)
                                              {Shape::duplicate, SearchedFault::duplicates, 2u},
                                              {Shape::restart, SearchedFault::restarts, 2u},
                                              {Shape::pause, SearchedFault::pauses, 1u},
-                                             {Shape::power, SearchedFault::disk_faults, 4u}})
+                                             {Shape::power, SearchedFault::disk_faults, 4u},
+                                             {Shape::kill, SearchedFault::process_kills, 3u},
+                                             {Shape::reset, SearchedFault::connection_resets, 4u}})
     if (adversary_.allows(fault)) shapes_.insert(shapes_.end(), weight, shape);
 }
 
@@ -235,7 +241,9 @@ void TimedFaults::add_scattered(Schedule& schedule) {
   for (const auto& [shape, percent] : {std::pair(Shape::power, kScattersPower),
                                        {Shape::restart, kScattersRestarts},
                                        {Shape::isolate, kScattersIsolation},
-                                       {Shape::cut, kScattersCuts}}) {
+                                       {Shape::cut, kScattersCuts},
+                                       {Shape::kill, kScattersKills},
+                                       {Shape::reset, kScattersResets}}) {
     if (std::ranges::find(shapes_, shape) == shapes_.end() || !chance(percent)) continue;
     for (std::uint64_t left = 1 + random_.below(3); left > 0; left--) {
       NotableStep step = steps_.empty() ? NotableStep{} : draw_step(kStartOfRun);
@@ -364,10 +372,10 @@ void TimedFaults::add_fault(Schedule& schedule, Shape shape, const NotableStep& 
   } else if (shape == Shape::deafen) {
     fault.agent = kNobody;
     fault.others = self;
-  } else if (shape == Shape::restart) {
-    fault = of_agent(Act::restart, chance(kQuickRestart) ? hop_ / 2 : length);
-  } else if (shape == Shape::pause) {
-    fault = of_agent(Act::pause, length);
+  } else if (shape == Shape::restart || shape == Shape::kill) {
+    fault = of_agent(shape == Shape::kill ? Act::kill : Act::restart, chance(kQuickRestart) ? hop_ / 2 : length);
+  } else if (shape == Shape::pause || shape == Shape::reset) {
+    fault = shape == Shape::pause ? of_agent(Act::pause, length) : of_agent(Act::reset, {});
   } else if (shape == Shape::power) {
     fault = {.act = Act::power_failure,
              .others = self,

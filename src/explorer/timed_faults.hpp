@@ -17,8 +17,8 @@ Duration positive_hop(Duration hop);
 /// The messages of a step have left by then, and none has arrived.
 Time after_sending(Time step, Duration hop);
 
-/// After each notable step: a short restart of its agent, and a pause and an isolation that outlast all deadlines.
-/// Requires the execution's timers.
+/// After each notable step: a short restart of its agent, and a pause and an isolation that outlast all deadlines. An
+/// agent with streams is also killed, and its connections are reset. Requires the execution's timers.
 std::vector<Deviation> single_timed_faults(const Execution& execution, const Adversary& adversary, Duration hop);
 
 /// Delays for a message that is sent at `at`, so that it arrives just after each of up to three pending deadlines, and
@@ -53,7 +53,7 @@ class TimedFaults : Sampler {
   const NotableStep* draw_step_before(Time end);
 
  private:
-  enum class Shape { isolate, split, cut, mute, deafen, drop, hold, duplicate, restart, pause, power };
+  enum class Shape { isolate, split, cut, mute, deafen, drop, hold, duplicate, restart, pause, power, kill, reset };
 
   /// A schedule that only changes the seed, if it may.
   Schedule with_new_seed();

@@ -13,30 +13,38 @@
 #include "core/work_control.hpp"
 #include "host/disk_log.hpp"
 #include "host/disk_section.hpp"
-#include "host/process_state.hpp"
+#include "host/process.hpp"
 
 namespace conclave {
 
 namespace {
 
-class DiskLayer final : public Layer, private DiskView {
+class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
  public:
-  DiskLayer(std::shared_ptr<const DiskSection> section, HostRebooted rebooted, const Deployment& deployment)
+  DiskLayer(std::shared_ptr<const DiskSection> section, HostRebooted rebooted, std::shared_ptr<Process> owner,
+            const Deployment& deployment)
       : section_(std::move(section)),
         rebooted_(std::move(rebooted)),
+        owner_(std::move(owner)),
         draws_(Stream(deployment.seed, "disk")
                    .child(deployment.roster.random_key(deployment.self))
-                   .child(deployment.instance)) {}
+                   .child(deployment.instance)) {
+    if (owner_) owner_->attach(*this);
+  }
+  DiskLayer(const DiskLayer&) = delete;
+  DiskLayer& operator=(const DiskLayer&) = delete;
+  ~DiskLayer() override {
+    if (owner_) owner_->detach(*this);
+  }
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
-    if (std::holds_alternative<Start>(input)) last_boot_ = view.now;
     const auto* message = std::get_if<Message>(&input);
     if (const auto* command = message && message->from == kNobody ? message->body->as<DiskCommand>() : nullptr) {
       obey(view, *command, out);
-    } else if (std::holds_alternative<Restarted>(input)) {
-      on_restarted(view, out);
-    } else if (accepts(input)) {
+    } else if (std::holds_alternative<Start>(input) || std::holds_alternative<Restarted>(input)) {
+      boot(view, input, out);
+    } else {
       run(view, input, out);
     }
     end_step(out);
@@ -63,7 +71,7 @@ class DiskLayer final : public Layer, private DiskView {
       process_.unheld = nullptr;
       return out.put(wanted);
     }
-    send || std::holds_alternative<Transfer>(wanted) ? hold(wanted, out) : let_out(wanted, out);
+    send || std::holds_alternative<Transfer>(wanted) ? hold(wanted, out) : out.put(wanted);
   }
 
  private:
@@ -84,7 +92,7 @@ class DiskLayer final : public Layer, private DiskView {
     What what;
   };
   /// The disk's own state that dies with the process.
-  struct Process {
+  struct Volatile {
     std::optional<Flush> flush;
     std::optional<Time> requested;  ///< the first request that the flush in progress does not cover
     std::uint64_t barrier = 0;      ///< the last write before the latest barrier
@@ -96,13 +104,6 @@ class DiskLayer final : public Layer, private DiskView {
   std::span<const RecordPtr> recovered() const override { return recovered_; }
   std::uint64_t restarts() const override { return restarts_; }
   std::size_t records() const override { return log_.size(); }
-
-  /// Whether the input is for the present instance.
-  bool accepts(const Input& input) {
-    if (const auto* fired = std::get_if<TimerFired>(&input)) return pending_.timer_fired(fired->key);
-    if (const auto* work = std::get_if<WorkFinished>(&input); work && !pending_.work_finished(work->key)) return false;
-    return down_ == 0;
-  }
 
   void run(const View& view, const Input& input, Outbox& out) {
     View inner = view;
@@ -132,7 +133,7 @@ class DiskLayer final : public Layer, private DiskView {
   }
 
   void hold(const Effect& effect, Outbox& out) {
-    if (process_.barrier <= log_.synced()) return let_out(effect, out);
+    if (process_.barrier <= log_.synced()) return out.put(effect);
     process_.held.push_back({process_.barrier, effect});
   }
 
@@ -143,11 +144,6 @@ class DiskLayer final : public Layer, private DiskView {
              const auto* transfer = std::get_if<Transfer>(&held.what);
              return transfer && control.covers(transfer->key);
            });
-  }
-
-  void let_out(const Effect& effect, Outbox& out) {
-    pending_.track(effect);
-    out.put(effect);
   }
 
   /// A flush starts at the end of a step, so that it covers all writes of that step.
@@ -194,7 +190,7 @@ class DiskLayer final : public Layer, private DiskView {
                         .released = held_messages(flush.through)});
     log_.sync(flush.through);
     for (auto& held = process_.held; !held.empty() && held.front().through <= flush.through; held.pop_front())
-      let_out(held.front().what, out);
+      out.put(held.front().what);
     notify(view, out);
   }
 
@@ -217,12 +213,9 @@ class DiskLayer final : public Layer, private DiskView {
   void obey(const View& view, const DiskCommand& command, Outbox& out) {
     using Action = DiskCommand::Action;
     switch (command.action) {
-      case Action::kill: down_++; return stop(std::nullopt, out);
-      case Action::power_off: down_++; return stop(command.keeps ? *command.keeps : random_prefix(), out);
-      case Action::restart:
-        CONCLAVE_ASSERT(down_ > 0);
-        if (--down_ == 0) recover(view, out);
-        return;
+      case Action::kill:
+      case Action::power_off:
+      case Action::restart: reject_stop_in_stack();
       case Action::slow_down: slowdowns_.push_back(command.slowdown); return;
       case Action::speed_up:
         CONCLAVE_ASSERT(std::ranges::count(slowdowns_, command.slowdown) > 0);
@@ -238,20 +231,34 @@ class DiskLayer final : public Layer, private DiskView {
 
   std::uint64_t random_prefix() { return Random(draws_.child(kLosses).child(failures_++)).below(log_.unsynced() + 1); }
 
-  /// All timers are gone.
-  void on_restarted(const View& view, Outbox& out) {
-    pending_.forget();
-    if (rebooted_(view.self, std::exchange(last_boot_, view.now), view.now)) {
-      stop(random_prefix(), out);
-      if (down_ > 0) return;
+  void interrupt(const StopPlan& cause, Outbox& out) override {
+    if (cause.kind == StopPlan::Kind::kill) return stop(std::nullopt, out);
+    stop(cause.keeps ? *cause.keeps : random_prefix(), out);
+  }
+
+  /// The input is Start or Restarted, and no timer is pending. An outage since the last one was a power failure.
+  void boot(const View& view, const Input& input, Outbox& out) {
+    const Time since = std::exchange(last_boot_, view.now);
+    const bool rebooted = std::holds_alternative<Restarted>(input) && rebooted_(view.self, since, view.now);
+    const RestartState state = owner_ ? owner_->restart_state() : RestartState::kept;
+    if (rebooted) stop(random_prefix(), out);
+    if (state == RestartState::lost) return start_empty(view, out);
+    if (rebooted && state == RestartState::kept)
       out.emit(FaultInjected{.behaviour = std::string(kPowerFailure),
                              .what = std::string(kRecoveredFromDisk),
                              .message = {},
                              .source = FaultSources()});
-      return recover(view, out);
-    }
+    if (rebooted || state == RestartState::disk) return recover(view, out);
     if (process_.flush) start_flush(*process_.flush, out);
-    if (down_ == 0) run(view, Restarted{}, out);
+    run(view, input, out);
+  }
+
+  void start_empty(const View& view, Outbox& out) {
+    log_ = {};
+    process_ = {};
+    restarts_ = 0;
+    replace_inner(another_inner());
+    run(view, Start{}, out);
   }
 
   /// Ends the process. With `keeps` the power fails as well.
@@ -261,9 +268,6 @@ class DiskLayer final : public Layer, private DiskView {
                              .lost = unsynced - std::min(unsynced, keeps.value_or(unsynced)),
                              .held = held_messages(log_.written())});
     if (keeps) log_.lose_power(*keeps);
-    pending_.end(out);
-    out.cancel_timer(timer(kFlushed));
-    out.cancel_timer(timer(kNotify));
     process_ = {};
   }
 
@@ -278,14 +282,13 @@ class DiskLayer final : public Layer, private DiskView {
 
   const std::shared_ptr<const DiskSection> section_;
   const HostRebooted rebooted_;
+  const std::shared_ptr<Process> owner_;  ///< null if the agent has no stops
   const Stream draws_;
   DiskLog log_;
-  Process process_;
-  ProcessState pending_;
+  Volatile process_;
   std::vector<DiskCommand::Slowdown> slowdowns_;
   std::vector<RecordPtr> recovered_;  ///< during the Start of a recovery
   Time last_boot_;                    ///< the latest Start or Restarted
-  std::uint32_t down_ = 0;            ///< faults that keep the process down
   std::uint32_t stalls_ = 0;          ///< faults that stall the disk
   std::uint64_t restarts_ = 0;
   std::uint64_t flushes_ = 0;
@@ -294,9 +297,11 @@ class DiskLayer final : public Layer, private DiskView {
 
 }  // namespace
 
-MakeLayer disk_layer(std::shared_ptr<const DiskSection> section, HostRebooted rebooted) {
-  return [disk = std::move(section), host = std::move(rebooted)](const Deployment& deployment) {
-    return std::unique_ptr<Layer>(std::make_unique<DiskLayer>(disk, host, deployment));
+MakeLayer disk_layer(std::shared_ptr<const DiskSection> section, HostRebooted rebooted,
+                     std::shared_ptr<Process> process) {
+  return [disk = std::move(section), host = std::move(rebooted),
+          owner = std::move(process)](const Deployment& deployment) {
+    return std::unique_ptr<Layer>(std::make_unique<DiskLayer>(disk, host, owner, deployment));
   };
 }
 

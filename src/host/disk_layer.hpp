@@ -1,8 +1,8 @@
 // The layer that gives an agent a disk. It owns the stored records, executes the operations of core/disk.hpp, and
 // replaces everything inside it by a new instance at a restart.
 //
-// It is outside all layers of the stack. The behaviours that are disk faults are directly outside it, and control it
-// with DiskCommand messages. So any number of them can overlap, and each twin has a disk of its own.
+// It is outside all layers of the stack, so each twin has a disk of its own. Stalls and slowdowns are directly outside
+// it, and control it with DiskCommand messages. Kills and power failures come from the agent's Process.
 #pragma once
 
 #include <cstdint>
@@ -16,12 +16,14 @@
 
 namespace conclave {
 
+class Process;
 struct DiskSection;
 
 /// Valid only in a Message from kNobody, which no agent can send.
 struct DiskCommand : RecordOf<DiskCommand> {
   static constexpr std::string_view kName = "disk_command";
-  /// Each kill and power_off is followed by one restart, each stall by one resume, and each slow_down by one speed_up.
+  /// Each stall is followed by one resume, and each slow_down by one speed_up. The first three are never sent: kill
+  /// and power_off only tell a DiskFault which stop it is.
   enum class Action : std::uint8_t { kill, power_off, restart, stall, resume, slow_down, speed_up };
   /// A sync takes `factor` times as long, plus `by`.
   struct Slowdown {
@@ -42,6 +44,8 @@ using HostRebooted = std::function<bool(AgentId agent, Time since, Time now)>;
 
 using MakeLayer = std::function<std::unique_ptr<Layer>(const Deployment&)>;
 
-MakeLayer disk_layer(std::shared_ptr<const DiskSection> section, HostRebooted rebooted);
+/// `process` is null for an agent without stops.
+MakeLayer disk_layer(std::shared_ptr<const DiskSection> section, HostRebooted rebooted,
+                     std::shared_ptr<Process> process = nullptr);
 
 }  // namespace conclave

@@ -32,11 +32,20 @@ bool FaultTimeline::record(const Event& event) {
 // leader is planned for its whole group.
 void FaultTimeline::begin_pause(const Event& event) {
   const std::string& behaviour = event.record->as<FaultInjected>()->behaviour;
-  for (const PlannedFault& planned : roster_->planned_faults(event.agent)) {
-    if (planned.behaviour != behaviour || !planned.window.contains(event.time)) continue;
-    downtimes_[event.agent].push_back(
-        {.cause = Downtime::Cause::pause, .window = {event.time, planned.window.until}, .began = planned.window.from});
+  TimeWindow pause{event.time, event.time};
+  for (const PlannedFault& planned : roster_->planned_faults(event.agent))
+    if (planned.behaviour == behaviour && planned.window.contains(event.time))
+      pause = {std::min(pause.from, planned.window.from), std::max(pause.until, planned.window.until)};
+  if (pause.until == event.time) return;
+  std::vector<Downtime>& all = downtimes_[event.agent];
+  const auto overlapped = std::ranges::find_if(all, [&](const Downtime& earlier) {
+    return earlier.cause == Downtime::Cause::pause && earlier.window.until > event.time;
+  });
+  if (overlapped != all.end()) {
+    overlapped->window.until = std::max(overlapped->window.until, pause.until);
+    return;
   }
+  all.push_back({.cause = Downtime::Cause::pause, .window = {event.time, pause.until}, .began = pause.from});
 }
 
 // A fault reports at the end of a step, which can be after the end of its window.
@@ -50,7 +59,8 @@ void FaultTimeline::note_impairment(const Event& event) {
       latest = i;
   if (!latest || !noticed_.emplace(event.agent, *latest).second) return;
   const BenignFault kind = benign_fault(behaviour);
-  if (kind != BenignFault::undeclared && kind != BenignFault::pause)
+  if (kind != BenignFault::undeclared && kind != BenignFault::pause && kind != BenignFault::restart &&
+      kind != BenignFault::stop)
     impairments_[event.agent].push_back({kind, planned[*latest].window, event.time});
 }
 

@@ -1,6 +1,7 @@
 // A protocol whose steps are those of a Python object.
 
 #include "core/catalog.hpp"
+#include "core/host_sockets.hpp"
 #include "python/asks.hpp"
 #include "python/families/model_calls.hpp"
 #include "python/instance.hpp"
@@ -12,7 +13,7 @@ namespace conclave::python {
 
 namespace {
 
-class HostedProtocol final : public Protocol {
+class HostedProtocol final : public Protocol, public HostSockets {
  public:
   HostedProtocol(ConfigurationPtr configuration, const Deployment& deployment)
       : instance_(std::move(configuration), deployment.self, deployment.group.agents) {
@@ -43,7 +44,54 @@ class HostedProtocol final : public Protocol {
       });
   }
 
+  void close_all(const View& view, std::span<const Send> unsent, Outbox& out) override {
+    as_host(view, out, [&](const Object& host, const Object& loop) {
+      std::vector<std::pair<AgentId, RecordPtr>> packets;
+      for (const Send& send : unsent)
+        if (send.to.is_one() && is_packet(*send.body)) packets.emplace_back(send.to.only(), send.body);
+      host["close_all"](loop, packets);
+    });
+  }
+  void refuse(const View& view, const Message& message, Outbox& out) override { answer("refuse", view, message, out); }
+  void acknowledge(const View& view, const Message& message, Outbox& out) override {
+    answer("acknowledge", view, message, out);
+  }
+  void reset(const View& view, const std::function<bool(AgentId)>& selects, Outbox& out) override {
+    as_host(view, out, [&](const Object& host, const Object& loop) {
+      for (const Object& peer : elements_of(host["connected_peers"](loop).get()))
+        if (selects(peer.as<AgentId>())) host["cut"](loop, peer);
+    });
+  }
+
  private:
+  static bool is_packet(const Record& body) { return body.meaning().phase == "stream"; }
+
+  void answer(const char* function, const View& view, const Message& message, Outbox& out) {
+    if (!is_packet(*message.body)) return;
+    as_host(view, out,
+            [&](const Object& host, const Object& loop) { host[function](loop, message.from, message.body); });
+  }
+
+  /// Calls act(module, loop) if the agent has an event loop. The loop is None before the agent's first step.
+  template <class Act>
+  void as_host(const View& view, Outbox& out, const Act& act) {
+    if (instance_.failure() || (loop_object_ && !loop_)) return;
+    Context context{.random = &view.random,
+                    .component = &instance_.configuration().component,
+                    .roster = &view.roster,
+                    .self = view.self,
+                    .now = view.now,
+                    .view = &view,
+                    .out = &out};
+    const ContextScope scope(context);
+    try {
+      const Object host = instance_.entry().described["host_sockets"];
+      if (!host.is_none()) act(host, loop_object_ ? loop_object_ : none());
+    } catch (...) {
+      record_current_failure(context);
+    }
+  }
+
   void handle(const Object& self, const Input& input, Context& context) {
     progress_.note_step(*context.view);
     if (!loop_object_) {

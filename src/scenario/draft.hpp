@@ -79,6 +79,6 @@ void set_options(Value& map, const Chosen& chosen) {
 
 /// True for a replica that is only off for a time and keeps what it knew: the same as an outage of its host, so it is
 /// held to its promises as after one. Elsewhere than in consensus a promise may end with a crash.
-bool stays_honest(const BehaviourCatalog::Chosen& behaviour, const Group& group);
+bool stays_honest(const BehaviourCatalog::Chosen& behaviour, AgentId id, const Scenario& scenario);
 
 }  // namespace conclave

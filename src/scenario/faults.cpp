@@ -8,6 +8,7 @@
 
 #include "core/fault_traits.hpp"
 #include "core/leader_order.hpp"
+#include "host/stop.hpp"
 #include "scenario/component_hint.hpp"
 #include "scenario/disk_settings.hpp"
 #include "scenario/draft.hpp"
@@ -60,11 +61,11 @@ std::string span(const TimeWindow& window) {
 }
 
 /// An agent can have several behaviours, but no two of a kind at one time, and none that could never act because
-/// another one silences the agent all the while.
+/// another one silences the agent all the while. Stops combine with each other (host/process.hpp).
 bool claim(Claim&& wanted, Claims& claims, Draft& draft) {
   for (const Claim& earlier : claims) {
     const std::optional<AgentId> both = in_both(wanted.agents, earlier.agents);
-    if (!both || earlier.behaviour.empty()) continue;
+    if (!both || earlier.behaviour.empty() || (is_stop(earlier.behaviour) && is_stop(wanted.behaviour))) continue;
     const std::string name = draft.scenario.roster.name(*both);
     const std::string line = fmt::format("line {} says so", earlier.at.line % OtherFiles::kLinesMax);
     if (earlier.behaviour == wanted.behaviour) {
@@ -168,7 +169,7 @@ void assign_fault(const std::vector<AgentRange>& chosen, const std::optional<Mom
       fault.agents.push_back(id);
       Roster& roster = draft.scenario.roster;
       roster.plan_fault(id, {fault.behaviour.name, fault.behaviour.window});
-      if (stays_honest(fault.behaviour, roster.group_of(id))) continue;
+      if (stays_honest(fault.behaviour, id, draft.scenario)) continue;
       if (may_be_found) {
         draft.scenario.suspects.insert(id);
       } else {
@@ -178,8 +179,8 @@ void assign_fault(const std::vector<AgentRange>& chosen, const std::optional<Mom
   }
 }
 
-/// Clock faults combine, because rates multiply and steps add up. The disk layer counts overlapping faults. The
-/// period of a fault with `after` is not known before the run.
+/// Clock faults combine, because rates multiply and steps add up. So do the faults of a disk. The period of a fault
+/// with `after` is not known before the run.
 bool may_overlap(const BehaviourCatalog::Chosen& behaviour) {
   const BenignFault kind = benign_fault(behaviour.name);
   const Value* after = behaviour.options.find("after");
@@ -247,7 +248,7 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
   end_at_healing(section.behaviour, options, draft);
   BehaviourFault fault;
   fault.behaviour = configure<BehaviourCatalog>(draft, section.behaviour, &options, entry.at, check);
-  if (controls_disk(fault.behaviour)) require_disks(*named, chosen, draft);
+  if (controls_disk(fault.behaviour) && !only_kills(section.behaviour)) require_disks(*named, chosen, draft);
   if (draft.diagnostics.count() > errors_before || !check_window(fault.behaviour.window, entry, draft)) return;
   const Location at = place_of(entry, "agents");
   const std::optional<Moment> moment = moment_of(fault.behaviour);
@@ -273,11 +274,14 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
 
 }  // namespace
 
-bool stays_honest(const BehaviourCatalog::Chosen& behaviour, const Group& group) {
+bool stays_honest(const BehaviourCatalog::Chosen& behaviour, AgentId id, const Scenario& scenario) {
+  const Group& group = scenario.roster.group_of(id);
   const BenignFault kind = benign_fault(behaviour.name);
   if (kind == BenignFault::clock || kind == BenignFault::isolation) return true;
   const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
-  const bool keeps_state = restart_state(behaviour) == RestartState::kept || controls_disk(behaviour);
+  const bool has_disk = std::ranges::any_of(
+      scenario.groups, [&](const GroupSection& each) { return each.name == group.name && each.disk; });
+  const bool keeps_state = restart_state(behaviour) == RestartState::kept || (controls_disk(behaviour) && has_disk);
   return keeps_state && protocol && protocol->family == "consensus";
 }
 

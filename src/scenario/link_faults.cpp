@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/host_sockets.hpp"
 #include "core/link_rule.hpp"
 #include "scenario/component_hint.hpp"
 #include "scenario/fault_count.hpp"
@@ -124,6 +125,19 @@ void check_bandwidth(const LinkFaultSection& section, const Value& entry, Draft&
   refuse("probability", section.probability != Probability::of(1));
 }
 
+/// A reset happens at one instant, to whole connections.
+void check_reset(const LinkFaultSection& section, const Value& entry, Draft& draft) {
+  const auto refuse = [&](std::string_view key, bool given) {
+    if (!given) return;
+    draft.diagnostics.error(place_of(entry, key), fmt::format("`{}` has no effect on a reset of connections", key),
+                            "expected a time, such as `at: 5s`, and optionally the links");
+  };
+  refuse("until", section.until.has_value());
+  refuse("kinds", !section.kinds.empty());
+  refuse("when", section.when.has_value());
+  refuse("probability", section.probability != Probability::of(1));
+}
+
 /// TCP retransmits a lost message, and the rule selects it again.
 void note_endless_stall(const LinkFault& fault, std::string_view name, Draft& draft) {
   const bool by_content = !fault.kinds.empty() || fault.when;
@@ -176,6 +190,7 @@ std::optional<Value> read_link_fault(const Value& entry, Draft& draft) {
   if (draft.diagnostics.count() > errors_before) return std::nullopt;
   const auto rule = fault.rule.make({draft.scenario.roster, Stream(0, "check")});
   if (rule->bandwidth()) check_bandwidth(section, entry, draft);
+  if (dynamic_cast<const StreamResetRule*>(rule.get())) check_reset(section, entry, draft);
   read_window(section, entry, rule->loses(), draft, fault);
   if (draft.diagnostics.count() > errors_before) return std::nullopt;
   if (rule->interrupts()) note_endless_stall(fault, section.link, draft);

@@ -96,7 +96,7 @@ TEST_CASE("a crash stops the agent for good") {
                              });
   CHECK(run.of(EventKind::sent, 1).size() == 4);  // about 0, 10, 20 and 30 ms
   REQUIRE(faults_of(run, 1).size() == 1);
-  CHECK(faults_of(run, 1)[0].time == at(35ms + 200us));  // its alarm is set and handled in 100 us each
+  CHECK(faults_of(run, 1)[0].time == at(35ms));
 }
 
 TEST_CASE("after a crash with its state lost only the new instance's timers fire") {
@@ -113,5 +113,5 @@ TEST_CASE("after a crash with its state lost only the new instance's timers fire
   for (const Event& event : run.of(EventKind::sent, 1)) sent.push_back(event.time);
   // Each period is 10 ms and 100 us of handling. The fourth timer, due at 40 ms, is gone; at 38 ms all begins anew.
   CHECK(sent ==
-        std::vector<Time>{at(100us), at(10200us), at(20300us), at(30400us), at(38200us), at(48300us), at(58400us)});
+        std::vector<Time>{at(100us), at(10200us), at(20300us), at(30400us), at(38100us), at(48200us), at(58300us)});
 }

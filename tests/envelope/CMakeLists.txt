@@ -23,6 +23,8 @@ add_test(NAME "envelope: zones"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/zones.py $<TARGET_FILE:conclave> --size 10 --first 65 --count 13 --jobs 1)
 add_test(NAME "envelope: late protocols"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 30)
+add_test(NAME "envelope: stops"
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stops.py $<TARGET_FILE:conclave> --count 18)
 set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws" "envelope: sustained load"
                      "envelope: lasting faults" "envelope: outages" "envelope: replacement" "envelope: zones"
                      PROPERTIES ENVIRONMENT "${environment}")

@@ -1,19 +1,44 @@
 #include "lab/agent_host.hpp"
 
+#include <algorithm>
+
 #include "core/stack.hpp"
 #include "core/work_control.hpp"
 #include "host/disk_layer.hpp"
 #include "host/disk_section.hpp"
+#include "lab/timed_process.hpp"
 
 namespace conclave::lab {
 
 namespace {
 
-MakeLayer disk_of(const Component& disk, const std::shared_ptr<bool>& rebooting) {
+MakeLayer disk_of(const Component& disk, const std::shared_ptr<bool>& rebooting, std::shared_ptr<Process> process) {
   Diagnostics diagnostics;
   auto section = std::make_shared<const DiskSection>(DiskSection::read(disk.options, diagnostics));
   if (!diagnostics.empty()) throw LabError(diagnostics.text(disk.name, {}));
-  return disk_layer(std::move(section), [rebooting](AgentId, Time, Time) { return *rebooting; });
+  return disk_layer(
+      std::move(section), [rebooting](AgentId, Time, Time) { return *rebooting; }, std::move(process));
+}
+
+bool names_behaviour(const Component& part) {
+  return !LayerCatalog::has(part.name) && BehaviourCatalog::has(part.name);
+}
+
+/// Gives the stops among the parts to the process, which is made for the first, and returns the other parts.
+std::vector<Component> without_stops(const std::vector<Component>& parts, const Deployment& deployment, bool has_disk,
+                                     std::shared_ptr<Process>& process) {
+  std::vector<Component> others;
+  for (const Component& part : parts) {
+    std::optional<StopPlan> stop;
+    if (names_behaviour(part)) stop = stop_plan_of(choose<BehaviourCatalog>(part, deployment), deployment);
+    if (!stop || (is_disk_fault(part.name) && !only_kills(part.name) && !has_disk)) {
+      others.push_back(part);
+      continue;
+    }
+    if (!process) process = std::make_shared<Process>(has_disk);
+    process->add_stop(std::move(*stop), std::nullopt, nullptr);
+  }
+  return others;
 }
 
 }  // namespace
@@ -28,34 +53,46 @@ AgentHost::AgentHost(const Roster& roster, const KeyRing& keys, std::uint64_t se
       crypto_(keys, id, CryptoCost{}) {}
 
 void AgentHost::build(std::size_t instances) {
+  for (std::size_t i = 0; i < instances; i++) instances_.push_back(make_instance());
+}
+
+std::unique_ptr<Protocol> AgentHost::make_instance() const {
   const Deployment deployment{roster_, roster_.group_of(id_), id_, seed_};
-  StackPlan honest{.protocol = choose<ProtocolCatalog>(stack.back(), deployment).make, .layers = {}};
+  const bool has_disk = std::ranges::count(stack, "disk", &Component::name) > 0;
+  std::shared_ptr<Process> process;
+  const std::vector<Component> parts = without_stops(stack, deployment, has_disk, process);
+  const std::vector<Component> around = without_stops(behaviours, deployment, has_disk, process);
+  StackPlan honest{.protocol = choose<ProtocolCatalog>(parts.back(), deployment).make, .layers = {}};
   MakeLayer disk;
-  for (auto layer = std::next(stack.rbegin()); layer != stack.rend(); ++layer) {
+  for (auto layer = std::next(parts.rbegin()); layer != parts.rend(); ++layer) {
     if (layer->name == "disk") {
-      disk = disk_of(*layer, rebooting_);
-      if (&*layer != &stack.front()) honest.layers.push_back(disk);
+      disk = disk_of(*layer, rebooting_, process);
+      if (&*layer != &parts.front()) honest.layers.push_back(disk);
       continue;
     }
     if (is_disk_fault(layer->name) && !disk) throw LabError("`" + layer->name + "` needs a `disk` inside it");
-    const bool is_behaviour = !LayerCatalog::has(layer->name) && BehaviourCatalog::has(layer->name);
-    honest.layers.push_back(is_behaviour ? choose<BehaviourCatalog>(*layer, deployment).make
-                                         : choose<LayerCatalog>(*layer, deployment).make);
+    honest.layers.push_back(names_behaviour(*layer) ? choose<BehaviourCatalog>(*layer, deployment).make
+                                                    : choose<LayerCatalog>(*layer, deployment).make);
   }
   std::vector<std::string> names;
-  for (const Component& element : stack) names.push_back(element.name);
-  const bool disk_outermost = stack.front().name == "disk";  // then `behaviours` are placed as in a scenario
+  for (const Component& element : parts) names.push_back(element.name);
+  const bool disk_outermost = parts.front().name == "disk";  // then `behaviours` are placed as in a scenario
   if (disk_outermost) names.erase(names.begin());
-  for (const Component& behaviour : behaviours)
+  std::vector<BehaviourCatalog::Chosen> chosen;
+  for (const Component& behaviour : around) {
     if (is_disk_fault(behaviour.name) && !disk_outermost)
       throw LabError("`" + behaviour.name + "` needs a stack that begins with `disk`");
-  std::vector<BehaviourCatalog::Chosen> chosen;
-  for (const Component& behaviour : behaviours) chosen.push_back(choose<BehaviourCatalog>(behaviour, deployment));
+    chosen.push_back(choose<BehaviourCatalog>(behaviour, deployment));
+  }
   std::vector<const BehaviourCatalog::Chosen*> innermost_first;
   for (auto each = chosen.rbegin(); each != chosen.rend(); ++each) innermost_first.push_back(&*each);
-  const auto plan = std::make_shared<const StackPlan>(
-      with_behaviours(honest, names, innermost_first, disk_outermost ? disk : MakeLayer()));
-  for (std::size_t i = 0; i < instances; i++) instances_.push_back(make_stack(plan, deployment));
+  const bool replaces = process && process->needs_restart_layer();
+  if (!disk_outermost) disk = replaces ? restart_layer(process) : MakeLayer();
+  const auto plan = std::make_shared<const StackPlan>(with_behaviours(honest, names, innermost_first, disk));
+  if (!process) return make_stack(plan, deployment);
+  // The restart layer sets no timers, so if it is outermost, the first stop may share its number.
+  process->set_height(static_cast<std::uint32_t>(plan->layers.size()) - (replaces && around.empty() ? 1 : 0));
+  return std::make_unique<TimedProcess>(process, make_stack(plan, deployment));
 }
 
 void mark_behaviour(Roster& roster, AgentId id, const Component& behaviour) {

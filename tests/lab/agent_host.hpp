@@ -61,6 +61,8 @@ class AgentHost {
   const std::map<std::pair<Instance, TimerKey>, Timer>& timers() const { return timers_; }
 
  private:
+  std::unique_ptr<Protocol> make_instance() const;
+
   const Roster& roster_;
   const std::uint64_t seed_;
   const AgentId id_;

@@ -165,6 +165,7 @@ for fault, settings in {"clock_drift": {"rate": 0.5, "from": "100ms"}, "clock_fr
 for rule, settings in {"bandwidth": {"limit": "100Mbps"}, "burst_loss": {"good": "500ms", "bad": "10ms"},
                        "duplicate": {"probability": "20%"}, "jitter": {"mean": "2ms"}, "slow": {"by": "5ms"}}.items():
     add_fault(f"link/{rule}", "consensus/pbft", lambda *_, rule=rule, settings=settings: {"link": rule, **settings})
+add_fault("link/reset", "consensus/pbft", lambda *_: {"link": "reset", "at": "100ms"})
 add_fault("link/partition", "consensus/pbft", lambda size, length: {
     "link": "partition", "agents": tenth("replica", size), "from": "100ms", "until": f"{500 * length}ms"})
 

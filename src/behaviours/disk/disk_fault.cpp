@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/disk_events.hpp"
-#include "core/fault_events.hpp"
 
 namespace conclave {
 
@@ -14,7 +13,6 @@ namespace {
 /// The action that undoes one that begins a fault. Other actions are returned unchanged.
 DiskCommand::Action ending_of(DiskCommand::Action action) {
   using Action = DiskCommand::Action;
-  if (action == Action::kill || action == Action::power_off) return Action::restart;
   return action == Action::stall ? Action::resume : action == Action::slow_down ? Action::speed_up : action;
 }
 
@@ -48,10 +46,26 @@ void DiskFaultOptions::check(std::string_view name, bool must_end, const Value& 
 DiskFault::DiskFault(std::string_view name, const Deployment& deployment, const DiskFaultOptions& options,
                      DiskCommand begin)
     : Behaviour(name, deployment, {{}, {}, Probability::of(1), options.when}),
+      catalog_name_(name),
       options_(options),
       begin_(std::move(begin)),
       trigger_(options.after),
       period_(options.at ? options.window() : TimeWindow{kNever, kNever}) {}
+
+std::optional<StopPlan> DiskFault::stop_plan() const {
+  const bool kills = begin_.action == DiskCommand::Action::kill;
+  if (!kills && begin_.action != DiskCommand::Action::power_off) return std::nullopt;
+  return StopPlan{.name = catalog_name_,
+                  .kind = kills ? StopPlan::Kind::kill : StopPlan::Kind::power_failure,
+                  .state = RestartState::disk,
+                  .keeps = begin_.keeps,
+                  .loses_unsent = options_.queued == QueuedMessages::lost,
+                  .period = period_,
+                  .when = options_.when,
+                  .after = options_.after,
+                  .after_write = options_.after_write,
+                  .lasts = options_.lasts};
+}
 
 void DiskFault::on_input(const View& view, const Input& input, Outbox& out) {
   const bool starts = std::holds_alternative<Start>(input);
@@ -78,8 +92,7 @@ void DiskFault::on_effect(const View& view, const Effect& wanted, Outbox& out) {
     period_ = {from, options_.lasts ? from + *options_.lasts : kNever};
     set_alarms(view, out);
   }
-  const bool unsent = phase_ == Phase::triggered && options_.when && stops_process() && outgoing(view, wanted);
-  if (!unsent) out.put(wanted);
+  out.put(wanted);
 }
 
 bool DiskFault::triggers(const View& view, const Effect& wanted) {
@@ -100,9 +113,8 @@ void DiskFault::set_alarms(const View& view, Outbox& out) const {
 void DiskFault::begin_if_due(const View& view, Outbox& out) {
   if (phase_ >= Phase::active || view.now < period_.from) return;
   phase_ = Phase::active;
-  apply_to_queue(options_.queued, out);
   const bool stalls = begin_.action == DiskCommand::Action::stall;
-  inject(out, stops_process() ? effect_text(FaultEffect::crashed) : stalls ? "stalled" : "disk slowed");
+  inject(out, stalls ? "stalled" : "disk slowed");
   command(view, begin_, out);
 }
 
@@ -110,7 +122,7 @@ void DiskFault::advance(const View& view, Outbox& out) {
   begin_if_due(view, out);
   if (phase_ == Phase::active && view.now >= period_.until) {
     phase_ = Phase::over;
-    inject(out, stops_process() ? effect_text(FaultEffect::restarted_from_disk) : "resumed");
+    inject(out, "resumed");
     DiskCommand end = begin_;
     end.action = ending_of(begin_.action);
     command(view, end, out);

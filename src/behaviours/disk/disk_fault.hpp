@@ -1,4 +1,5 @@
-// What the faults of a disk share: when they begin and end. The disk layer, directly inside them, does the rest.
+// What the faults of a disk share: when they begin and end. A stall or a slowdown is a layer, and the disk layer,
+// directly inside it, does the rest. A kill or a power failure is a stop (host/stop.hpp).
 #pragma once
 
 #include <cstdint>
@@ -8,6 +9,7 @@
 #include "behaviours/queued_messages.hpp"
 #include "core/behaviour.hpp"
 #include "host/disk_layer.hpp"
+#include "host/stop.hpp"
 
 namespace conclave {
 
@@ -39,9 +41,12 @@ Params<Options> disk_fault_params() {
       .add("lasts", &Options::lasts, "instead of `until`: how long the fault lasts");
 }
 
-class DiskFault : public Behaviour {
+class DiskFault : public Behaviour, public StopSource {
+ public:
+  std::optional<StopPlan> stop_plan() const final;
+
  protected:
-  /// `begin` is sent to the disk when the fault begins.
+  /// `begin` says what happens to the disk when the fault begins.
   DiskFault(std::string_view name, const Deployment& deployment, const DiskFaultOptions& options, DiskCommand begin);
 
   void on_input(const View& view, const Input& input, Outbox& out) override;
@@ -53,15 +58,13 @@ class DiskFault : public Behaviour {
   enum class Phase { before, triggered, active, over };
   enum Alarm : std::uint32_t { kBegin, kEnd };
 
-  bool stops_process() const {
-    return begin_.action == DiskCommand::Action::kill || begin_.action == DiskCommand::Action::power_off;
-  }
   bool triggers(const View& view, const Effect& wanted);
   void set_alarms(const View& view, Outbox& out) const;
   void begin_if_due(const View& view, Outbox& out);
   void advance(const View& view, Outbox& out);
   void command(const View& view, const DiskCommand& sent, Outbox& out);
 
+  const std::string_view catalog_name_;
   const DiskFaultOptions options_;
   const DiskCommand begin_;
   StepTrigger trigger_;

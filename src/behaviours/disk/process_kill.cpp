@@ -1,4 +1,5 @@
-// The process is killed, but the operating system keeps running: everything that was written stays readable.
+// The process is killed, but the operating system keeps running: it closes the streams, and everything that was written
+// stays readable.
 
 #include "behaviours/disk/disk_fault.hpp"
 
@@ -24,11 +25,12 @@ class ProcessKill final : public DiskFault {
 const bool registered = BehaviourCatalog::add<ProcessKill>(
     {.name = "process_kill",
      .family = "any",
-     .summary = "kills the process, which restarts from everything that it wrote to its disk",
+     .summary = "kills the process, which closes its connections and restarts from what it wrote to its disk",
      .benign = true,
-     .about = "The agent loses its memory, its timers and the messages that wait for a sync. When the fault ends, a "
-              "new instance recovers from all written records. Those that were not synced are still not durable, so a "
-              "later power failure can lose them. The group needs a `disk`.",
+     .about = "The agent loses its memory, its timers and the messages that wait for a sync. Its host closes its "
+              "streams and refuses new connections. When the fault ends, a new instance recovers from all written "
+              "records. Those that were not synced are still not durable, so a later power failure can lose them. "
+              "Without a `disk`, the new instance starts with no state.",
      .example = "- { behaviour: process_kill, agents: \"replica[0]\", at: 1s, lasts: 500ms }",
      .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true, .queue_option = "queued"},
                 .idle_when_silent = true}});

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/distribution.hpp"
+#include "core/host_sockets.hpp"
 #include "engine/network/edge_loss.hpp"
 #include "engine/platform/placement.hpp"
 
@@ -106,6 +107,10 @@ LinkFaults::LinkFaults(const Scenario& scenario, const std::vector<std::string>&
       cuts.emplace_back(std::move(scope), BandwidthCut{fault.from, fault.until, rate});
       limit_changes_.insert({fault.from, fault.until});
       struck_[i] = true;  // it is about links, whatever they carry
+      continue;
+    }
+    if (dynamic_cast<const StreamResetRule*>(rule.get())) {
+      resets_.push_back({std::move(scope), i});
       continue;
     }
     if (rule->loses()) losing_.add(fault.entry), losing_count_++;

@@ -157,6 +157,13 @@ class LinkFaults {
   }
   /// By entry of the scenario's link faults: whether any message so far was one that it is about.
   std::vector<bool> struck() const;
+  /// A fault that resets the streams on its links when it begins.
+  struct Reset {
+    LinkScope scope;
+    std::size_t entry;  ///< in the scenario's link faults
+  };
+  const std::vector<Reset>& resets() const { return resets_; }
+  void note_struck(const Reset& reset) const { struck_[reset.entry].store(true, std::memory_order_relaxed); }
   /// The partitions that block every message on their links.
   std::vector<LinkScope> complete_partitions() const;
 
@@ -219,6 +226,7 @@ class LinkFaults {
   }
 
   std::vector<Rule> rules_;
+  std::vector<Reset> resets_;
   LinkWatcher* watcher_ = nullptr;
   FaultSources losing_;
   std::size_t losing_count_ = 0;

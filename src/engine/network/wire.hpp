@@ -116,7 +116,8 @@ class WireOf {
 
   /// When the sender's access link has sent all copies so far.
   Time free_at() const { return leaves_; }
-  /// When the last bit of the latest copy leaves the sender.
+  /// When the first and the last bit of the latest copy leave the sender.
+  Time leaves_at() const { return passing_.leaves; }
   Time left_at() const { return passing_.left; }
   /// How many of them have taken it.
   std::int64_t copies() const { return copies_; }

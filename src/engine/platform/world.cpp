@@ -71,8 +71,9 @@ class World {
     if (known == tickets_.end()) return;
     const Ticket ticket = known->second;
     const bool completed = activity.get_state() == sg::Activity::State::FINISHED;
+    const std::uint64_t left = completed ? 0 : live_.at(ticket).left_at_failure;
     forget(ticket);
-    executor_.finished(ticket, to_time(sg::Engine::get_clock()), completed, completed ? 0 : UINT64_MAX);
+    executor_.finished(ticket, to_time(sg::Engine::get_clock()), completed, left);
   }
 
   /// SimGrid still uses an activity while it reports its completion: it is let go afterwards.
@@ -83,10 +84,13 @@ class World {
     sg::ActivityPtr activity;
     bool computes;
     FlowLinks::Places links{};
+    std::vector<sg::Link*> route{};
+    std::uint64_t left_at_failure = UINT64_MAX;  ///< SimGrid does not tell it afterwards
   };
 
+  /// Of a flow, the bytes.
   static std::uint64_t flops_left(const Live& live) {
-    return live.computes ? static_cast<std::uint64_t>(std::min(live.activity->get_remaining() + 0.5, 1.8e19)) : 0;
+    return static_cast<std::uint64_t>(std::min(live.activity->get_remaining() + 0.5, 1.8e19));
   }
 
   void remember(Ticket ticket, Live&& live) {
@@ -126,11 +130,11 @@ class World {
     // SimGrid would let a flow over a link that is off wait for ever, even when the link comes back.
     if (!from->is_on() || !to->is_on() ||
         !std::all_of(links.begin(), links.end(), [](const sg::Link* link) { return link->is_on(); })) {
-      return executor_.finished(wanted.ticket, executor_.now(), false, 0);
+      return executor_.finished(wanted.ticket, executor_.now(), false, wanted.bytes);
     }
     const sg::CommPtr comm = sg::Comm::sendto_init(from, to);
     comm->set_payload_size(wanted.bytes);
-    remember(wanted.ticket, {comm, false, links_.take(links, wanted, executor_.now())});
+    remember(wanted.ticket, {comm, false, links_.take(links, wanted, executor_.now()), links});
     comm->start();
   }
 
@@ -153,8 +157,11 @@ class World {
 
   void flip(const SwitchLink& wanted) {
     for (const char* half : {"", "_UP", "_DOWN"}) {
-      if (sg::Link* link = sg::Link::by_name_or_null(wanted.link + half))
-        wanted.on ? link->turn_on() : link->turn_off();
+      sg::Link* link = sg::Link::by_name_or_null(wanted.link + half);
+      if (!link) continue;
+      for (auto& [ticket, live] : live_)
+        if (!wanted.on && std::ranges::count(live.route, link) > 0) live.left_at_failure = flops_left(live);
+      wanted.on ? link->turn_on() : link->turn_off();
     }
   }
 

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/mechanics.hpp"
+#include "engine/mechanics_stops.hpp"
 #include "engine/network/wire.hpp"
 #include "engine/windowed/agenda.hpp"
 #include "engine/windowed/arrivals.hpp"
@@ -455,7 +455,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
   void handle_own(Agent& self, const QueueEntry& entry) {
     const bool broadcasts = entry.what == Occurrence::wake && !self.inbox.empty() &&
                             self.inbox.front().kind == WaitingInput::Kind::broadcasts;
-    broadcasts ? deliver_queued(self) : handle(entry);
+    if (!broadcasts) return handle(entry);
+    if (self.busy_until <= now_) deliver_queued(self);  // otherwise a stop has moved the time at which it is free
   }
 
   /// Delivers broadcasts from the front of the inbox: at least one, and further ones up to the horizon. Requires that
@@ -755,6 +756,9 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
 
   void control_work(Agent&, Time, const RecordPtr&) {}  // there is none
+  static bool computes(const Agent&) {
+    return false;
+  }
   [[noreturn]] void begin_errand(Time, Errand&&) {
     throw std::logic_error(
         "a protocol that is not declared to use its host wants SimGrid: run it with `executor: exact`");

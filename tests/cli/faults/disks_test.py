@@ -54,7 +54,7 @@ class InvalidSettings(DiskTest):
 
     def test_faults(self):
         for fault, reason in {
-            "process_kill, agents: client, at: 1s, lasts: 1s": "`consensus_client` of the group `client` stores nothing",
+            "power_failure, agents: client, at: 1s, lasts: 1s": "`consensus_client` of the group `client` stores nothing",
             "power_failure, agents: replica, at: 1s": "has no end",
             "power_failure, agents: replica, lasts: 1s": "has no beginning",
             "disk_stall, agents: replica, at: 1s, after_write: 3": "more than one beginning",

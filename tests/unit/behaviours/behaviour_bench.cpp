@@ -4,6 +4,7 @@
 
 #include <cmath>
 
+#include "lab/timed_process.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -39,8 +40,14 @@ BehaviourBench::BehaviourBench(const std::string& behaviour, const std::string& 
   const Deployment deployment{roster_, roster_.groups()[0], kSelf, seed};
   chosen.check(deployment, diagnostics);
   REQUIRE_MESSAGE(diagnostics.empty(), diagnostics.text("options", options));
-  layer_ = chosen.make(deployment);
-  layer_->wrap([act](std::uint64_t) { return std::make_unique<Acting>(act); }, 1);
+  std::optional<StopPlan> stop = stop_plan_of(chosen, deployment);
+  const auto process = std::make_shared<Process>(false);
+  std::unique_ptr<Layer> layer = stop ? restart_layer(process)(deployment) : chosen.make(deployment);
+  layer->wrap([act](std::uint64_t) { return std::make_unique<Acting>(act); }, 1);
+  layer_ = std::move(layer);
+  if (!stop) return;
+  process->add_stop(std::move(*stop), std::nullopt, nullptr);
+  layer_ = std::make_unique<lab::TimedProcess>(process, std::move(layer_));
 }
 
 BehaviourBench::~BehaviourBench() = default;

@@ -71,7 +71,7 @@ class BehaviourBench {
   KeyRing keys_{SignatureScheme::modelled, 1, kAgents};
   Random random_{Stream(1, "agent")};
   Crypto crypto_{keys_, kSelf, {}};
-  std::unique_ptr<Layer> layer_;
+  std::unique_ptr<Protocol> layer_;
   Outbox out_;
 };
 

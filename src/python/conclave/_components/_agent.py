@@ -246,6 +246,11 @@ class _AsyncEntry(_AgentEntry):
         self.handlers |= {kind._kind: _to_network for kind in PACKETS}
         self.close = lambda agent: agent._conclave_loop.shut_down()
 
+    @property
+    def host_sockets(self) -> Any:
+        from .._net import _host_sockets
+        return _host_sockets
+
     def create(self, options: Any, agent: int | None, peers: range) -> Agent:
         instance: Any = self._configured(options, agent, peers)
         instance._conclave_loop = self._new_loop(instance.id)

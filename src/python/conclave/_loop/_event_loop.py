@@ -60,6 +60,8 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         self._restore_timers()
         for number in list(self._computations):
             self.end_work(number, False)
+        if self.has_network():
+            self.network.resume_after_crash()
 
     def shut_down(self) -> None:
         """Runs `finally` blocks now, when they can have no effects."""
@@ -98,6 +100,9 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     def network(self) -> "Ports":
         from .._net._ports import Ports
         return Ports(self)
+
+    def has_network(self) -> bool:
+        return "network" in vars(self)
 
     @functools.cached_property
     def library_state(self) -> "weakref.WeakKeyDictionary[Any, dict[str, Any]]":

@@ -10,7 +10,7 @@ import errno
 import os
 from typing import TYPE_CHECKING, Any, Protocol
 
-from ._packets import StreamAck, StreamData, StreamOpen, StreamProbe, StreamReset
+from ._packets import StreamAck, StreamCut, StreamData, StreamOpen, StreamProbe, StreamReset
 
 if TYPE_CHECKING:
     from ._network import Network
@@ -45,7 +45,7 @@ class Connection:
         self._closed = False  # by its user, who reads nothing more
         # Sending.
         self._unsent = bytearray()
-        self._end_unsent = self._flush_scheduled = False
+        self._end_unsent = self._end_sent = self._flush_scheduled = False
         self._sent, self._limit = 0, WINDOW_BYTES
         self._unacknowledged: collections.deque[StreamData] = collections.deque()
         self._timer: asyncio.TimerHandle | None = None
@@ -54,7 +54,7 @@ class Connection:
         # Receiving.
         self._early: dict[int, bytes] = {}
         self._unread: collections.deque[bytes] = collections.deque()
-        self._consumed = self._consumed_acknowledged = 0
+        self.consumed = self._consumed_acknowledged = 0
 
     # For its user.
 
@@ -85,11 +85,11 @@ class Connection:
         """The next segment. It is empty at the end of the stream, and None if none has arrived."""
         if not self._unread:
             return None
-        self._consumed += len(self._unread[0])
+        self.consumed += len(self._unread[0])
         return self._unread.popleft()
 
     def announce_window(self) -> None:
-        if self._consumed > self._consumed_acknowledged:
+        if self.consumed > self._consumed_acknowledged:
             self._acknowledge()
 
     def close(self) -> None:
@@ -105,7 +105,27 @@ class Connection:
 
     # For the network.
 
+    @property
+    def is_open(self) -> bool:
+        return self._opening is None
+
+    def release(self, lost_offsets: list[int], has_held_data: bool) -> None:
+        """The host closes it for a killed process, whose last step has lost the segments at these offsets.
+
+        The host retransmits nothing. Its probe finds out whether the peer misses bytes, and must be reset instead.
+        """
+        orderly = self.is_open and not (self._unread or has_held_data)
+        end = min([self._sent - self._end_sent, *lost_offsets])
+        if orderly:
+            self._send(StreamData(self.stream ^ 1, end, b""))
+        self._send(StreamProbe(self.stream ^ 1, 0, end + 1) if orderly else StreamReset(self.stream ^ 1))
+        self.ended = True
+        self._network.forget(self, orderly)
+
     def receive(self, packet: Any) -> None:
+        if isinstance(packet, StreamCut):
+            self._send(StreamReset(self.stream ^ 1))
+            return self._break(errno.ECONNRESET)
         if isinstance(packet, StreamReset):
             return self._break(errno.ECONNREFUSED if self._opening else errno.ECONNRESET)
         self._unanswered = 0
@@ -136,9 +156,9 @@ class Connection:
             pass
 
     def _acknowledge(self, probe: Any = None) -> None:
-        self._consumed_acknowledged = self._consumed
+        self._consumed_acknowledged = self.consumed
         if self._closed or not self.ended:  # the segment may have made the user close
-            self._send(StreamAck(self.stream ^ 1, self.received, self._consumed, probe, tuple(self._early) if probe else ()))
+            self._send(StreamAck(self.stream ^ 1, self.received, self.consumed, probe, tuple(self._early) if probe else ()))
 
     def _take_acknowledgement(self, ack: StreamAck) -> None:
         while self._unacknowledged and self._unacknowledged[0].offset < ack.received:
@@ -170,7 +190,7 @@ class Connection:
             self._send_segment(bytes(self._unsent[:size]))
             del self._unsent[:size]
         if self._end_unsent and not self._unsent:
-            self._end_unsent = False
+            self._end_unsent, self._end_sent = False, True
             self._send_segment(b"")
         self._update_timer()
         self._end_if_done()

@@ -33,7 +33,7 @@ class StreamData:
 
 @message(name="python_stream_probe", phase="stream")
 class StreamProbe:
-    """Asks which of the bytes that have been sent are missing."""
+    """Asks which of the bytes that have been sent are missing. The host of a killed process asks with the number 0."""
     stream: Unsigned
     number: Unsigned
     sent: Unsigned
@@ -54,4 +54,10 @@ class StreamReset:
     stream: Unsigned
 
 
-PACKETS: tuple[Any, ...] = (Datagram, StreamOpen, StreamData, StreamProbe, StreamAck, StreamReset)
+@message(name="python_stream_cut", phase="stream")
+class StreamCut:
+    """A reset by a link fault. Its sender's end still exists, so the receiver resets that too."""
+    stream: Unsigned
+
+
+PACKETS: tuple[Any, ...] = (Datagram, StreamOpen, StreamData, StreamProbe, StreamAck, StreamReset, StreamCut)

@@ -8,7 +8,7 @@ from .._stdlib._host_names import address_info
 from ._addresses import address_of
 from ._connection import os_error
 from ._network import EPHEMERAL_PORTS, Network
-from ._packets import Datagram, StreamAck, StreamData, StreamOpen, StreamProbe, StreamReset
+from ._packets import Datagram, StreamAck, StreamCut, StreamData, StreamOpen, StreamProbe, StreamReset
 from ._transports import DatagramTransport, Server, StreamTransport
 
 ProtocolFactory = Callable[[], Any]
@@ -65,12 +65,20 @@ class Ports(Network):
                 endpoint.receive(sender, packet)
             return
         key = sender, packet.stream
-        if isinstance(packet, StreamOpen) and key not in self._connections and key not in self._ended:
-            self._accept(sender, packet)
-        if connection := self._connections.get(key):
+        if isinstance(packet, StreamOpen) and key not in self.connections and self.admits(sender, packet):
+            self.servers[packet.port].accept(self._new_transport(sender, packet.stream, packet.port, packet.source_port))
+        if connection := self.connections.get(key):
             connection.receive(packet)
-        elif not isinstance(packet, (StreamAck, StreamReset)):
-            self._answer_without_connection(key, packet)
+        else:
+            self.answer_without_connection(key, packet)
+        if key in self.held and (not connection or connection.ended or connection.received >= self.held[key].received):
+            del self.held[key]
+
+    def resume_after_crash(self) -> None:
+        """The crash has emptied the inbox, but the peers will not repeat what the host has acknowledged."""
+        for (sender, _), held in self.held.items():
+            for packet in held.packets:
+                self.loop.call_soon(self.receive, sender, packet)
 
     def bind(self, address: Any, taken: Container[int]) -> int:
         agent, wanted = self.destination(*(address or (None, 0))[:2])
@@ -88,21 +96,30 @@ class Ports(Network):
 
     def _new_transport(self, peer: int, stream: int, own_port: int, peer_port: int) -> StreamTransport:
         transport = StreamTransport(self, peer, stream, own_port, peer_port)
-        self._connections[peer, stream] = transport.connection
+        self.connections[peer, stream] = transport.connection
         return transport
 
-    def _accept(self, client: int, request: StreamOpen) -> None:
+    def admits(self, client: int, request: StreamOpen) -> bool:
+        if (client, request.stream) in self._ended:
+            return False
         server = self.servers.get(request.port)
         if server and server.is_serving():
-            server.accept(self._new_transport(client, request.stream, request.port, request.source_port))
-        else:
-            self._ended[client, request.stream] = None  # a duplicate must not open what the client has given up
-            if self.on_refusal:
-                self.on_refusal(request.port)
+            return True
+        self._ended[client, request.stream] = None  # a duplicate must not open what the client has given up
+        if self.on_refusal:
+            self.on_refusal(request.port)
+        return False
 
-    def _answer_without_connection(self, key: tuple[int, int], packet: Any) -> None:
+    def answer_without_connection(self, key: tuple[int, int], packet: Any) -> None:
         """An end that has closed still lets its peer close in order. New data resets the peer."""
-        received = self._ended.get(key)
+        if isinstance(packet, StreamAck):
+            asked = packet.probe
+            if isinstance(asked, StreamProbe) and asked.number == 0 and packet.received < asked.sent:
+                self.send(key[0], StreamReset(packet.stream ^ 1))  # it waits for bytes of a killed process
+            return
+        if isinstance(packet, StreamReset):
+            return
+        received = None if isinstance(packet, StreamCut) else self._ended.get(key)
         if received is not None and isinstance(packet, StreamData) and packet.offset >= received:
             received = self._ended[key] = received + 1 if (packet.offset, packet.data) == (received, b"") else None
         probe: Any = packet if isinstance(packet, StreamProbe) else None

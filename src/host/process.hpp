@@ -1,0 +1,172 @@
+// The state of one agent's process: up, paused or down. It combines the agent's stops and the outages of its host.
+//
+//   - The process is down while any stop holds it down, or while its host is off. It restarts once, with the least
+//     state that any of those stops leaves.
+//   - Otherwise it is paused while any pause lasts.
+//   - At one instant, stops begin before others end. No result depends on the order in which stops were added.
+//
+// A driver calls ring() at each alarm, and applies the new state to the inbox, the timers and the step in progress
+// (engine/mechanics_stops.hpp). The process is outside the agent's stack, so no restart replaces a stop or its trigger.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "core/host_sockets.hpp"
+#include "core/stack.hpp"
+#include "host/stop.hpp"
+
+namespace conclave {
+
+/// The `key.layer` of a WorkControl that covers all layers.
+inline constexpr std::uint32_t kWholeProcess = kLayersMax + 1;
+
+/// A disk, as the stops of its process see it.
+class ProcessDisk {
+ public:
+  /// The process has been killed, or the power has failed.
+  virtual void interrupt(const StopPlan& stop, Outbox& out) = 0;
+
+ protected:
+  ProcessDisk() = default;
+  ~ProcessDisk() = default;
+};
+
+class Process {
+ public:
+  enum class State : std::uint8_t { up, paused, down };
+  /// The beginning or the end of a stop.
+  struct Alarm {
+    Time at = kNever;
+    std::optional<TimerKey> timer{};  ///< under which a trace records it, if it does
+  };
+
+  explicit Process(bool has_disk) : has_disk_(has_disk) {}
+  Process(const Process&) = delete;
+  Process& operator=(const Process&) = delete;
+
+  // Building the agent.
+
+  /// `entry` is the stop's position in the scenario's `faults`. A stop has no effect if the gate, which may be null,
+  /// bypasses it when it begins. Requires that the process has not started.
+  void add_stop(StopPlan plan, std::optional<std::uint32_t> entry, const LayerGate* gate);
+  /// Says how many layers the stack has. The keys of alarms count on from there.
+  void set_height(std::uint32_t layers) { height_ = layers; }
+  /// True if a restart can need a new instance, although there is no disk layer to make it.
+  bool needs_restart_layer() const;
+  void attach(ProcessDisk& disk) { disks_.push_back(&disk); }
+  void detach(ProcessDisk& disk) { std::erase(disks_, &disk); }
+  void attach(HostSockets& sockets);
+
+  // Changes. Each appends the events and the WorkControl records that report it.
+
+  /// The agent starts. Stops that are over by now have no effect, and those in progress are due.
+  void start(Time now);
+  Time next_alarm() const { return next_alarm_; }
+  /// The alarms that are known by now, in the order of the stops.
+  std::vector<Alarm> alarms() const;
+  /// Applies the next alarm, and returns it. Requires that it is due.
+  Alarm ring(const View& view, Outbox& out);
+  void switch_host_off(Time until) { host_off_until_ = until, must_boot_ = true; }
+  void switch_host_on(Outbox& out);
+  /// Reports a pause, which counts as a fault only once something waits for its end. Requires State::paused.
+  void report_pause(Outbox& out);
+  /// Shows the triggers the effects of a step that ends at `done`. Removes those that a crash before a message cuts
+  /// off. Afterwards an alarm may be due at `done`.
+  void finish_step(Time begun, Time done, Outbox& effects);
+  /// Removes all effects of a step but its events, which describe state that a restart may keep.
+  void abandon_step(Time begun, Time now, Outbox& effects);
+
+  // The state.
+
+  State state() const;
+  bool has_pause() const { return paused_until_.has_value(); }
+  /// Requires has_pause().
+  Time paused_until() const { return *paused_until_; }
+  bool has_ended_for_good() const { return down_until_ == kNever; }
+  /// True if the next input must be that of boot_input().
+  bool must_boot() const { return must_boot_; }
+  Input boot_input() const { return has_booted_ ? Input(Restarted{}) : Input(Start{}); }
+  /// What the stack has at that input. Unless it is `kept`, the disk layer or the restart layer makes a new instance.
+  RestartState restart_state() const { return restart_state_; }
+  /// The stack has handled an input.
+  void note_step();
+
+  // The host's part in streams (core/host_sockets.hpp).
+
+  bool has_sockets() const { return !sockets_.empty(); }
+  /// Closes the streams, if the host has just become responsible for those of a killed process.
+  void close_streams(const View& view, Outbox& out);
+  /// Answers a message that the process cannot take, unless the host is silent.
+  void answer(const View& view, const Message& message, Outbox& out);
+  void reset_streams(const View& view, const std::function<bool(AgentId)>& selects, Outbox& out);
+
+ private:
+  struct Entry {
+    StopPlan plan;
+    FaultSources source;
+    const LayerGate* gate;
+    StepTrigger after;
+    bool awaits_trigger;
+    TimeWindow period;  ///< the present or the next one
+    bool has_begun = false;
+    bool holds = false;          ///< it has begun, and its gate has let it apply
+    bool begins_unseen = false;  ///< its beginning is part of a step or of the start, so it has no timer event
+    std::uint64_t messages_met = 0;
+
+    Time due() const { return has_begun ? period.until : period.from; }
+    bool pauses() const { return plan.kind == StopPlan::Kind::pause; }
+  };
+
+  Alarm alarm_of(const Entry& stop, bool ends) const;
+  void begin(Entry& stop, const View& view, Outbox& out);
+  void end(Entry& stop, Outbox& out);
+  bool changes_downtime(const Entry& stop) const;
+  void bring_down(const Entry& stop, Outbox& out);
+  void restart_if_free(Outbox& out);
+  /// Returns true if the stop begins before this effect.
+  static bool watch(Entry& stop, const Effect& effect, Time begun, Time done);
+  void cut_off(Outbox& effects, std::size_t first);
+  bool is_killed() const;
+  void update();
+
+  const bool has_disk_;
+  std::uint32_t height_ = 0;
+  std::vector<Entry> stops_;                         ///< from start() on, ordered by their content
+  std::vector<ProcessDisk*> disks_;                  ///< twins have one each
+  std::vector<std::weak_ptr<HostSockets>> sockets_;  ///< likewise
+
+  // These follow from the stops.
+  Time next_alarm_ = kNever;
+  std::optional<Time> down_until_;
+  std::optional<Time> paused_until_;
+  bool has_triggers_ = false;
+
+  std::optional<Time> host_off_until_;
+  Time pause_reported_until_ = kStartOfRun;
+  bool has_booted_ = false;
+  bool must_boot_ = true;
+  RestartState restart_state_ = RestartState::kept;
+
+  /// A downtime that has been reported as a crash.
+  struct Crash {
+    const Entry* last;  ///< the stop that ends it
+    Time until;
+    bool lost_power = false;
+    bool lost_unsent = false;
+  };
+  std::optional<Crash> crash_;
+  bool streams_closed_ = false;
+  std::vector<Send> unsent_;  ///< by the last step
+};
+
+/// The plan whose protocols show their streams to the process.
+StackPlan with_host_sockets(StackPlan plan, const std::shared_ptr<Process>& process);
+
+/// The layer that replaces everything inside it at a restart without state. It takes the place of a disk layer.
+std::function<std::unique_ptr<Layer>(const Deployment&)> restart_layer(std::shared_ptr<const Process> process);
+
+}  // namespace conclave
