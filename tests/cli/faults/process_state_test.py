@@ -17,7 +17,8 @@ SERVICE = """
             self.answered = 0
 
         def on_request(self, number, payload_bytes):
-            self.broadcast(Call(number), to=self.group("server"))
+            for server in self.group("server"):
+                self.send(server, Call(number))
 
         def on_message(self, sender, call):
             if self.id not in self.group("server"):
@@ -84,7 +85,7 @@ class Stops(PythonTest):
     def test_a_trigger_outlives_a_restart(self):
         restart = stop("crash_recover", at="1500ms", lasts="1ms", state="lost")
         self.assertEqual(["1 1.0", "1 2.0"], self.answers(stop("crash", when="{nth: 3}"), restart))
-        self.assertEqual(["1 1.0", "1 2.0", "3 4.0"], self.answers(stop("omit", when="{nth: 3}", direction="out"), restart))
+        self.assertEqual(["1 1.0", "1 2.0", "3 4.0"], self.answers(stop("omit", when="{nth: 3}", sends="100%"), restart))
 
     def test_overlapping_stops_restart_once_with_the_least_state(self):
         stops = stop("crash_recover", at="1500ms", until="3500ms"), stop("process_kill", at="2s", until="2500ms")

@@ -93,9 +93,9 @@ class StoppedStreams(PythonTest):
         return said.split()
 
     def real(self, story):
-        server = subprocess.Popen([sys.executable, "-c", "import asyncio\n" + SERVER + REAL], stdout=subprocess.PIPE)
+        server = subprocess.Popen([sys.executable, "-c", "import asyncio\n" + SERVER + REAL], stdout=subprocess.PIPE,
+                                  stderr=subprocess.PIPE)
         self.addCleanup(end, server)
-        self.addCleanup(server.stdout.close)
         port = int(server.stdout.readline())
 
         async def happen(name):
