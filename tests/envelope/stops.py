@@ -40,7 +40,7 @@ class Server(conclave.Agent):
 class User(conclave.Agent):
     def on_request(self, number, payload_bytes):
         self.emit(conclave.WorkUnitStarted(kind="calls", number=number, request=number))
-        servers = self.group("server")
+        servers = self.group("replica")
         self.send(servers[number % len(servers)], Call(number))
 
     def on_message(self, sender, call):
@@ -50,7 +50,7 @@ SYSTEMS = ("service", "raft", "service", "pbft", "tendermint", "hotstuff")
 
 
 def draw_system(seed, draw, may_share_hosts):
-    """The group `server` is on the first hosts."""
+    """The group `replica` is on the first hosts."""
     system = SYSTEMS[seed % len(SYSTEMS)]
     scenario = {"edition": 2, "seed": seed, "platform": {"star": {"hosts": 5}}, "stop_at": "12s",
                 "network": {"transport": draw.choice(["none", "none", "tcp"])},
@@ -67,7 +67,7 @@ def draw_system(seed, draw, may_share_hosts):
     shares_host = may_share_hosts and scenario["processors"] == "shared"
     server["hosts"] = [f"host-{host}" for host in range(1 if shares_host else server["count"])]
     user = {"count": 1, "stack": ["user" if system == "service" else "consensus_client"], "hosts": ["host-4"], "workload": workload}
-    return {**scenario, "agents": [{"group": "server", **server}, {"group": "user", **user}]}
+    return {**scenario, "agents": [{"group": "replica", **server}, {"group": "user", **user}]}
 
 
 def draw_stop(draw, has_disk):
@@ -84,13 +84,13 @@ def draw_stop(draw, has_disk):
         {"behaviour": "churn", "up": "2s", "down": "300ms", "state": state, "from": f"{start_ms}ms"}]
     if has_disk:
         stops.append({"behaviour": "power_failure", **restart})
-    return {**draw.choice(stops), "agents": draw.choice(["server[0]", "server[0]", "server[0..1]"])}
+    return {**draw.choice(stops), "agents": draw.choice(["replica[0]", "replica[0]", "replica[0..1]"])}
 
 
 def draw_stops(draw, scenario):
     faults = [draw_stop(draw, "disk" in scenario["agents"][0]) for _ in range(draw.randint(2, 4))]
     if draw.random() < 0.3:
-        faults.insert(draw.randrange(len(faults)), {"behaviour": "slow", "agents": "server[0]", "by": "20ms", "probability": "20%"})
+        faults.insert(draw.randrange(len(faults)), {"behaviour": "slow", "agents": "replica[0]", "by": "20ms", "probability": "20%"})
     outages = [{"host": "host-0", "at": f"{draw.randint(0, 5)}s", "lasts": "1s"}] if draw.random() < 0.25 else []
     return {**scenario, "faults": faults, "outages": outages}
 
@@ -111,17 +111,20 @@ def outage_pair(seed, draw):
     start_ns = draw.randrange(500, 6000) * 10**6 + 333_333
     period = {"at": f"{start_ns}ns", "lasts": f"{draw.randrange(100, 4000)}ms"}
     state = "disk" if "disk" in scenario["agents"][0] else "kept"
-    restart = {"behaviour": "crash_recover", "agents": "server[0]", "state": state, "queued": "lost", **period}
+    restart = {"behaviour": "crash_recover", "agents": "replica[0]", "state": state, "queued": "lost", **period}
     return {**scenario, "faults": [restart]}, {**scenario, "outages": [{"host": "host-0", **period}]}
 
 
-def fingerprint(result, _):
+def fingerprint(result, *_):
     return result["fingerprint"]
 
 
-def completions(_, folder):
+def completions(_, folder, scenario):
+    """Under TCP the host of a crashed replica still acknowledges segments, which shifts the other messages of its peers."""
+    is_timed = scenario["network"]["transport"] != "tcp" or "python" in scenario
     with open(folder / "work_units.csv", newline="") as file:
-        return sorted((row["number"], row["ended_ns"]) for row in csv.DictReader(file) if row["state"] == "completed")
+        rows = [row for row in csv.DictReader(file) if row["state"] == "completed"]
+    return sorted((row["number"], row["ended_ns"] if is_timed else "") for row in rows)
 
 
 LAWS = {"order": (order_pair, fingerprint), "outage": (outage_pair, completions), "executors": (executors_pair, fingerprint)}
@@ -134,7 +137,7 @@ def observe(program, file, scenario, measure):
                           capture_output=True, text=True, env={"CONCLAVE_PYTHON": sys.executable, **os.environ})
     if done.returncode not in (0, 1):
         raise RuntimeError(done.stderr.strip().partition("\n")[0])
-    return measure(json.loads(done.stdout), out)
+    return measure(json.loads(done.stdout), out, scenario)
 
 
 def holds(program, root, law, seed):

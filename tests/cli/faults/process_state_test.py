@@ -57,7 +57,7 @@ class Stops(PythonTest):
         return said
 
     def reported(self):
-        return [(line["record"]["what"], line["time_ns"] / 1e9) for line in self.emitted("fault_injected")]
+        return [(line["record"]["what"], line["t"] / 1e9) for line in self.emitted("fault_injected")]
 
     def test_a_crash_abandons_the_step_and_empties_the_inbox(self):
         self.assertEqual([], self.answers(stop("crash", at="5s"), takes="60s"))
@@ -85,7 +85,7 @@ class Stops(PythonTest):
     def test_a_trigger_outlives_a_restart(self):
         restart = stop("crash_recover", at="1500ms", lasts="1ms", state="lost")
         self.assertEqual(["1 1.0", "1 2.0"], self.answers(stop("crash", when="{nth: 3}"), restart))
-        self.assertEqual(["1 1.0", "1 2.0", "3 4.0"], self.answers(stop("omit", when="{nth: 3}", sends="100%"), restart))
+        self.assertEqual(["1 1.0", "1 2.0", "3 4.0"], self.answers(stop("withhold", when="{nth: 3}"), restart))
 
     def test_overlapping_stops_restart_once_with_the_least_state(self):
         stops = stop("crash_recover", at="1500ms", until="3500ms"), stop("process_kill", at="2s", until="2500ms")
@@ -98,6 +98,7 @@ class Stops(PythonTest):
 
     def test_a_restart_loses_the_messages_that_wait(self):
         self.write("queue.yaml", """
+            seed: 1
             platform: { star: { hosts: 2 } }
             agents:
               - { group: producer, count: 1, stack: [traffic], traffic: { to: consumer, burst: 50 }, workload: { requests: 1 } }
@@ -126,6 +127,7 @@ class Range(PythonTest):
                 def on_message(self, sender, data):
                     self.note(round(self.now))
             """.replace("class Mine(Base)", '@conclave.protocol("mine", uses_host=True)\n            class Own(Base)'), scenario="""
+            seed: 1
             python: [mine.py]
             platform: { star: { hosts: 2, bandwidth: 800kbps } }
             network: { range: { within: 100 } }

@@ -135,11 +135,12 @@ class StoppedWorkTest(PythonTest):
             self.prepare(groups, [{**PAUSE, "lasts": lasts}], checks=["punctual"])
             self.expect(code, self.conclave("explore", "mine.yaml", "--schedules", "1"))
 
-    def test_only_the_twin_that_crashes_stops(self):
+    def test_twins_crash_together(self):
         faults = [{"behaviour": "crash", "agents": "a[0]", "after": {"kinds": ["noted"]}},
                   {"behaviour": "twins", "agents": "a[0]"}]
-        notes = self.timed_notes([group("a", "answering", 1, 3)], faults)
-        self.assertEqual([(10, "heard"), (100, "1 True"), (100, "1 True"), (105, "1 True")], notes)
+        for listed in (faults, faults[::-1]):
+            notes = self.timed_notes([group("a", "answering", 1, 3)], listed)
+            self.assertEqual([(10, "heard"), (100, "1 True"), (100, "1 True")], notes)
 
     def test_a_transfer_needs_both_processes(self):
         groups = [group("a", "uploader", 2), group("b", "uploader")]
