@@ -90,7 +90,8 @@ def draw_stop(draw, has_disk):
 def draw_stops(draw, scenario):
     faults = [draw_stop(draw, "disk" in scenario["agents"][0]) for _ in range(draw.randint(2, 4))]
     if draw.random() < 0.3:
-        faults.insert(draw.randrange(len(faults)), {"behaviour": "slow", "agents": "replica[0]", "by": "20ms", "probability": "20%"})
+        slow = {"behaviour": "slow", "agents": "replica[0]", "by": "20ms", "probability": "20%"}
+        faults.insert(draw.randrange(len(faults)), slow)
     outages = [{"host": "host-0", "at": f"{draw.randint(0, 5)}s", "lasts": "1s"}] if draw.random() < 0.25 else []
     return {**scenario, "faults": faults, "outages": outages}
 

@@ -40,7 +40,8 @@ stop_at: 100s
 
 
 def stop(behaviour, **options):
-    return "{" + ", ".join(f"{key}: {value}" for key, value in {"behaviour": behaviour, "agents": "server", **options}.items()) + "}"
+    keys = {"behaviour": behaviour, "agents": "server", **options}
+    return "{" + ", ".join(f"{key}: {value}" for key, value in keys.items()) + "}"
 
 
 class Stops(PythonTest):

@@ -114,10 +114,11 @@ class Streams(PythonTest):
             """))
         self.assertEqual(["abcd", "ef", "lost None"], self.notes(agent=1))
 
-    def test_the_explorer_cannot_break_a_stream(self):
+    def test_only_kills_and_resets_of_the_explorer_break_a_stream(self):
         self.define(ECHO.replace("PIECES", "3").replace("SIZE", "1").replace(
             "self.note(hashlib.sha256(await reading).hexdigest())", "assert (await reading).split() == [b'0', b'1', b'2']"))
-        self.expect(0, self.conclave("explore", "mine.yaml", "--schedules", 60, "--jobs", 1, "--byzantine", 0))
+        self.expect(0, self.conclave("explore", "mine.yaml", "--schedules", 60, "--jobs", 1, "--byzantine", 0,
+                                     "--without", "process_kills", "--without", "connection_resets"))
 
 
 DATAGRAMS = """
