@@ -98,10 +98,10 @@ void ExactExecutor::on_arrival(const QueueEntry& entry) {
   last ? queue_.pop() : queue_.replace_top(flight.entry(entry.slot));
   Agent& to = agent(arrival.to);
   const bool local = to.host == agent(flight.id.from).host;
-  std::optional<DropReason> lost = arrival.lost;
-  if (flight.signal.range > 0)
-    lost = either_loss(lost, simulation_.mobility->loss(flight.signal, to.id, {arrival.leaves, arrival.left},
-                                                        arrival.by_distance));
+  std::optional<DropReason> by_distance = arrival.by_distance;
+  if (flight.signal.range > 0 && simulation_.mobility->may_exceed(arrival.slack, arrival.left - flight.signal.queued))
+    by_distance = simulation_.mobility->loss(flight.signal, to.id, {arrival.leaves, arrival.left}, by_distance);
+  const std::optional<DropReason> lost = either_loss(arrival.lost, by_distance);
   receive(to, {flight.id.with_copy(arrival.copy), flight.body}, flight.bytes, local, lost);
   if (last) {
     flight.body.reset();
@@ -134,12 +134,14 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
   departure.to.each(from.id, [&](AgentId id, std::uint32_t) {
     const Fate by_distance = simulation_.mobility ? simulation_.mobility->fate(id) : Fate{};
     Wire::Copy first = wire.next(id, by_distance.delay);
-    flight.arrivals.push_back({first.tail, id, 0, first.lost, wire.leaves_at(), wire.left_at(), by_distance.lost});
+    const float slack = simulation_.mobility ? simulation_.mobility->latest_slack() : 0;
+    flight.arrivals.push_back(
+        {first.tail, id, 0, first.lost, by_distance.lost, slack, wire.leaves_at(), wire.left_at()});
     first.lost = either_loss(first.lost, by_distance.lost);
     if (traffic && !first.lost) note_coming(departure.bytes, first.tail, from, agent(id));
     each_further_copy(first, [&](std::uint32_t copy, Time tail) {
       metrics_.messages_duplicated++;
-      flight.arrivals.push_back({tail, id, copy, std::nullopt, wire.leaves_at(), wire.left_at(), std::nullopt});
+      flight.arrivals.push_back({tail, id, copy, std::nullopt, std::nullopt, slack, wire.leaves_at(), wire.left_at()});
     });
   });
   const Time begins = std::max(departure.id.departed, from.uplink_free);

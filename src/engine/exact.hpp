@@ -48,9 +48,10 @@ class ExactExecutor final : public Executor, private Mechanics<ExactExecutor> {
       AgentId to;
       std::uint32_t copy;
       std::optional<DropReason> lost;
+      std::optional<DropReason> by_distance;  ///< as it seemed when the message was queued
+      float slack;                            ///< of that distance
       Time leaves;  ///< its first bit, from the sender
       Time left;    ///< its last bit
-      std::optional<DropReason> by_distance;  ///< as it seemed when the message was queued
     };
     CopyId id;  ///< of the message itself
     std::uint64_t bytes = 0;

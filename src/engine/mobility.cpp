@@ -8,6 +8,8 @@
 #include "engine/mobility.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <limits>
 #include <set>
 #include <utility>
 #include <vector>
@@ -37,6 +39,8 @@ class PlaneMobility final : public Mobility {
       log_->tracks.push_back(planned_track(roster_, id, scenario.seed, Time(scenario.stop_at)));
       bodies_.push_back({.places = places_of(roster_, id), .random_key = roster_.random_key(id)});
       if (bodies_.back().places) renew(id, kStartOfRun);
+      const std::vector<Waypoint>& points = log_->tracks.back().points;
+      for (std::size_t i = 1; i < points.size(); i++) note_speed(points[i - 1], points[i]);
     }
   }
 
@@ -60,6 +64,7 @@ class PlaneMobility final : public Mobility {
       AgentTrack& track = log_->tracks[index(id)];
       if (!move.appended || track.points.back().time < now) track.stop(now);
       track.append(move.to, move.speed.value_or(bodies_[index(id)].places->speed));
+      if (track.points.size() > 1) note_speed(track.points.end()[-2], track.points.back());
       renew(id, now);
     }
   }
@@ -89,9 +94,13 @@ class PlaneMobility final : public Mobility {
   const Signal& signal() const override { return sent_; }
 
   Fate fate(AgentId to) override {
+    slack_ = std::numeric_limits<float>::infinity();
     if (sent_.range == 0 || !bodies_[index(to)].places) return {};
     const Point2 place = position(to, sent_.queued);
-    Fate fate{.lost = loss_at(sent_, to, origin_.squared_distance(place))};
+    const double squared = origin_.squared_distance(place);
+    constexpr double kRounding = 0.999;
+    slack_ = world_.fading == 0 ? static_cast<float>(kRounding * std::abs(sent_.range - std::sqrt(squared))) : 0;
+    Fate fate{.lost = loss_at(sent_, to, squared)};
     if (fate.lost == DropReason::range) {
       log_->out_of_range++;
     } else if (world_.signal_speed > 0) {
@@ -102,8 +111,6 @@ class PlaneMobility final : public Mobility {
 
   std::optional<DropReason> loss(const Signal& sent, AgentId to, TimeWindow leaving,
                                  std::optional<DropReason> expected) override {
-    if (!bodies_[index(to)].places || (stands_since(sent.from, sent.queued) && stands_since(to, sent.queued)))
-      return expected;
     std::optional<DropReason> lost = expected;
     if (leaving.from > sent.queued) lost = loss_at(sent, to, squared_distance(sent.from, to, leaving.from));
     if (strays(sent, to, leaving)) lost = DropReason::range;
@@ -131,9 +138,10 @@ class PlaneMobility final : public Mobility {
     std::vector<Waypoint> postponed{};  ///< while it is down
   };
 
-  bool stands_since(AgentId id, Time since) const {
-    const TrackLeg& leg = legs_[index(id)];
-    return leg.from.time <= since && leg.to.time == kNever;
+  /// A jump counts as a move within 1 ns.
+  void note_speed(const Waypoint& from, const Waypoint& to) {
+    speed_max_ =
+        std::max(speed_max_, from.place.distance(to.place) / seconds(std::max(to.time - from.time, Duration(1))));
   }
   bool is_on_known_leg(AgentId id, TimeWindow during) const {
     return legs_[index(id)].from.time <= during.from && during.until < legs_[index(id)].to.time;

@@ -38,6 +38,10 @@ class Mobility {
   virtual const Signal& signal() const = 0;
   /// What the distance would do to a copy of the latest transmission if it left at once.
   virtual Fate fate(AgentId to) = 0;
+  /// By how much that copy's distance may change without changing its fate.
+  float latest_slack() const { return slack_; }
+  /// False if two agents cannot have moved that far in this time, so that loss() would return what was expected.
+  bool may_exceed(float slack, Duration time) const { return 2 * speed_max_ * seconds(time) > slack; }
   /// Why the distance has lost a copy that left during this time, which is over. `expected` is what fate() said.
   virtual std::optional<DropReason> loss(const Signal& sent, AgentId to, TimeWindow leaving,
                                          std::optional<DropReason> expected) = 0;
@@ -45,6 +49,10 @@ class Mobility {
   virtual bool interrupts(const Signal& sent, AgentId to, TimeWindow leaving) = 0;
 
   virtual std::shared_ptr<const MovementLog> log() const = 0;
+
+ protected:
+  float slack_ = 0;
+  double speed_max_ = 0;  ///< of all tracks so far
 };
 
 /// Null if no agent has a position.
