@@ -1,12 +1,15 @@
 // Keeps the agents' tracks, and decides who hears a transmission.
 //
-// A track changes only from the current instant on, and a transmission is judged once, at the beginning of its step.
-// Broadcasts find their receivers in a grid. An agent's entry there is renewed only when the agent begins another leg,
+// A track changes only from the current instant on, so a copy is judged when it arrives, for the time in which it left.
+// Broadcasts find their receivers in a grid, at the beginning of their step.
+// An agent's entry there is renewed only when the agent begins another leg,
 // or may have moved further than a margin, so an agent out of range costs a broadcast nothing.
 
 #include "engine/mobility.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <limits>
 #include <set>
 #include <utility>
 #include <vector>
@@ -36,6 +39,8 @@ class PlaneMobility final : public Mobility {
       log_->tracks.push_back(planned_track(roster_, id, scenario.seed, Time(scenario.stop_at)));
       bodies_.push_back({.places = places_of(roster_, id), .random_key = roster_.random_key(id)});
       if (bodies_.back().places) renew(id, kStartOfRun);
+      const std::vector<Waypoint>& points = log_->tracks.back().points;
+      for (std::size_t i = 1; i < points.size(); i++) note_speed(points[i - 1], points[i]);
     }
   }
 
@@ -59,6 +64,7 @@ class PlaneMobility final : public Mobility {
       AgentTrack& track = log_->tracks[index(id)];
       if (!move.appended || track.points.back().time < now) track.stop(now);
       track.append(move.to, move.speed.value_or(bodies_[index(id)].places->speed));
+      if (track.points.size() > 1) note_speed(track.points.end()[-2], track.points.back());
       renew(id, now);
     }
   }
@@ -75,8 +81,8 @@ class PlaneMobility final : public Mobility {
     if (!sender.places || addressed == 0 || (to.is_one() && to.only() == from)) return to;
     log_->transmissions++;
     log_->addressed += addressed;
-    sent_ = {now, position(from, now), sender.places->range,
-             fading_draws_.child(sender.random_key).child(sender.transmissions++)};
+    sent_ = {from, now, sender.places->range, fading_draws_.child(sender.random_key).child(sender.transmissions++)};
+    origin_ = position(from, now);
     if (sent_.range == 0 || to.is_one() || to.as_list()) return to;
     find_hearers(from, to.as_range());
     log_->out_of_range += addressed - hearers_.size();
@@ -85,16 +91,38 @@ class PlaneMobility final : public Mobility {
     return narrowed_ = Recipients::list(hearers_);
   }
 
+  const Signal& signal() const override { return sent_; }
+
   Fate fate(AgentId to) override {
+    slack_ = std::numeric_limits<float>::infinity();
     if (sent_.range == 0 || !bodies_[index(to)].places) return {};
-    const Point2 place = position(to, sent_.time);
-    Fate fate{.lost = loss_at(to, place)};
+    const Point2 place = position(to, sent_.queued);
+    const double squared = origin_.squared_distance(place);
+    constexpr double kRounding = 0.999;
+    slack_ = world_.fading == 0 ? static_cast<float>(kRounding * std::abs(sent_.range - std::sqrt(squared))) : 0;
+    Fate fate{.lost = loss_at(sent_, to, squared)};
     if (fate.lost == DropReason::range) {
       log_->out_of_range++;
     } else if (world_.signal_speed > 0) {
-      fate.delay = std::min(travel_time(sent_.origin, place, world_.signal_speed), kLongestDuration);
+      fate.delay = std::min(travel_time(origin_, place, world_.signal_speed), kLongestDuration);
     }
     return fate;
+  }
+
+  std::optional<DropReason> loss(const Signal& sent, AgentId to, TimeWindow leaving,
+                                 std::optional<DropReason> expected) override {
+    std::optional<DropReason> lost = expected;
+    if (leaving.from > sent.queued) lost = loss_at(sent, to, squared_distance(sent.from, to, leaving.from));
+    if (strays(sent, to, leaving)) lost = DropReason::range;
+    if (expected == DropReason::range) log_->out_of_range--;
+    if (lost == DropReason::range) log_->out_of_range++;
+    return lost;
+  }
+
+  bool interrupts(const Signal& sent, AgentId to, TimeWindow leaving) override {
+    if (!bodies_[index(to)].places || !strays(sent, to, leaving)) return false;
+    log_->out_of_range++;
+    return true;
   }
 
   std::shared_ptr<const MovementLog> log() const override { return log_; }
@@ -109,12 +137,29 @@ class PlaneMobility final : public Mobility {
     Time down_since = kNever;
     std::vector<Waypoint> postponed{};  ///< while it is down
   };
-  struct Transmission {
-    Time time;
-    Point2 origin;
-    double range = 0;  ///< 0 if it has no limit
-    Stream draws;
-  };
+
+  /// A jump counts as a move within 1 ns.
+  void note_speed(const Waypoint& from, const Waypoint& to) {
+    speed_max_ =
+        std::max(speed_max_, from.place.distance(to.place) / seconds(std::max(to.time - from.time, Duration(1))));
+  }
+  bool is_on_known_leg(AgentId id, TimeWindow during) const {
+    return legs_[index(id)].from.time <= during.from && during.until < legs_[index(id)].to.time;
+  }
+  /// The time may be in the past.
+  double squared_distance(AgentId from, AgentId to, Time time) const {
+    const auto place = [&](AgentId id) {
+      return is_on_known_leg(id, {time, time}) ? legs_[index(id)].at(time) : log_->tracks[index(id)].at(time);
+    };
+    return place(from).squared_distance(place(to));
+  }
+  /// Does not look at the beginning of the time. Between two waypoints the distance is greatest at one of the ends.
+  bool strays(const Signal& sent, AgentId to, TimeWindow during) const {
+    const double reach = sent.range * reach_factor_;
+    if (is_on_known_leg(sent.from, during) && is_on_known_leg(to, during))
+      return squared_distance(sent.from, to, during.until) > reach * reach;
+    return log_->tracks[index(sent.from)].strays_from(log_->tracks[index(to)], reach, during);
+  }
 
   Point2 position(AgentId id, Time now) {
     if (now >= legs_[index(id)].to.time) renew(id, now);
@@ -151,11 +196,13 @@ class PlaneMobility final : public Mobility {
   }
 
   void find_hearers(AgentId from, AgentRange addressed) {
-    while (!expiries_.empty() && expiries_.begin()->first <= sent_.time) renew(expiries_.begin()->second, sent_.time);
+    while (!expiries_.empty() && expiries_.begin()->first <= sent_.queued)
+      renew(expiries_.begin()->second, sent_.queued);
     hearers_.clear();
-    grid_.each_near(sent_.origin, sent_.range * reach_factor_ + margin_, [&](std::uint32_t number) {
+    grid_.each_near(origin_, sent_.range * reach_factor_ + margin_, [&](std::uint32_t number) {
       const AgentId id = agent(number);
-      if (id != from && addressed.contains(id) && loss_at(id, legs_[number].at(sent_.time)) != DropReason::range)
+      if (id == from || !addressed.contains(id)) return;
+      if (loss_at(sent_, id, origin_.squared_distance(legs_[number].at(sent_.queued))) != DropReason::range)
         hearers_.push_back(id);
     });
     for (std::size_t i = 0; i < world_.groups.size(); i++) {  // no range applies to an agent without a position
@@ -168,13 +215,13 @@ class PlaneMobility final : public Mobility {
   }
 
   /// A copy that fades within the range is a random loss, which excuses nobody.
-  std::optional<DropReason> loss_at(AgentId to, Point2 place) const {
-    const double squared = sent_.origin.squared_distance(place), reach = sent_.range * reach_factor_;
+  std::optional<DropReason> loss_at(const Signal& sent, AgentId to, double squared) const {
+    const double reach = sent.range * reach_factor_;
     if (squared > reach * reach) return DropReason::range;
     if (world_.fading == 0 || squared == 0) return std::nullopt;
     // An exponential variable exceeds (d / R) ^ fading with probability exp(-(d / R) ^ fading).
-    const double ratio = std::sqrt(squared) / sent_.range;
-    if (natural_log(draw_exponential(sent_.draws.at(bodies_[index(to)].random_key))) >
+    const double ratio = std::sqrt(squared) / sent.range;
+    if (natural_log(draw_exponential(sent.draws.at(bodies_[index(to)].random_key))) >
         world_.fading * natural_log(ratio))
       return std::nullopt;
     return ratio > 1 ? DropReason::range : DropReason::loss;
@@ -192,7 +239,8 @@ class PlaneMobility final : public Mobility {
   std::set<std::pair<Time, AgentId>> expiries_;
   EndedProcesses ended_;
   BodyView view_;
-  Transmission sent_{};
+  Signal sent_{};
+  Point2 origin_{};  ///< of that transmission
   std::vector<AgentId> hearers_;
   Recipients narrowed_ = Recipients::range({});
 };
