@@ -21,6 +21,7 @@
 #include "core/metric_catalogue.hpp"
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
+#include "scenario/python_application.hpp"
 #include "scenario/python_files.hpp"
 #include "scenario/sections.hpp"
 #include "sweep/blocks.hpp"
@@ -211,6 +212,7 @@ void add_explain(const Command& app) {
 conclave explain metrics                    the numbers in results
 conclave explain --reference consensus      a page of the reference)");
   command.runs([name, all, json, part, python] {
+    if (*name == kPythonApplication) python->push_back(application_module().string());
     import_python_files(*python);
     if (*json && !part->empty()) throw UserError("--reference prints Markdown, so it cannot be combined with --json");
     if (*json) return explain_as_json(*all ? "" : *name);

@@ -14,6 +14,8 @@
 #include "python/library.hpp"
 #include "python/native.hpp"
 #include "python/progress_guard.hpp"
+#include "python/step_scope.hpp"
+#include "python/wait_watchdog.hpp"
 #include "scenario/python_files.hpp"
 
 namespace conclave::python {
@@ -46,6 +48,8 @@ struct {
 std::vector<const FinalCall*> final_calls;
 /// Zero while the current run has no Python files.
 int exception_checks = 0;
+/// Zero during the executions of a search, which report no warnings or notes.
+int warning_readers = 0;
 
 /// The watchdog has raised KeyboardInterrupt in Python code that did not return after Ctrl-C.
 bool aborted = false;
@@ -73,7 +77,8 @@ DescribedException record_failure(const Context& context, const Object& exceptio
 
 class ExceptionCheck final : public Checker {
  public:
-  ExceptionCheck(Library& library, const RunFacts& facts) : roster_(facts.roster) {
+  ExceptionCheck(Library& library, const RunFacts& facts) : roster_(facts.roster), faults_(facts) {
+    StepScope::begin_execution();
     ProgressGuard::reset();
     failures = {};
     library.begin_execution(facts.seed);
@@ -85,7 +90,7 @@ class ExceptionCheck final : public Checker {
   ~ExceptionCheck() override {
     exception_checks--;
     try {
-      runtime("save_open_files")();
+      runtime("end_execution")();
     } catch (const Raised&) {
       api.PyErr_Clear();
     }
@@ -99,6 +104,7 @@ class ExceptionCheck final : public Checker {
   Verdict conclude(const RunEnd& end) override {
     for (const FinalCall* call : final_calls) call->finish(end);
     record_unobserved();
+    runtime("end_run")(crashed_agents(end.at));
     if (!failures.first) return {.detail = "no Python code raised an exception", .judged = roster_.size()};
     Verdict verdict{.holds = false,
                     .detail = failures.first->detail,
@@ -112,6 +118,13 @@ class ExceptionCheck final : public Checker {
   }
 
  private:
+  std::vector<AgentId> crashed_agents(Time at) const {
+    std::vector<AgentId> crashed;
+    for (std::size_t i = 0; i < roster_.size(); i++)
+      if (faults_.lost_inputs(agent(i), {at, at + Duration(1)})) crashed.push_back(agent(i));
+    return crashed;
+  }
+
   /// Exceptions of asyncio tasks that were never awaited. Until the run ends, somebody might still handle them.
   void record_unobserved() const {
     for (const Object& lost : elements_of(runtime("unobserved_exceptions")().get())) {
@@ -121,12 +134,19 @@ class ExceptionCheck final : public Checker {
   }
 
   const Roster& roster_;
+  const FaultTimeline faults_;
+  const WaitWatchdog watchdog_;
   std::optional<EventPlace> event_;
 };
 
 /// Probable mistakes in Python code that raise no exception. `conclave/_interpreter/_warnings.py` collects them.
 class PythonWarnings final : public WarningSource, public IdleRunReader {
  public:
+  PythonWarnings() { warning_readers++; }
+  ~PythonWarnings() override { warning_readers--; }
+  PythonWarnings(const PythonWarnings&) = delete;
+  PythonWarnings& operator=(const PythonWarnings&) = delete;
+
   EventKinds interests() const override { return {}; }
   void observe(const Event&) override {}
   void note_idle_run() override { idle_ = true; }
@@ -164,6 +184,7 @@ class PythonWarnings final : public WarningSource, public IdleRunReader {
 const bool registered =
     add_warning_source<PythonWarnings>("python", "any") &&
     add_phrases({{"exception_raised", "raises {exception} in {function}"}, {"run_end_requested", "ends the run"}}) &&
+    add_native<0>("gives_advice", [](Arguments) { return warning_readers > 0; }) &&
     add_native<0>("entries", [](Arguments) { return ContextScope::entries(); }) &&
     add_native<0>("interrupt_asked", [](Arguments) { return interrupt_asked.load(); }) &&
     add_native<0>("abort", [](Arguments) { aborted = true; });

@@ -7,6 +7,7 @@
 #include "python/loop/event_loop.hpp"
 #include "python/native_effects.hpp"
 #include "python/progress_guard.hpp"
+#include "python/step_scope.hpp"
 
 namespace conclave::python {
 
@@ -21,6 +22,8 @@ class HostedProtocol final : public Protocol {
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
+    if (is_application_ && std::holds_alternative<Restarted>(input)) lose_memory();
+    const StepScope scope(view.self, is_application_);
     Context context;  // with braces, GCC would first clear it with a slow string instruction
     context.random = &view.random;
     context.roster = &view.roster;
@@ -51,8 +54,16 @@ class HostedProtocol final : public Protocol {
       loop_ = EventLoop::of(loop_object_.get());
     }
     context.loop = loop_;
+    if (is_application_) self.call<"_conclave_enter">();
     if (loop_) return loop_->step([&] { return dispatch(self, input, context); });
     dispatch(self, input, context);
+  }
+
+  /// A process has no memory after any restart.
+  void lose_memory() {
+    loop_object_ = {};
+    loop_ = nullptr;
+    instance_.reset();
   }
 
   /// Returns the handler's result, or null if there is no handler.
@@ -81,6 +92,7 @@ class HostedProtocol final : public Protocol {
   }
 
   Instance instance_;
+  const bool is_application_ = instance_.configuration().component.has_flag("application");
   Object loop_object_;  ///< None if the agent has no event loop; null before the first input
   EventLoop* loop_ = nullptr;
   ProgressGuard progress_;

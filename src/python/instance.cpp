@@ -12,17 +12,27 @@ ContextVariables::Scope::~Scope() {
   if (--variables_.scopes_ == 0) api.PyContext_Exit(variables_.context_.get());
 }
 
-Instance::~Instance() {
-  if (!object_ || !entry_->close) return;
-  // Suspended coroutines end now, and not in a garbage collection during another agent's step.
+void Instance::reset() {
+  failure_.reset();
+  const std::string& kind = configuration_->component.kind;
+  if (!object_ || (kind != ProtocolKind::kName && kind != LayerKind::kName)) return;
+  // Suspended coroutines and finalisers run now, and not in a garbage collection during another agent's step.
   Random random(Stream(0, "python close"));
-  Context context{.random = &random};
+  Context context{.random = &random, .self = id_};
   const ContextScope scope(context);
-  try {
-    entry_->close(object_);
-  } catch (const Raised&) {
-    api.PyErr_Clear();
-  }
+  const auto attempt = [](const auto& work) {
+    try {
+      work();
+    } catch (const Raised&) {
+      api.PyErr_Clear();
+    }
+  };
+  Object cleanup;
+  attempt([&] { cleanup = runtime("begin_cleanup")(id_); });
+  if (entry_->close) attempt([&] { entry_->close(object_); });
+  object_ = {};
+  variables_ = {};
+  if (cleanup) attempt([&] { cleanup.call<"__exit__">(); });
 }
 
 void Instance::create() {

@@ -67,7 +67,10 @@ class Instance {
       : configuration_(std::move(configuration)), id_(self), peers_(peers) {}
   Instance(const Instance&) = delete;
   Instance& operator=(const Instance&) = delete;
-  ~Instance();
+  ~Instance() { reset(); }
+
+  /// Ends the object. The next call creates another, even after a failure.
+  void reset();
 
   const Configuration& configuration() const { return *configuration_; }
   const Entry& entry() const { return entry_ ? *entry_ : *configuration_->component.entry; }

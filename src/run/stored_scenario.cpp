@@ -7,6 +7,7 @@
 
 #include "engine/platform/platform.hpp"
 #include "scenario/input_files.hpp"
+#include "scenario/python_application.hpp"
 #include "scenario/yaml.hpp"
 #include "trace/output.hpp"
 #include "trace/run_folder.hpp"
@@ -34,6 +35,14 @@ fs::path common_folder(const std::set<fs::path>& files) {
   return folder;
 }
 
+/// If `file` lies below the folder, replaces the folder by the one that `counterpart` has at the same height.
+bool move_folder(std::string& folder, fs::path file, fs::path counterpart) {
+  if (!lies_below(file, folder)) return false;
+  for (; file != folder && file.has_relative_path(); file = file.parent_path()) counterpart = counterpart.parent_path();
+  folder = counterpart.string();
+  return true;
+}
+
 std::set<fs::path> platform_bundle(const Platform& platform) {
   const InputRecord record;
   try {
@@ -49,11 +58,16 @@ std::set<fs::path> platform_bundle(const Platform& platform) {
 }  // namespace
 
 StoredScenario::StoredScenario(const Scenario& scenario, Value resolved) {
-  Bundle seen;
-  for (const Bundle& bundle : {python_bundle(scenario), platform_bundle(scenario.platform)}) {
-    add(bundle);
-    seen.insert(bundle.begin(), bundle.end());
-  }
+  Bundle seen = python_bundle(scenario);
+  each_application_folder(resolved, [&](const std::string& folder) { seen.insert(fs::path(folder) / "."); });
+  add(seen);
+  each_application_folder(resolved, [&](std::string& folder) {
+    for (const InputCopy& each : copies_)
+      if (move_folder(folder, each.original, each.copy)) return;
+  });
+  const Bundle platform = platform_bundle(scenario.platform);
+  add(platform);
+  seen.insert(platform.begin(), platform.end());
   each_text_in(resolved, [&](std::string& text) {
     if (!text.starts_with('/') || !scenario.files_read.contains(text)) return;
     const fs::path file(text);
@@ -99,6 +113,7 @@ void StoredScenario::add(const Bundle& bundle) {
   std::map<fs::path, std::shared_ptr<const std::string>> read;
   std::uint64_t bytes = 0;
   for (const fs::path& file : bundle) {
+    if (file.filename() == ".") continue;  // a folder that the layout must include
     std::error_code gone;
     if (const std::uint64_t size = fs::file_size(file, gone); !gone) bytes += size;
     if (bytes > kCopiedBundleBytesMax)
@@ -145,6 +160,10 @@ std::string with_original_inputs(const std::string& text, const std::vector<Inpu
   each_text_in(*document, [&](std::string& path) {
     for (const InputCopy& each : copies)
       if (path == each.copy.native()) path = each.original.string();
+  });
+  each_application_folder(*document, [&](std::string& folder) {
+    for (const InputCopy& each : copies)
+      if (move_folder(folder, each.copy, each.original)) return;
   });
   return write_yaml(*document);
 }

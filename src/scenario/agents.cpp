@@ -15,6 +15,7 @@
 #include "scenario/draft.hpp"
 #include "scenario/job_file.hpp"
 #include "scenario/program_group.hpp"
+#include "scenario/python_application.hpp"
 #include "scenario/stack_rules.hpp"
 #include "scenario/stake_section.hpp"
 #include "scenario/workload/section.hpp"
@@ -141,10 +142,9 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
                               draft.diagnostics);
     return false;
   }
-  const Value entry = with_electors(
-      with_tasks_of_file(
-          in_full(with_count_of_graph(written, draft), draft.files.folder(written.at), draft.diagnostics), draft),
-      draft.document);
+  const std::size_t errors_before = draft.diagnostics.count();
+  const Value full = in_full(with_count_of_graph(written, draft), draft.files.folder(written.at), draft.diagnostics);
+  const Value entry = with_electors(with_tasks_of_file(with_application(full, draft), draft), draft.document);
   GroupSection group = read_keys(entry, draft.diagnostics);
   complete_workload(entry, group, draft);
   read_stack(entry, group, draft);
@@ -158,6 +158,7 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   complete_plan(entry, group, draft);
   all_resolved.items.push_back(resolved(group));
   name_job_file(written, draft, all_resolved.items.back());
+  if (draft.diagnostics.count() == errors_before) complete_application(written, draft, all_resolved.items.back());
   draft.scenario.groups.push_back(std::move(group));
   return true;
 }

@@ -52,7 +52,10 @@ void fill_in(Draft& draft, const std::filesystem::path& file) {
   scenario.strict = section.strict.value_or(false);
   scenario.over_time = section.over_time;
   scenario.stop_at = section.stop_at;
-  if (section.python) section.python->assign(scenario.python.begin(), scenario.python.end());
+  // The module of applications follows the files that the scenario lists.
+  if (section.python)
+    std::copy_n(scenario.python.begin(), std::min(section.python->size(), scenario.python.size()),
+                section.python->begin());
   scenario.resolved = ScenarioSection::params().write(&section);
   // A scenario without `sizes` must keep its resolved text, whose hash is stored with results.
   if (Value* regions = scenario.resolved.find("platform")->find("regions"))

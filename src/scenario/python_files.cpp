@@ -9,6 +9,7 @@
 #include "core/user_error.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/named_file.hpp"
+#include "scenario/python_application.hpp"
 
 namespace conclave {
 
@@ -69,6 +70,7 @@ bool read_python(Draft& draft) {
   const bool outside_access = access && ParamType<bool>::read(*access, draft.diagnostics).value_or(false);
   if (draft.diagnostics.count() > errors_before) return false;
   try {
+    if (has_application(draft.document)) paths.push_back(application_module());
     ImportedPython imported = load_python(paths, outside_access);
     draft.scenario.python_hash = std::move(imported.hash);
     draft.scenario.python_inputs = std::move(imported.inputs);

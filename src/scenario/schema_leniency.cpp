@@ -4,6 +4,8 @@
 #include <string>
 #include <utility>
 
+#include "scenario/python_application.hpp"
+
 namespace conclave {
 
 namespace {
@@ -106,7 +108,9 @@ void allow_includes_and_python(Schema& scenario_schema) {
   complete["properties"]["agents"] = {{"minItems", 1}, {"items", take_required_keys(properties["agents"]["items"])}};
   properties["agents"].erase("minItems");
   properties["agents"]["items"].update(requiring("group"));
-  const Schema either = {{"anyOf", {requiring("include"), requiring("python")}}};
+  Schema application = requiring("agents");
+  application["properties"]["agents"]["contains"] = requiring(std::string(kPythonApplication).c_str());
+  const Schema either = {{"anyOf", {requiring("include"), requiring("python"), application}}};
   const Schema built_in = take_known_names(properties);
   scenario_schema["allOf"] = {{{"if", requiring("include")}, {"else", complete}}, {{"if", either}, {"else", built_in}}};
 }

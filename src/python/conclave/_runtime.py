@@ -12,16 +12,18 @@ from typing import Any, Iterable, Mapping, NamedTuple
 from ._declarations._read_only import JsonArray, ReadOnlyDict
 from ._declarations._records import wrap_built_in
 from ._declarations._types import Record
-from ._interpreter import _guards, _imports, _warnings
+from ._interpreter import _carried_files, _cleanup, _guards, _imports, _open_files, _shared_variables, _waits, _warnings
+from ._interpreter._cleanup import begin as begin_cleanup, end_run
 from ._interpreter._library import Library
-from ._interpreter._open_files import save as save_open_files
-from ._interpreter._warnings import run_notes, run_warnings
+from ._interpreter._shared_variables import after_step as after_inspected_step, before_step as before_inspected_step
+from ._interpreter._warnings import run_warnings
 from ._native import PACKAGE_FOLDER
 from ._net import _origins
 from ._stdlib import _blocking, _determinism, _http_clients
 
-__all__ = ["JsonArray", "Library", "ReadOnlyDict", "Record", "run_notes", "run_warnings", "save_open_files", "wrap_built_in"]
-_frozen = False
+__all__ = ["JsonArray", "Library", "ReadOnlyDict", "Record", "after_inspected_step", "before_inspected_step", "begin_cleanup",
+           "end_run", "run_warnings", "wrap_built_in"]
+_frozen_imports = -1
 
 
 def start() -> None:
@@ -35,18 +37,42 @@ def start() -> None:
     _imports.after_import("asyncio", lambda module: importlib.import_module("._loop._futures", __package__).install())
     _http_clients.install()
     _warnings.install()
+    _waits.install()
+    _imports.after_import("logging", _cleanup.patch_logging)
+    _imports.finder.after_imports = _shared_variables.watch_imported_packages
     _guards.start_watchdog()
 
 
 def begin_execution() -> None:
-    global _frozen
-    if not _frozen:  # gc.get_freeze_count() would visit every frozen object
+    global _frozen_imports
+    if _frozen_imports != _imports.finder.installed_imports:  # gc.get_freeze_count() would visit every frozen object
+        if _frozen_imports >= 0:
+            gc.collect()
         gc.freeze()  # later collections skip all that has been imported
-        _frozen = True
+        _frozen_imports = _imports.finder.installed_imports
     unobserved_exceptions()
     _warnings.begin_execution()
     _origins.begin_execution()
+    _cleanup.begin_execution()
+    _shared_variables.begin_execution(_imports.finder.known)
     _guards.start_watchdog()
+
+
+def end_execution() -> None:
+    _cleanup.end_execution()
+    _open_files.save()
+    _carried_files.end_execution()
+
+
+def leave_process() -> None:
+    if process := sys.modules[f"{__package__}._applications._process"].current:
+        process.leave()
+
+
+def run_notes() -> list[list[str]]:
+    _shared_variables.report()
+    _carried_files.report()
+    return _warnings.run_notes()
 
 
 def unobserved_exceptions() -> list[Any]:
@@ -84,8 +110,8 @@ def describe(error: BaseException) -> Description:
 
 
 def _hide_own_frames(described: Any) -> None:
-    hidden = (PACKAGE_FOLDER + os.sep, "<frozen ", *(os.path.join(os.path.dirname(os.__file__), name, "") for name in
-                                                     ("asyncio", "importlib")))
+    hidden = (PACKAGE_FOLDER + os.sep, "<frozen ", *(os.path.join(os.path.dirname(os.__file__), name) for name in
+                                                     ("asyncio/", "importlib/", "runpy.py")))
     described.stack[:] = [frame for frame in described.stack if not frame.filename.startswith(hidden)]
     for related in (described.__cause__, described.__context__, *(getattr(described, "exceptions", None) or ())):
         if related:

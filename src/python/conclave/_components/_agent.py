@@ -5,7 +5,7 @@ import types
 from typing import TYPE_CHECKING, Any, Callable, Coroutine, Hashable, Mapping, TypeVar
 
 from .._declarations import _registry
-from .._interpreter import _warnings
+from .._interpreter import _shared_variables, _warnings
 from .._loop import _threads
 from ._asks import Answer, Ask
 from ._component import (AWAITED, NAMED, NUMBERED, SYNCED, Component, Entry, Hook, Participant, coroutine_methods, hook, is_async,
@@ -225,6 +225,8 @@ class _AgentEntry(Entry):
 
     def _configured(self, options: Mapping[str, object], agent: int | None, peers: range) -> Component:
         instance = super()._configured(options, agent, peers)
+        if agent is not None:
+            _shared_variables.add_life(agent, self.cls)
         if records := native.recovered():  # the simulator has them only during the first step
             setattr(instance, "_conclave_recovered_records", tuple(records))
         return instance

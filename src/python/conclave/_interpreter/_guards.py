@@ -7,24 +7,29 @@ from types import FrameType
 from typing import Any, Callable, NoReturn
 
 from .._native import native
-from . import _open_files, _outside
-from ._imports import after_import, is_importing
+from . import _cleanup, _descriptors, _open_files, _outside
+from ._imports import after_import, finder, is_importing
 
 TICK_SECONDS = 0.25  # of CPU time
 TICKS_UNTIL_INTERRUPT = 2
 TICKS_UNTIL_EXIT = 8
 TICKS_UNTIL_WARNING = 40
 
-_SOCKETS = ("real sockets are outside the simulation, and so are TLS, Unix sockets and socketpair(); TCP and UDP sockets are "
+_SOCKETS = ("real sockets are outside the simulation, and so are TLS and Unix sockets; TCP and UDP sockets are "
             "simulated if a protocol that may block (`blocking=True`) or has coroutines creates them during the run")
 _PROCESSES = "other processes are outside the simulation: run a program as an agent instead (docs/programs.md)"
+_SIGNALS = "signals are outside the simulation, and one to this process would reach the simulator"
 _NETWORK_EVENTS = {f"socket.{name}" for name in ("bind", "connect", "sendto", "sendmsg", "getaddrinfo", "gethostbyname",
                                                  "gethostbyaddr", "getnameinfo")}
 _PROCESS_EVENTS = {"subprocess.Popen", "os.system", "os.fork", "os.forkpty", "os.posix_spawn", "os.exec"}
 _REFUSED_EVENTS = {
     "socket.__new__": _SOCKETS, **dict.fromkeys(_NETWORK_EVENTS, _SOCKETS), **dict.fromkeys(_PROCESS_EVENTS, _PROCESSES),
+    **dict.fromkeys(("os.kill", "os.killpg"), _SIGNALS),
     "builtins.input": "input() blocks the simulator while no simulated time passes: use an option",
 }
+_NOTED_EVENTS: dict[str, Callable[[Any], None]] = {
+    "sqlite3.connect": _open_files.note_database, "os.scandir": _open_files.note_use, "mmap.__new__": _descriptors.note_mapping}
+_WATCHED_EVENTS = {*_REFUSED_EVENTS, *_NOTED_EVENTS, *_cleanup.CHANGING_EVENTS}
 _DEBUGGER_MODULES = ("bdb", "pdb")
 _exit_process = os._exit
 
@@ -36,6 +41,7 @@ def install() -> None:
     setattr(sys.modules["_thread"], "start_new_thread", _refuse_thread)
     signal.signal(signal.SIGVTALRM, _Watchdog().tick)
     signal.siginterrupt(signal.SIGVTALRM, False)
+    _ignore_signal_handlers()
 
 
 def start_watchdog() -> None:
@@ -46,15 +52,19 @@ def start_watchdog() -> None:
 
 def _in_simulation() -> bool:
     """Libraries may probe their environment while they are imported."""
-    return bool(native.in_run()) and not is_importing()
+    return bool(_cleanup.current or (native.in_run() and (finder.in_application or not is_importing())))
 
 
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:
     if event == "open":
         _open_files.note_open(*arguments)
-    elif event in ("sqlite3.connect", "os.scandir"):
-        _open_files.note_use(arguments[0])
-    elif event not in _REFUSED_EVENTS or (event == "builtins.input" and _in_debugger()):
+    elif event not in _WATCHED_EVENTS:
+        return
+    elif event in _cleanup.CHANGING_EVENTS and _cleanup.is_crashing():
+        raise _cleanup.refusal()
+    elif event in _NOTED_EVENTS:
+        _NOTED_EVENTS[event](arguments[0])
+    elif event not in _REFUSED_EVENTS or (event == "builtins.input" and in_debugger()) or (event == "os.kill" and not arguments[1]):
         return
     elif _in_simulation():
         raise RuntimeError(_REFUSED_EVENTS[event])
@@ -77,7 +87,21 @@ def _guard_real_sockets(module: Any) -> None:
         setattr(module.socket, name, guarded(name))
 
 
-def _in_debugger() -> bool:
+def _ignore_signal_handlers() -> None:
+    """Servers install their own, which would take Ctrl-C from the simulator. An alarm without its handler would end the process."""
+    install_handler, set_wakeup_fd = signal.signal, signal.set_wakeup_fd
+
+    def handle(number: int, handler: Any) -> Any:
+        if _in_simulation() and number not in (signal.SIGALRM, signal.SIGPROF):
+            return signal.getsignal(number) or signal.SIG_DFL
+        return install_handler(number, handler)
+    setattr(signal, "signal", handle)
+    setattr(signal, "set_wakeup_fd", lambda *given, **options: -1 if _in_simulation() else set_wakeup_fd(*given, **options))
+    _refuse(signal, "raise_signal", _SIGNALS)
+    _refuse(os, "abort", _SIGNALS)
+
+
+def in_debugger() -> bool:
     frame: FrameType | None = sys._getframe()
     while frame and frame.f_globals.get("__name__") not in _DEBUGGER_MODULES:
         frame = frame.f_back

@@ -51,6 +51,9 @@ class _InstalledLoader:
     def exec_module(self, module: Any) -> None:
         module.__loader__ = module.__spec__.loader = self.original
         native.detached(lambda: self._execute(module))
+        finder.installed_imports += 1
+        if not ImportScope.current:
+            finder.after_imports()
 
     def _execute(self, module: Any) -> None:
         with ImportScope(module.__name__):
@@ -74,6 +77,9 @@ class Finder:
     def __init__(self) -> None:
         self.known: dict[str, ModuleSpec] = {}  # user modules, so that executing them again needs no search
         self.user_modules: UserModules = lambda spec: None
+        self.in_application = False  # whose modules are imported during the run, and are part of it
+        self.installed_imports = 0
+        self.after_imports: Callable[[], None] = lambda: None  # of an installed module and all that it imports
 
     def find_spec(self, name: str, path: Sequence[str] | None, target: types.ModuleType | None = None) -> ModuleSpec | None:
         if name in self.known:

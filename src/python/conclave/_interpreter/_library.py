@@ -11,9 +11,9 @@ from typing import Any
 from .._components._component import Entry, coroutine_methods, entry_of, reject_generators
 from .._declarations import _registry
 from .._declarations._registry import Component, Kind
-from .._native import native
+from .._native import PACKAGE, PACKAGE_FOLDER, native
 from .._stdlib import _seeding
-from . import _open_files, _outside, _versions
+from . import _cleanup, _open_files, _outside, _versions
 from ._imports import finder, is_installed
 
 _active: "Library | None" = None
@@ -27,6 +27,7 @@ class _UserModule:
         lines = source.decode(errors="replace").splitlines(keepends=True)
         self.cached_lines = len(source), None, lines, shown
         linecache.cache[shown] = self.cached_lines
+        _cleanup.has_finalisers |= b"__del__" in source or b"finalize" in source
         self.code = compile(source, shown, "exec", dont_inherit=True, optimize=0)
 
     def create_module(self, spec: ModuleSpec) -> None:
@@ -41,7 +42,7 @@ class Library:
         self._files, self._outside_access = files, outside_access
         self._specs: dict[str, ModuleSpec] = {}
         self._modules: dict[str, types.ModuleType] = {}
-        self._folders = list(dict.fromkeys(os.path.dirname(file) for file in files))
+        self._folders = list(dict.fromkeys(os.path.dirname(file) for file in files if not _own_module_name(file)))
         self._shared: list[Kind | Component] | None = None
         self.kinds: list[Kind] = []
         self.components: list[Component] = []
@@ -73,7 +74,7 @@ class Library:
         _registry.declared[:] = self._shared if self._shared is not None else _shared_declarations()
         with _seeding.ImportScope():
             for file in self._files:
-                importlib.import_module(self._module_name(file))
+                importlib.import_module(_own_module_name(file) or self._module_name(file))
         kinds = [each for each in _registry.declared if isinstance(each, Kind)]
         components = [each for each in _registry.declared if isinstance(each, Component)]
         shared = [each for each in _registry.declared if each.python_class.__module__ not in self._specs]
@@ -119,13 +120,20 @@ class Library:
         return self._add_spec(found.name, file, found.submodule_search_locations)
 
     def _add_spec(self, name: str, file: str, package_folders: list[str] | None) -> ModuleSpec:
-        loader: Any = _UserModule(file, os.path.relpath(file, self._folders[0]))
+        loader: Any = _UserModule(file, os.path.relpath(file, self._folders[0]) if self._folders else file)
         spec = self._specs[name] = ModuleSpec(name, loader, origin=file)
         spec.submodule_search_locations, spec.has_location = package_folders, True
         return spec
 
 
 _all_shared: dict[int, Kind | Component] = {id(each): each for each in _registry.declared}
+
+
+def _own_module_name(file: str) -> str | None:
+    """The loader names a module of this package if a scenario uses its components."""
+    folder, file = os.path.realpath(PACKAGE_FOLDER), os.path.realpath(file)
+    name = PACKAGE + file.removeprefix(folder).removesuffix(".py").replace(os.sep, ".")
+    return name if file.startswith(folder + os.sep) else None
 
 
 def _shared_declarations() -> list[Kind | Component]:

@@ -6,6 +6,7 @@ Its ready callbacks, timers and tasks are in the compiled base class (loop/event
 import asyncio
 import contextlib
 import functools
+import operator
 import sys
 import weakref
 from typing import TYPE_CHECKING, Any, AsyncGenerator, Callable, NoReturn
@@ -18,11 +19,12 @@ from .._stdlib._http_clients import Destination
 from ._futures import _Future, _Task, fail_watched, resolve
 from ._inbox import Inbox
 
-_REAL_IO = ("sockets, pipes, TLS and subprocesses are outside the simulation: use a stream or a datagram endpoint with the host "
-            "and port of an agent, self.send() or self.ask()")
+_REAL_IO = ("Unix sockets, pipes, TLS and subprocesses are outside the simulation: use a stream or a datagram endpoint with the "
+            "host and port of an agent, self.send() or self.ask()")
 
 if TYPE_CHECKING:
     from .._net._ports import Ports
+    from .._stdlib._loop_sockets import SocketMethods
     _BaseLoop = Any  # this loop implements only a part of the abstract interface
 else:
     class _BaseLoop(native.loop_class(), asyncio.AbstractEventLoop):
@@ -35,7 +37,8 @@ open_loops: dict["AgentLoop", None] = {}
 
 class AgentLoop(_BaseLoop):  # type: ignore[misc]
     slow_callback_duration = 0.1
-    may_block = False
+    may_block = is_application = False
+    has_exited = False  # the application; the loop then only closes its connections
     threads_made = 0
     running_task: Callable[[], int | None] | None = None  # of a ModelAgent: the task to which the running code belongs
     _default_executor: object = None
@@ -98,6 +101,11 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     def network(self) -> "Ports":
         from .._net._ports import Ports
         return Ports(self)
+
+    @functools.cached_property
+    def socket_methods(self) -> "SocketMethods":
+        from .._stdlib._loop_sockets import SocketMethods
+        return SocketMethods(self)
 
     @functools.cached_property
     def library_state(self) -> "weakref.WeakKeyDictionary[Any, dict[str, Any]]":
@@ -207,17 +215,22 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
                                 local_addr: Any = None, **options: Any) -> tuple[Any, Any]:
         if isinstance(options.get("sock"), Destination):
             (host, port, *_), local_addr = options.pop("sock")
-        _check_socket_options(options)
+        _refuse_tls(options)
+        if options.get("sock") is not None:
+            return await self.socket_methods.connect_accepted_socket(protocol_factory, options["sock"])
         return await self.network.create_connection(protocol_factory, host, port, local_addr)
 
     async def create_server(self, protocol_factory: Callable[[], Any], host: Any = None, port: Any = None, *,
                             start_serving: bool = True, **options: Any) -> Any:
-        _check_socket_options(options)
+        _refuse_tls(options)
+        if options.get("sock") is not None:
+            port = self.socket_methods.release_port(options["sock"])
         return await self.network.create_server(protocol_factory, host, port, start_serving)
 
     async def create_datagram_endpoint(self, protocol_factory: Callable[[], Any], local_addr: Any = None, remote_addr: Any = None,
                                        **options: Any) -> tuple[Any, Any]:
-        _check_socket_options(options)
+        if options.get("sock") is not None:
+            local_addr = None, self.socket_methods.release_port(options["sock"])
         return self.network.open_endpoint(protocol_factory, local_addr, remote_addr)
 
     async def getaddrinfo(self, host: Any, port: Any, *, type: int = 0, **options: Any) -> list[tuple[Any, ...]]:
@@ -235,15 +248,18 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     def _refuse_real_io(self, *arguments: Any, **options: Any) -> NoReturn:
         raise RuntimeError(_REAL_IO)
 
-    create_unix_connection = create_unix_server = connect_accepted_socket = start_tls = sendfile = _refuse_real_io
-    add_reader = add_writer = remove_reader = remove_writer = connect_read_pipe = connect_write_pipe = _refuse_real_io
-    sock_accept = sock_connect = sock_recv = sock_recv_into = sock_recvfrom = sock_recvfrom_into = _refuse_real_io
-    sock_sendall = sock_sendfile = sock_sendto = subprocess_exec = subprocess_shell = _refuse_real_io
+    create_unix_connection = create_unix_server = start_tls = sendfile = sock_sendfile = _refuse_real_io
+    connect_read_pipe = connect_write_pipe = subprocess_exec = subprocess_shell = _refuse_real_io
 
 
-def _check_socket_options(options: dict[str, Any]) -> None:
-    """The others, such as `reuse_port`, tune a real socket."""
-    if options.get("ssl") or options.get("sock") is not None:
+for _name in ("add_reader", "add_writer", "remove_reader", "remove_writer", "connect_accepted_socket", "sock_accept",
+              "sock_connect", "sock_recv", "sock_recv_into", "sock_recvfrom", "sock_recvfrom_into", "sock_sendall", "sock_sendto"):
+    setattr(AgentLoop, _name, property(operator.attrgetter(f"socket_methods.{_name}")))
+
+
+def _refuse_tls(options: dict[str, Any]) -> None:
+    """Other options, such as `reuse_port`, tune a real socket."""
+    if options.get("ssl"):
         raise RuntimeError(_REAL_IO)
 
 

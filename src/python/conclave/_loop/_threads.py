@@ -125,7 +125,8 @@ class Thread:
             show_loop(*hidden)
 
     def resume(self) -> None:
-        self._enter(self.loop.waiting_threads.pop(self).switch)
+        if not self.loop.has_exited:
+            self._enter(self.loop.waiting_threads.pop(self).switch)
 
     def end(self) -> None:
         """Unwinds its stack, which releases the locks of libraries. Requires a closed loop."""

@@ -27,7 +27,7 @@ def report(loops: Iterable[AgentLoop], names: dict[int, str]) -> Report:
     """`names` has the agents that are up and not Byzantine."""
     deadlocked = _agents_in_cycles()
     found: dict[bool, dict[str, list[str]]] = {True: {}, False: {}}  # the agent of each task, by stack
-    for loop in sorted((each for each in loops if each.agent in names), key=lambda each: each.agent):
+    for loop in sorted((each for each in loops if each.agent in names and not each.has_exited), key=lambda each: each.agent):
         stacks = [frames for task in loop.tasks()
                   if task.get_loop().is_running() and not _waits_for_tasks(task) and (frames := list(_frames(task.get_coro())))]
         # If any task waits for something else, it may hold the lock, and a message may still release it.

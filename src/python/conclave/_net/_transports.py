@@ -126,6 +126,18 @@ class StreamTransport(_Transport, asyncio.Transport):
         protocol.connection_made(self)
         self._network.loop.call_soon(self._read_and_announce)
 
+    def hand_over(self, protocol: asyncio.BaseProtocol, unread: bytes) -> None:
+        """Replaces a protocol that has taken these bytes without using them."""
+        self._unread, self._reading, self._writing_paused = unread + self._unread, True, False
+        if self._end_read:
+            self._network.loop.call_soon(self._repeat_end)
+        self.start(protocol)
+
+    def _repeat_end(self) -> None:
+        self.on_readable()
+        if not self._protocol.eof_received():
+            self.close()
+
     # For the connection.
 
     def on_established(self) -> None:

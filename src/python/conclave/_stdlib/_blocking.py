@@ -23,12 +23,31 @@ def install() -> None:
     after_import("select", lambda module: _own("_select").install())
     after_import("selectors", _patch_selectors)
     after_import("socket", _patch_socket)
-    after_import("platform", lambda module: setattr(module, "node", lambda: importlib.import_module("socket").gethostname()))
+    after_import("platform", _patch_platform)
     after_import("asyncio", _patch_asyncio)
+    after_import("uvloop", _patch_uvloop)
+    after_import("sqlite3", lambda module: _own("_sqlite").install())
+    real_pipe = os.pipe2
+    setattr(os, "pipe2", lambda flags: _create_pipe(flags) if _has_agent_loop() else real_pipe(flags))
+    setattr(os, "pipe", lambda: os.pipe2(os.O_CLOEXEC))
 
 
 def _own(name: str) -> Any:
     return importlib.import_module(f".{name}", __package__)
+
+
+def _has_agent_loop() -> bool:
+    return bool(native.in_run() and _threads.agent_loop())
+
+
+def _create_pipe(flags: int) -> Any:
+    return _own("_pipes").create(flags)
+
+
+def _patch_platform(module: Any) -> None:
+    """The name of the processor would come from another program."""
+    module.node = lambda: importlib.import_module("socket").gethostname()
+    module._Processor.get = staticmethod(lambda: "")
 
 
 def _patch_selectors(module: Any) -> None:
@@ -41,21 +60,33 @@ def _patch_socket(module: Any) -> None:
     def create(cls: Any, family: int = -1, type: int = -1, proto: int = -1, fileno: int | None = None, *more: Any,
                **options: Any) -> Any:
         """The guards refuse any socket that stays a real one."""
-        if cls is not real or fileno is not None or not (native.in_run() and _threads.agent_loop()):
+        if cls is not real or not _has_agent_loop():
             return module.SocketType.__new__(cls)
+        if fileno is not None:
+            return module.SocketType.__new__(_own("_sockets").SimulatedSocket if is_simulated(fileno) else cls)
         if family == module.AF_INET6:
             raise OSError(errno.EAFNOSUPPORT, os.strerror(errno.EAFNOSUPPORT))
         kind = module.SOCK_STREAM if type == -1 else type & ~(module.SOCK_NONBLOCK | module.SOCK_CLOEXEC)
         simulated = family in (-1, module.AF_INET) and kind in (module.SOCK_STREAM, module.SOCK_DGRAM)
         return module.SocketType.__new__(_own("_sockets").SimulatedSocket if simulated else cls)
-    real = module.socket
-    real.__new__ = create
+
+    def is_simulated(descriptor: int) -> bool:
+        return _has_agent_loop() and descriptor >= _own("_select").FIRST_DESCRIPTOR
+
+    def create_pair(family: int | None = None, type: int = module.SOCK_STREAM, proto: int = 0) -> Any:
+        simulated = _has_agent_loop() and type == module.SOCK_STREAM
+        return _own("_sockets").create_pair() if simulated else real_pair(family, type, proto)
+    real, real_pair, real_dup = module.socket, module.socketpair, module.dup
+    real.__new__, module.socketpair = create, create_pair
+    module.dup = lambda descriptor: (_own("_sockets").duplicate if is_simulated(descriptor) else real_dup)(descriptor)
     _own("_host_names").install()
 
 
 def _patch_asyncio(module: Any) -> None:
     policy = type(getattr(module.events, "_get_event_loop_policy" if sys.version_info >= (3, 14) else "get_event_loop_policy")())
     policy._loop_factory = staticmethod(lambda: _own("_private_loop").PrivateLoop())
+    selector_loop = module.SelectorEventLoop
+    selector_loop.__new__ = lambda cls, *given, **options: policy._loop_factory() if cls is selector_loop else object.__new__(cls)
     get_event_loop, run = policy.get_event_loop, module.run
 
     def loop_of_thread(self: Any) -> Any:
@@ -76,3 +107,8 @@ def _patch_asyncio(module: Any) -> None:
         finally:
             _threads.show_loop(*hidden)
     policy.get_event_loop, module.run = loop_of_thread, run_beside_agent
+
+
+def _patch_uvloop(module: Any) -> None:
+    """Its loop has real sockets and timers, and the interface of asyncio's."""
+    module.Loop = _own("_private_loop").PrivateLoop

@@ -7,7 +7,7 @@ from .._loop import _threads
 from .._native import native
 
 FIRST_DESCRIPTOR = 1 << 30  # of simulated sockets; above all real ones
-_real_select, _real_poll = select.select, select.poll
+real_select, real_poll = select.select, select.poll
 
 
 def _descriptor(file: Any) -> int:
@@ -38,15 +38,16 @@ class Poll:
     def poll(self, milliseconds: float | None = None) -> list[tuple[int, int]]:
         if _is_simulated():
             return self.wait(None if milliseconds is None or milliseconds < 0 else milliseconds / 1000)
-        real = _real_poll()
+        real = real_poll()
         for number, events in self.wanted.items():
             real.register(number, events)
         return real.poll(milliseconds)
 
     def wait(self, seconds: float | None) -> list[tuple[int, int]]:
-        if any(number < FIRST_DESCRIPTOR for number in self.wanted):
-            raise RuntimeError("files and pipes are outside the simulation: select() and poll() take only an agent's sockets")
-        states = {number: _threads.agent_loop().network.sockets.get(number) for number in self.wanted}
+        loop = _threads.agent_loop()
+        if any(number < FIRST_DESCRIPTOR and not (loop and number in loop.network.sockets) for number in self.wanted):
+            raise RuntimeError("files are outside the simulation: select() and poll() take only an agent's sockets and pipes")
+        states = {number: loop.network.sockets.get(number) for number in self.wanted}
 
         def ready() -> list[tuple[int, int]]:
             return [(number, events) for number, state in states.items() if (events := _events(state, self.wanted.get(number, 0)))]
@@ -72,7 +73,7 @@ class _Select:
 
     def __call__(self, readers: Iterable[Any], writers: Iterable[Any], others: Iterable[Any], timeout: float | None = None) -> Any:
         if not _is_simulated():
-            return _real_select(readers, writers, others, timeout)
+            return real_select(readers, writers, others, timeout)
         poll = Poll()
         groups = {event: [(_descriptor(file), file) for file in files]
                   for event, files in ((select.POLLIN, readers), (select.POLLOUT, writers), (select.POLLPRI, others))}

@@ -3,6 +3,7 @@
 import asyncio
 import collections
 import errno
+import socket
 from typing import Any
 
 from .._loop._threads import Signal
@@ -17,6 +18,8 @@ class SocketState(asyncio.Protocol):
         self.network = network
         self.changed = Signal()
         self.port = 0
+        self.type = socket.SOCK_STREAM
+        self.descriptors = 0  # that refer to it
         self.transport: Any = None
         self.server: Server | None = None
         self.received = bytearray()
@@ -116,3 +119,34 @@ class SocketState(asyncio.Protocol):
     def resume_writing(self) -> None:
         self._writing_paused = False
         self.changed.notify()
+
+
+class PairEnd:
+    """The transport of one socket of socketpair(). Its bytes stay on the host, and take no time."""
+
+    def __init__(self, peer: SocketState) -> None:
+        self._peer = peer
+
+    def get_extra_info(self, name: str) -> "PairEnd":
+        return self
+
+    def getpeername(self) -> str:
+        return ""
+
+    def write(self, data: Any) -> None:
+        if self._peer.closed:
+            raise os_error(errno.EPIPE)
+        self._peer.data_received(bytes(data))
+
+    def write_eof(self) -> None:
+        self._peer.eof_received()
+
+    def close(self) -> None:
+        self.write_eof()
+        self.resume_reading()
+
+    def pause_reading(self) -> None:
+        self._peer.pause_writing()
+
+    def resume_reading(self) -> None:
+        self._peer.resume_writing()

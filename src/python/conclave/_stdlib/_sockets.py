@@ -9,7 +9,7 @@ from .._loop import _threads
 from .._native import native
 from .._net._connection import os_error
 from ._select import FIRST_DESCRIPTOR
-from ._socket_state import SocketState
+from ._socket_state import PairEnd, SocketState
 
 SEND_BYTES_MAX = 1 << 20  # that one send() takes
 
@@ -24,15 +24,18 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
     family, proto, type = socket.AF_INET, 0, socket.SOCK_STREAM
     timeout: float | None = None
 
-    def __init__(self, family: int = -1, type: int = -1, proto: int = -1, fileno: None = None) -> None:
+    def __init__(self, family: int = -1, type: int = -1, proto: int = -1, fileno: int | None = None) -> None:
         self._io_refs, self._closed = 0, False
         self.type = socket.SOCK_STREAM if type == -1 else socket.SocketKind(type & ~(socket.SOCK_NONBLOCK | socket.SOCK_CLOEXEC))
         self.timeout = 0.0 if type != -1 and type & socket.SOCK_NONBLOCK else socket.getdefaulttimeout()
         self._options: dict[tuple[int, int], Any] = {(socket.SOL_SOCKET, socket.SO_TYPE): self.type}
         self._network = _threads.agent_loop().network
-        self._network.sockets_made += 1
-        self._descriptor: int = FIRST_DESCRIPTOR + self._network.sockets_made
-        self._adopt(SocketState(self._network))
+        self._is_detached = True  # until it has a descriptor
+        if fileno is None:
+            fileno = _new_descriptor(SocketState(self._network))
+            self._network.sockets[fileno].type = self.type
+        self._descriptor, self._state = fileno, _state_at(fileno)
+        self.type, self._is_detached = self._state.type, False
 
     def __hash__(self) -> int:
         return self._descriptor
@@ -41,12 +44,15 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
         if _threads.agent_loop() is self._network.loop:
             self._real_close()
 
-    def _adopt(self, state: SocketState) -> None:
-        self._state = self._network.sockets[self._descriptor] = state
-
     def _real_close(self) -> None:
-        if self._network.loop.can_act() and self._network.sockets.pop(self._descriptor, None):
-            self._state.close()
+        if not self._is_detached and self._network.loop.can_act() and self._network.sockets.pop(self._descriptor, None):
+            self._state.descriptors -= 1
+            if not self._state.descriptors:
+                self._state.close()
+
+    def detach(self) -> int:
+        descriptor, self._is_detached = self.fileno(), True
+        return descriptor
 
     def _open_state(self) -> SocketState:
         if self._network.loop is not _threads.agent_loop() and native.in_run() and not self._network.loop.is_closed():
@@ -74,7 +80,8 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
     # Settings. Options have no effect.
 
     def fileno(self) -> int:
-        return -1 if self._state.closed or self._network.loop.is_closed() else self._descriptor
+        is_open = not (self._is_detached or self._network.loop.is_closed()) and self._descriptor in self._network.sockets
+        return self._descriptor if is_open else -1
 
     def settimeout(self, seconds: float | None) -> None:
         if seconds is not None and not seconds >= 0:
@@ -89,6 +96,9 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
 
     def getblocking(self) -> bool:
         return self.timeout != 0
+
+    def get_inheritable(self) -> bool:
+        return False
 
     def set_inheritable(self, inheritable: bool) -> None:
         pass
@@ -131,8 +141,7 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
             self._wait(state.is_readable, "accept")
         if not (state.server and state.arrivals):
             raise os_error(errno.EINVAL)
-        accepted = SimulatedSocket()
-        accepted._adopt(state.arrivals.popleft())
+        accepted = SimulatedSocket(fileno=_new_descriptor(state.arrivals.popleft()))
         return accepted, accepted.getpeername()
 
     def connect(self, address: tuple[Any, ...]) -> None:
@@ -214,6 +223,32 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
 
     def recv_into(self, buffer: Any, nbytes: int = 0, flags: int = 0) -> int:
         return self.recvfrom_into(buffer, nbytes, flags)[0]
+
+
+def _new_descriptor(state: SocketState) -> int:
+    state.network.sockets_made += 1
+    state.descriptors += 1
+    descriptor: int = FIRST_DESCRIPTOR + state.network.sockets_made
+    state.network.sockets[descriptor] = state
+    return descriptor
+
+
+def _state_at(descriptor: int) -> SocketState:
+    state = _threads.agent_loop().network.sockets.get(descriptor)
+    if not isinstance(state, SocketState):
+        raise os_error(errno.EBADF)
+    return state
+
+
+def duplicate(descriptor: int) -> int:
+    return _new_descriptor(_state_at(descriptor))
+
+
+def create_pair() -> tuple[SimulatedSocket, SimulatedSocket]:
+    first, second = SimulatedSocket(), SimulatedSocket()
+    first.family = second.family = socket.AF_UNIX
+    first._state.transport, second._state.transport = PairEnd(second._state), PairEnd(first._state)
+    return first, second
 
 
 def _error_number(operation: Callable[[], None]) -> int:

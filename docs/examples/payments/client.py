@@ -1,0 +1,23 @@
+"""Buys two items, and repeats each request until it is answered. It needs the package requests."""
+
+import sys
+import time
+import uuid
+from typing import Any
+
+import requests
+
+
+def call(method: str, path: str) -> Any:
+    headers = {"Idempotency-Key": uuid.uuid4().hex} if "--idempotent" in sys.argv else {}
+    while True:
+        try:
+            return requests.request(method, sys.argv[1] + path, headers=headers).json()
+        except requests.RequestException:
+            time.sleep(1)
+
+
+for item in ("book", "lamp"):
+    call("POST", f"/charges/{item}")
+charged = call("GET", "/charges")
+assert charged == ["book", "lamp"], f"charged for {charged}"

@@ -1,0 +1,13 @@
+edition: 2
+seed: 1
+platform: { star: { hosts: 2 } }
+agents:
+  - group: service
+    count: 1
+    stack: [python_application]
+    python_application: { run: uvicorn, arguments: ["service:app", --port, "8000"] }
+  - group: client
+    count: 1
+    stack: [python_application]
+    python_application: { run: client.py, arguments: ["http://service-0:8000"] }
+stop_at: 10s

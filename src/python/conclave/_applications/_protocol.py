@@ -1,0 +1,197 @@
+"""The protocol `python_application`. The loader imports this module for a scenario that uses it."""
+
+import asyncio
+import collections
+import functools
+import importlib
+import os
+import runpy
+import shutil
+import sys
+import tempfile
+import threading
+import types
+from typing import Any, NoReturn
+
+from .._components._agent import Agent, _BlockingEntry
+from .._declarations import _registry
+from .._declarations._options import option
+from .._declarations._traits import Traits
+from .._interpreter import _cleanup, _descriptors, _open_files, _shared_variables
+from .._stdlib._determinism import START_OF_RUN
+from ._placeholders import expand
+from ._process import Process
+from ._sources import Loader, Sources, code_of
+
+_sources: dict[tuple[object, ...], Sources] = {}  # by the options that determine them
+
+
+class ExitStatus(Exception):
+    """An application has ended with an exit code other than 0."""
+
+
+class _Execution:
+    """The folders and the processes of one execution of a scenario."""
+    current: "_Execution | None" = None
+
+    def __init__(self) -> None:
+        self.root = os.path.realpath(tempfile.mkdtemp(prefix="conclave-application-"))
+        self.folders: dict[int, str] = {}  # by agent
+        self.lives: collections.Counter[int] = collections.Counter()
+        self.processes: list[Process] = []
+        _open_files.private_folder = self.root + os.sep
+        _cleanup.at_end_of_execution.append(self._end)
+
+    def folder_of(self, agent: int, is_kept: bool, files: dict[str, bytes | None]) -> str:
+        if not is_kept or agent not in self.folders:
+            folder = self.folders[agent] = os.path.join(self.root, str(len(self.processes)))
+            for name in ("home", "tmp"):
+                os.makedirs(os.path.join(folder, name))
+            for name, content in files.items():
+                if content is None:
+                    os.mkdir(os.path.join(folder, "home", name))
+                else:
+                    with open(os.path.join(folder, "home", name), "wb") as file:
+                        file.write(content)
+            for name in (*files, os.curdir):  # a server tells its clients these times
+                os.utime(os.path.join(folder, "home", name), (START_OF_RUN, START_OF_RUN))
+        return self.folders[agent]
+
+    def _end(self) -> None:
+        _Execution.current = None
+        for process in self.processes:
+            process.kill()
+        shutil.rmtree(self.root, ignore_errors=True)
+
+
+@_registry.component("protocol", Agent, "python_application", "any", Traits(reads=["wall_clock"]), persists=True, application=True)
+class Application(Agent):
+    """Runs an unchanged Python program as a process, with its own memory and its own folder.
+
+    The user's modules are executed afresh for each agent and each life. Installed packages are shared, unless `fresh` lists them.
+    Every restart loses the memory. The folder is erased only by `state: lost`. In `arguments` and `environment`, `{rank}`,
+    `{count}`, `{host}`, `{hosts}`, `{peers}` and `{hosts.GROUP}` are replaced; `{peers:80}` adds a port to each host, and
+    `{*peers}` gives one argument for each.
+    """
+    run: str = option(meaning="a script such as `shop.py`, a module as for `python -m`, or a function such as `shop:main`")
+    arguments: list[str] = option([], "the command line after the script or the module")
+    environment: list[str] = option([], "additional environment variables, each as NAME=value")
+    source: str = option(".", "the folder in which `run` and the application's own modules are found; relative to the scenario")
+    folder: str | None = option(None, "a folder of which each agent gets a copy as its working directory; by default that is empty")
+    fresh: list[str] = option([], "installed packages that are also executed afresh for each agent and each life")
+
+    _process: Process | None = None
+
+    def check_options(self) -> None:
+        expand(self.arguments, self.id, self.peers, may_split=True)
+        for variable in expand(self.environment, self.id, self.peers, may_split=False):
+            if variable.find("=") < 1:
+                raise ValueError(f"`{variable}` in `environment` is not a variable assignment: expected NAME=value")
+        for name in self.fresh:
+            if name in sys.stdlib_module_names or name in ("conclave", "greenlet"):
+                raise ValueError(f"`fresh` cannot list `{name}`, because the simulation runs on it")
+
+    def main(self) -> None:  # type: ignore[override]
+        """The loader has given the group a disk, whose fate the folder shares."""
+        self._launch(keeps_folder=self.disk.restarts > 0)
+
+    def on_restart(self) -> None:
+        """The simulator has made a new instance for this call."""
+        self._launch(keeps_folder=True)
+
+    def _launch(self, keeps_folder: bool) -> None:
+        execution = _Execution.current = _Execution.current or _Execution()
+        sources = _sources[_key(self.run, self.source, self.arguments, self.environment, self.folder, self.fresh)]
+        folder = execution.folder_of(self.id, keeps_folder, sources.initial_files)
+        loop = self._conclave_own_loop()
+        loop.is_application = True
+        process = self._process = Process(loop, folder, sources, tuple(self.fresh))
+        variables = (each.partition("=") for each in expand(self.environment, self.id, self.peers, may_split=False))
+        number = execution.lives[self.id] % 256 << 20 | self.id
+        execution.lives[self.id] += 1
+        process.configure(self.source, [self.run, *expand(self.arguments, self.id, self.peers, may_split=True)],
+                          {name: value for name, _, value in variables}, number, self._exit)
+        execution.processes.append(process)
+        _shared_variables.add_application(sources.words.difference(self.fresh, sources.own_names))
+        process.enter()
+        try:
+            self._run()
+            status = None
+        except SystemExit as request:
+            status = request.code
+        self._shut_down_in_order(process)
+        self._exit(status)
+
+    def _run(self) -> None:
+        module, _, function = self.run.partition(":")
+        if self.run.endswith(".py"):
+            path = sys.argv[0] = os.path.join(self.source, self.run)
+            variables = vars(sys.modules["__main__"])
+            variables.update(__file__=path, __loader__=Loader("__main__", path))
+            exec(code_of(path), variables)
+        elif function:
+            result = functools.reduce(getattr, function.split("."), importlib.import_module(module))()  # type: ignore[operator]
+            status = asyncio.run(result) if isinstance(result, types.CoroutineType) else result
+            sys.exit(status if isinstance(status, int) else None)
+        else:
+            runpy.run_module(module, run_name="__main__", alter_sys=True)
+
+    def _shut_down_in_order(self, process: Process) -> None:
+        """As Python does when the main thread ends."""
+        loop = self._conclave_own_loop()
+        while thread := next((each for each in loop.started_threads if not each.daemon), None):
+            thread.join()
+        for state in list(loop.library_state.values()):
+            if workers := state.get("_conclave_workers"):
+                workers.shut_down(wait=True, cancel=False)
+        while process.exit_functions:
+            function, arguments, options = process.exit_functions.pop()
+            function(*arguments, **options)
+        _descriptors.flush(_descriptors.files_on(_descriptors.descriptors_of(self.id)))
+
+    def _exit(self, status: object) -> NoReturn:
+        """Also stands for os._exit(). No thread continues, and the host closes the sockets."""
+        loop, process = self._conclave_own_loop(), self._process
+        if process and not loop.is_closed():
+            process.lines.finish()
+            loop.has_exited = True
+            for state in list(dict.fromkeys(loop.network.sockets.values())):
+                state.close()
+            if status not in (None, 0):
+                reason = f"exit code {status}" if isinstance(status, int) else f"exit code 1: {status}"
+                loop.fail(ExitStatus("\n".join([f"`{self.run}` has ended with {reason}", *process.lines.last])))
+            threading.Event().wait()
+        raise SystemExit(status)
+
+    # For the simulator.
+
+    def _conclave_enter(self) -> None:
+        if self._process:
+            self._process.enter()
+
+    @classmethod
+    def _entry(cls) -> Any:
+        return _ApplicationEntry(cls)
+
+
+class _ApplicationEntry(_BlockingEntry):
+    """The base class takes every method of this package for a default that does nothing."""
+
+    def __init__(self, cls: type[Agent]) -> None:
+        super().__init__(cls)
+        self._has_main, self.check_options = True, self._check_options
+        self.close = lambda agent: agent._process.kill() if agent._process else agent._conclave_loop.shut_down()
+
+
+def read_sources(run: str, source: str, arguments: list[str], environment: list[str], folder: str | None, fresh: list[str]) -> str:
+    """Takes the options, with absolute folders. Returns a text that changes with every input. Raises ValueError."""
+    for name in fresh:
+        if not name.isidentifier():
+            raise ValueError(f"found `{name}` in `fresh`, expected the name under which a whole package is imported")
+    sources = Sources(run, source, [*arguments, *environment], folder, fresh)
+    _sources[_key(run, source, arguments, environment, folder, fresh)] = sources
+    return sources.identity()
+
+
+def _key(*options: Any) -> tuple[object, ...]:
+    return tuple(tuple(each) if isinstance(each, list) else each for each in options)

@@ -1,0 +1,135 @@
+"""The modules and the initial files of an application. They are read when its scenario is loaded, as inputs of that scenario."""
+
+import contextlib
+import functools
+import importlib.util
+import os
+import re
+import sys
+import types
+from importlib.machinery import SourceFileLoader
+from typing import Iterable, Iterator
+
+from .._interpreter import _open_files, _versions
+from .._interpreter._imports import is_installed
+from .._native import native
+
+FILES_MAX = 10_000  # in `folder`, and in one package
+_WORD = re.compile(r"[^\W\d]\w*")
+_contents: dict[str, bytes] = {}  # by absolute path, as the latest scenario has read them
+
+
+class Loader(SourceFileLoader):
+    """Executes the source that the scenario has read, and writes no cache."""
+
+    def get_code(self, fullname: str) -> types.CodeType:
+        return code_of(self.path)
+
+
+def is_known(path: str) -> bool:
+    return path in _contents
+
+
+def code_of(path: str) -> types.CodeType:
+    if path in _contents:
+        return _compiled(path, _contents[path])
+    with open(path, "rb") as file:
+        return _compiled(path, file.read())
+
+
+@functools.lru_cache(maxsize=FILES_MAX)
+def _compiled(path: str, source: bytes) -> types.CodeType:
+    return compile(source, path, "exec", dont_inherit=True, optimize=0)
+
+
+class Sources:
+    """An application can import a module by a name in a text, as in `uvicorn.run("shop:app")`. So it is taken to use each of the
+    user's modules and packages whose name is a word in its options, or in a module that it uses.
+    """
+
+    def __init__(self, run: str, source: str, settings: Iterable[str], folder: str | None, fresh: Iterable[str]) -> None:
+        """`source` and `folder` are absolute. Raises ValueError."""
+        self.words: set[str] = set()
+        self.own_names: set[str] = set()  # of top-level modules and packages
+        self.initial_files: dict[str, bytes | None] = {}  # by relative path; None is a folder
+        self._modules: dict[str, bytes] = {}
+        self._roots = [source, *(each for each in sys.path if os.path.isabs(each) and not is_installed(each + os.sep))]
+        if run.endswith(".py"):
+            self._add_module(os.path.join(source, run))
+        self._add_words(" ".join([run.removesuffix(".py"), *settings]))
+        self._named = [*fresh] if run.endswith(".py") else [*fresh, _module_in(run)]
+        for name in self._named:
+            if name not in self.own_names and name not in sys.modules and not importlib.util.find_spec(name):
+                raise ValueError(f"there is no module `{name}`: expected a file or a package in {source}, or one that is installed "
+                                 f"for {sys.executable}")
+        for path in _paths_below(folder) if folder else ():
+            name = os.path.relpath(path, folder)
+            self.initial_files[name] = None if os.path.isdir(path) else _read(path, is_hidden="/." in f"/{name}")
+
+    def identity(self) -> str:
+        """It changes with each file, and with the version of each installed package that the modules import."""
+        codes = {name: compile(f"import {name}", name, "exec") for name in self._named if name not in self.own_names}
+        for path in self._modules:
+            with contextlib.suppress(SyntaxError, ValueError):  # an import reports it
+                codes[path] = code_of(path)
+        # The keys name the user's modules, which have no version.
+        versions = _versions.versions({f"-{number}": code for number, code in enumerate(codes.values())})
+        modules = {os.path.relpath(path, self._roots[0]): content for path, content in self._modules.items()}
+        return versions + repr([(name, content and native.digest(content))
+                                for files in (modules, self.initial_files) for name, content in sorted(files.items())])
+
+    def _add_words(self, text: str) -> None:
+        new = set(_WORD.findall(text)) - self.words
+        self.words |= new
+        for root in filter(os.path.isdir, self._roots):
+            for entry in sorted(os.listdir(root)):
+                name, path = entry.removesuffix(".py"), os.path.join(root, entry)
+                if name in new and (files := _modules_at(path)):
+                    if name != entry or os.path.isfile(os.path.join(path, "__init__.py")):
+                        self.own_names.add(name)
+                    for file in files:
+                        self._add_module(file)
+
+    def _add_module(self, path: str) -> None:
+        if path not in self._modules:
+            content = self._modules[path] = _contents[path] = _read(path)
+            self._add_words(content.decode(errors="replace"))
+
+
+def _module_in(run: str) -> str:
+    if not re.fullmatch(rf"{_WORD.pattern}(\.{_WORD.pattern})*(:{_WORD.pattern}(\.{_WORD.pattern})*)?", run):
+        raise ValueError(f"found `{run}`, expected a script such as `shop.py`, a module such as `uvicorn`, or a function such as "
+                         "`shop:main`; give its arguments under `arguments`")
+    return run.partition(":")[0].partition(".")[0]
+
+
+def _modules_at(path: str) -> list[str]:
+    """The file, or the modules of a package. A folder without a module of its own is no package."""
+    if not os.path.isdir(path):
+        return [path] if path.endswith(".py") and os.path.isfile(path) else []
+    if os.path.islink(path) and os.path.dirname(path).startswith(os.path.realpath(path)):
+        return []
+    entries = sorted(os.listdir(path)) if os.access(path, os.R_OK) else []
+    if not any(entry.endswith(".py") for entry in entries):
+        return []
+    return [file for entry in entries if entry.removesuffix(".py").isidentifier() or entry.endswith(".py")
+            for file in _modules_at(os.path.join(path, entry))]
+
+
+def _paths_below(folder: str) -> Iterator[str]:
+    count = 0
+    for parent, folders, files in os.walk(folder, followlinks=True):
+        folders[:] = [each for each in sorted(folders) if each not in ("__pycache__", ".git")]
+        count += len(folders) + len(files)
+        if count > FILES_MAX:
+            raise ValueError(f"{folder} has more than {FILES_MAX} files: give a `folder` with only those that are needed")
+        yield from (os.path.join(parent, name) for name in (*folders, *sorted(files)))
+
+
+def _read(path: str, is_hidden: bool = False) -> bytes:
+    """A hidden file can hold credentials. It is not recorded by the loader, so a result folder gets no copy of it."""
+    if is_hidden:
+        with open(path, "rb") as file:
+            return file.read()
+    _open_files.note_use(path)
+    return bytes(native.read_input(path))

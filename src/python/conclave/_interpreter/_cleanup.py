@@ -1,0 +1,98 @@
+"""The end of an agent. Its stacks are unwound, which frees its memory and its locks, and so runs its `finally` blocks.
+
+A real crash runs no code, so this code can then write no file and no output. At the end of a run it may still save results, but it
+reports no errors, because it finds a network and an event loop that no longer work.
+"""
+
+import errno
+import gc
+import io
+import sys
+from typing import Any, Callable
+
+from . import _descriptors
+
+CHANGING_EVENTS = {f"os.{name}" for name in ("remove", "rename", "mkdir", "rmdir", "link", "symlink", "truncate", "chmod", "chown",
+                                             "utime")} | {"sqlite3.connect"}
+_WARNING_LEVEL = 30  # logging.WARNING
+
+current: "Cleanup | None" = None
+has_finalisers = False  # the user's modules have some, which a crash must not leave to a later garbage collection
+before_crash: list[Callable[[int, bool], object]] = []  # each takes the agent, and whether all its objects are its own
+at_end_of_execution: list[Callable[[], object]] = []  # each is called once
+_down_at_end: set[int] | None = None  # None until the run has ended
+
+
+class _Nowhere(io.TextIOBase):
+    def write(self, text: str) -> int:
+        return len(text)
+
+
+_nowhere = _Nowhere()
+
+
+class Cleanup:
+    """While it is entered, the running code is that of an agent that ends. An application has a `folder`."""
+
+    def __init__(self, agent: int, crashed: bool, folder: str | None = None) -> None:
+        self.crashed, self._agent, self._folder = crashed, agent, folder
+
+    def __enter__(self) -> None:
+        global current
+        if self.crashed:
+            for release in before_crash:
+                release(self._agent, self._folder is not None)
+            self._diversion = _descriptors.Diversion(self._agent, self._folder)
+        self._outer, self._streams, current = current, (sys.stdout, sys.stderr), self
+        sys.stdout, sys.stderr = _nowhere if self.crashed else sys.stdout, _nowhere
+
+    def __exit__(self, *exception: object) -> None:
+        global current
+        if self.crashed and (self._folder or has_finalisers):
+            gc.collect()
+        (sys.stdout, sys.stderr), current = self._streams, self._outer
+        if self.crashed:
+            self._diversion.end()
+
+
+def begin(agent: int) -> Cleanup:
+    """The simulator is about to destroy an instance."""
+    cleanup = Cleanup(agent, crashed=_down_at_end is None or agent in _down_at_end)
+    cleanup.__enter__()
+    return cleanup
+
+
+def is_crashing() -> bool:
+    return current is not None and current.crashed
+
+
+def refusal() -> OSError:
+    return OSError(errno.EROFS, "the agent has crashed, so it cannot change a file")
+
+
+def begin_execution() -> None:
+    global _down_at_end
+    _down_at_end = None
+
+
+def end_run(down: tuple[int, ...]) -> None:
+    """The agents that are down must lose their buffers before the open files are saved."""
+    global _down_at_end
+    _down_at_end = set(down)
+    for agent in _down_at_end & _descriptors.owners():
+        _descriptors.Diversion(agent, None).end()
+
+
+def end_execution() -> None:
+    while at_end_of_execution:
+        at_end_of_execution.pop()()
+
+
+def patch_logging(module: Any) -> None:
+    """A handler can keep records in memory, or have a stream of its own."""
+    handle = module.Logger.handle
+
+    def handle_unless_ending(logger: Any, record: Any) -> None:
+        if current is None or not (current.crashed or record.exc_info or record.levelno >= _WARNING_LEVEL):
+            handle(logger, record)
+    module.Logger.handle = handle_unless_ending

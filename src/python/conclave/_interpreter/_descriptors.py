@@ -1,0 +1,133 @@
+"""The file descriptors through which Python code can write, and the means to cut them off while an agent crashes."""
+
+import contextlib
+import functools
+import gc
+import io
+import os
+from typing import Any, Iterable, NamedTuple
+
+from .._native import native
+
+
+class _Opened(NamedTuple):
+    agent: int | None  # None outside a step
+    target: str  # as /proc shows it
+
+
+_opened: dict[int, _Opened] = {}  # some have been closed since
+_mapped: set[str] = set()  # files with a memory mapping
+
+
+@functools.cache
+def _null() -> int:
+    return os.open(os.devnull, os.O_RDWR)
+
+
+def _target(descriptor: int | str) -> str:
+    try:
+        return os.readlink(f"/proc/self/fd/{descriptor}").removesuffix(" (deleted)")
+    except OSError:
+        return ""
+
+
+def note_open(path: str) -> None:
+    """Call it just before the file is opened for writing. It then gets the lowest free number."""
+    if path != os.devnull:
+        descriptor = os.dup(_null())
+        os.close(descriptor)
+        _opened[descriptor] = _Opened(native.running_agent(), os.path.realpath(path))
+
+
+def note_descriptor(descriptor: int) -> None:
+    _opened[descriptor] = _Opened(native.running_agent(), _target(descriptor))
+
+
+def note_mapping(descriptor: int) -> None:
+    _mapped.add(_target(descriptor))
+
+
+def _still_open() -> dict[int, _Opened]:
+    for descriptor in [number for number, opened in _opened.items() if _target(number) != opened.target]:
+        del _opened[descriptor]
+    return _opened
+
+
+def owners() -> set[int | None]:
+    return {opened.agent for opened in _still_open().values()}
+
+
+def descriptors_of(agent: int) -> set[int]:
+    return {number for number, opened in _still_open().items() if opened.agent == agent}
+
+
+def files_on(descriptors: set[int], also_old: bool = False) -> list[Any]:
+    """The file objects that use them. Old objects are those that imports have left, which take long to search."""
+    if not descriptors:
+        return []
+    if also_old:
+        gc.unfreeze()
+    found = []
+    for each in gc.get_objects():
+        if issubclass(type(each), io.IOBase.__base__ or io.IOBase):
+            with contextlib.suppress(Exception):
+                if each.fileno() in descriptors:
+                    found.append(each)
+    return found
+
+
+def flush(files: Iterable[Any]) -> None:
+    for file in files:
+        with contextlib.suppress(Exception):
+            file.flush()
+
+
+class Diversion:
+    """Until end(), all that is written to a descriptor or to standard error is lost, and so are the agent's buffers.
+
+    The descriptors of an application, which has a `folder`, are its own, so they end with it. Any other agent may share its files.
+    """
+
+    def __init__(self, agent: int, folder: str | None) -> None:
+        own = descriptors_of(agent)
+        self._ended: set[int] = set()
+        self._files: list[Any] = []
+        if folder:
+            self._ended, temporary = own, set()
+            own = own | {int(name) for name in os.listdir("/proc/self/fd") if _target(name).startswith(folder + os.sep)}
+            for descriptor in own:
+                os.dup2(_null(), descriptor, inheritable=False)
+            _detach_mappings(folder)
+        else:
+            temporary = set(_opened)
+            self._files = files_on(temporary - own, also_old=True)
+            flush(self._files)
+        self._own = own & temporary
+        self._saved = {descriptor: os.dup(descriptor) for descriptor in (2, *temporary)}
+        for descriptor in self._saved:
+            os.dup2(_null(), descriptor, inheritable=descriptor == 2)
+
+    def end(self) -> None:
+        flush([*self._files, *files_on(_diverted(self._own))])
+        remaining = _diverted(self._saved)
+        for descriptor, saved in self._saved.items():
+            if descriptor in remaining:
+                os.dup2(saved, descriptor, inheritable=descriptor == 2)
+            os.close(saved)
+        remaining = _diverted(self._ended)
+        for descriptor in remaining - {file.fileno() for file in files_on(remaining)}:  # those of os.open() and os.pipe()
+            os.close(descriptor)
+
+
+def _diverted(descriptors: Iterable[int]) -> set[int]:
+    return {each for each in descriptors if _target(each) == os.devnull}
+
+
+def _detach_mappings(folder: str) -> None:
+    """A mapping needs no descriptor. Each mapped file is replaced by a copy, so the dead process changes only the original."""
+    for path in [each for each in _mapped if each.startswith(folder + os.sep)]:
+        _mapped.remove(path)
+        with contextlib.suppress(FileNotFoundError), open(path, "rb") as original:
+            os.remove(path)
+            with open(path, "wb") as copy:
+                copy.write(original.read())

@@ -1,0 +1,169 @@
+"""Finds the variables of modules through which agents, or the lives of one agent, share state that real processes would not.
+
+The user's modules are compared before and after steps. That is slow, so after the first steps only a sample of them is inspected,
+and a change in another step has an unknown author. Installed packages are compared only at the end of the run.
+"""
+
+import collections
+import itertools
+import sys
+import types
+from typing import Any, Iterable, NamedTuple
+
+from .._native import PACKAGE, native
+from ._warnings import remark
+
+DEPTH_MAX = 4  # of the containers and objects within a variable
+ELEMENTS_MAX = 64  # that are compared at each end of a container, beside its length
+FIRST_VALUES = 30_000  # that are compared before sampling begins
+SKIPPED_STEPS_PER_VALUE = 200
+NAMES_MAX = 5  # in a note
+_NEVER = 1 << 62
+_PLAIN = {int, str, bytes, bool, type(None)}
+_CODE = (types.FunctionType, types.BuiltinFunctionType, types.ModuleType, type, classmethod, staticmethod, property)
+_SEQUENCES = (list, tuple, collections.deque, set, bytearray)
+
+
+class _Life(NamedTuple):
+    agent: int
+    number: int
+    protocol: type
+
+
+class _Snapshot:
+    """The variables of some modules and of their classes. It keeps no object alive, and calls no method of the user."""
+
+    def __init__(self, modules: Iterable[str]) -> None:
+        self.values = 1
+        self.states: dict[str, object] = {}
+        self._seen: set[int] = set()
+        for module in modules:
+            self._package = module.partition(".")[0]
+            self._add(module, getattr(sys.modules.get(module), "__dict__", {}), module)
+
+    def changes_since(self, earlier: "_Snapshot") -> list[str]:
+        return [name for name, state in self.states.items() if earlier.states.get(name, self) != state]
+
+    def _add(self, prefix: str, variables: Any, module: str | None) -> None:
+        for name, value in list(variables.items()):
+            self.values += 1
+            if name.startswith(("__", "_conclave", "_abc_")):
+                continue
+            if not issubclass(type(value), _CODE):
+                self._seen.clear()
+                self.states[f"{prefix}.{name}"] = self._state(value, DEPTH_MAX)
+            elif module and issubclass(type(value), type) and vars(value).get("__module__") == module:
+                self._add(f"{prefix}.{name}", vars(value), None)
+
+    def _state(self, value: Any, depth: int) -> object:
+        self.values += 1
+        cls = type(value)
+        if cls in _PLAIN:
+            return value
+        if cls in (float, itertools.count):
+            return repr(value)
+        if depth == 0 or id(value) in self._seen:
+            return id(value)
+        self._seen.add(id(value))
+        if issubclass(cls, dict):
+            return dict.__len__(value), [self._states(part, depth) for part in (dict.keys(value), dict.values(value))]
+        base: Any = next((each for each in _SEQUENCES if issubclass(cls, each)), None)
+        if base:
+            return base.__len__(value), self._states(value if cls is base else list(base.__iter__(value)), depth)
+        is_data = cls.__module__ in _user_modules or str(cls.__module__).partition(".")[0] in (self._package, "types", "queue")
+        if is_data and cls.__dictoffset__ and not issubclass(cls, _CODE):
+            return self._state(object.__getattribute__(value, "__dict__"), depth)
+        return id(value)
+
+    def _states(self, values: Any, depth: int) -> list[object]:
+        ends = [values, reversed(values)] if len(values) > ELEMENTS_MAX and not isinstance(values, set) else [values]
+        return [self._state(each, depth - 1) for end in ends for each in list(itertools.islice(end, ELEMENTS_MAX))]
+
+
+_user_modules: tuple[str, ...] = ()
+_latest: _Snapshot | None = None
+_values_compared = 0
+_has_skipped = False
+_authors: dict[str, set[_Life | None]] = {}  # by variable; None is unknown
+_lives: dict[int, _Life] = {}  # the latest of each agent
+_instances: collections.Counter[type] = collections.Counter()  # by protocol
+_applications: collections.Counter[str] = collections.Counter()  # the number of processes that name each package
+_installed: dict[str, _Snapshot] = {}  # by module, from before any application has used it
+
+
+def begin_execution(user_modules: Iterable[str]) -> None:
+    global _user_modules, _latest, _values_compared, _has_skipped
+    _user_modules, _latest, _values_compared, _has_skipped = tuple(user_modules), None, 0, False
+    for holder in (_authors, _lives, _instances, _applications, _installed):
+        holder.clear()
+
+
+def add_life(agent: int, protocol: type) -> None:
+    _instances[protocol] += 1
+    _lives[agent] = _Life(agent, _instances[protocol], protocol)
+
+
+def _changes() -> list[str]:
+    """Since the previous call."""
+    global _latest, _values_compared
+    earlier, _latest = _latest, _Snapshot(_user_modules)
+    _values_compared += _latest.values
+    return _latest.changes_since(earlier) if earlier else []
+
+
+def before_step() -> None:
+    """Unless a step was skipped, only a checker or an outcome can have made a change."""
+    for name in _changes() if native.gives_advice() else ():
+        if _has_skipped:
+            _authors.setdefault(name, set()).add(None)
+
+
+def after_step(agent: int) -> int:
+    """Returns the number of steps to skip."""
+    global _has_skipped
+    if _latest is None:
+        return _NEVER
+    for name in _changes():
+        _authors.setdefault(name, set()).add(_lives.get(agent))
+    _has_skipped = _values_compared > FIRST_VALUES
+    return SKIPPED_STEPS_PER_VALUE * _latest.values if _has_skipped else 0
+
+
+def add_application(names: Iterable[str]) -> None:
+    """Takes the names under which it may import installed packages."""
+    if native.gives_advice():
+        _applications.update(name for name in names if name not in sys.stdlib_module_names and name not in (PACKAGE, "__main__"))
+        watch_imported_packages()
+
+
+def watch_imported_packages() -> None:
+    for module in list(sys.modules) if _applications else ():
+        if module not in _installed and module.partition(".")[0] in _applications and module not in _user_modules:
+            _installed[module] = _Snapshot([module])
+
+
+def report() -> None:
+    if _latest:
+        before_step()
+    if names := [name for name, authors in _authors.items() if _is_shared(authors)]:
+        remark("shared_variable", f"agents have changed {_listed(names)}, which all agents share and which no restart resets, "
+               "unlike the memory of a process: keep such state in the agent, or run the code as a `python_application`")
+    changed = collections.defaultdict(list)
+    for module, earlier in _installed.items():
+        if _applications[package := module.partition(".")[0]] > 1:
+            changed[package] += _Snapshot([module]).changes_since(earlier)
+    for package, names in changed.items():
+        if names:
+            remark("shared_library", f"all applications share the installed package `{package}`, and have changed "
+                   f"{_listed(names)}: if that is more than a cache, add `fresh: [{package}]`")
+
+
+def _is_shared(authors: set[_Life | None]) -> bool:
+    """Reads cannot be seen. But another instance of the author's protocol runs the same code, so it is taken to be a reader."""
+    protocols = [protocol for author in authors for protocol in ([author.protocol] if author else _instances)]
+    return len(authors - {None}) > 1 or any(_instances[protocol] > 1 for protocol in protocols)
+
+
+def _listed(names: list[str]) -> str:
+    more = f" and {len(names) - NAMES_MAX} more" if len(names) > NAMES_MAX else ""
+    return ", ".join(f"`{name}`" for name in sorted(names)[:NAMES_MAX]) + more

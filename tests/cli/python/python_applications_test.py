@@ -1,0 +1,226 @@
+"""Unchanged programs as processes: their memory, folders, command lines and ends."""
+
+import json
+import os
+import shutil
+import textwrap
+import unittest
+
+from application_support import ApplicationTest
+from support import CHECK_FAILED, OK, USAGE
+
+COUNTER = """
+    import os, sqlite3, time
+    import memory
+    memory.starts += 1
+    database = sqlite3.connect("starts.db")
+    with database:
+        database.execute("CREATE TABLE IF NOT EXISTS starts (at DEFAULT CURRENT_TIMESTAMP)")
+        database.execute("INSERT INTO starts DEFAULT VALUES")
+    print(memory.starts, *(at[-2:] for at, in database.execute("SELECT at FROM starts")))
+    database.execute("INSERT INTO starts VALUES ('never committed')")
+    time.sleep(100)
+    """
+
+
+class Memory(ApplicationTest):
+    def test_a_restart_loses_the_memory_and_only_lost_state_the_folder(self):
+        self.write("memory.py", "starts = 0\n")
+        restarts = {
+            "{ behaviour: process_kill }": "1 00 03",
+            "{ behaviour: power_failure }": "1 00 03",
+            "{ behaviour: crash_recover }": "1 00 03",
+            "{ behaviour: crash_recover, state: disk }": "1 00 03",
+            "{ behaviour: crash_recover, state: lost }": "1 03",
+        }
+        for fault, expected in restarts.items():
+            with self.subTest(fault):
+                self.application(COUNTER, count=2, more=f"faults: [{fault[:-1]}, agents: 'node[0]', at: 2s, lasts: 1s }}]")
+                self.assertEqual({"node[0]": ["1 00", expected], "node[1]": ["1 00"]}, self.output())
+        self.assertEqual([], [name for name in self.files() if name.endswith(".db")])
+
+    def test_a_kill_after_lost_state_keeps_the_new_folder(self):
+        self.write("memory.py", "starts = 0\n")
+        self.application(COUNTER, more="""
+            faults:
+              - { behaviour: process_kill, agents: node, at: 1s, lasts: 1s }
+              - { behaviour: crash_recover, agents: node, at: 3s, lasts: 1s, state: lost }
+              - { behaviour: process_kill, agents: node, at: 5s, lasts: 1s }
+            """)
+        self.assertEqual(["1 00", "1 00 02", "1 04", "1 04 06"], self.output()["node[0]"])
+
+    def test_settings_of_the_interpreter_belong_to_one_process(self):
+        self.application("""
+            import logging, os, socket, sys, tempfile, threading, time
+            if sys.argv[1] == "0":
+                os.environ["MINE"] = "set"
+                logging.basicConfig(level=logging.INFO, format="log %(message)s")
+                socket.setdefaulttimeout(3)
+                os.mkdir("below")
+                os.chdir("below")
+                tempfile.mkstemp()
+            time.sleep(1)
+            logging.getLogger("any").info("on")
+            print(os.environ.get("MINE"), socket.getdefaulttimeout(), os.path.basename(os.getcwd()),
+                  len(os.listdir(tempfile.gettempdir())), threading.current_thread() is threading.main_thread(), __name__)
+            """, count=2, options="arguments: ['{rank}']")
+        self.assertEqual({"node[0]": ["log on", "set 3.0 below 1 True __main__"], "node[1]": ["None None home 0 True __main__"]},
+                         self.output())
+
+    def test_an_installed_package_is_shared_unless_it_is_fresh(self):
+        self.write("site-packages/registry/__init__.py", "from .names import known\n")
+        self.write("site-packages/registry/names.py", "known = []\n")
+        code = "import registry; registry.known.append(1); print(len(registry.known))"
+        self.environment["PYTHONPATH"] = str(self.folder / "site-packages")
+        self.application(code, count=2)
+        self.assertEqual({"node[0]": ["1"], "node[1]": ["2"]}, self.output())
+        self.assertRegex(self.advice["shared_library"], r"`registry.names.known`.*fresh: \[registry\]")
+        self.application(code, count=2, options="fresh: [registry]")
+        self.assertEqual({"node[0]": ["1"], "node[1]": ["1"]}, self.output())
+        self.assertEqual({}, self.advice)
+
+
+class Folders(ApplicationTest):
+    def test_each_agent_gets_a_copy_and_the_result_folder_has_all_inputs(self):
+        self.write("project/data/deep/start.txt", "given")
+        self.write("project/shop/__init__.py", "")
+        self.write("project/shop/late.py", "WORD = 'late'\n")
+        self.write("project/shop/cli.py", textwrap.dedent("""
+            import pathlib, socket
+            async def main():
+                from . import late
+                file = pathlib.Path("deep/start.txt")
+                file.write_text(file.read_text() + " " + late.WORD)
+                print(file.read_text())
+            """))
+        self.application("", count=2, run="shop.cli:main", options="source: project, folder: project/data")
+        expected = {"node[0]": ["given late"], "node[1]": ["given late"]}
+        self.assertEqual(expected, self.output("--out", "first"))
+        self.assertEqual("given", (self.folder / "project/data/deep/start.txt").read_text())
+        shutil.rmtree(self.folder / "project")
+        self.assertEqual(expected, self.output(file="first/scenario.yaml"))
+
+    def test_a_sweep_runs_again_after_a_module_has_changed(self):
+        self.application("import importlib; importlib.import_module('late')")
+        self.write("sweep.yaml", "scenario: run.yaml\nrepetitions: 1\n")
+        for code, verdict in (("", OK), ("assert False", CHECK_FAILED)):
+            self.write("late.py", code)
+            done = self.conclave("sweep", "run", "sweep.yaml", "--jobs", 1)
+            self.assertEqual(verdict == CHECK_FAILED, "no_exceptions" in done.stdout + done.stderr, done.stdout + done.stderr)
+
+    def test_a_write_outside_the_folder_gets_a_note(self):
+        self.application("import pathlib; pathlib.Path(__file__).with_name('state.txt').write_text('x')")
+        self.output()
+        self.assertIn("state.txt", self.advice["shared_file"])
+
+    def test_sqlite_waits_for_a_lock_in_simulated_time(self):
+        self.application("""
+            import sqlite3, threading, time
+            first = sqlite3.connect("a.db")
+            first.execute("CREATE TABLE t (x)")
+            first.execute("INSERT INTO t VALUES (random())")
+            threading.Timer(2, first.commit).start()
+            try:
+                sqlite3.connect("a.db", timeout=1).execute("INSERT INTO t VALUES (1)")
+            except sqlite3.OperationalError as error:
+                print(error, round(time.monotonic()))
+            second = sqlite3.connect("a.db")
+            second.cursor().execute("INSERT INTO t VALUES (1)")
+            print(*second.execute("SELECT count(*), datetime('now', '+1 day'), date('2020-02-03') FROM t").fetchone())
+            """)
+        self.assertEqual(["database is locked 1", "2 2000-01-02 00:00:02 2020-02-03"], self.output()["node[0]"])
+
+
+class CommandLines(ApplicationTest):
+    def test_placeholders(self):
+        self.application("import os, sys; print(sys.argv[1:], os.environ['PEERS'])", count=3, options="""
+            arguments: ['{rank}/{count}', '{host:1}', '{*peers:2}', '{hosts.node}', '{{rank}}', '{"a": 1}'],
+            environment: ['PEERS={peers}']""")
+        self.assertEqual(["['1/3', 'node-1:1', 'node-0:2', 'node-2:2', 'node-0,node-1,node-2', '{rank}', '{\"a\": 1}'] node-0,node-2"],
+                         self.output()["node[1]"])
+
+    def test_mistakes_are_rejected(self):
+        for run, options, message in (
+                ("mian.py", "", "mian.py"), ("absent:main", "", "there is no module `absent`"),
+                ("'uvicorn shop:app'", "", "give its arguments under `arguments`"), ("main.py", "folder: nowhere", "no folder `nowhere`"),
+                ("main.py", "arguments: ['{rnak}']", "did you mean `{rank}`"), ("main.py", "environment: [A]", "expected NAME=value"),
+                ("main.py", "arguments: ['{hosts.nodes}']", "there is no group `nodes`"), ("main.py", "fresh: [json]", "cannot list"),
+                ("main.py", "fresh: [absent]", "there is no module `absent`")):
+            with self.subTest(message):
+                self.application("", run=run, options=options)
+                self.assertRegex(self.expect(USAGE, self.conclave("validate", "run.yaml")).stderr, r"run.yaml:\d+:\d+")
+                self.assertIn(message, self.conclave("validate", "run.yaml").stderr)
+
+    def test_explain_lists_the_options(self):
+        self.assertIn("fresh", self.expect(OK, self.conclave("explain", "python_application")).stdout)
+
+
+class Ends(ApplicationTest):
+    def test_a_kill_runs_no_code_that_can_be_observed(self):
+        self.application("""
+            import atexit, fcntl, logging, mmap, os, sqlite3, time
+            if os.path.exists("buffered"):
+                fcntl.flock(os.open("lock", os.O_RDWR), fcntl.LOCK_EX | fcntl.LOCK_NB)
+                print(sorted(os.listdir()), repr(open("buffered").read()), open("mapped").read(),
+                      sqlite3.connect("a.db").execute("SELECT count(*) FROM t").fetchone())
+                time.sleep(100)
+
+            class Saver:
+                def __del__(self):
+                    open("finalised", "w").close()
+            saver = Saver()
+            atexit.register(print, "at exit")
+            fcntl.flock(os.open("lock", os.O_RDWR | os.O_CREAT), fcntl.LOCK_EX)
+            open("mapped", "w").write("old")
+            mapping = mmap.mmap(os.open("mapped", os.O_RDWR), 3)
+            database = sqlite3.connect("a.db", isolation_level=None)
+            database.execute("CREATE TABLE t (x)")
+            with open("buffered", "w") as file:
+                file.write("in the buffer")
+                try:
+                    time.sleep(100)
+                finally:
+                    for action in (lambda: print("printed"), lambda: logging.error("logged"), lambda: os.remove("lock"),
+                                   lambda: open("new", "w"), lambda: mapping.write(b"new"), file.flush,
+                                   lambda: database.execute("INSERT INTO t VALUES (1)"), lambda: os._exit(7)):
+                        try:
+                            action()
+                        except BaseException:
+                            pass
+            """, more="faults: [{ behaviour: process_kill, agents: node, at: 1s, lasts: 1s }]")
+        self.assertEqual({"node[0]": ["['a.db', 'buffered', 'lock', 'mapped'] '' old (0,)"]}, self.output())
+
+    def test_an_exit_waits_for_threads_and_closes_the_sockets(self):
+        self.application("""
+            import atexit, socket, sys, threading, time
+            if sys.argv[1] == "0":
+                server = socket.create_server(("", 80))
+                connection = server.accept()
+                threading.Timer(2, print, ["thread"]).start()
+                daemon = threading.Timer(3, print, ["daemon"])
+                daemon.daemon = True
+                daemon.start()
+                atexit.register(print, "at exit")
+                sys.exit()
+            print(socket.create_connection(("node-0", 80)).recv(1), round(time.monotonic()))
+            """, count=2, options="arguments: ['{rank}']")
+        self.assertEqual({"node[0]": ["thread", "at exit"], "node[1]": ["b'' 2"]}, self.output())
+        self.assertEqual({}, self.advice)
+
+    def test_an_exit_code_or_an_exception_fails_the_run(self):
+        for code, expected in (("import argparse; argparse.ArgumentParser().parse_args(['x'])", "exit code 2(?s:.*)unrecognized arguments"),
+                               ("import os; os._exit(3)", "exit code 3"), ("1 / 0", r"ZeroDivisionError(?s:.*)main.py\", line 1")):
+            self.application(code)
+            done = self.expect(CHECK_FAILED, self.conclave("run", "run.yaml", "--json", "--no-trace"))
+            self.assertRegex(json.loads(done.stdout)["checks"][0]["detail"], expected)
+
+    def test_no_folder_is_left(self):
+        self.environment["TMPDIR"] = str(self.folder / "temporary")
+        os.mkdir(self.environment["TMPDIR"])
+        self.application("import time; open('a', 'w'); print('up'); time.sleep(100)")
+        self.output("--twice")
+        self.assertEqual([], os.listdir(self.environment["TMPDIR"]))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,128 @@
+"""Real servers and libraries as applications, each started as its own tutorial does it."""
+
+import json
+import shutil
+import textwrap
+import unittest
+
+from application_support import ApplicationTest, group
+from support import CHECK_FAILED, OK, PROJECT
+
+CLIENT = """
+    import time, urllib.request
+    for moment in (1, 4):
+        time.sleep(moment - time.monotonic())
+        for host in ("server-0", "server-1"):
+            print(urllib.request.urlopen(f"http://{host}:8000/visits").read().decode().strip())
+    """
+COUNT = "import itertools\nvisits = itertools.count(1)\n"
+FASTAPI = COUNT + "import fastapi\napp = fastapi.FastAPI()\napp.get('/visits')(lambda: next(visits))\n"
+FLASK = COUNT + "import flask\napp = flask.Flask(__name__)\napp.route('/visits')(lambda: str(next(visits)))\n"
+AIOHTTP = COUNT + """
+from aiohttp import web
+async def visit(request):
+    return web.Response(text=str(next(visits)))
+app = web.Application()
+app.add_routes([web.get("/visits", visit)])
+web.run_app(app, port=8000)
+"""
+TORNADO = COUNT + """
+import asyncio, tornado.ioloop, tornado.web
+class Visit(tornado.web.RequestHandler):
+    def get(self):
+        self.write(str(next(visits)))
+app = tornado.web.Application([("/visits", Visit)])
+async def main():
+    app.listen(8000)
+    await asyncio.Event().wait()
+"""
+REPLICA = """
+    import itertools, json, socket, sys, threading, time, uuid
+    from pysyncobj import SyncObj, SyncObjConf, SyncObjException
+    from pysyncobj.batteries import ReplList
+
+    def report():
+        with socket.socket(type=socket.SOCK_DGRAM) as out:
+            while True:
+                time.sleep(1)
+                out.sendto(json.dumps(entries.rawData()).encode(), ("auditor-0", 1))
+
+    entries = ReplList()
+    node = SyncObj(sys.argv[1], sys.argv[2:], SyncObjConf(journalFile="journal"), consumers=[entries])
+    threading.Thread(target=report).start()
+    while True:
+        try:
+            entries.append(uuid.uuid4().hex[:4], sync=True, timeout=5)
+        except SyncObjException:
+            pass
+        time.sleep(2)
+    """
+AUDITOR = """
+    import json, socket
+    longest, inbox = [], socket.socket(type=socket.SOCK_DGRAM)
+    inbox.bind(("", 1))
+    while True:
+        entries = json.loads(inbox.recv(65536))
+        assert entries[:len(longest)] == longest[:len(entries)], "a committed entry was replaced"
+        longest = max(longest, entries, key=len)
+        print(len(longest))
+    """
+
+
+class Servers(ApplicationTest):
+    def serve(self, code, run="server.py", options="", expected=("1", "1", "1", "2")):
+        """The first server is killed between the client's visits."""
+        self.write("server.py", code)
+        self.write("client.py", textwrap.dedent(CLIENT))
+        self.scenario(group("server", run, options, count=2), group("client", "client.py"), stop_at="5s",
+                      more="faults: [{ behaviour: process_kill, agents: 'server[0]', at: 2s, lasts: 1s }]")
+        self.assertEqual(list(expected), self.output("--no-trace", "--twice", "--strict")["client[0]"])
+
+    def test_uvicorn_as_a_command(self):
+        self.serve(FASTAPI, "uvicorn", "arguments: ['server:app']")
+
+    def test_uvicorn_in_a_script(self):
+        self.serve(FASTAPI + "import uvicorn\nuvicorn.run(app, host='0.0.0.0', port=8000)")
+
+    def test_flask_as_a_command(self):
+        self.serve(FLASK, "flask", "arguments: [--app, server, run, --port, '8000']")
+
+    def test_flask_in_a_script(self):
+        self.serve(FLASK + "app.run(port=8000)")
+
+    def test_aiohttp(self):
+        self.serve(AIOHTTP)
+
+    def test_tornado(self):
+        self.serve(TORNADO + "asyncio.run(main())")
+        self.serve(TORNADO + "app.listen(8000)\ntornado.ioloop.IOLoop.current().start()")
+
+    def test_http_server(self):
+        self.write("site/visits", "none")
+        self.serve("", "http.server", "folder: site", expected=["none"] * 4)
+
+
+class Searches(ApplicationTest):
+    def test_the_example_charges_twice_without_an_idempotency_key(self):
+        shutil.copytree(PROJECT / "docs/examples/payments", self.folder, dirs_exist_ok=True)
+        found = self.expect(CHECK_FAILED, self.conclave("explore", "payments.yaml", "--schedules", 100, "--jobs", 1))
+        self.assertRegex(found.stdout, r"charged for \[.*('\w+'), \1")
+
+    def replicas(self, more=""):
+        self.write("replica.py", textwrap.dedent(REPLICA))
+        self.write("auditor.py", textwrap.dedent(AUDITOR))
+        self.scenario(group("replica", "replica.py", "arguments: ['{host:4321}', '{*peers:4321}']", count=3),
+                      group("auditor", "auditor.py"), more=more, stop_at="20s")
+
+    def test_pysyncobj_recovers_from_its_journal(self):
+        self.replicas("faults: [{ behaviour: process_kill, agents: 'replica[0]', at: 8s, lasts: 1s }]")
+        self.assertGreater(int(self.output("--no-trace", "--twice")["auditor[0]"][-1]), 15)
+
+    def test_a_swarm_finds_that_pysyncobj_forgets_its_term(self):
+        self.replicas("swarm: { of: replica, victims: 3, faults: 3..6, draw: [{ behaviour: process_kill, at: 3s..8s, lasts: 0.1s..3s }] }")
+        done = self.expect(CHECK_FAILED, self.conclave("swarm", "run.yaml", "--seeds", 20, "--jobs", 1, "--json"))
+        self.assertIn("a committed entry was replaced", json.dumps(json.loads(done.stdout)))
+
+
+if __name__ == "__main__":
+    unittest.main()
