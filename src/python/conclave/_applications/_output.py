@@ -33,7 +33,9 @@ class Lines:
 class _Sink(io.RawIOBase):
     """Libraries keep `sys.stderr` in their modules, so all processes have the same object."""
     name = "<stderr>"
-    lines: Lines | None = None  # of the process that is running
+
+    def __init__(self) -> None:
+        self.lines: Lines | None = None  # of the process that is running
 
     def writable(self) -> bool:
         return True

@@ -42,7 +42,7 @@ class Process:
         self._modules = {"__main__": types.ModuleType("__main__")}
         private = {*fresh, *sources.own_names}
         self._module_names = {"__main__", *finder.known, *(name for name in sys.modules if name.partition(".")[0] in private)}
-        self._settings: list[list[Any]] = []  # each an owner, the name of its attribute, and the value that is not in place
+        self._settings: list[tuple[dict[str, Any], dict[str, Any]]] = []  # an object's attributes, and the values not in place
         self._timeout: float | None = None  # likewise, the default of sockets
         self._is_dead = False
 
@@ -63,7 +63,8 @@ class Process:
             (threading, {"main_thread": lambda: main}), (asyncio.events, {"_event_loop_policy": None}),
             (atexit, {"register": self._register, "unregister": self._unregister}), (signal, {"alarm": _refuse_alarm}),
             (finder, {"known": {}, "user_modules": self._spec_of, "in_application": True}), (_output.sink, {"lines": self.lines})]
-        self._settings = [[owner, name, value] for owner, values in own for name, value in values.items() if hasattr(owner, name)]
+        self._settings = [(vars(owner), {name: value for name, value in values.items() if name in vars(owner)})
+                          for owner, values in own]
 
     def enter(self) -> None:
         global current
@@ -100,10 +101,9 @@ class Process:
                 holder.clear()
 
     def _swap(self) -> None:
-        for setting in self._settings:
-            owner, name, value = setting
-            setting[2] = getattr(owner, name)
-            setattr(owner, name, value)
+        for variables, own in self._settings:
+            for name, value in own.items():
+                own[name], variables[name] = variables[name], value
         removed = {name: sys.modules.pop(name) for name in self._module_names if name in sys.modules}
         sys.modules.update(self._modules)
         timeout = socket.getdefaulttimeout()

@@ -3,6 +3,7 @@
 import asyncio
 import collections
 import functools
+import gc
 import importlib
 import os
 import runpy
@@ -20,6 +21,7 @@ from .._declarations._traits import Traits
 from .._interpreter import _cleanup, _descriptors, _open_files, _shared_variables
 from .._stdlib._determinism import START_OF_RUN
 from ._placeholders import expand
+from ._preloading import preload
 from ._process import Process
 from ._sources import Loader, Sources, code_of
 
@@ -35,12 +37,16 @@ class _Execution:
     current: "_Execution | None" = None
 
     def __init__(self) -> None:
-        self.root = os.path.realpath(tempfile.mkdtemp(prefix="conclave-application-"))
+        self.root = os.path.realpath(tempfile.mkdtemp(prefix="conclave-application-", dir=os.environ.get("TMPDIR") or "/tmp"))
         self.folders: dict[int, str] = {}  # by agent
         self.lives: collections.Counter[int] = collections.Counter()
         self.processes: list[Process] = []
         _open_files.private_folder = self.root + os.sep
         _cleanup.at_end_of_execution.append(self._end)
+        if _descriptors.has_searched_old_objects:  # the collection at each process's end must skip them
+            _descriptors.has_searched_old_objects = False
+            gc.collect()
+            gc.freeze()
 
     def folder_of(self, agent: int, is_kept: bool, files: dict[str, bytes | None]) -> str:
         if not is_kept or agent not in self.folders:
@@ -190,6 +196,7 @@ def read_sources(run: str, source: str, arguments: list[str], environment: list[
             raise ValueError(f"found `{name}` in `fresh`, expected the name under which a whole package is imported")
     sources = Sources(run, source, [*arguments, *environment], folder, fresh)
     _sources[_key(run, source, arguments, environment, folder, fresh)] = sources
+    preload(sources, run, arguments, environment, fresh)
     return sources.identity()
 
 

@@ -78,6 +78,11 @@ class Sources:
         return versions + repr([(name, content and native.digest(content))
                                 for files in (modules, self.initial_files) for name, content in sorted(files.items())])
 
+    def module_named(self, name: str) -> bytes | None:
+        """The source of one of the user's modules."""
+        paths = (os.path.join(root, name.replace(".", os.sep)) + end for root in self._roots for end in ("/__init__.py", ".py"))
+        return next((self._modules[path] for path in paths if path in self._modules), None)
+
     def _add_words(self, text: str) -> None:
         new = set(_WORD.findall(text)) - self.words
         self.words |= new

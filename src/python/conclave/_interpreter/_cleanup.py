@@ -10,7 +10,7 @@ import io
 import sys
 from typing import Any, Callable
 
-from . import _descriptors
+from . import _carried_files, _descriptors
 
 CHANGING_EVENTS = {f"os.{name}" for name in ("remove", "rename", "mkdir", "rmdir", "link", "symlink", "truncate", "chmod", "chown",
                                              "utime")} | {"sqlite3.connect"}
@@ -21,6 +21,7 @@ has_finalisers = False  # the user's modules have some, which a crash must not l
 before_crash: list[Callable[[int, bool], object]] = []  # each takes the agent, and whether all its objects are its own
 at_end_of_execution: list[Callable[[], object]] = []  # each is called once
 _down_at_end: set[int] | None = None  # None until the run has ended
+_has_execution_ended = False
 
 
 class _Nowhere(io.TextIOBase):
@@ -53,6 +54,8 @@ class Cleanup:
         (sys.stdout, sys.stderr), current = self._streams, self._outer
         if self.crashed:
             self._diversion.end()
+        elif _has_execution_ended:
+            _carried_files.end_execution()
 
 
 def begin(agent: int) -> Cleanup:
@@ -71,8 +74,8 @@ def refusal() -> OSError:
 
 
 def begin_execution() -> None:
-    global _down_at_end
-    _down_at_end = None
+    global _down_at_end, _has_execution_ended
+    _down_at_end, _has_execution_ended = None, False
 
 
 def end_run(down: tuple[int, ...]) -> None:
@@ -84,6 +87,9 @@ def end_run(down: tuple[int, ...]) -> None:
 
 
 def end_execution() -> None:
+    """Agents can be destroyed before or after this call."""
+    global _has_execution_ended
+    _has_execution_ended = True
     while at_end_of_execution:
         at_end_of_execution.pop()()
 

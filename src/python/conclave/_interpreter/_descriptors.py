@@ -3,7 +3,7 @@
 import contextlib
 import functools
 import gc
-import io
+import importlib
 import os
 from typing import Any, Iterable, NamedTuple
 
@@ -15,6 +15,7 @@ class _Opened(NamedTuple):
     target: str  # as /proc shows it
 
 
+has_searched_old_objects = False
 _opened: dict[int, _Opened] = {}  # some have been closed since
 _mapped: set[str] = set()  # files with a memory mapping
 
@@ -61,18 +62,22 @@ def descriptors_of(agent: int) -> set[int]:
     return {number for number, opened in _still_open().items() if opened.agent == agent}
 
 
-def files_on(descriptors: set[int], also_old: bool = False) -> list[Any]:
-    """The file objects that use them. Old objects are those that imports have left, which take long to search."""
-    if not descriptors:
-        return []
+def file_objects(also_old: bool) -> list[Any]:
+    """Old objects are those that imports have left, which take long to search."""
+    global has_searched_old_objects
     if also_old:
+        has_searched_old_objects = True
         gc.unfreeze()
+    file_class = importlib.import_module("_io")._IOBase
+    return [each for each in gc.get_objects() if issubclass(type(each), file_class)]
+
+
+def files_on(descriptors: set[int], also_old: bool = False) -> list[Any]:
     found = []
-    for each in gc.get_objects():
-        if issubclass(type(each), io.IOBase.__base__ or io.IOBase):
-            with contextlib.suppress(Exception):
-                if each.fileno() in descriptors:
-                    found.append(each)
+    for file in file_objects(also_old) if descriptors else ():
+        with contextlib.suppress(Exception):
+            if file.fileno() in descriptors:
+                found.append(file)
     return found
 
 

@@ -1,7 +1,5 @@
 """The files that Python code opens. The interpreter is never finalised, so nothing else saves those that are left open."""
 
-import gc
-import importlib
 import os
 import sys
 from typing import Any
@@ -29,7 +27,7 @@ def note_open(path: object, mode: object, flags: int) -> None:
         if writes:
             _descriptors.note_open(name)
         _note_data(name, reads=not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL), writes=writes)
-    _any_opened = _any_opened or (writes and not name.startswith(private_folder))
+    _any_opened = _any_opened or (writes and name != os.devnull and not name.startswith(private_folder))
     note_use(path, writes)
 
 
@@ -70,9 +68,7 @@ def save() -> None:
     """Flushes them. A compressed file is closed, because it is incomplete until then."""
     if not _any_opened:
         return
-    file_class = importlib.import_module("_io")._IOBase
-    gc.unfreeze()
-    files = [each for each in gc.get_objects() if issubclass(type(each), file_class)]
+    files = _descriptors.file_objects(also_old=True)
     for file in files:
         _call(file, "flush")
     for file in files:

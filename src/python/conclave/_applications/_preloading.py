@@ -1,0 +1,76 @@
+"""Imports an application's installed packages when its scenario is loaded. Otherwise each process of a search would import them.
+
+It takes only the imports with which a module begins, because other code may prepare an import, as by setting a variable.
+"""
+
+import ast
+import contextlib
+import functools
+import importlib
+import importlib.util
+import os
+from typing import Iterable
+
+from ._sources import Sources
+
+
+def preload(sources: Sources, run: str, arguments: Iterable[str], environment: Iterable[str], fresh: Iterable[str]) -> None:
+    """An import that fails is repeated in the run, which reports it."""
+    variables = {name: value for name, _, value in (each.partition("=") for each in environment) if name and "{" not in value}
+    outer = dict(os.environ)
+    os.environ.update(variables)
+    try:
+        importer = _Importer(sources, {*fresh})
+        first = run.removesuffix(".py").partition(":")[0]
+        if sources.module_named(first) is not None or ":" in run or _is_package(first):
+            importer.visit(first)
+        for argument in arguments:
+            if sources.module_named(argument.partition(":")[0]) is not None:
+                importer.visit(argument.partition(":")[0])
+    finally:
+        for name in variables:
+            os.environ.pop(name, None)
+        os.environ.update({name: outer[name] for name in variables if name in outer})
+
+
+def _is_package(name: str) -> bool:
+    """A plain module of `python -m` would be executed twice."""
+    spec = importlib.util.find_spec(name) if name.isidentifier() else None
+    return bool(spec and spec.submodule_search_locations)
+
+
+class _Importer:
+    def __init__(self, sources: Sources, fresh: set[str]) -> None:
+        self._sources, self._skipped = sources, fresh | sources.own_names
+        self._seen: set[str] = set()
+
+    def visit(self, name: str) -> bool:
+        """Returns false if importing the module runs code of the user."""
+        source = self._sources.module_named(name)
+        if source is not None:
+            if name in self._seen:
+                return False
+            self._seen.add(name)
+            imported, is_all = _leading_imports(source)
+            return all(self.visit(each) for each in imported) and is_all
+        if name.partition(".")[0] in self._skipped:
+            return name.partition(".")[0] not in self._sources.own_names
+        with contextlib.suppress(Exception, SystemExit):
+            importlib.import_module(name)
+        return True
+
+
+@functools.lru_cache(maxsize=256)
+def _leading_imports(source: bytes) -> tuple[list[str], bool]:
+    """The names of the modules, and whether nothing follows them."""
+    names: list[str] = []
+    with contextlib.suppress(SyntaxError, ValueError):
+        for statement in ast.parse(source).body:
+            if isinstance(statement, ast.Import):
+                names += [each.name for each in statement.names]
+            elif isinstance(statement, ast.ImportFrom) and statement.module and not statement.level:
+                names.append(statement.module)
+            elif not (isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant)):
+                return names, False
+        return names, True
+    return [], False
