@@ -63,6 +63,8 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         self._restore_timers()
         for number in list(self._computations):
             self.end_work(number, False)
+        if self.has_network():
+            self.network.resume_after_crash()
 
     def shut_down(self) -> None:
         """Runs `finally` blocks now, when they can have no effects."""
@@ -101,6 +103,9 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     def network(self) -> "Ports":
         from .._net._ports import Ports
         return Ports(self)
+
+    def has_network(self) -> bool:
+        return "network" in vars(self)
 
     @functools.cached_property
     def socket_methods(self) -> "SocketMethods":
