@@ -7,6 +7,7 @@
 #include "scenario/include.hpp"
 #include "scenario/named_file.hpp"
 #include "scenario/override.hpp"
+#include "scenario/python_application.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -61,6 +62,8 @@ void move_document(Value& document, const Scenario& scenario, const InputRecord&
       for (const std::string& name : {file.name, file.path.string()})
         if (section.key != "title") rename_file(section.value, name, file.path.lexically_proximate(folder));
   }
+  for (std::size_t i = 0; i < groups.items.size() && i < scenario.groups.size(); i++)
+    move_application(groups.items[i], scenario.groups[i].protocol.options, folder);
 }
 
 std::vector<Value> faults_in(const Value& document) {

@@ -34,6 +34,7 @@
 #include "run/work_ledger.hpp"
 #include "run/work_summary.hpp"
 #include "run/work_table.hpp"
+#include "scenario/python_application.hpp"
 #include "trace/output.hpp"
 #include "trace/run_folder.hpp"
 
@@ -232,8 +233,11 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   options.observers.push_back(&stall);
 
   std::optional<DiskObserver> disks;
-  if (std::ranges::any_of(scenario.groups, [](const GroupSection& group) { return group.disk != nullptr; }))
-    options.observers.push_back(&disks.emplace());
+  // The files of an application do not pass through its disk.
+  const auto uses_disk = [](const GroupSection& group) {
+    return group.disk && group.protocol.name != kPythonApplication;
+  };
+  if (std::ranges::any_of(scenario.groups, uses_disk)) options.observers.push_back(&disks.emplace());
 
   PerformanceMeter performance(scenario, detail, options.observers);
   SettledEnd settled(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); });

@@ -96,6 +96,19 @@ void complete_application(const Value& written, Draft& draft, Value& resolved) {
   }
 }
 
+void move_application(Value& entry, const Value& resolved, const std::filesystem::path& folder) {
+  Value* options = application_options(entry);
+  if (!options) return;
+  for (const char* key : {"run", "arguments", "environment"})  // no text of these is relative to the file
+    if (options->find(key)) options->set(key, *resolved.find(key));
+  for (const char* key : {"source", "folder"}) {
+    const Value* absolute = resolved.find(key);
+    if (!absolute || !absolute->is_scalar()) continue;
+    const std::string path = std::filesystem::path(absolute->text).lexically_proximate(folder);
+    if (path != "." || options->find(key)) options->set(key, Value::scalar(path, true));
+  }
+}
+
 void each_application_folder(Value& document, const std::function<void(std::string&)>& visit) {
   Value* groups = document.is_map() ? document.find("agents") : nullptr;
   if (!groups) return;

@@ -31,6 +31,8 @@ Value with_application(Value entry, Draft& draft);
 /// group has no errors.
 void complete_application(const Value& written, Draft& draft, Value& resolved);
 
+/// Rewrites the paths in the entry of a group, for a file in `folder`. `resolved` has the options of its protocol.
+void move_application(Value& entry, const Value& resolved, const std::filesystem::path& folder);
 /// Visits the folders that the applications of a resolved scenario name.
 void each_application_folder(Value& document, const std::function<void(std::string&)>& visit);
 

@@ -2,14 +2,13 @@
 
 import sys
 import time
-import uuid
 from typing import Any
 
 import requests
 
 
 def call(method: str, path: str) -> Any:
-    headers = {"Idempotency-Key": uuid.uuid4().hex} if "--idempotent" in sys.argv else {}
+    headers = {"Idempotency-Key": path} if "--idempotent" in sys.argv else {}
     while True:
         try:
             return requests.request(method, sys.argv[1] + path, headers=headers).json()
@@ -18,6 +17,7 @@ def call(method: str, path: str) -> Any:
 
 
 for item in ("book", "lamp"):
-    call("POST", f"/charges/{item}")
+    if item not in call("GET", "/charges"):  # it may have restarted
+        call("POST", f"/charges/{item}")
 charged = call("GET", "/charges")
 assert charged == ["book", "lamp"], f"charged for {charged}"
