@@ -136,15 +136,18 @@ class CommandLines(ApplicationTest):
         self.application("import os, sys; print(sys.argv[1:], os.environ['PEERS'])", count=3, options="""
             arguments: ['{rank}/{count}', '{host:1}', '{*peers:2}', '{hosts.node}', '{{rank}}', '{"a": 1}'],
             environment: ['PEERS={peers}']""")
-        self.assertEqual(["['1/3', 'node-1:1', 'node-0:2', 'node-2:2', 'node-0,node-1,node-2', '{rank}', '{\"a\": 1}'] node-0,node-2"],
-                         self.output()["node[1]"])
+        arguments = ["1/3", "node-1:1", "node-0:2", "node-2:2", "node-0,node-1,node-2", "{rank}", '{"a": 1}']
+        self.assertEqual([f"{arguments} node-0,node-2"], self.output()["node[1]"])
 
     def test_mistakes_are_rejected(self):
         for run, options, message in (
                 ("mian.py", "", "mian.py"), ("absent:main", "", "there is no module `absent`"),
-                ("'uvicorn shop:app'", "", "give its arguments under `arguments`"), ("main.py", "folder: nowhere", "no folder `nowhere`"),
-                ("main.py", "arguments: ['{rnak}']", "did you mean `{rank}`"), ("main.py", "environment: [A]", "expected NAME=value"),
-                ("main.py", "arguments: ['{hosts.nodes}']", "there is no group `nodes`"), ("main.py", "fresh: [json]", "cannot list"),
+                ("'uvicorn shop:app'", "", "give its arguments under `arguments`"),
+                ("main.py", "folder: nowhere", "no folder `nowhere`"),
+                ("main.py", "arguments: ['{rnak}']", "did you mean `{rank}`"),
+                ("main.py", "environment: [A]", "expected NAME=value"),
+                ("main.py", "arguments: ['{hosts.nodes}']", "there is no group `nodes`"),
+                ("main.py", "fresh: [json]", "cannot list"),
                 ("main.py", "fresh: [absent]", "there is no module `absent`")):
             with self.subTest(message):
                 self.application("", run=run, options=options)
@@ -208,7 +211,7 @@ class Ends(ApplicationTest):
         self.assertEqual({}, self.advice)
 
     def test_an_exit_code_or_an_exception_fails_the_run(self):
-        for code, expected in (("import argparse; argparse.ArgumentParser().parse_args(['x'])", "exit code 2(?s:.*)unrecognized arguments"),
+        for code, expected in (("import argparse; argparse.ArgumentParser().parse_args(['x'])", "exit code 2(?s:.*)unrecognized"),
                                ("import os; os._exit(3)", "exit code 3"), ("1 / 0", r"ZeroDivisionError(?s:.*)main.py\", line 1")):
             self.application(code)
             done = self.expect(CHECK_FAILED, self.conclave("run", "run.yaml", "--json", "--no-trace"))

@@ -12,8 +12,8 @@ IMPORTS = "import ctypes, logging, os, pathlib, select, signal, socket, sqlite3,
 
 class ProcessTest(PythonTest):
     def main(self, body, before="", blocking=True, **settings):
-        code = in_main(body)
-        self.define(IMPORTS + textwrap.dedent(before) + (code.replace("async def main", "def main") if blocking else code), **settings)
+        code = in_main(body).replace("async def main", "def main" if blocking else "async def main")
+        self.define(IMPORTS + textwrap.dedent(before) + code, **settings)
 
     def advice(self, kind, *arguments, **options):
         found = [each["text"] for each in self.simulate(*arguments, **options)["advisories"] if each["kind"] == kind]
@@ -81,7 +81,8 @@ class Notes(ProcessTest):
     def test_a_variable_that_agents_or_lives_share(self):
         restart = "faults: [{ behaviour: crash_recover, agents: peer, at: 5s, lasts: 1s, state: lost }]"
         before = "orders = {'open': []}\nclass Store:\n    total = 0\n"
-        cases = (("orders['open'].append(1)", SCENARIO, "", "`mine.orders`"), ("Store.total += 1", ALONE, restart, "`mine.Store.total`"),
+        cases = (("orders['open'].append(1)", SCENARIO, "", "`mine.orders`"),
+                 ("Store.total += 1", ALONE, restart, "`mine.Store.total`"),
                  ("orders['open'].append(1)", ALONE, "", None), ("self.note(orders)", SCENARIO, "", None),
                  ("[time.sleep(0.001) for _ in range(3000)], orders.clear()", SCENARIO, "", "`mine.orders`"))
         for change, scenario, more, name in cases:

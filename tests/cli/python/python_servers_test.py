@@ -6,7 +6,7 @@ import textwrap
 import unittest
 
 from application_support import ApplicationTest, group
-from support import CHECK_FAILED, OK, PROJECT
+from support import CHECK_FAILED, PROJECT
 
 CLIENT = """
     import time, urllib.request
@@ -67,6 +67,7 @@ AUDITOR = """
         longest = max(longest, entries, key=len)
         print(len(longest))
     """
+SWARM = "swarm: { of: replica, victims: 3, faults: 3..6, draw: [{ behaviour: process_kill, at: 3s..8s, lasts: 100ms..3s }] }"
 
 
 class Servers(ApplicationTest):
@@ -119,7 +120,7 @@ class Searches(ApplicationTest):
         self.assertGreater(int(self.output("--no-trace", "--twice")["auditor[0]"][-1]), 15)
 
     def test_a_swarm_finds_that_pysyncobj_forgets_its_term(self):
-        self.replicas("swarm: { of: replica, victims: 3, faults: 3..6, draw: [{ behaviour: process_kill, at: 3s..8s, lasts: 0.1s..3s }] }")
+        self.replicas(SWARM)
         done = self.expect(CHECK_FAILED, self.conclave("swarm", "run.yaml", "--seeds", 20, "--jobs", 1, "--json"))
         self.assertIn("a committed entry was replaced", json.dumps(json.loads(done.stdout)))
 

@@ -97,8 +97,7 @@ class Process:
             for module in self._modules.values():  # the caches of libraries would keep all that a module refers to
                 if isinstance(getattr(module, "__loader__", None), Loader):
                     vars(module).clear()
-            for holder in (self._modules, self._settings, self.logger_settings, self.exit_functions):
-                holder.clear()
+            self._modules, self._settings, self.logger_settings, self.exit_functions = {}, [], {}, []
 
     def _swap(self) -> None:
         for variables, own in self._settings:
@@ -112,7 +111,7 @@ class Process:
 
     def _spec_of(self, found: ModuleSpec) -> ModuleSpec | None:
         """The spec of a module that this process executes for itself, or None for a shared one."""
-        file = found.origin or next(iter(found.submodule_search_locations or ()), "")
+        file = str(found.origin or next(iter(found.submodule_search_locations or ()), ""))
         package = found.name.partition(".")[0]
         is_source = file.endswith(".py") and os.path.isfile(file)
         if (is_installed(file) and package not in self._fresh) or not (is_source or found.origin is None):

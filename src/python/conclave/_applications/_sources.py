@@ -39,7 +39,8 @@ def code_of(path: str) -> types.CodeType:
 
 @functools.lru_cache(maxsize=FILES_MAX)
 def _compiled(path: str, source: bytes) -> types.CodeType:
-    return compile(source, path, "exec", dont_inherit=True, optimize=0)
+    code: types.CodeType = compile(source, path, "exec", dont_inherit=True, optimize=0)
+    return code
 
 
 class Sources:
@@ -74,7 +75,7 @@ class Sources:
                 codes[path] = code_of(path)
         # The keys name the user's modules, which have no version.
         versions = _versions.versions({f"-{number}": code for number, code in enumerate(codes.values())})
-        modules = {os.path.relpath(path, self._roots[0]): content for path, content in self._modules.items()}
+        modules: dict[str, bytes | None] = {os.path.relpath(path, self._roots[0]): text for path, text in self._modules.items()}
         return versions + repr([(name, content and native.digest(content))
                                 for files in (modules, self.initial_files) for name, content in sorted(files.items())])
 

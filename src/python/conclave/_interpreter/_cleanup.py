@@ -29,7 +29,7 @@ class _Nowhere(io.TextIOBase):
         return len(text)
 
 
-_nowhere = _Nowhere()
+_nowhere: Any = _Nowhere()
 
 
 class Cleanup:

@@ -94,7 +94,8 @@ _installed: dict[str, _Snapshot] = {}  # by module, from before any application 
 def begin_execution(user_modules: Iterable[str]) -> None:
     global _user_modules, _latest, _values_compared, _has_skipped
     _user_modules, _latest, _values_compared, _has_skipped = tuple(user_modules), None, 0, False
-    for holder in (_authors, _lives, _instances, _applications, _installed):
+    holders: list[Any] = [_authors, _lives, _instances, _applications, _installed]
+    for holder in holders:
         holder.clear()
 
 
@@ -148,7 +149,7 @@ def report() -> None:
     if names := [name for name, authors in _authors.items() if _is_shared(authors)]:
         remark("shared_variable", f"agents have changed {_listed(names)}, which all agents share and which no restart resets, "
                "unlike the memory of a process: keep such state in the agent, or run the code as a `python_application`")
-    changed = collections.defaultdict(list)
+    changed: dict[str, list[str]] = collections.defaultdict(list)
     for module, earlier in _installed.items():
         if _applications[package := module.partition(".")[0]] > 1:
             changed[package] += _Snapshot([module]).changes_since(earlier)

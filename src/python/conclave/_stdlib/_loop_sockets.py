@@ -1,6 +1,5 @@
 """The methods of an agent's event loop that take sockets, such as add_reader() and sock_recv()."""
 
-import asyncio
 import contextvars
 import errno
 import socket
@@ -138,7 +137,7 @@ class SocketMethods:
         state = self._state(sock)
         if options.get("ssl"):
             raise RuntimeError("TLS is outside the simulation")
-        if not isinstance(state.transport, asyncio.Transport) or state.transport.is_closing():
+        if not hasattr(state.transport, "hand_over") or state.transport.is_closing():
             raise state.error or os_error(errno.ENOTCONN)
         del self._loop.network.sockets[sock.detach()]
         protocol = protocol_factory()

@@ -38,7 +38,8 @@ class _End:
 
 def _ends() -> dict[int, Any]:
     loop = _threads.agent_loop()
-    return loop.network.sockets if loop and not loop.is_closed() else {}
+    ends: dict[int, Any] = loop.network.sockets if loop and not loop.is_closed() else {}
+    return ends
 
 
 def _end_of(descriptor: int) -> _End | None:
