@@ -63,6 +63,16 @@ class Crashes(ProcessTest):
         self.simulate()
         self.assertFalse((self.folder / "saved.txt").exists())
 
+    def test_an_error_in_the_cleanup_of_a_task_fails_nothing(self):
+        self.main("asyncio.run(serve())\n", """
+            async def serve():
+                try:
+                    await asyncio.sleep(100)
+                finally:
+                    raise ValueError
+            """, scenario=ALONE, more="faults: [{ behaviour: crash_recover, agents: peer, at: 1s, lasts: 1s, state: lost }]")
+        self.assertEqual("", self.expect(OK, self.conclave("run", "mine.yaml", "--no-trace")).stderr)
+
     def test_the_end_of_a_run_saves_results_but_reports_no_errors(self):
         self.main("""
             try:

@@ -37,7 +37,7 @@ async def main():
     await asyncio.Event().wait()
 """
 REPLICA = """
-    import itertools, json, socket, sys, threading, time, uuid
+    import json, os, pathlib, socket, sys, threading, time, uuid
     from pysyncobj import SyncObj, SyncObjConf, SyncObjException
     from pysyncobj.batteries import ReplList
 
@@ -47,15 +47,20 @@ REPLICA = """
                 time.sleep(1)
                 out.sendto(json.dumps(entries.rawData()).encode(), ("auditor-0", 1))
 
-    entries = ReplList()
-    node = SyncObj(sys.argv[1], sys.argv[2:], SyncObjConf(journalFile="journal"), consumers=[entries])
+    class KeepsItsTerm(SyncObj):
+        file = pathlib.Path("term")
+        _SyncObj__raftCurrentTerm = property(lambda self: int(self.file.read_text()) if self.file.exists() else 0,
+                                             lambda self, term: term and self.file.write_text(str(term)))
+
+    entries, cls = ReplList(), KeepsItsTerm if "KEEP_TERM" in os.environ else SyncObj
+    node = cls(sys.argv[1], sys.argv[2:], SyncObjConf(journalFile="journal"), consumers=[entries])
     threading.Thread(target=report).start()
     while True:
         try:
-            entries.append(uuid.uuid4().hex[:4], sync=True, timeout=5)
+            entries.append(uuid.uuid4().hex[:4], sync=True, timeout=1)
         except SyncObjException:
             pass
-        time.sleep(2)
+        time.sleep(1)
     """
 AUDITOR = """
     import json, socket
@@ -67,7 +72,15 @@ AUDITOR = """
         longest = max(longest, entries, key=len)
         print(len(longest))
     """
-SWARM = "swarm: { of: replica, victims: 3, faults: 3..6, draw: [{ behaviour: process_kill, at: 3s..8s, lasts: 100ms..3s }] }"
+SWARM = """
+    swarm:
+      of: replica
+      faults: 3
+      draw:
+        - { behaviour: process_kill, agents: "replica[0]", at: 2s..6s, lasts: 1s..6s }
+        - { behaviour: process_kill, agents: "replica[1]", at: 2s..6s, lasts: 1s..6s }
+        - { behaviour: process_kill, agents: "replica[2]", at: 2s..6s, lasts: 1s..6s }
+    """
 
 
 class Servers(ApplicationTest):

@@ -61,7 +61,8 @@ class Process:
             (tempfile, {"tempdir": temporary, "_name_sequence": None}),
             (logging, {"_handlerList": [], "_handlers": weakref.WeakValueDictionary()}), (logging.root.manager, {"_disable": 0}),
             (threading, {"main_thread": lambda: main}), (asyncio.events, {"_event_loop_policy": None}),
-            (atexit, {"register": self._register, "unregister": self._unregister}), (signal, {"alarm": _refuse_alarm}),
+            (atexit, {"register": self._register, "unregister": self._unregister}),
+            (signal, {"alarm": _refuse_alarm, "pause": _wait_for_signal, "sigwait": _wait_for_signal}),
             (finder, {"known": {}, "user_modules": self._spec_of, "in_application": True}), (_output.sink, {"lines": self.lines})]
         self._settings = [(vars(owner), {name: value for name, value in values.items() if name in vars(owner)})
                           for owner, values in own]
@@ -136,6 +137,10 @@ class Process:
 
 def _ignore(*arguments: object) -> None:
     pass
+
+
+def _wait_for_signal(*arguments: object) -> None:
+    threading.Event().wait()
 
 
 def _refuse_alarm(seconds: int) -> NoReturn:

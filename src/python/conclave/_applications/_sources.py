@@ -11,7 +11,7 @@ from importlib.machinery import SourceFileLoader
 from typing import Iterable, Iterator
 
 from .._interpreter import _open_files, _versions
-from .._interpreter._imports import is_installed
+from .._interpreter._imports import apply_patches, is_installed
 from .._native import native
 
 FILES_MAX = 10_000  # in `folder`, and in one package
@@ -20,10 +20,20 @@ _contents: dict[str, bytes] = {}  # by absolute path, as the latest scenario has
 
 
 class Loader(SourceFileLoader):
-    """Executes the source that the scenario has read, and writes no cache."""
+    """Executes the source that the scenario has read, and writes no cache of it."""
 
     def get_code(self, fullname: str) -> types.CodeType:
-        return code_of(self.path)
+        return _installed_code(fullname, self.path) if is_installed(self.path) else code_of(self.path)
+
+    def exec_module(self, module: types.ModuleType) -> None:
+        super().exec_module(module)
+        if is_installed(self.path):
+            apply_patches(module)
+
+
+@functools.cache
+def _installed_code(name: str, path: str) -> types.CodeType:
+    return SourceFileLoader(name, path).get_code(name) or code_of(path)
 
 
 def is_known(path: str) -> bool:

@@ -9,6 +9,8 @@ from typing import Any, Iterable, NamedTuple
 
 from .._native import native
 
+FIRST_PIPE_DESCRIPTOR = 512  # of agents; above the simulator's own, so that the numbers are the same in each run
+
 
 class _Opened(NamedTuple):
     agent: int | None  # None outside a step

@@ -11,6 +11,7 @@ from .._stdlib._seeding import ImportScope
 
 _INSTALLED = (os.path.dirname(os.__file__) + os.sep, PACKAGE_FOLDER + os.sep)
 _patches: dict[str, list[Callable[[Any], object]]] = {}
+_patched: set[str] = set()
 # Returns a spec for a module of the user, or None for an installed one.
 UserModules = Callable[[ModuleSpec], ModuleSpec | None]
 
@@ -20,6 +21,11 @@ def after_import(name: str, patch: Callable[[Any], object]) -> None:
         patch(sys.modules[name])
     else:
         _patches.setdefault(name, []).append(patch)
+
+
+def apply_patches(module: types.ModuleType) -> None:
+    for patch in _patches.get(module.__name__, ()):
+        patch(module)
 
 
 def is_installed(file: str) -> bool:
@@ -58,8 +64,9 @@ class _InstalledLoader:
     def _execute(self, module: Any) -> None:
         with ImportScope(module.__name__):
             self.original.exec_module(module)
-            for patch in _patches.pop(module.__name__, ()):
-                patch(module)
+            if module.__name__ not in _patched:  # not again after a reload
+                _patched.add(module.__name__)
+                apply_patches(module)
 
 
 def _with_preload_advice(error: ImportError) -> ImportError:

@@ -135,6 +135,9 @@ def fail_watched(future: Any, error: Any) -> None:
 
 def task_failed(loop: Any, task: Any) -> None:
     global _any_task_failed
+    if loop.is_closed():  # a private loop runs the cleanup of its tasks while the agent ends
+        task.exception()
+        return
     _any_task_failed = True
     _keep_failure(loop, task)
     loop.call_soon(_forget_if_observed, task)

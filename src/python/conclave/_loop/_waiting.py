@@ -50,7 +50,8 @@ def _thread_stacks(loop: AgentLoop) -> Iterator[str]:
     """Without daemons, the threads that only libraries know, and those that wait for a task or a client."""
     for thread, stack in loop.waiting_threads.items():
         places = [_place(frame) for frame, _ in traceback.walk_stack(stack.gr_frame) if not is_installed(frame.f_code.co_filename)]
-        if places and not getattr(thread.described, "daemon", False) and thread.operation not in _SERVING:
+        is_serving = loop.is_application and thread.operation == "select()"
+        if places and not is_serving and not getattr(thread.described, "daemon", False) and thread.operation not in _SERVING:
             yield f"in {thread.operation} at {', called from '.join(places)}"
 
 

@@ -8,6 +8,7 @@ import sys
 import time
 from typing import Any
 
+from .._interpreter._descriptors import FIRST_PIPE_DESCRIPTOR
 from .._interpreter._imports import after_import
 from .._loop import _threads
 from .._native import native
@@ -27,8 +28,11 @@ def install() -> None:
     after_import("asyncio", _patch_asyncio)
     after_import("uvloop", _patch_uvloop)
     after_import("sqlite3", lambda module: _own("_sqlite").install())
+    after_import("fcntl", lambda module: setattr(module, "fcntl", _OnDescriptor(module.fcntl, "control")))
+    for name in ("dup", "close", "read", "write", "sendfile", "set_inheritable"):
+        setattr(os, name, _OnDescriptor(getattr(os, name), name))
     real_pipe = os.pipe2
-    setattr(os, "pipe2", lambda flags: _create_pipe(flags) if _has_agent_loop() else real_pipe(flags))
+    setattr(os, "pipe2", lambda flags: _own("_os_calls").pipe2(flags) if _has_agent_loop() else real_pipe(flags))
     setattr(os, "pipe", lambda: os.pipe2(os.O_CLOEXEC))
 
 
@@ -40,8 +44,18 @@ def _has_agent_loop() -> bool:
     return bool(native.in_run() and _threads.agent_loop())
 
 
-def _create_pipe(flags: int) -> Any:
-    return _own("_pipes").create(flags)
+class _OnDescriptor:
+    """A function whose first argument may be an agent's socket or pipe. Like a built-in one, it does not become a method."""
+
+    def __init__(self, real: Any, name: str) -> None:
+        self.real, self._name, self.__name__ = real, name, real.__name__
+
+    def __call__(self, *arguments: Any, **options: Any) -> Any:
+        file = arguments[0] if arguments else -1
+        number = file.fileno() if self._name == "control" and hasattr(file, "fileno") else file
+        if type(number) is int and number >= FIRST_PIPE_DESCRIPTOR and _has_agent_loop() and _own("_os_calls").is_simulated(number):
+            return getattr(_own("_os_calls"), self._name)(number, *arguments[1:], **options)
+        return self.real(*arguments, **options)
 
 
 def _patch_platform(module: Any) -> None:
