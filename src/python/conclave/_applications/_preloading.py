@@ -7,8 +7,8 @@ import ast
 import contextlib
 import functools
 import importlib
-import importlib.util
 import os
+from importlib.machinery import PathFinder
 from typing import Iterable
 
 from ._sources import Sources
@@ -35,7 +35,7 @@ def preload(sources: Sources, run: str, arguments: Iterable[str], environment: I
 
 def _is_package(name: str) -> bool:
     """A plain module of `python -m` would be executed twice."""
-    spec = importlib.util.find_spec(name) if name.isidentifier() else None
+    spec = PathFinder.find_spec(name) if name.isidentifier() else None
     return bool(spec and spec.submodule_search_locations)
 
 

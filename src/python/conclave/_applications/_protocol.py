@@ -111,6 +111,7 @@ class Application(Agent):
         folder = execution.folder_of(self.id, keeps_folder, sources.initial_files)
         loop = self._conclave_own_loop()
         loop.is_application = True
+        _cleanup.applications.add(self.id)
         process = self._process = Process(loop, folder, sources, tuple(self.fresh))
         variables = (each.partition("=") for each in expand(self.environment, self.id, self.peers, may_split=False))
         number = execution.lives[self.id] % 256 << 20 | self.id

@@ -2,16 +2,15 @@
 
 import contextlib
 import functools
-import importlib.util
 import os
 import re
 import sys
 import types
-from importlib.machinery import SourceFileLoader
+from importlib.machinery import PathFinder, SourceFileLoader
 from typing import Iterable, Iterator
 
 from .._interpreter import _open_files, _versions
-from .._interpreter._imports import apply_patches, is_installed
+from .._interpreter._imports import apply_patches, finder, is_installed
 from .._native import native
 
 FILES_MAX = 10_000  # in `folder`, and in one package
@@ -65,14 +64,12 @@ class Sources:
         self.initial_files: dict[str, bytes | None] = {}  # by relative path; None is a folder
         self._modules: dict[str, bytes] = {}
         self._roots = [source, *(each for each in sys.path if os.path.isabs(each) and not is_installed(each + os.sep))]
-        if run.endswith(".py"):
-            self._add_module(os.path.join(source, run))
-        self._add_words(" ".join([run.removesuffix(".py"), *settings]))
         self._named = [*fresh] if run.endswith(".py") else [*fresh, _module_in(run)]
         for name in self._named:
-            if name not in self.own_names and name not in sys.modules and not importlib.util.find_spec(name):
-                raise ValueError(f"there is no module `{name}`: expected a file or a package in {source}, or one that is installed "
-                                 f"for {sys.executable}")
+            self._add_root_of(name)
+        if run.endswith(".py"):
+            self._add_module(os.path.join(source, run))
+        self._add_words(" ".join([run.removesuffix(".py"), *settings, *fresh]))
         for path in _paths_below(folder) if folder else ():
             name = os.path.relpath(path, folder)
             self.initial_files[name] = None if os.path.isdir(path) else _read(path, is_hidden="/." in f"/{name}")
@@ -93,6 +90,17 @@ class Sources:
         """The source of one of the user's modules."""
         paths = (os.path.join(root, name.replace(".", os.sep)) + end for root in self._roots for end in ("/__init__.py", ".py"))
         return next((self._modules[path] for path in paths if path in self._modules), None)
+
+    def _add_root_of(self, name: str) -> None:
+        """A package that `pip install -e` has installed need not be on the path."""
+        specs = (each.find_spec(name, None) for each in sys.meta_path if each is not finder and hasattr(each, "find_spec"))
+        spec = PathFinder.find_spec(name, self._roots[:1]) or next(filter(None, specs), None)
+        if not spec:
+            raise ValueError(f"there is no module `{name}`: expected a file or a package in {self._roots[0]}, or one that is "
+                             f"installed for {sys.executable}")
+        if spec.has_location and spec.origin and not is_installed(spec.origin):
+            root = os.path.dirname(spec.origin.removesuffix("/__init__.py"))
+            self._roots += [] if root in self._roots else [root]
 
     def _add_words(self, text: str) -> None:
         new = set(_WORD.findall(text)) - self.words

@@ -19,6 +19,7 @@ _WARNING_LEVEL = 30  # logging.WARNING
 current: "Cleanup | None" = None
 has_finalisers = False  # the user's modules have some, which a crash must not leave to a later garbage collection
 before_crash: list[Callable[[int, bool], object]] = []  # each takes the agent, and whether all its objects are its own
+applications: set[int] = set()  # agents whose processes make their own Cleanup
 at_end_of_execution: list[Callable[[], object]] = []  # each is called once
 _down_at_end: set[int] | None = None  # None until the run has ended
 _has_execution_ended = False
@@ -60,7 +61,7 @@ class Cleanup:
 
 def begin(agent: int) -> Cleanup:
     """The simulator is about to destroy an instance."""
-    cleanup = Cleanup(agent, crashed=_down_at_end is None or agent in _down_at_end)
+    cleanup = Cleanup(agent, crashed=(_down_at_end is None or agent in _down_at_end) and agent not in applications)
     cleanup.__enter__()
     return cleanup
 
@@ -76,13 +77,15 @@ def refusal() -> OSError:
 def begin_execution() -> None:
     global _down_at_end, _has_execution_ended
     _down_at_end, _has_execution_ended = None, False
+    applications.clear()
+    _descriptors.shared_files.cache_clear()
 
 
 def end_run(down: tuple[int, ...]) -> None:
     """The agents that are down must lose their buffers before the open files are saved."""
     global _down_at_end
     _down_at_end = set(down)
-    for agent in _down_at_end & _descriptors.owners():
+    for agent in (_down_at_end - applications) & _descriptors.owners():
         _descriptors.Diversion(agent, None).end()
 
 

@@ -60,7 +60,7 @@ def owners() -> set[int | None]:
     return {opened.agent for opened in _still_open().values()}
 
 
-def descriptors_of(agent: int) -> set[int]:
+def descriptors_of(agent: int | None) -> set[int]:
     return {number for number, opened in _still_open().items() if opened.agent == agent}
 
 
@@ -83,6 +83,12 @@ def files_on(descriptors: set[int], also_old: bool = False) -> list[Any]:
     return found
 
 
+@functools.lru_cache(maxsize=1)
+def shared_files(opened: frozenset[tuple[int, str]]) -> list[Any]:
+    """Those that modules have opened during their import. The argument has each descriptor with its target."""
+    return files_on({number for number, _ in opened}, also_old=True)
+
+
 def flush(files: Iterable[Any]) -> None:
     for file in files:
         with contextlib.suppress(Exception):
@@ -90,7 +96,7 @@ def flush(files: Iterable[Any]) -> None:
 
 
 class Diversion:
-    """Until end(), all that is written to a descriptor or to standard error is lost, and so are the agent's buffers.
+    """Until end(), all that the agent writes to a file or to standard error is lost, and so are its buffers.
 
     The descriptors of an application, which has a `folder`, are its own, so they end with it. Any other agent may share its files.
     """
@@ -106,8 +112,8 @@ class Diversion:
                 os.dup2(_null(), descriptor, inheritable=False)
             _detach_mappings(folder)
         else:
-            temporary = set(_opened)
-            self._files = files_on(temporary - own, also_old=True)
+            temporary = own | descriptors_of(None)
+            self._files = shared_files(frozenset((number, _opened[number].target) for number in temporary - own))
             flush(self._files)
         self._own = own & temporary
         self._saved = {descriptor: os.dup(descriptor) for descriptor in (2, *temporary)}

@@ -24,7 +24,6 @@ _NETWORK_EVENTS = {f"socket.{name}" for name in ("bind", "connect", "sendto", "s
 _PROCESS_EVENTS = {"subprocess.Popen", "os.system", "os.fork", "os.forkpty", "os.posix_spawn", "os.exec"}
 _REFUSED_EVENTS = {
     "socket.__new__": _SOCKETS, **dict.fromkeys(_NETWORK_EVENTS, _SOCKETS), **dict.fromkeys(_PROCESS_EVENTS, _PROCESSES),
-    **dict.fromkeys(("os.kill", "os.killpg"), _SIGNALS),
     "builtins.input": "input() blocks the simulator while no simulated time passes: use an option",
 }
 _NOTED_EVENTS: dict[str, Callable[[Any], None]] = {
@@ -64,7 +63,7 @@ def _audit(event: str, arguments: tuple[Any, ...]) -> None:
         raise _cleanup.refusal()
     elif event in _NOTED_EVENTS:
         _NOTED_EVENTS[event](arguments[0])
-    elif event not in _REFUSED_EVENTS or (event == "builtins.input" and in_debugger()) or (event == "os.kill" and not arguments[1]):
+    elif event not in _REFUSED_EVENTS or (event == "builtins.input" and in_debugger()):
         return
     elif _in_simulation():
         raise RuntimeError(_REFUSED_EVENTS[event])
@@ -97,8 +96,8 @@ def _ignore_signal_handlers() -> None:
         return install_handler(number, handler)
     setattr(signal, "signal", handle)
     setattr(signal, "set_wakeup_fd", lambda *given, **options: -1 if _in_simulation() else set_wakeup_fd(*given, **options))
-    _refuse(signal, "raise_signal", _SIGNALS)
-    _refuse(os, "abort", _SIGNALS)
+    for owner, name in ((signal, "raise_signal"), (os, "abort"), (os, "kill"), (os, "killpg")):
+        _refuse(owner, name, _SIGNALS, lambda: bool(_cleanup.current or finder.in_application))
 
 
 def in_debugger() -> bool:
@@ -113,11 +112,11 @@ def _refuse_thread(*arguments: object) -> NoReturn:
     raise RuntimeError("real threads are not deterministic: use threading.Thread, which is simulated")
 
 
-def _refuse(owner: Any, name: str, reason: str) -> None:
+def _refuse(owner: Any, name: str, reason: str, applies: Callable[[], bool] = _in_simulation) -> None:
     original: Callable[..., Any] = getattr(owner, name)
 
     def guarded(*arguments: Any, **options: Any) -> Any:
-        if _in_simulation():
+        if applies():
             raise RuntimeError(reason)
         return original(*arguments, **options)
     setattr(owner, name, guarded)

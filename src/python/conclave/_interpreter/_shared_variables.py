@@ -5,6 +5,7 @@ and a change in another step has an unknown author. Installed packages are compa
 """
 
 import collections
+import contextlib
 import itertools
 import sys
 import types
@@ -51,7 +52,8 @@ class _Snapshot:
                 continue
             if not issubclass(type(value), _CODE):
                 self._seen.clear()
-                self.states[f"{prefix}.{name}"] = self._state(value, DEPTH_MAX)
+                with contextlib.suppress(Exception):  # an unusual class is not watched
+                    self.states[f"{prefix}.{name}"] = self._state(value, DEPTH_MAX)
             elif module and issubclass(type(value), type) and vars(value).get("__module__") == module:
                 self._add(f"{prefix}.{name}", vars(value), None)
 
