@@ -15,6 +15,7 @@
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
 #include "core/wording.hpp"
+#include "scenario/python_application.hpp"
 
 namespace conclave {
 
@@ -275,7 +276,8 @@ bool AdversaryOptions::leaves_out(SearchedFault fault) const {
 AgentSet agents_with_disks(const Scenario& scenario) {
   AgentSet agents = 0;
   for (const GroupSection& group : scenario.groups)
-    if (group.disk) agents |= set_of(scenario.roster.find(group.name)->agents);
+    if (group.disk && group.protocol.name != kPythonApplication)  // whose files lose no unsynced write
+      agents |= set_of(scenario.roster.find(group.name)->agents);
   return agents;
 }
 

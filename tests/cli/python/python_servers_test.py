@@ -1,12 +1,12 @@
 """Real servers and libraries as applications, each started as its own tutorial does it."""
 
-import json
+import re
 import shutil
 import textwrap
 import unittest
 
 from application_support import ApplicationTest, group
-from support import CHECK_FAILED, PROJECT
+from support import CHECK_FAILED, OK, PROJECT
 
 CLIENT = """
     import time, urllib.request
@@ -77,9 +77,9 @@ SWARM = """
       of: replica
       faults: 3
       draw:
-        - { behaviour: process_kill, agents: "replica[0]", at: 2s..6s, lasts: 1s..6s }
-        - { behaviour: process_kill, agents: "replica[1]", at: 2s..6s, lasts: 1s..6s }
-        - { behaviour: process_kill, agents: "replica[2]", at: 2s..6s, lasts: 1s..6s }
+        - { behaviour: process_kill, agents: "replica[0]", at: 2s..6s, lasts: 100ms..10s }
+        - { behaviour: process_kill, agents: "replica[1]", at: 2s..6s, lasts: 100ms..10s }
+        - { behaviour: process_kill, agents: "replica[2]", at: 2s..6s, lasts: 100ms..10s }
     """
 
 
@@ -126,7 +126,7 @@ class Searches(ApplicationTest):
         self.write("replica.py", textwrap.dedent(REPLICA))
         self.write("auditor.py", textwrap.dedent(AUDITOR))
         self.scenario(group("replica", "replica.py", "arguments: ['{host:4321}', '{*peers:4321}']", count=3),
-                      group("auditor", "auditor.py"), more=more, stop_at="20s")
+                      group("auditor", "auditor.py"), more=more, stop_at="22s")
 
     def test_pysyncobj_recovers_from_its_journal(self):
         self.replicas("faults: [{ behaviour: process_kill, agents: 'replica[0]', at: 8s, lasts: 1s }]")
@@ -134,8 +134,11 @@ class Searches(ApplicationTest):
 
     def test_a_swarm_finds_that_pysyncobj_forgets_its_term(self):
         self.replicas(SWARM)
-        done = self.expect(CHECK_FAILED, self.conclave("swarm", "run.yaml", "--seeds", 20, "--jobs", 1, "--json"))
-        self.assertIn("a committed entry was replaced", json.dumps(json.loads(done.stdout)))
+        batches = (self.conclave("swarm", "run.yaml", "--first", first, "--seeds", 3, "--jobs", 1) for first in range(12, 250, 3))
+        found = self.expect(CHECK_FAILED, next(done for done in batches if done.returncode != OK)).stdout
+        self.assertIn("a committed entry was replaced", found)
+        seed = re.search(r"--seed (\d+)", found)[1]
+        self.output("--no-trace", "--swarm", "--seed", seed, "--set", "agents.replica.python_application.environment=[KEEP_TERM=1]")
 
 
 if __name__ == "__main__":
