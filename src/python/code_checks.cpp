@@ -25,6 +25,9 @@ namespace conclave::python {
 
 namespace {
 
+/// Zero during an execution whose warnings and notes nobody reads, such as one that only tests a smaller case.
+int warning_readers = 0;
+
 /// Probable mistakes in Python code that raise no exception. The package's module `_warnings` collects them.
 class CodeAdvisories : public IdleRunReader {
  public:
@@ -64,6 +67,11 @@ class CodeAdvisories : public IdleRunReader {
 
 class PythonWarnings final : public WarningSource, public CodeAdvisories {
  public:
+  PythonWarnings() { warning_readers++; }
+  PythonWarnings(const PythonWarnings&) = delete;
+  PythonWarnings& operator=(const PythonWarnings&) = delete;
+  ~PythonWarnings() override { warning_readers--; }
+
   EventKinds interests() const override { return {}; }
   void observe(const Event&) override {}
   Advisories advisories(const RunFacts& facts) const override { return collect(facts); }
@@ -188,6 +196,7 @@ void declare_code_check(const ComponentInfo& info) {
 
 const bool registered =
     add_warning_source<PythonWarnings>("python", "any") &&
+    add_native<0>("gives_advice", [](Arguments) { return warning_readers > 0; }) &&
     add_native<1>("note_main", [](Arguments given) { return MainCheck::note_main(as<bool>(given[0])); });
 
 }  // namespace

@@ -14,6 +14,8 @@
 #include "python/library.hpp"
 #include "python/native.hpp"
 #include "python/progress_guard.hpp"
+#include "python/step_scope.hpp"
+#include "python/wait_watchdog.hpp"
 #include "scenario/python_files.hpp"
 
 namespace conclave::python {
@@ -73,7 +75,8 @@ DescribedException record_failure(const Context& context, const Object& exceptio
 
 class ExceptionCheck final : public Checker {
  public:
-  ExceptionCheck(Library& library, const RunFacts& facts) : roster_(facts.roster) {
+  ExceptionCheck(Library& library, const RunFacts& facts) : roster_(facts.roster), faults_(facts) {
+    StepScope::begin_execution();
     ProgressGuard::reset();
     failures = {};
     library.begin_execution(facts.seed);
@@ -85,7 +88,7 @@ class ExceptionCheck final : public Checker {
   ~ExceptionCheck() override {
     exception_checks--;
     try {
-      runtime("save_open_files")();
+      runtime("end_execution")();
     } catch (const Raised&) {
       api.PyErr_Clear();
     }
@@ -99,6 +102,7 @@ class ExceptionCheck final : public Checker {
   Verdict conclude(const RunEnd& end) override {
     for (const FinalCall* call : final_calls) call->finish(end);
     record_unobserved();
+    runtime("end_run")(crashed_agents(end.at));
     if (!failures.first) return {.detail = "no Python code raised an exception", .judged = roster_.size()};
     Verdict verdict{.holds = false,
                     .detail = failures.first->detail,
@@ -112,6 +116,13 @@ class ExceptionCheck final : public Checker {
   }
 
  private:
+  std::vector<AgentId> crashed_agents(Time at) const {
+    std::vector<AgentId> crashed;
+    for (std::size_t i = 0; i < roster_.size(); i++)
+      if (faults_.lost_inputs(agent(i), {at, at + Duration(1)})) crashed.push_back(agent(i));
+    return crashed;
+  }
+
   /// Exceptions of asyncio tasks that were never awaited. Until the run ends, somebody might still handle them.
   void record_unobserved() const {
     for (const Object& lost : elements_of(runtime("unobserved_exceptions")().get())) {
@@ -121,6 +132,8 @@ class ExceptionCheck final : public Checker {
   }
 
   const Roster& roster_;
+  const FaultTimeline faults_;
+  const WaitWatchdog watchdog_;
   std::optional<EventPlace> event_;
 };
 

@@ -8,6 +8,7 @@
 #include "python/loop/event_loop.hpp"
 #include "python/native_effects.hpp"
 #include "python/progress_guard.hpp"
+#include "python/step_scope.hpp"
 
 namespace conclave::python {
 
@@ -22,6 +23,8 @@ class HostedProtocol final : public Protocol, public HostSockets {
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
+    if (is_application_ && std::holds_alternative<Restarted>(input)) lose_memory();
+    const StepScope scope(view.self, is_application_);
     Context context;  // with braces, GCC would first clear it with a slow string instruction
     context.random = &view.random;
     context.roster = &view.roster;
@@ -99,8 +102,16 @@ class HostedProtocol final : public Protocol, public HostSockets {
       loop_ = EventLoop::of(loop_object_.get());
     }
     context.loop = loop_;
+    if (is_application_) self.call<"_conclave_enter">();
     if (loop_) return loop_->step([&] { return dispatch(self, input, context); });
     dispatch(self, input, context);
+  }
+
+  /// A process has no memory after any restart.
+  void lose_memory() {
+    loop_object_ = {};
+    loop_ = nullptr;
+    instance_.reset();
   }
 
   /// Returns the handler's result, or null if there is no handler.
@@ -129,6 +140,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
   }
 
   Instance instance_;
+  const bool is_application_ = instance_.configuration().component.has_flag("application");
   Object loop_object_;  ///< None if the agent has no event loop; null before the first input
   EventLoop* loop_ = nullptr;
   ProgressGuard progress_;

@@ -11,6 +11,7 @@ from .._stdlib._seeding import ImportScope
 
 _INSTALLED = (os.path.dirname(os.__file__) + os.sep, PACKAGE_FOLDER + os.sep)
 _patches: dict[str, list[Callable[[Any], object]]] = {}
+_patched: set[str] = set()
 # Returns a spec for a module of the user, or None for an installed one.
 UserModules = Callable[[ModuleSpec], ModuleSpec | None]
 
@@ -20,6 +21,11 @@ def after_import(name: str, patch: Callable[[Any], object]) -> None:
         patch(sys.modules[name])
     else:
         _patches.setdefault(name, []).append(patch)
+
+
+def apply_patches(module: types.ModuleType) -> None:
+    for patch in _patches.get(module.__name__, ()):
+        patch(module)
 
 
 def is_installed(file: str) -> bool:
@@ -51,12 +57,16 @@ class _InstalledLoader:
     def exec_module(self, module: Any) -> None:
         module.__loader__ = module.__spec__.loader = self.original
         native.detached(lambda: self._execute(module))
+        finder.installed_imports += 1
+        if not ImportScope.current:
+            finder.after_imports()
 
     def _execute(self, module: Any) -> None:
         with ImportScope(module.__name__):
             self.original.exec_module(module)
-            for patch in _patches.pop(module.__name__, ()):
-                patch(module)
+            if module.__name__ not in _patched:  # not again after a reload
+                _patched.add(module.__name__)
+                apply_patches(module)
 
 
 def _with_preload_advice(error: ImportError) -> ImportError:
@@ -74,6 +84,9 @@ class Finder:
     def __init__(self) -> None:
         self.known: dict[str, ModuleSpec] = {}  # user modules, so that executing them again needs no search
         self.user_modules: UserModules = lambda spec: None
+        self.in_application = False  # whose modules are imported during the run, and are part of it
+        self.installed_imports = 0
+        self.after_imports: Callable[[], None] = lambda: None  # of an installed module and all that it imports
 
     def find_spec(self, name: str, path: Sequence[str] | None, target: types.ModuleType | None = None) -> ModuleSpec | None:
         if name in self.known:

@@ -34,7 +34,7 @@ def find_waits(loops: Iterable[AgentLoop]) -> list[Wait]:
     deadlocked = _agents_in_cycles()
     explained = bool(native.ask_warnings())  # a handler has returned no answer, which has its own warning
     waits = []
-    for loop in sorted(loops, key=lambda each: each.agent):
+    for loop in sorted((each for each in loops if not each.has_exited), key=lambda each: each.agent):
         stacks = {task: frames for task in loop.tasks()
                   if task.get_loop().is_running() and (frames := list(_frames(task.get_coro())))}
         needed = {each for task, frames in stacks.items() if _runs_main(frames, loop) for each in _with_awaited_tasks(task)}
@@ -84,7 +84,8 @@ def _thread_stacks(loop: AgentLoop) -> Iterator[str]:
     """Without daemons, the threads that only libraries know, and those that wait for a task or a client."""
     for thread, stack in loop.waiting_threads.items():
         places = [_place(frame) for frame, _ in traceback.walk_stack(stack.gr_frame) if not is_installed(frame.f_code.co_filename)]
-        if places and not getattr(thread.described, "daemon", False) and thread.operation not in _SERVING:
+        is_serving = loop.is_application and thread.operation == "select()"
+        if places and not is_serving and not getattr(thread.described, "daemon", False) and thread.operation not in _SERVING:
             yield f"in {thread.operation} at {', called from '.join(places)}"
 
 
