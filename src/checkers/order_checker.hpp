@@ -1,6 +1,6 @@
 // Order among the messages of one author to one receiver: what `fifo_order` and `key_order` share. They differ in which
 // messages are to be in order. Only the first receipt of a message counts: repetitions are the business of
-// no_duplication.
+// no_duplication. A message may pass a dead letter only if the author's layer skips dead letters.
 #pragma once
 
 #include <algorithm>
@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/delivery/dead_letter_gaps.hpp"
 #include "checkers/delivery_checker.hpp"
 #include "checkers/delivery_scope.hpp"
 #include "core/hash.hpp"
@@ -19,27 +20,35 @@ namespace conclave {
 class OrderChecker : public DeliveryChecker {
  public:
   void observe(const Event& event) final {
+    gaps_.observe(event);
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       const bool exempt = !scope_.covers(event.agent, submitted->conversation);
       if (judges(event.agent)) book_.submit(event.agent, *submitted, {lane_of(*submitted), exempt});
     } else if (const auto* received = event.record->as<MessageReceived>(); received && judges(event.agent)) {
       on_received(event, received->message);
+    } else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered") {
+      const MessageName message{event.agent, settled->life, settled->number};
+      const Copy* copy = book_.find(message, settled->to);
+      if (copy && !copy->received) gaps_.add(message, settled->to, copy->lane);
     } else if (incarnations_.observe(event)) {
       last_[index(event.agent)] = {};
     }
   }
   Verdict conclude(const RunEnd&) final {
-    return verdict(fmt::format("{} copies of messages received, none after a later one of its {}", received_, what_),
+    return verdict(fmt::format("{} copies of messages received, none after a later one of its {}{}", received_, what_,
+                               rule_.skips()),
                    received_);
   }
 
  protected:
   /// `orders` are those of the layer `conversations` that guarantee this order.
-  OrderChecker(std::string_view what, const DeliveryCheckerOptions& options, const RunFacts& facts,
+  OrderChecker(std::string_view what, DeliveryOrder order, const DeliveryCheckerOptions& options, const RunFacts& facts,
                std::initializer_list<std::string_view> orders = {})
       : DeliveryChecker(options, facts),
         what_(what),
         scope_(facts, orders),
+        rule_(facts, order),
+        gaps_(facts),
         incarnations_(facts.roster, options.faulty),
         last_(facts.roster.size()) {}
   virtual std::uint32_t lane_of(const MessageSubmitted& message) const = 0;
@@ -94,6 +103,11 @@ class OrderChecker : public DeliveryChecker {
     if (!copy || copy->received) return;
     const std::uint32_t lane = std::exchange(*copy, {.received = 1}).lane;
     received_++;
+    if (const auto gap = gaps_.pass(message, event.agent, lane))
+      if (const auto why = rule_.violation(message.author))
+        fail(fmt::format("{} was handed {} at {:.6f} s without {} of the same {}, {}", roster().name(event.agent),
+                         text(message), seconds(event.time), text(*gap), what_, *why),
+             about(event, message));
     Last& last = last_[index(event.agent)].of(message, lane);
     if (message.number > last.number) return void(last = {message.number, event});
     Subject both = about(event, message);
@@ -105,6 +119,8 @@ class OrderChecker : public DeliveryChecker {
 
   const std::string_view what_;
   const ConversationScope scope_;
+  GapRule rule_;
+  LaneGaps gaps_;
   Incarnations incarnations_;
   CopyBook<Copy> book_;
   std::vector<LastMessages> last_;  ///< by receiver

@@ -134,7 +134,12 @@ std::vector<ResultKeys> delivery_result_keys() {
       {"buffer_high_water{NAME}", "peak occupancy of each buffer"},
       {"latency_ns{median p90 p99 worst quantiles_within$ moments" + moments + "} complete_ns" + moments,
        "latency of copies, and of whole messages"},
-      {"attempts" + moments, "transmissions per copy"},
+      {"attempts{count mean variance distribution[]{attempts copies}}", "transmissions per copy"},
+      {"retry_schedules{NAME{timer$ timeout_ns least_ns factor cap_ns jitter$ attempts deadline_ns budget "
+       "first_waits_ns[]}}",
+       "each group's retry schedule, with derived values"},
+      {"durable{accepted not_accepted lost repeated}",
+       "copies that durable layers stored, and that restarts lost or repeated"},
       {"asked{STATUS}", "answers to status queries"},
       {"over_time{interval_ns written_per_s[] received_per_s[] repeated_per_s[] given_up_per_s[] in_flight[]}",
        "time series"},

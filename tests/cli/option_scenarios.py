@@ -76,7 +76,8 @@ def reliable(layer):
     return [delivery(layer, [LOSS, DUPLICATE], traffic={"asks": "500ms"}), delivery(layer, [cut("peer[0]", "0s", "3s")]),
             delivery(layer, [{"behaviour": "slot_equivocation", "agents": "peer[0]", "probability": "100%"}]),
             delivery(layer, options={layer: {"timer": "adaptive"}}), delivery(layer, [], traffic={"asks": "2s", "burst": 4},
-                                                                              requests=25, count=2)]
+                                                                              requests=25, count=2),
+            delivery(layer, [], {layer: {"durable": True}, "disk": {"sync": "1ms"}})]
 
 
 TASK = {"operations": "20Mf", "input": "10kB", "result": "10kB"}
@@ -527,6 +528,8 @@ EMBEDDED = {"calls": ("model_client", "max_tokens"), "caller": ("model_client", 
 # Options for which no scenario here shows an effect, with the reason.
 NOT_SHOWN = {
     "auctioneer.criteria.weight": "the weights must add up to 1, so one cannot change alone",
+    **{f"{layer}.durable": "it needs a `disk`, which needs it, so it cannot change alone"
+       for layer in ("at_least_once", "exactly_once")},
     "sender_belief.within": "the built-in layers confirm a message only after its delivery",
     "hierarchy_member.speed": "every member declares its own speed, which a note says",
     "reorganisations.calm": "it needs two voluntary reorganisations, which only large groups make",

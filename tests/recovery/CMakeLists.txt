@@ -14,3 +14,9 @@ set_tests_properties("recovery: detects a stall" PROPERTIES PASS_REGULAR_EXPRESS
 # And its power failures must expose replicas that do not sync.
 add_test(NAME "recovery: detects a missing sync" COMMAND conclave_recovery ${CMAKE_CURRENT_SOURCE_DIR}/unsynced.yaml)
 set_tests_properties("recovery: detects a missing sync" PROPERTIES PASS_REGULAR_EXPRESSION "durability: request")
+
+# They must also expose the weaker options of durable delivery.
+add_test(NAME "recovery: detects a lost message" COMMAND conclave_recovery ${CMAKE_CURRENT_SOURCE_DIR}/early_acknowledgements.yaml)
+set_tests_properties("recovery: detects a lost message" PROPERTIES PASS_REGULAR_EXPRESSION "accepted messages were lost")
+add_test(NAME "recovery: detects a duplicate" COMMAND conclave_recovery ${CMAKE_CURRENT_SOURCE_DIR}/late_records.yaml)
+set_tests_properties("recovery: detects a duplicate" PROPERTIES PASS_REGULAR_EXPRESSION "no_duplication: peer")

@@ -13,6 +13,7 @@
 // names the groups whose agents also restart without their state. `# no restarts: GROUP...` exempts groups.
 //
 // If the first group has a disk, the faults are those of disk_faults.hpp instead, and the first work must complete too.
+// Of a durable delivery layer, that is every message that it has accepted.
 // A comment line `# with fault: FAULT` adds that fault to every execution. It can cost any request a timeout, so the
 // new work may then take any time.
 
@@ -24,6 +25,7 @@
 #include <set>
 #include <sstream>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/reporting.hpp"
@@ -33,6 +35,7 @@
 #include "run/checker_set.hpp"
 #include "scenario/load.hpp"
 #include "words/delivery/events.hpp"
+#include "words/delivery/policy_events.hpp"
 #include "work_marks.hpp"
 
 namespace conclave {
@@ -74,6 +77,7 @@ class Observation final : public Observer, private WorkLog {
     if (event.kind == EventKind::dropped && static_cast<DropReason>(event.amount) != DropReason::host_off) dropped++;
     if (event.kind == EventKind::emitted) {
       for (const WorkTracker track : kWorkMarks) track(event, roster_, *this);
+      track_accepted(event);
       if (now_ >= kNewWorkAt) emitters[event.type->name].insert(event.agent);
     } else if (now_ < kNewWorkAt && event.kind != EventKind::sent) {
       steps.insert({now_, event.agent});
@@ -89,8 +93,18 @@ class Observation final : public Observer, private WorkLog {
   std::set<Step> steps;
   std::vector<Copy> copies;
   std::uint64_t dropped = 0;  ///< except by an outage, which a scenario may have before its new work
+  std::uint64_t accepted = 0;  ///< copies that durable senders have synced
+  std::set<std::pair<MessageName, AgentId>> undelivered;  ///< among those, each with its receiver
 
  private:
+  void track_accepted(const Event& event) {
+    if (const auto* copy = event.record->as<MessageAccepted>()) {
+      accepted++;
+      undelivered.insert({{event.agent, copy->life, copy->number}, copy->to});
+    } else if (const auto* received = event.record->as<MessageReceived>()) {
+      undelivered.erase({received->message, event.agent});
+    }
+  }
   void begin(std::string_view kind, const Key& key) override { open_.try_emplace({kind, key}, now_); }
   void end(std::string_view kind, const Key& key, bool done) override {
     const auto work = open_.extract({kind, key});
@@ -234,8 +248,11 @@ class RecoveryTest {
   }
 
   std::string missing_work(Observation& seen) const {
+    if (!seen.undelivered.empty())
+      return fmt::format("{} of {} accepted messages were lost", seen.undelivered.size(), seen.accepted);
     // A protocol without a workload has only its first work.
-    if ((fault_free_.new_work.empty() || has_disk()) && seen.first_work_completed < fault_free_.first_work_completed)
+    const bool needs_all = fault_free_.new_work.empty() || (has_disk() && fault_free_.accepted == 0);
+    if (needs_all && seen.first_work_completed < fault_free_.first_work_completed)
       return fmt::format("{} of {} units of work completed", seen.first_work_completed,
                          fault_free_.first_work_completed);
     for (const auto& [kind, wanted] : fault_free_.new_work) {

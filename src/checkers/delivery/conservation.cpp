@@ -6,7 +6,11 @@
 // Each copy must be received or given up by its deadline: `within` after it was offered, the network healed, or its
 // sender or receiver was last down. A copy has no deadline if one of them stays down or its sender loses its state.
 // With `complete: true` nothing that is submitted from heal_at on may be given up either, except for such downtime.
+//
+// A durable sender keeps the copies that it has accepted across a restart from disk, so these keep their deadline. A
+// copy that `after_dead_letter: hold` keeps behind a dead letter has none.
 
+#include "checkers/delivery/dead_letter_gaps.hpp"
 #include "checkers/delivery_checker.hpp"
 #include "core/units.hpp"
 #include "observe/delivery/message_work.hpp"
@@ -38,6 +42,8 @@ class Conservation final : public DeliveryChecker {
         complete_(options.complete),
         excuses_(!options.faulty),
         heal_at_(facts.heal_at),
+        guarantees_(durable_guarantees(facts.roster, facts.estimate)),
+        held_(facts),
         work_(facts) {}
 
   EventKinds interests() const override { return work_->interests(); }
@@ -45,6 +51,7 @@ class Conservation final : public DeliveryChecker {
   void observe(const Event& event) override {
     work_.observe(event);
     if (event.kind != EventKind::emitted) return;
+    held_.observe(event);
     if (const auto* received = event.record->as<MessageReceived>())
       check_time(event, received->message, event.agent, "received");
     else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered")
@@ -54,7 +61,7 @@ class Conservation final : public DeliveryChecker {
   Verdict conclude(const RunEnd& end) override {
     Totals totals;
     work_->book().each([&](const MessageName& message, AgentId to, const MessageWork::Copy& copy) {
-      if (judges(message.author) && judges(to)) count(work_->unit_of(message, to, copy), end.at, totals);
+      if (judges(message.author) && judges(to)) count(message, to, copy, end.at, totals);
     });
     check_backlog(end.at);
     if (totals.submitted == 0 && !failed()) return {false, "no message was submitted", 0};
@@ -67,15 +74,18 @@ class Conservation final : public DeliveryChecker {
     std::string detail = fmt::format("{} submitted = {} received + {} given up + {} in flight", totals.submitted,
                                      totals.received, totals.given_up, totals.in_flight);
     if (totals.excused > 0) detail += fmt::format(" + {} whose sender or receiver failed", totals.excused);
+    if (totals.held > 0) detail += fmt::format(" + {} held behind a dead letter", totals.held);
     if (totals.in_flight > 0 && end.at < heal_at_ + within_)
       detail += fmt::format("; the run ended before `within` ({}) had passed, so no missing message was checked",
                             conclave::text(within_));
-    return verdict(std::move(detail), totals.submitted - totals.in_flight - totals.excused);
+    Verdict result = verdict(std::move(detail), totals.submitted - totals.in_flight - totals.excused);
+    result.detail += guarantees_;
+    return result;
   }
 
  private:
   struct Totals {
-    std::uint64_t submitted = 0, received = 0, given_up = 0, in_flight = 0, excused = 0;
+    std::uint64_t submitted = 0, received = 0, given_up = 0, in_flight = 0, excused = 0, held = 0;
   };
 
   static Subject subject(const WorkUnit& copy) {
@@ -120,7 +130,7 @@ class Conservation final : public DeliveryChecker {
     if (!before || !before->is_open() || !judges(message.author) || !judges(to)) return;
     const WorkUnit copy = work_->unit_of(message, to, *before);
     if (event.time <= copy.offered + within_) return;
-    const Time due = deadline(copy);
+    const Time due = deadline(work_->resumed_unit_of(message, to, *before));
     if (event.time <= due || late_++ > 0) return;
     Subject about = subject(copy);
     about.events.emplace_back(event);
@@ -137,7 +147,16 @@ class Conservation final : public DeliveryChecker {
            (faults.was_down(copy.owner, open) || faults.was_down(copy.peer, open));
   }
 
-  void count(const WorkUnit& copy, Time end, Totals& totals) {
+  /// Requires the copies in the order of the book.
+  bool is_held(const MessageName& message, AgentId to, const MessageWork::Copy& copy) {
+    // A receiver without state does not know that it had a dead letter.
+    const bool lacks = !copy.received || (copy.given_up && work_->timeline().lost_state(to, {}));
+    return lacks && held_.waits(message, to, copy.given_up);
+  }
+
+  void count(const MessageName& message, AgentId to, const MessageWork::Copy& mark, Time end, Totals& totals) {
+    const WorkUnit copy = work_->unit_of(message, to, mark);
+    const bool held = is_held(message, to, mark);
     totals.submitted++;
     if (copy.state == WorkState::completed) return void(totals.received++);
     if (copy.state == WorkState::failed) {
@@ -146,7 +165,8 @@ class Conservation final : public DeliveryChecker {
         fail(fmt::format("{} was given up", name(copy)), subject(copy), kFailedWork, {{"work", kMessagesWork}});
       return;
     }
-    const Time due = deadline(copy);
+    if (held) return void(totals.held++);
+    const Time due = deadline(work_->resumed_unit_of(message, to, mark));
     if (due > end) return void((due == kNever ? totals.excused : totals.in_flight)++);
     fail(fmt::format("{}, {}, was neither received nor given up by {:.6f} s", name(copy), history(copy), seconds(due)),
          subject(copy), kUnfinishedWork, values(due));
@@ -156,6 +176,8 @@ class Conservation final : public DeliveryChecker {
   const bool complete_;
   const bool excuses_;  ///< downtime and lost state
   const Time heal_at_;
+  const std::string guarantees_;
+  HeldCopies held_;
   WorkView<MessageWork> work_;
   std::uint64_t late_ = 0;
   Violation first_late_;

@@ -1,10 +1,12 @@
 // Order by dependencies: whoever is handed a message has been handed before what that message requires, as far as it
-// was for the same receiver and was not given up.
+// was for the same receiver. A dependency that was given up may be missing only if the author's layer skips dead
+// letters, and the verdict counts those deliveries.
 
 #include <array>
 #include <map>
 #include <set>
 
+#include "checkers/delivery/dead_letter_gaps.hpp"
 #include "checkers/delivery_checker.hpp"
 #include "checkers/delivery_scope.hpp"
 #include "observe/delivery/copy_book.hpp"
@@ -21,7 +23,7 @@ class DependencyOrder final : public DeliveryChecker {
     }
   };
   DependencyOrder(const Options& options, const RunFacts& facts)
-      : DeliveryChecker(options, facts), scope_(facts, {"dependencies"}) {}
+      : DeliveryChecker(options, facts), scope_(facts, {"dependencies"}), rule_(facts, DeliveryOrder::dag) {}
 
   void observe(const Event& event) override {
     if (!judges(event.agent)) return;
@@ -38,7 +40,8 @@ class DependencyOrder final : public DeliveryChecker {
   }
 
   Verdict conclude(const RunEnd&) override {
-    return verdict(fmt::format("{} copies of messages received, {} requirements met", received_, met_), received_);
+    return verdict(fmt::format("{} copies of messages received, {} requirements met{}", received_, met_, rule_.skips()),
+                   received_);
   }
 
  private:
@@ -68,6 +71,7 @@ class DependencyOrder final : public DeliveryChecker {
     if (required == required_.end()) return;
     for (const MessageName& before : required->second.messages) {
       const Copy* needed = book_.find(before, event.agent);
+      if (needed && needed->given_up && !needed->received && !needed->exempt) check_gap(event, message, before);
       if (!needed || needed->given_up || needed->exempt) continue;
       met_ += needed->received;
       if (!needed->received)
@@ -78,7 +82,15 @@ class DependencyOrder final : public DeliveryChecker {
     if (--required->second.awaited == 0) required_.erase(required);
   }
 
+  void check_gap(const Event& event, const MessageName& message, const MessageName& dead_letter) {
+    if (const auto why = rule_.violation(message.author))
+      fail(fmt::format("{} was handed {} at {:.6f} s without {}, {}", roster().name(event.agent), text(message),
+                       seconds(event.time), text(dead_letter), *why),
+           about(event, message));
+  }
+
   const ConversationScope scope_;
+  GapRule rule_;
   CopyBook<Copy> book_;
   std::map<MessageName, Requirements> required_;
   std::uint64_t received_ = 0;

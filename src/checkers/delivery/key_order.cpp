@@ -13,7 +13,8 @@ class KeyOrder final : public OrderChecker {
       return table;
     }
   };
-  KeyOrder(const Options& options, const RunFacts& facts) : OrderChecker("key", options, facts, {"per_key"}) {}
+  KeyOrder(const Options& options, const RunFacts& facts)
+      : OrderChecker("key", DeliveryOrder::per_key, options, facts, {"per_key"}) {}
 
  protected:
   std::uint32_t lane_of(const MessageSubmitted& message) const override { return message.key; }

@@ -4,6 +4,7 @@
 #include "checkers/delivery_checker.hpp"
 #include "checkers/delivery_scope.hpp"
 #include "observe/delivery/copy_book.hpp"
+#include "words/delivery/policies.hpp"
 
 namespace conclave {
 namespace {
@@ -17,7 +18,9 @@ class NoDuplication final : public DeliveryChecker {
     }
   };
   NoDuplication(const Options& options, const RunFacts& facts)
-      : DeliveryChecker(options, facts), incarnations_(facts.roster, options.faulty) {}
+      : DeliveryChecker(options, facts),
+        guarantees_(durable_guarantees(facts.roster, facts.estimate)),
+        incarnations_(facts.roster, options.faulty) {}
 
   void observe(const Event& event) override {
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
@@ -37,10 +40,13 @@ class NoDuplication final : public DeliveryChecker {
   }
 
   Verdict conclude(const RunEnd&) override {
-    return verdict(fmt::format("{} copies of messages received, none twice", received_), received_);
+    Verdict result = verdict(fmt::format("{} copies of messages received, none twice", received_), received_);
+    result.detail += guarantees_;
+    return result;
   }
 
  private:
+  const std::string guarantees_;
   Incarnations incarnations_;
   CopyBook<std::uint64_t> book_;  ///< the incarnation of the receiver that last got the copy; 0 if none did
   std::uint64_t received_ = 0;

@@ -31,12 +31,20 @@ void MessageWork::observe(const Event& event) {
     on_received(event, *received);
   else if (const auto* settled = event.record->as<MessageSettled>())
     on_settled(event, *settled);
+  else if (const auto* accepted = event.record->as<MessageAccepted>())
+    on_accepted(event, *accepted);
+  else if (const auto* at_risk = event.record->as<MessageAtRisk>())
+    find(at_risk->message, event.agent);
 }
 
 MessageWork::Copy* MessageWork::find(const MessageName& message, AgentId to) {
   Copy* const copy = book_.find(message, to);
   before_ = copy ? std::optional(*copy) : std::nullopt;
   return copy;
+}
+
+void MessageWork::on_accepted(const Event& event, const MessageAccepted& accepted) {
+  if (Copy* const copy = find({event.agent, accepted.life, accepted.number}, accepted.to)) copy->accepted = true;
 }
 
 void MessageWork::on_received(const Event& event, const MessageReceived& received) {
@@ -71,6 +79,18 @@ WorkUnit MessageWork::unit_of(const MessageName& message, AgentId to, const Copy
   return unit;
 }
 
+WorkUnit MessageWork::resumed_unit_of(const MessageName& message, AgentId to, const Copy& copy) const {
+  WorkUnit unit = unit_of(message, to, copy);
+  if (!copy.accepted || !copy.is_open()) return unit;
+  for (const Downtime& downtime : timeline_.downtimes(message.author)) {
+    if (downtime.window.until <= unit.started || downtime.work_kept == Downtime::WorkKept::all) continue;
+    if (downtime.state_lost) break;
+    unit.started = downtime.window.until;
+    unit.event = {};
+  }
+  return unit;
+}
+
 /// Another family reports its own work, and sends heartbeats until the run ends. So its missing messages count only if
 /// they are overdue and neither end was down.
 void MessageWork::list_units(Time end, const WorkAccount::Visit& visit) const {
@@ -82,7 +102,7 @@ void MessageWork::list_units(Time end, const WorkAccount::Visit& visit) const {
       if (!copy.given_up && since.from + in_flight_for > end) return;
       if (timeline_.was_down(to, since) || timeline_.was_down(message.author, since)) return;
     }
-    visit(unit_of(message, to, copy));
+    visit(resumed_unit_of(message, to, copy));
   });
   each_unsubmitted(end, [&](const WorkUnit& unit) {
     if (roster_.truthful(unit.owner)) visit(unit);

@@ -9,6 +9,7 @@
 #include "observe/delivery/copy_book.hpp"
 #include "observe/delivery/message_offers.hpp"
 #include "observe/work_account.hpp"
+#include "words/delivery/policy_events.hpp"
 
 namespace conclave {
 
@@ -20,7 +21,8 @@ class MessageWork final : public Observer {
     std::uint64_t event = 0;  ///< the author's, in which it was submitted; 0 once it is received, which packs better
     std::uint64_t received : 1 = 0;
     std::uint64_t given_up : 1 = 0;
-    std::uint64_t confirmed : 62 = 0;
+    std::uint64_t accepted : 1 = 0;  ///< its sender has it on disk
+    std::uint64_t confirmed : 61 = 0;
 
     bool is_open() const { return !received && !given_up; }
   };
@@ -36,15 +38,20 @@ class MessageWork final : public Observer {
   const FaultTimeline& timeline() const { return timeline_; }
   /// Has the copies of all agents.
   const CopyBook<Copy>& book() const { return book_; }
-  /// During a MessageReceived or MessageSettled: its copy as it was before. Nothing if that was never submitted.
+  /// During a MessageReceived, MessageSettled or MessageAtRisk: its copy as it was before. Nothing if that was never
+  /// submitted.
   const std::optional<Copy>& before() const { return before_; }
   WorkUnit unit_of(const MessageName& message, AgentId to, const Copy& copy) const;
+  /// The same for deadlines. An open copy that its sender has on disk starts again with each restart from that disk,
+  /// so the sender does not lose it.
+  WorkUnit resumed_unit_of(const MessageName& message, AgentId to, const Copy& copy) const;
   /// The copies that workloads offered to any agent, and that it never submitted.
   void each_unsubmitted(Time end, const WorkAccount::Visit& visit) const { offers_.each_unsubmitted(end, visit); }
 
  private:
   /// Also sets `before_`.
   Copy* find(const MessageName& message, AgentId to);
+  void on_accepted(const Event& event, const MessageAccepted& accepted);
   void on_received(const Event& event, const MessageReceived& received);
   void on_settled(const Event& event, const MessageSettled& settled);
   void list_units(Time end, const WorkAccount::Visit& visit) const;

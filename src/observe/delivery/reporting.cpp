@@ -11,9 +11,12 @@ const bool registered = add_phrases({
     {"buffer_level", "holds {level} messages in {buffer}"},
     {"dead_lettered", "dead-letters a {message} for {@to}: {reason}"},
     {"gap_skipped", "skips messages {first} to {last} of {@from}: {reason}"},
+    {"message_accepted", "has its message {number} to {@to} on disk"},
+    {"message_at_risk", "takes message {message.number} of {@message.author}, which a restart can now lose"},
     {"message_received", "delivers message {message.number} of {@message.author}"},
     {"message_settled", "learns that its message {number} to {@to} is {state}"},
     {"message_submitted", "submits message {number}"},
+    {"messages_discarded", "discards {count} waiting messages that {@from} has given up"},
     {"retransmitted", "retransmits to {@to}, attempt {attempt}"},
     {"sequence_violation", "sees a {kind} from {@from}: {received} where {expected} was due"},
 });

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -21,6 +22,8 @@
 #include "observe/served_work.hpp"
 #include "observe/work_recorder.hpp"
 #include "outcomes/delivery/delivery_causes.hpp"
+#include "outcomes/delivery/restart_losses.hpp"
+#include "outcomes/delivery/retry_schedule.hpp"
 #include "outcomes/rates.hpp"
 #include "outcomes/values.hpp"
 #include "words/delivery/events.hpp"
@@ -84,7 +87,12 @@ struct SenderStack {
 
 class DeliveryOutcome final : public Outcome {
  public:
-  DeliveryOutcome(const NoOptions&, const RunFacts& facts) : work_(facts), causes_(facts, *work_) {
+  DeliveryOutcome(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster),
+        work_(facts),
+        causes_(facts, *work_),
+        restarts_(facts, *work_),
+        schedules_(RetrySchedule::of(facts)) {
     for (const Group& group : facts.roster.groups())
       stacks_.insert(stacks_.end(), group.agents.count, SenderStack(group, facts.estimate));
   }
@@ -94,7 +102,9 @@ class DeliveryOutcome final : public Outcome {
 
   void observe(const Event& event) override {
     work_.observe(event);
-    if (event.kind != EventKind::emitted || event.record->as<FaultInjected>()) return;
+    if (event.kind != EventKind::emitted) return;
+    restarts_.observe(event);
+    if (event.record->as<FaultInjected>()) return;
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       on_submitted(event, *submitted);
     } else if (event.record->as<MessageReceived>()) {
@@ -127,7 +137,9 @@ class DeliveryOutcome final : public Outcome {
             {"buffer_high_water", buffers_},
             {"latency_ns", latency_value(end.at)},
             {"complete_ns", complete().value()},
-            {"attempts", attempts().value()},
+            {"attempts", attempts_value()},
+            {"retry_schedules", schedules_value()},
+            {"durable", durable_value()},
             {"asked", asked_},
             {"over_time", over_time(end)},
             {"definitions",
@@ -135,6 +147,9 @@ class DeliveryOutcome final : public Outcome {
                "like the other counts and `over_time`, it covers the submitted copies of all agents; "
                "`work.messages` and `latency_ns` cover the copies offered between honest ones"},
               {"given_up", "by the sender, whether or not the copy was received"},
+              {"attempts",
+               "without `confirm` they follow from the retransmissions, which include those of an ordering layer's own "
+               "messages, so they are approximate after a dead letter or a restart"},
               {"complete_ns", "from the submission of a message to the receipt of its last copy"}}}};
   }
 
@@ -149,13 +164,30 @@ class DeliveryOutcome final : public Outcome {
     figures.add_key(fmt::format("{}, {} given up", counted(retransmissions_, "retransmission"), given_up_));
     if (const DurationSummary latency = work_->account().latency(end.at); latency.count > 0)
       figures.add(fmt::format("latency {} median, {} worst", rounded(latency.p50), rounded(latency.max)));
+    if (restarts_.lost() + restarts_.repeated() > 0)
+      figures.add_key(fmt::format("{} lost and {} repeated by restarts", restarts_.lost(), restarts_.repeated()));
+    if (retransmissions_ == 0) return figures;
+    figures.new_line();
+    if (const AttemptCounts counts = attempt_counts(); !counts.empty())
+      figures.add(fmt::format("at most {} per copy", counted(counts.rbegin()->first, "attempt")));
+    for (const RetrySchedule& schedule : schedules_)
+      if (retrying_groups_.contains(schedule.group)) figures.add(schedule.summary());
     return figures;
   }
 
-  std::vector<std::string> causes(const RunEnd& end) const override { return causes_.clauses(end.at); }
+  std::vector<std::string> causes(const RunEnd& end) const override {
+    std::vector<std::string> clauses = causes_.clauses(end.at);
+    if (const std::uint64_t lost = restarts_.lost(); lost > 0)
+      clauses.push_back(
+          fmt::format("a receiver restarted after it had acknowledged or recorded {} that it had not delivered "
+                      "(`acknowledge`, `record`)",
+                      counted(lost, "message")));
+    return clauses;
+  }
 
  private:
   using Copy = MessageWork::Copy;
+  using AttemptCounts = std::map<std::uint32_t, std::int64_t>;  ///< copies by their number of attempts
   /// `ended`: received or given up, whatever came first.
   enum Kind : std::size_t { kWritten, kReceived, kRepeated, kGivenUp, kEnded, kKinds };
 
@@ -177,6 +209,7 @@ class DeliveryOutcome final : public Outcome {
 
   void on_settled(const Event& event, const MessageSettled& settled) {
     attempts_.add(settled.attempts);
+    settled_attempts_[settled.attempts]++;
     if (settled.state == "delivered") return void(confirmed_++);
     given_up_++;
     causes_.given_up(event.agent, settled);
@@ -188,7 +221,7 @@ class DeliveryOutcome final : public Outcome {
     const Record& record = *event.record;
     causes_.observe(event);
     if (stacks_[index(event.agent)].silent) count_further_attempts(record);
-    if (record.as<Retransmitted>()) retransmissions_++, rates_.add(kRepeated, event.time);
+    if (record.as<Retransmitted>()) on_retransmitted(event);
     if (const auto* asked = record.as<MessageAsked>()) asked_[asked->state]++;
     if (const auto* dead = record.as<DeadLettered>()) (dead->state == "expired" ? expired_ : dead_lettered_)++;
     if (const auto* violation = record.as<SequenceViolation>()) violations_[violation->kind]++;
@@ -203,23 +236,74 @@ class DeliveryOutcome final : public Outcome {
     }
   }
 
+  void on_retransmitted(const Event& event) {
+    retransmissions_++;
+    rates_.add(kRepeated, event.time);
+    retrying_groups_.insert(roster_.group_of(event.agent).name);
+  }
+
   /// Sums the attempts beyond the first, and their share of the squares, of copies that are not given up.
   void count_further_attempts(const Record& record) {
     if (const auto* again = record.as<Retransmitted>()) {
       further_attempts_ += 1;
       further_squares_ += 2 * std::int64_t{again->attempt} - 1;
+      moved_attempts_[again->attempt - 1]--;
+      moved_attempts_[again->attempt]++;
     } else if (const auto* dead = record.as<DeadLettered>(); dead && dead->attempts > 0) {
       further_attempts_ -= dead->attempts - 1;
       further_squares_ -= std::int64_t{dead->attempts} * dead->attempts - 1;
+      moved_attempts_[dead->attempts]--;
     }
   }
 
-  /// Without `confirm` no event reports an acknowledgement, so the attempts follow from the retransmissions.
-  Moments attempts() const {
+  /// The copies whose attempts no event reports.
+  std::uint64_t silent_copies() const {
     std::uint64_t count = 0;
     work_->book().each([&](const MessageName& message, AgentId, const Copy& copy) {
       count += stacks_[index(message.author)].silent && !copy.given_up;
     });
+    return count;
+  }
+
+  AttemptCounts attempt_counts() const {
+    AttemptCounts counts = settled_attempts_;
+    // The highest counts are assigned first, so that the total is right even if other messages were retransmitted too.
+    auto left = static_cast<std::int64_t>(silent_copies());
+    for (auto moved = moved_attempts_.rbegin(); moved != moved_attempts_.rend() && moved->first > 1; ++moved) {
+      const std::int64_t copies = std::clamp<std::int64_t>(moved->second, 0, left);
+      if (copies > 0) counts[moved->first] += copies;
+      left -= copies;
+    }
+    if (left > 0) counts[1] += left;
+    return counts;
+  }
+
+  OrderedJson attempts_value() const {
+    OrderedJson distribution = OrderedJson::array();
+    for (const auto& [number, copies] : attempt_counts())
+      distribution.push_back({{"attempts", number}, {"copies", copies}});
+    OrderedJson all = attempts().value();
+    all["distribution"] = std::move(distribution);
+    return all;
+  }
+
+  OrderedJson schedules_value() const {
+    OrderedJson all = OrderedJson::object();
+    for (const RetrySchedule& schedule : schedules_) all[schedule.group] = schedule.value();
+    return all;
+  }
+
+  OrderedJson durable_value() const {
+    if (!restarts_.applies()) return {};
+    return {{"accepted", restarts_.accepted()},
+            {"not_accepted", restarts_.not_accepted()},
+            {"lost", restarts_.lost()},
+            {"repeated", restarts_.repeated()}};
+  }
+
+  /// Without `confirm` no event reports an acknowledgement, so the attempts follow from the retransmissions.
+  Moments attempts() const {
+    const std::uint64_t count = silent_copies();
     const auto with = [&](std::int64_t more) {
       return count + static_cast<std::uint64_t>(std::max<std::int64_t>(more, 0));
     };
@@ -250,8 +334,7 @@ class DeliveryOutcome final : public Outcome {
 
   std::uint64_t given_up_but_delivered() const {
     std::uint64_t count = 0;
-    work_->book().each(
-        [&](const MessageName&, AgentId, const Copy& copy) { count += copy.given_up && copy.received; });
+    work_->book().each([&](const MessageName&, AgentId, const Copy& copy) { count += copy.given_up && copy.received; });
     return count;
   }
 
@@ -291,8 +374,14 @@ class DeliveryOutcome final : public Outcome {
             {"in_flight", std::move(in_flight)}};
   }
 
+  const Roster& roster_;
   WorkView<MessageWork> work_;
   DeliveryCauses causes_;
+  RestartLosses restarts_;
+  std::vector<RetrySchedule> schedules_;
+  std::set<std::string_view> retrying_groups_;
+  AttemptCounts settled_attempts_;
+  AttemptCounts moved_attempts_;     ///< the change from one attempt for each copy that no event settles
   std::vector<SenderStack> stacks_;  ///< by agent
   std::int64_t further_attempts_ = 0, further_squares_ = 0;
   Rates<kKinds> rates_;

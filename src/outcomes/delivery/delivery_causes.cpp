@@ -12,6 +12,7 @@
 #include "core/wording.hpp"
 #include "words/consensus/events.hpp"
 #include "words/delivery/events.hpp"
+#include "words/delivery/policy_events.hpp"
 
 namespace conclave {
 namespace {
@@ -26,6 +27,7 @@ constexpr std::pair<std::string_view, std::string_view> kExplainedReasons[] = {
     {"its deadline has passed", "they expired (`deadline`)"},
     {"the retry budget is used up", "the retry budget was used up (`budget`)"},
     {"the buffer is full", "the sender's buffer was full (`buffer`)"},
+    {kFollowsDeadLetter, "they are ordered after a dead letter (`after_dead_letter`)"},
     {"its sender has given it up", "their sender had given them up or no longer had them (`attempts`, `history`)"},
     {"nobody answers", "no NAK was answered (`naks`)"},
     {"no member has them any more", "no member of the group had them any more (`history`)"},
@@ -65,6 +67,8 @@ DeliveryCauses::DeliveryCauses(const RunFacts& facts, const MessageWork& work)
 
 void DeliveryCauses::given_up(AgentId author, const MessageSettled& settled) {
   if (!roster_->truthful(author)) return;
+  if (dependants_.erase({author, settled.token}) > 0)
+    given_up_.try_emplace({author, settled.life, settled.number, settled.to}, kFollowsDeadLetter);
   const auto reason = reasons_.find({author, settled.to, settled.state});
   given_up_.try_emplace({author, settled.life, settled.number, settled.to},
                         reason == reasons_.end() ? "an ordering layer could not deliver them" : reason->second);
@@ -88,11 +92,16 @@ void DeliveryCauses::observe(const Event& event) {
     held_++;
   } else if (const auto* drained = record.as<MessagesDrained>()) {
     drained_ += drained->count;
+  } else if (const auto* discarded = record.as<MessagesDiscarded>()) {
+    drained_ += discarded->count;
   } else if (const auto* violation = record.as<SequenceViolation>()) {
     too_old_ += violation->kind == "regression";
     no_room_ += violation->kind == "beyond_window";
   } else if (const auto* dead = record.as<DeadLettered>()) {
-    reasons_[{event.agent, dead->to, dead->state}] = dead->reason;
+    if (dead->reason == kFollowsDeadLetter)
+      dependants_.emplace(event.agent, dead->token);
+    else
+      reasons_[{event.agent, dead->to, dead->state}] = dead->reason;
     if (agents_[index(event.agent)].copies == 0) dead_letters_[dead->reason]++;
   } else if (const auto* gap = record.as<GapSkipped>()) {
     on_gap(event.agent, *gap);

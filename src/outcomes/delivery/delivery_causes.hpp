@@ -51,6 +51,8 @@ class DeliveryCauses {
   std::map<std::string, std::uint64_t> dead_letters_;  ///< of agents whose protocols report no copies
   /// Of the latest dead letter, by sender, receiver and state. It can carry any number of the workload's copies.
   std::map<std::tuple<AgentId, AgentId, std::string>, std::string> reasons_;
+  /// The copies that were given up only because of an earlier dead letter, by sender and token.
+  std::set<std::pair<AgentId, std::uint64_t>> dependants_;
   std::set<std::string> skipped_;  ///< the explained reasons
   std::map<std::string, std::uint64_t> refused_;
   std::uint64_t too_old_ = 0;

@@ -52,6 +52,13 @@ class DedupWindow {
     absorb();
   }
 
+  /// Marks the numbers from `first` to `below` - 1, as far as the window reaches. Requires first < below.
+  void insert(std::uint64_t first, std::uint64_t below) {
+    if (first <= low_ + 1) return raise(below - 1);
+    for (std::uint64_t sequence = first; sequence < below && judge(sequence) != Verdict::beyond; sequence++)
+      if (judge(sequence) == Verdict::fresh) mark(sequence);
+  }
+
  private:
   std::uint64_t capacity() const { return words_.size() * 64; }
   // A ring of bits: capacity is a power of two and at least as far as the furthest bit is above the low watermark.

@@ -17,6 +17,8 @@ class GoneNumbers {
  public:
   bool empty() const { return ranges_.empty(); }
   std::size_t size() const { return ranges_.size(); }
+  /// Requires that it is not empty.
+  std::uint64_t lowest() const { return ranges_.begin()->first; }
 
   /// Adds first, first + 1… up to one less than `below`.
   void add(std::uint64_t first, std::uint64_t below) {

@@ -50,7 +50,7 @@ bool is_declaration(const Record& message) {
     return inside && is_declaration(*inside);
   }
   static constexpr std::uint32_t kTags[] = {record_tag("sequenced_skip"), record_tag("causal_gone"),
-                                            record_tag("sequencer_receipt")};
+                                            record_tag("sequencer_receipt"), record_tag("sequenced_discard")};
   return std::find(std::begin(kTags), std::end(kTags), message.type->tag) != std::end(kTags);
 }
 

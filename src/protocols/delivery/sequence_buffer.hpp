@@ -14,6 +14,10 @@ namespace conclave {
 template <class Item>
 class SequenceBuffer {
  public:
+  SequenceBuffer() = default;
+  /// An empty buffer whose first item will have this number.
+  explicit SequenceBuffer(std::uint64_t first) : first_(first) {}
+
   /// The number of the first item, or of the next one when there is none.
   std::uint64_t first() const { return first_; }
   /// The number that the next item will have.

@@ -5,7 +5,7 @@ from typing import Callable
 from draft import Case, Draft
 from families import coded
 from families import auction, broadcast, bundles, consensus, delivery, gossip, hierarchy, jobs, load, membership, pipeline, tcp
-from families import model_auction, models, recordings, teams
+from families import durable, model_auction, models, recordings, teams
 
 FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "consensus": consensus.generate,
@@ -13,6 +13,7 @@ FAMILIES: dict[str, Callable[[Draft], Case]] = {
     "mysticeti": lambda draft: consensus.generate(draft, [consensus.MYSTICETI]),
     "broadcast": broadcast.generate,
     "delivery": delivery.generate,
+    "durable": durable.generate,
     "auction": auction.generate,
     "model_auction": model_auction.generate,
     "bundles": bundles.generate,

@@ -12,7 +12,8 @@
 //     |-- 1 again, by the reliable layer outside ---------->|  handed over, and 2 after it
 //
 // Nothing may get lost: use it inside of `exactly_once`. What that gives up is declared gone, and so is to a receiver
-// that has lost its memory what it had.
+// that has lost its memory what it had. With `after_dead_letter: hold` or `give_up`, a dead letter is never declared
+// gone, so no message that requires it is delivered.
 
 #include <algorithm>
 #include <map>
@@ -28,9 +29,13 @@
 #include "protocols/delivery/flat_table.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
+#include "protocols/delivery/ordered/dag_envelope.hpp"
+#include "protocols/delivery/positions.hpp"
 #include "protocols/delivery/reports.hpp"
 #include "protocols/delivery/sequence_buffer.hpp"
+#include "protocols/delivery/stack_checks.hpp"
 #include "protocols/delivery/turns.hpp"
+#include "words/delivery/policy_events.hpp"
 
 namespace conclave {
 namespace {
@@ -38,21 +43,6 @@ namespace {
 /// Numbers beyond the low watermark that a receiver tells apart.
 constexpr std::uint32_t kWindow = 65'536;
 
-struct DagEnvelope : RecordOf<DagEnvelope> {
-  static constexpr std::string_view kName = "dag_envelope";
-  std::uint64_t epoch = 0;
-  std::uint64_t sequence = 0;
-  std::uint64_t all_up_to = 0;                 ///< everything up to here is required
-  std::vector<std::uint64_t> requires_before;  ///< and these
-  RecordPtr body;
-  static void fields(auto& self, auto& field) {
-    field("epoch", self.epoch);
-    field("sequence", self.sequence);
-    field("all_up_to", self.all_up_to);
-    field("requires", self.requires_before);
-    field("body", self.body);
-  }
-};
 using DagEnvelopePtr = std::shared_ptr<const DagEnvelope>;
 
 class Dag final : public Layer {
@@ -61,6 +51,7 @@ class Dag final : public Layer {
     std::uint32_t buffer = 65'536;
     std::uint32_t history = 256;
     Duration again = std::chrono::seconds(1);
+    AfterDeadLetter after_dead_letter = AfterDeadLetter::skip;
     static const ParamTable& params() {
       static const auto table = Params<Options>()
                                     .add("buffer", &Options::buffer,
@@ -74,21 +65,30 @@ class Dag final : public Layer {
                                     .add("again", &Options::again,
                                          "wait before an undelivered notice of a given-up message is repeated. If not "
                                          "given, it is raised to two round trips",
-                                         {.least = Duration(1)});
+                                         {.least = Duration(1)})
+                                    .add("after_dead_letter", &Options::after_dead_letter, kAfterDeadLetterMeaning);
       return table;
     }
   };
   Dag(const Options& options, const Deployment&)
-      : options_(options), declarations_(options.again), high_water_("held for requirements", options.buffer) {}
+      : options_(options),
+        declarations_(options.again, options.after_dead_letter),
+        high_water_("held for requirements", options.buffer) {}
 
+  static void check(const Options& options, const Deployment& deployment, const Value& written,
+                    Diagnostics& diagnostics) {
+    check_dead_letter_policy(options.after_dead_letter, deployment, written, diagnostics);
+  }
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_again(options.again, deployment, derivation);
   }
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
-    if (std::holds_alternative<Start>(input))
-      declarations_.begin(epoch_ = static_cast<std::uint64_t>(nanoseconds(true_time(view))));
+    if (std::holds_alternative<Start>(input)) {
+      life_ = static_cast<std::uint64_t>(nanoseconds(true_time(view)));
+      declarations_.begin(epoch_ = positions_.epoch(life_));
+    }
     if (std::holds_alternative<Restarted>(input)) declarations_.restart(timer(0), out);
     const auto* message = std::get_if<Message>(&input);
     if (!message) return forward(view, input, out);
@@ -98,6 +98,8 @@ class Dag final : public Layer {
       on_envelope(view, message->from, std::static_pointer_cast<const DagEnvelope>(message->body), out);
     } else if (const auto* gone = body.as<SequencedSkip>()) {
       on_gone(view, message->from, *gone, out);
+    } else if (const auto* dead = body.as<SequencedDiscard>()) {
+      on_discard(view, message->from, *dead, out);
     } else if (const auto* bulk = body.as<BulkEnvelope>(); bulk && bulk->body) {
       forward(view, Message{message->from, bulk->body}, out);
     } else {
@@ -119,9 +121,9 @@ class Dag final : public Layer {
       envelope->body = send->body;
       return envelope;
     };
-    if (send->to.is_one()) return out.send(send->to.only(), wrap(number(view.self, send->to.only(), item)));
+    if (send->to.is_one()) return out.send(send->to.only(), wrap(number(view.self, send->to.only(), item, out)));
     copies_.clear();
-    send->to.each(view.self, [&](AgentId to, std::uint32_t) { copies_.add(to, number(view.self, to, item)); });
+    send->to.each(view.self, [&](AgentId to, std::uint32_t) { copies_.add(to, number(view.self, to, item, out)); });
     copies_.send(
         *send, true, [&](const Key& key, AgentId) { return wrap(key); }, out);
   }
@@ -139,6 +141,7 @@ class Dag final : public Layer {
   struct Outgoing {
     std::uint64_t last = 0;
     SequenceBuffer<std::uint64_t> named;  ///< how their author numbered the latest: ascending
+    std::uint64_t forgotten = 0;          ///< the highest name that has left `named`
   };
   struct Waiting {
     DagEnvelopePtr envelope;
@@ -150,24 +153,32 @@ class Dag final : public Layer {
     DedupWindow had{kWindow};  ///< handed over, or gone
     std::map<std::uint64_t, Waiting> waiting;
     std::map<std::uint64_t, std::vector<std::uint64_t>> needed;  ///< by number, those that wait for it first
+    GoneNumbers discarded{};  ///< in `had`, but their dependants must not be delivered
   };
 
   /// Numbers a message for one receiver, and says what it requires by number.
-  Key number(AgentId self, AgentId to, const TrafficItem* item) {
+  Key number(AgentId self, AgentId to, const TrafficItem* item, Outbox& out) {
     Outgoing& stream = outgoing_.get(index(to), [] { return Outgoing(); });
     Key key{.sequence = ++stream.last, .all_up_to = 0, .requires_before = {}};
+    positions_.store(self, {NumberSet::numbered, to, 0, epoch_, key.sequence, key.sequence + 1}, out);
     SequenceBuffer<std::uint64_t>& named = stream.named;
     const std::uint64_t before = named.empty() ? 0 : named[named.next() - 1];
     // Without a label it is ordered after everything, rather than not at all.
     if (!item) key.all_up_to = key.sequence - 1;
     if (item)
       for (const MessageName& required : item->requires_before) {
-        const std::uint64_t known =
-            required.author == self && required.life == epoch_ ? find(named, required.number) : 0;
+        const bool own = required.author == self && required.life == life_;
+        const std::uint64_t known = own ? find(named, required.number) : 0;
+        // A message for another receiver must not tie this one to unrelated dead letters, which are never skipped.
+        const bool for_another = own && known == 0 && required.number > stream.forgotten;
+        if (for_another && options_.after_dead_letter != AfterDeadLetter::skip) continue;
         known > 0 ? key.requires_before.push_back(known) : void(key.all_up_to = named.first() - 1);
       }
     named.push(item ? item->number : before);
-    if (named.size() > options_.history) named.pop();
+    if (named.size() > options_.history) {
+      stream.forgotten = named[named.first()];
+      named.pop();
+    }
     return key;
   }
   /// The position of a name among those that are remembered, or 0.
@@ -226,12 +237,14 @@ class Dag final : public Layer {
     if (stream.had.low() < envelope.all_up_to) return stream.had.low() + 1;
     for (const std::uint64_t required : envelope.requires_before)
       if (stream.had.judge(required) != DedupWindow::Verdict::duplicate) return required;
-    return 0;
+    return envelope.required_among(stream.discarded);
   }
 
   void hand_over(const View& view, AgentId from, Incoming& stream, const DagEnvelope& envelope, Outbox& out) {
-    stream.had.mark(envelope.sequence);
-    forward(view, Message{from, envelope.body}, out);
+    const std::uint64_t sequence = envelope.sequence;
+    stream.had.mark(sequence);
+    positions_.store(view.self, {NumberSet::passed, from, 0, stream.epoch, sequence, sequence + 1}, out);
+    if (!positions_.defer(view.self, from, envelope.body, out)) forward(view, Message{from, envelope.body}, out);
   }
 
   /// Hands over what has waited for the numbers from `first` to one less than `below`. Requirements point backwards, so
@@ -250,6 +263,7 @@ class Dag final : public Layer {
     for (wake(first, below); !candidates.empty();) {
       const auto found = stream.waiting.find(*candidates.begin());
       candidates.erase(candidates.begin());
+      if (found == stream.waiting.end()) continue;  // it was discarded
       if (const std::uint64_t missing = first_missing(stream, *found->second.envelope)) {
         stream.needed[missing].push_back(found->first);
         continue;
@@ -277,8 +291,11 @@ class Dag final : public Layer {
     while (next < gone.below) {
       const auto waiting = stream->waiting.lower_bound(next);
       const std::uint64_t end = waiting == stream->waiting.end() ? gone.below : std::min(gone.below, waiting->first);
+      // A sender that has restarted from disk also declares numbers that were delivered.
+      while (positions_.durable() && next < end && stream->had.judge(next) == DedupWindow::Verdict::duplicate) next++;
       if (!pass_over(from, *stream, next, end, out))
         return out.emit(violation("beyond_window", from, stream->had.low() + 1, gone.first));
+      if (next < end) positions_.store(view.self, {NumberSet::passed, from, 0, stream->epoch, next, end}, out);
       next = end + 1;
     }
     drain(view, from, *stream, gone.first, gone.below, out);
@@ -289,12 +306,7 @@ class Dag final : public Layer {
     if (first >= below) return true;
     const std::uint64_t low = stream.had.low();
     if (first > low + 1 && below - 1 - low > kWindow) return false;
-    if (first <= low + 1) {
-      stream.had.raise(below - 1);
-    } else {
-      for (std::uint64_t number = first; number < below; number++)
-        if (stream.had.judge(number) == DedupWindow::Verdict::fresh) stream.had.mark(number);
-    }
+    stream.had.insert(first, below);
     GapSkipped gap;
     gap.from = from;
     gap.first = first;
@@ -304,11 +316,55 @@ class Dag final : public Layer {
     return true;
   }
 
+  /// Drops dead letters without releasing their dependants. They count as had, so that the window moves on.
+  void on_discard(const View& view, AgentId from, const SequencedDiscard& dead, Outbox& out) {
+    Incoming* stream = enter(from, dead.epoch, dead, out);
+    if (!stream) return;
+    const std::uint64_t next = stream->had.low() + 1, reach = std::min(dead.below, next + kWindow);
+    MessagesDiscarded discarded;
+    discarded.from = from;
+    for (std::uint64_t sequence = std::max(dead.first, next); sequence < reach; sequence++) {
+      if (stream->had.judge(sequence) != DedupWindow::Verdict::fresh) continue;
+      stream->had.mark(sequence);
+      stream->discarded.add(sequence, sequence + 1);
+      stream->needed.erase(sequence);
+      for (const NumberSet set : {NumberSet::passed, NumberSet::discarded})
+        positions_.store(view.self, {set, from, 0, stream->epoch, sequence, sequence + 1}, out);
+      const auto waiting = stream->waiting.extract(sequence);
+      if (!waiting) continue;
+      turns_.had(view.self, waiting.mapped().ticket, out);
+      discarded.count++;
+    }
+    if (discarded.count > 0) out.emit(std::move(discarded));
+    if (reach < dead.below) out.emit(violation("beyond_window", from, next, dead.below - 1));
+  }
+
   // What layers outside have to say.
+
+  /// Restores the positions that an earlier process stored. The durable layer then hands the held messages over again.
+  void resume(const DeliveryResumed& resumed) {
+    positions_.resume(resumed);
+    for (const StoredRange& range : resumed.ranges) {
+      if (range.set == NumberSet::numbered) {
+        Outgoing& stream = outgoing_.get(index(range.peer), [] { return Outgoing(); });
+        stream.last = range.below - 1;
+        stream.named = SequenceBuffer<std::uint64_t>(range.below);
+      } else if (range.set == NumberSet::passed || range.set == NumberSet::discarded) {
+        Incoming& stream = incoming_.get(index(range.peer),
+                                         [&] { return Incoming{.epoch = range.epoch, .waiting = {}, .needed = {}}; });
+        if (range.epoch != stream.epoch) continue;  // discarded in an earlier epoch of the sender
+        range.set == NumberSet::passed ? stream.had.insert(range.first, range.below)
+                                       : stream.discarded.add(range.first, range.below);
+      }
+    }
+  }
 
   void on_own(const View& view, const Message& message, Outbox& out) {
     if (const auto* notice = message.body->as<DeliveryNotice>()) return on_notice(view, *notice, out);
     if (const auto* forgotten = message.body->as<DeliveryForgotten>()) return on_forgotten(*forgotten, out);
+    if (const auto* resumed = message.body->as<DeliveryResumed>()) return resume(*resumed);
+    if (const auto* deferred = message.body->as<DeliveryDeferred>())
+      return forward(view, Message{deferred->from, deferred->message}, out);
     if (!turns_.hear(*message.body)) forward(view, message, out);
   }
 
@@ -325,16 +381,24 @@ class Dag final : public Layer {
     const Outgoing* stream = outgoing_.find(index(forgotten.to));
     if (!stream) return;
     std::vector<std::uint64_t> awaited;
-    for (const RecordPtr& body : forgotten.awaited)
+    for (const RecordPtr& body : forgotten.awaited) {
       if (const auto* envelope = body->as<DagEnvelope>()) awaited.push_back(envelope->sequence);
+      const auto* gap = body->as<DeliveryGap>();
+      if (!gap) continue;
+      for (std::uint64_t dead = gap->first; dead < gap->below; dead++) awaited.push_back(dead);
+      declarations_.discard({forgotten.to, 0}, gap->first, gap->below, timer(0), out);
+    }
+    std::sort(awaited.begin(), awaited.end());
     declarations_.say_all_but(awaited, {forgotten.to, 0}, stream->last, out);
   }
 
   const Options options_;
+  std::uint64_t life_ = 0;  ///< of the protocol inside, which names its messages anew after a restart from disk
   std::uint64_t epoch_ = 0;
   FlatTable<Outgoing> outgoing_;
   FlatTable<Incoming> incoming_;
   Turns turns_;
+  Positions positions_;
   Declarations declarations_;
   Copies<Key> copies_;
   HighWater high_water_;
@@ -345,7 +409,8 @@ const bool registered = LayerCatalog::add<Dag>(
      .family = "delivery",
      .summary = "delivers a message after the messages that it names as dependencies",
      .about = "Buffers a message until its dependencies have been delivered. A message without dependencies never "
-              "waits. A message without a label depends on all earlier ones. Use it inside `exactly_once`.",
+              "waits. A message without a label depends on all earlier ones. Use it inside `exactly_once`. By default, "
+              "a dependency that was given up is skipped.",
      .example = "- { group: peer, count: 4, stack: [exactly_once, dag, traffic], traffic: { requires: 50% } }",
      .traits = {.reads = "nothing", .stack = {.role = StackRole::order, .envelope = "dag"}, .idle_when_silent = true}});
 

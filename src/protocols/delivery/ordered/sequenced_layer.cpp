@@ -1,6 +1,10 @@
 #include "protocols/delivery/ordered/sequenced_layer.hpp"
 
+#include <algorithm>
+
 #include "core/clock.hpp"
+#include "protocols/delivery/stack_checks.hpp"
+#include "words/delivery/policy_events.hpp"
 
 namespace conclave {
 
@@ -11,9 +15,14 @@ constexpr std::uint32_t kLanesMax = 1u << 20;
 
 }  // namespace
 
+void SequencedLayer::check(const SequencedOptions& options, const Deployment& deployment, const Value& written,
+                           Diagnostics& diagnostics) {
+  check_dead_letter_policy(options.after_dead_letter, deployment, written, diagnostics);
+}
+
 void SequencedLayer::on_input(const View& view, const Input& input, Outbox& out) {
   if (std::holds_alternative<Start>(input))
-    declarations_.begin(epoch_ = static_cast<std::uint64_t>(nanoseconds(true_time(view))));
+    declarations_.begin(epoch_ = positions_.epoch(static_cast<std::uint64_t>(nanoseconds(true_time(view)))));
   if (std::holds_alternative<Restarted>(input)) {  // timers went with the host
     for (auto& [name, gap] : gaps_) {
       gap.armed = kNever;
@@ -31,6 +40,8 @@ void SequencedLayer::on_input(const View& view, const Input& input, Outbox& out)
     on_nak(view, message->from, *nak, out);
   } else if (const auto* gone = body.as<SequencedSkip>()) {
     on_skip(view, message->from, *gone, out);
+  } else if (const auto* dead = body.as<SequencedDiscard>()) {
+    on_discard(view, message->from, *dead, out);
   } else if (const auto* bulk = body.as<BulkEnvelope>(); bulk && bulk->body) {
     forward(view, Message{message->from, bulk->body}, out);
   } else {
@@ -42,7 +53,33 @@ void SequencedLayer::on_input(const View& view, const Input& input, Outbox& out)
 void SequencedLayer::on_own(const View& view, const Message& message, Outbox& out) {
   if (const auto* notice = message.body->as<DeliveryNotice>()) return on_notice(view, *notice, out);
   if (const auto* forgotten = message.body->as<DeliveryForgotten>()) return on_forgotten(*forgotten, out);
+  if (const auto* resumed = message.body->as<DeliveryResumed>()) return resume(*resumed);
+  if (const auto* deferred = message.body->as<DeliveryDeferred>())
+    return forward(view, Message{deferred->from, deferred->message}, out);
   if (!turns_.hear(*message.body)) forward(view, message, out);
+}
+
+/// Restores the positions that an earlier process stored. The durable layer then hands the held messages over again.
+void SequencedLayer::resume(const DeliveryResumed& resumed) {
+  positions_.resume(resumed);
+  for (const StoredRange& range : resumed.ranges) {
+    const Lane name{range.peer, range.lane};
+    if (range.set == NumberSet::numbered) outgoing_.get(packed(name), [] { return Outgoing(); }).last = range.below - 1;
+    if (range.set != NumberSet::passed) continue;
+    if (!incoming_.find(packed(name))) lanes_[range.peer]++;
+    Incoming& lane = incoming_.get(packed(name), [&] { return Incoming{.epoch = range.epoch}; });
+    if (range.first <= lane.expected)
+      lane.expected = range.below;
+    else
+      gap_of(name, lane).gone.add(range.first, range.below);
+  }
+}
+
+/// Passes a message to the protocol inside, and stores that its number has had its turn.
+void SequencedLayer::deliver(const View& view, AgentId from, const SequencedEnvelope& envelope, Outbox& out) {
+  const std::uint64_t sequence = envelope.sequence;
+  positions_.store(view.self, {NumberSet::passed, from, envelope.lane, envelope.epoch, sequence, sequence + 1}, out);
+  if (!positions_.defer(view.self, from, envelope.body, out)) forward(view, Message{from, envelope.body}, out);
 }
 
 void SequencedLayer::on_effect(const View& view, const Effect& wanted, Outbox& out) {
@@ -51,19 +88,21 @@ void SequencedLayer::on_effect(const View& view, const Effect& wanted, Outbox& o
   if (!send || to_itself(*send, view.self)) return out.put(wanted);
   const std::uint32_t lane = lane_of(*send->body);
   if (send->to.is_one()) {
-    const std::uint64_t sequence = number(send->to.only(), lane, send->body, out);
+    const std::uint64_t sequence = number(view.self, send->to.only(), lane, send->body, out);
     return out.send(send->to.only(), envelope(lane, sequence, send->body));
   }
   copies_.clear();
-  send->to.each(view.self, [&](AgentId to, std::uint32_t) { copies_.add(to, number(to, lane, send->body, out)); });
+  send->to.each(view.self,
+                [&](AgentId to, std::uint32_t) { copies_.add(to, number(view.self, to, lane, send->body, out)); });
   copies_.send(
       *send, true, [&](std::uint64_t sequence, AgentId) { return envelope(lane, sequence, send->body); }, out);
 }
 
 /// The number of a message for one receiver.
-std::uint64_t SequencedLayer::number(AgentId to, std::uint32_t lane, const RecordPtr& body, Outbox& out) {
+std::uint64_t SequencedLayer::number(AgentId self, AgentId to, std::uint32_t lane, const RecordPtr& body, Outbox& out) {
   Outgoing& stream = outgoing_.get(packed({to, lane}), [] { return Outgoing(); });
   stream.last++;
+  positions_.store(self, {NumberSet::numbered, to, lane, epoch_, stream.last, stream.last + 1}, out);
   if (!turns_.carried()) {
     stream.history.push({body});
     if (stream.history.size() > options_.history) stream.history.pop();
@@ -100,11 +139,11 @@ void SequencedLayer::on_envelope(const View& view, AgentId from, const EnvelopeP
   }
   if (envelope->sequence > lane->expected) return hold(view, name, *lane, envelope, out);
   lane->expected++;
-  if (!lane->gap) return forward(view, Message{from, envelope->body}, out);
+  if (!lane->gap) return deliver(view, from, *envelope, out);
   Gap& gap = gaps_.at(name);
   gap.highest = std::max(gap.highest, envelope->sequence);
   measure_repair(view, *lane, gap, envelope->sequence);
-  forward(view, Message{from, envelope->body}, out);
+  deliver(view, from, *envelope, out);
   drain(view, name, *lane, gap, out);
 }
 
@@ -182,7 +221,7 @@ void SequencedLayer::drain(const View& view, const Lane& name, Incoming& lane, G
     drained.count++;
     drained.waited += true_time(view) - next.since;
     turns_.had(view.self, next.ticket, out);
-    forward(view, Message{name.first, next.envelope->body}, out);
+    deliver(view, name.first, *next.envelope, out);
   }
   if (drained.count > 0) {
     drained.from = name.first;
@@ -223,7 +262,25 @@ void SequencedLayer::on_skip(const View& view, AgentId from, const SequencedSkip
   if (gone.first > lane->expected && gap.gone.size() >= options_.buffer)  // what is next always has room
     return out.emit(violation("beyond_window", from, lane->expected, gone.first, conversation_of(gone)));
   gap.gone.add(gone.first, gone.below);
+  positions_.store(view.self, {NumberSet::passed, from, gone.lane, gone.epoch, gone.first, gone.below}, out);
   drain(view, name, *lane, gap, out);
+}
+
+/// Frees the buffer of messages that their sender has given up. The lane keeps waiting at its gap.
+void SequencedLayer::on_discard(const View& view, AgentId from, const SequencedDiscard& dead, Outbox& out) {
+  const Lane name{from, dead.lane};
+  const Incoming* lane = enter(name, dead.epoch, dead, out);
+  if (!lane || !lane->gap) return;
+  std::map<std::uint64_t, Held>& held = gaps_.at(name).held;
+  MessagesDiscarded discarded;
+  discarded.from = from;
+  for (auto next = held.lower_bound(dead.first); next != held.end() && next->first < dead.below;
+       next = held.erase(next)) {
+    turns_.had(view.self, next->second.ticket, out);
+    discarded.count++;
+  }
+  held_[from] -= discarded.count;
+  if (discarded.count > 0) out.emit(std::move(discarded));
 }
 
 void SequencedLayer::on_timer(const View& view, TimerKey key, Outbox& out) {
@@ -248,9 +305,15 @@ void SequencedLayer::on_notice(const View& view, const DeliveryNotice& notice, O
 void SequencedLayer::on_forgotten(const DeliveryForgotten& forgotten, Outbox& out) {
   const std::uint32_t life = ++lives_[forgotten.to];
   std::map<std::uint32_t, std::vector<std::uint64_t>> awaited;  // by lane
-  for (const RecordPtr& body : forgotten.awaited)
+  for (const RecordPtr& body : forgotten.awaited) {
     if (const auto* envelope = body->as<SequencedEnvelope>()) awaited[envelope->lane].push_back(envelope->sequence);
-  for (const auto& [lane, numbers] : awaited) {
+    const auto* gap = body->as<DeliveryGap>();
+    if (!gap) continue;
+    for (std::uint64_t dead = gap->first; dead < gap->below; dead++) awaited[gap->lane].push_back(dead);
+    declarations_.discard({forgotten.to, gap->lane}, gap->first, gap->below, declare_timer(), out);
+  }
+  for (auto& [lane, numbers] : awaited) {
+    std::sort(numbers.begin(), numbers.end());
     const Lane name{forgotten.to, lane};
     Outgoing* stream = outgoing_.find(packed(name));
     if (!stream) continue;

@@ -18,7 +18,8 @@
 // Inside of a reliable layer nobody has to ask, and so nobody keeps anything to answer with: what is missing is
 // repeated until it is here, or given up. What is given up the sender declares gone by itself, at once, so that its
 // successors go on; what finds no room in the buffer comes again; and a receiver that has lost its memory is told where
-// each lane goes on, and gets again what it had held.
+// each lane goes on, and gets again what it had held. With `after_dead_letter: hold` or `give_up`, a dead letter is
+// never declared gone, so nothing behind it in its lane is delivered.
 //
 // Numbers are kept per receiver, in epochs as those of `exactly_once`. What comes against the numbering is thrown away
 // and told, by class: duplicate (had already), regression (passed over before), stale_epoch (of a former life),
@@ -38,6 +39,7 @@
 #include "protocols/delivery/flat_table.hpp"
 #include "protocols/delivery/gone_numbers.hpp"
 #include "protocols/delivery/label.hpp"
+#include "protocols/delivery/positions.hpp"
 #include "protocols/delivery/reports.hpp"
 #include "protocols/delivery/sequence_buffer.hpp"
 #include "protocols/delivery/turns.hpp"
@@ -50,6 +52,7 @@ struct SequencedOptions {
   std::optional<std::uint32_t> naks;
   std::uint32_t buffer = 65'536;
   std::uint32_t history = 1024;
+  AfterDeadLetter after_dead_letter = AfterDeadLetter::skip;
 };
 
 template <class Options>
@@ -70,16 +73,21 @@ Params<Options> sequenced_params() {
       .add("history", &Options::history,
            "messages that a sender keeps per receiver and conversation or key, to answer NAKs. If not given, it is "
            "raised to the workload's requests within `patience` plus 16 round trips",
-           {.least = 1, .most = 1u << 20});
+           {.least = 1, .most = 1u << 20})
+      .add("after_dead_letter", &Options::after_dead_letter, kAfterDeadLetterMeaning);
 }
 
 class SequencedLayer : public Layer {
  public:
+  static void check(const SequencedOptions& options, const Deployment& deployment, const Value& written,
+                    Diagnostics& diagnostics);
   static void derive(SequencedOptions& options, const Deployment& deployment, Derivation& derivation);
 
  protected:
   SequencedLayer(std::string_view buffer, const SequencedOptions& options)
-      : options_(options), declarations_(kDeclareAgain), high_water_(buffer, options.buffer) {}
+      : options_(options),
+        declarations_(kDeclareAgain, options.after_dead_letter),
+        high_water_(buffer, options.buffer) {}
   /// With a deployment, the layer also predicts when its repairs leave the link.
   SequencedLayer(std::string_view buffer, const SequencedOptions& options, const Deployment& deployment)
       : SequencedLayer(buffer, options) {
@@ -139,7 +147,10 @@ class SequencedLayer : public Layer {
     Time armed = kNever;                       ///< when its timer fires
   };
 
-  std::uint64_t number(AgentId to, std::uint32_t lane, const RecordPtr& body, Outbox& out);
+  void resume(const DeliveryResumed& resumed);
+  void deliver(const View& view, AgentId from, const SequencedEnvelope& envelope, Outbox& out);
+  void on_discard(const View& view, AgentId from, const SequencedDiscard& dead, Outbox& out);
+  std::uint64_t number(AgentId self, AgentId to, std::uint32_t lane, const RecordPtr& body, Outbox& out);
   void on_envelope(const View& view, AgentId from, const EnvelopePtr& envelope, Outbox& out);
   void on_skip(const View& view, AgentId from, const SequencedSkip& gone, Outbox& out);
   Incoming* enter(const Lane& name, std::uint64_t epoch, const Record& message, Outbox& out);
@@ -179,6 +190,7 @@ class SequencedLayer : public Layer {
   std::map<AgentId, std::uint32_t> lives_;  ///< how often a receiver has lost its memory
   Departures departures_;
   Turns turns_;
+  Positions positions_;
   Declarations declarations_;
   Copies<std::uint64_t> copies_;
   HighWater high_water_;

@@ -27,8 +27,10 @@ const bool registered = LayerCatalog::add<AtLeastOnce>(
      .family = "delivery",
      .summary = "retransmits messages until they are acknowledged; may deliver duplicates",
      .about = "Like `exactly_once`, but the receiver does not deduplicate. Use it for protocols that tolerate "
-              "duplicates, as most consensus protocols do, or to test whether they do.",
+              "duplicates, as most consensus protocols do, or to test whether they do. With `durable: true` it keeps "
+              "its outbox on the group's disk.",
      .example = "- { group: replica, count: 4, stack: [at_least_once, pbft] }",
+     .persists = true,
      .traits = {.reads = "nothing",
                 .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
                 .idle_when_silent = true}});

@@ -10,7 +10,7 @@
 //   each message is handed over at most once, and at least once unless its sender is told that it was given up
 //   a crash that keeps what was known (a host that is off for a time) changes nothing of that
 //   a receiver that has lost its memory (crash_recover, state: lost) may be given a message again whose ack was lost:
-//   without a disk nobody can do better
+//   without a disk nobody can do better; with `durable`, a restart from disk loses and repeats nothing
 // Not promised: any order. Put `fifo` or `causal` inside.
 
 #include "protocols/delivery/reliable/reliable_layer.hpp"
@@ -40,8 +40,11 @@ const bool registered = LayerCatalog::add<ExactlyOnce>(
      .about =
          "Wraps any protocol. Each message is numbered, acknowledged, retransmitted with backoff, and deduplicated by "
          "its receiver. An undeliverable message is reported with its reason as `dead_lettered`. Both ends need the "
-         "layer. It costs a header of 40 bytes and acknowledgements, each of which may cover several messages.",
+         "layer. It costs a header of 40 bytes and acknowledgements, each of which may cover several messages. With "
+         "`durable: true` it keeps its outbox and inbox on the group's disk, so the guarantee survives a power "
+         "failure.",
      .example = "- { group: replica, count: 4, stack: [exactly_once, pbft], exactly_once: { timeout: 50ms } }",
+     .persists = true,
      .traits = {.reads = "nothing",
                 .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
                 .idle_when_silent = true}});

@@ -3,14 +3,18 @@
 #include <algorithm>
 
 #include "protocols/delivery/label.hpp"
+#include "protocols/delivery/reliable/dead_letters.hpp"
+#include "protocols/delivery/reliable/journal.hpp"
 #include "protocols/delivery/reliable/reliable_layer.hpp"
 #include "words/delivery/events.hpp"
+#include "words/delivery/policy_events.hpp"
 
 namespace conclave {
 
 void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ack, bool held, Outbox& out) {
   if (ack.epoch < epoch_) return;  // for an earlier incarnation of this agent
   Outgoing* known = outgoing_.find(index(from));
+  if (known && ack.sequence < known->recovered && !plausible(*known, ack)) return;  // for an earlier process
   if (!known || !plausible(*known, ack)) return out.emit(refusal(from, ack, "it answers what was never sent"));
   Outgoing& stream = *known;
   if (!stream.receiver || *stream.receiver < ack.receiver) meet(view, from, stream, ack.receiver, out);
@@ -37,15 +41,15 @@ void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ac
       pending->answered = pending->attempts;
       await(from, stream, ack.sequence, view.now + options_.cap);
     } else if (pending) {
-      arrived(from, stream, *pending);
+      arrived(from, stream, ack.sequence);
     }
     for (std::uint64_t i = stream.pending.first(); i <= ack.low && stream.pending.contains(i); i++)
-      if (stream.pending[i].body) arrived(from, stream, stream.pending[i]);
+      if (stream.pending[i].body) arrived(from, stream, i);
     settle_floor(stream);
   }
   resume_suspended(view, from, stream, out);
   release(view, from, stream, out);
-  const bool full = stream.untried < stream.pending.next() || stream.suspended > 0;
+  const bool full = stream.untried < std::min(stream.pending.next(), stream.stored) || stream.suspended > 0;
   const bool awaited = held || full || stream.missing <= stream.overdue;
   const bool unscheduled = options_.timer == RetryTimer::adaptive && options_.congestion_control;
   if (sent && (awaited || unscheduled)) hurry(view, from, stream, {*sent, bytes}, awaited, out);
@@ -90,13 +94,14 @@ RecordPtr ReliableLayer::forgotten(AgentId to, const Outgoing& stream) const {
   notice.to = to;
   for (std::uint64_t i = stream.pending.first(); i < stream.pending.next(); i++)
     if (stream.pending[i].body) notice.awaited.push_back(stream.pending[i].body);
+  if (dead_letters_) dead_letters_->list(to, notice.awaited);
   return share(std::move(notice));
 }
 
 /// False if the acknowledgement names a message or an attempt that was never sent.
 bool ReliableLayer::plausible(const Outgoing& stream, const DeliveryAck& ack) const {
-  if (ack.epoch != epoch_ || ack.sequence == 0 || ack.sequence >= stream.untried || ack.low >= stream.untried)
-    return false;
+  if (ack.epoch != epoch_ || ack.sequence == 0 || ack.sequence >= stream.untried) return false;
+  if (ack.low >= std::max(stream.untried, stream.recovered)) return false;
   return !stream.pending.contains(ack.sequence) || ack.attempt <= stream.pending[ack.sequence].attempts;
 }
 
@@ -110,7 +115,9 @@ void ReliableLayer::on_refused(const View& view, AgentId from, Outgoing& stream,
   await(from, stream, sequence, view.now + options_.cap);
 }
 
-void ReliableLayer::arrived(AgentId from, Outgoing& stream, Pending& pending) {
+void ReliableLayer::arrived(AgentId from, Outgoing& stream, std::uint64_t sequence) {
+  Pending& pending = stream.pending[sequence];
+  if (journal_) journal_->changes().settled.push_back({from, sequence});
   enter(stream, pending, Stage::waiting);
   stream.open--;
   end(from, pending, TokenState::delivered, options_.confirm || needs_confirmation(*pending.body));
@@ -122,11 +129,23 @@ void ReliableLayer::give_up(AgentId to, Outgoing& stream, std::uint64_t sequence
   stream.open--;
   bury(to, stream.pending[sequence], state, reason, out);
   stream.pending[sequence].gone = true;
+  if (journal_) journal_->changes().settled.push_back({to, sequence});
   settle_floor(stream);
+}
+
+/// Gives up the messages that are ordered after this dead letter. Dependencies point backwards, so one pass finds all.
+void ReliableLayer::give_up_dependants(AgentId to, Outgoing& stream, std::uint64_t sequence, Outbox& out) {
+  for (std::uint64_t i = sequence + 1; i < stream.pending.next(); i++)
+    if (stream.pending.contains(i) && stream.pending[i].body && dead_letters_->block(to, *stream.pending[i].body))
+      give_up(to, stream, i, TokenState::dead_lettered, kFollowsDeadLetter, out);
 }
 
 /// Reports that a message is given up, and why.
 void ReliableLayer::bury(AgentId to, Pending& pending, TokenState state, std::string_view reason, Outbox& out) {
+  if (const auto gap = dead_letters_ ? DeadLetters::gap_of(to, *pending.body) : std::nullopt) {
+    dead_letters_->add(*gap);
+    if (journal_) journal_->changes().ranges.push_back(*gap);
+  }
   DeadLettered event;
   event.token = pending.token;
   event.to = to;

@@ -4,7 +4,10 @@
 
 #include "core/clock.hpp"
 #include "protocols/delivery/label.hpp"
+#include "protocols/delivery/reliable/dead_letters.hpp"
+#include "protocols/delivery/reliable/journal.hpp"
 #include "protocols/delivery/reports.hpp"
+#include "protocols/delivery/stack_checks.hpp"
 #include "words/delivery/events.hpp"
 
 namespace conclave {
@@ -49,10 +52,38 @@ ReliableLayer::ReliableLayer(std::string_view name, const ReliableOptions& optio
       initial_credit_(name, options, deployment),
       departures_(deployment),
       ledger_(options.remember),
-      high_water_("unacknowledged", options.buffer) {}
+      high_water_("unacknowledged", options.buffer) {
+  const DeliveryPolicy policy = DeliveryPolicy::of(deployment.estimate, deployment.group);
+  if (policy.durable) journal_ = std::make_unique<DeliveryJournal>(policy);
+  if (policy.after_dead_letter != AfterDeadLetter::skip) dead_letters_ = std::make_unique<DeadLetters>();
+  gives_up_dependants_ = policy.after_dead_letter == AfterDeadLetter::give_up;
+}
+
+ReliableLayer::~ReliableLayer() = default;
+
+void ReliableLayer::check(const ReliableOptions& options, const Deployment& deployment, const Value& written,
+                          Diagnostics& diagnostics) {
+  check_reliable_options(options, written, diagnostics);
+  if (options.durable) check_durable_stack(deployment, written, diagnostics);
+}
 
 void ReliableLayer::on_input(const View& view, const Input& input, Outbox& out) {
-  if (std::holds_alternative<Start>(input)) epoch_ = static_cast<std::uint64_t>(nanoseconds(true_time(view)));
+  if (!journal_) return handle_input(view, input, out);
+  if (std::holds_alternative<Start>(input))
+    recover(without_disk(view), Disk(view, out).recovered(), step_);
+  else
+    handle_input(without_disk(view), input, step_);
+  commit(view, out);
+}
+
+void ReliableLayer::on_timer(const View& view, TimerKey key, Outbox& out) {
+  if (!journal_) return handle_timer(view, key, out);
+  handle_timer(without_disk(view), key, step_);
+  commit(view, out);
+}
+
+void ReliableLayer::handle_input(const View& view, const Input& input, Outbox& out) {
+  if (std::holds_alternative<Start>(input)) life_ = epoch_ = static_cast<std::uint64_t>(nanoseconds(true_time(view)));
   if (std::holds_alternative<Restarted>(input)) {  // timers went with the host
     restarted_ = view.now;
     armed_ = kNever;
@@ -88,10 +119,10 @@ void ReliableLayer::on_effect(const View& view, const Effect& wanted, Outbox& ou
   if (!send) return out.put(wanted);
   if (const auto* query = send->body->as<DeliveryQuery>()) return answer(view, *query, out);
   if (const auto* turn = send->body->as<DeliveryTurn>()) return on_turn(*turn);
-  out.put(wanted);
+  if (!journal_ || !store_for_order(view.self, send->body)) out.put(wanted);
 }
 
-void ReliableLayer::on_timer(const View& view, TimerKey key, Outbox& out) {
+void ReliableLayer::handle_timer(const View& view, TimerKey key, Outbox& out) {
   if (key.name == kRetry) {
     armed_ = kNever;
     while (const Due* next = next_due()) {
@@ -126,7 +157,10 @@ void ReliableLayer::answer(const View& view, const DeliveryQuery& query, Outbox&
 
 /// An order layer inside hears of this one with the first message that it orders.
 void ReliableLayer::tell_order(const View& view, const Record& body, Outbox& out) {
-  if (ordered_ || !is_ordered(body)) return;
+  if (!ordered_ && is_ordered(body)) greet_order(view, out);
+}
+
+void ReliableLayer::greet_order(const View& view, Outbox& out) {
   ordered_ = true;
   DeliveryCarried carried;
   carried.confirms = options_.confirm;

@@ -30,12 +30,17 @@
 // An order layer inside may hold a message back until its turn. Then it has arrived, but has not been handed over: its
 // receiver says so (DeliveryHeld), and its sender repeats it no more but keeps it until it has had its turn. So a
 // receiver that loses its memory loses nothing that its senders have forgotten.
+//
+// With `durable`, the layer keeps this state on disk: see reliable_persistence.cpp.
 #pragma once
 
+#include <limits>
 #include <map>
+#include <memory>
 #include <optional>
 #include <queue>
 #include <set>
+#include <span>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -55,11 +60,15 @@
 
 namespace conclave {
 
+class DeadLetters;
+class DeliveryJournal;
+struct StoredRange;
+
 class ReliableLayer : public Layer {
  public:
-  static void check(const ReliableOptions& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
-    check_reliable_options(options, written, diagnostics);
-  }
+  ~ReliableLayer() override;
+  static void check(const ReliableOptions& options, const Deployment& deployment, const Value& written,
+                    Diagnostics& diagnostics);
   static void derive(ReliableOptions& options, const Deployment& deployment, Derivation& derivation) {
     derive_reliable_options(options, deployment, derivation);
   }
@@ -71,6 +80,7 @@ class ReliableLayer : public Layer {
   void on_input(const View& view, const Input& input, Outbox& out) final;
   void on_effect(const View& view, const Effect& wanted, Outbox& out) final;
   void on_timer(const View& view, TimerKey key, Outbox& out) final;
+  void on_work(const View& view, const WorkFinished& work, Outbox& out) final;
 
  private:
   enum Timer : std::uint32_t { kRetry, kNotify, kAnswer };
@@ -130,7 +140,9 @@ class ReliableLayer : public Layer {
     std::uint32_t unanswered = 0;  ///< retransmitted beside probes since the last acknowledgement of a pending message
     Duration backed_off{};         ///< the longest wait of a probe since the last measurement of the round trip
     std::uint32_t suspended = 0;
-    std::uint64_t first_suspended = 0;  ///< no lower number is suspended
+    std::uint64_t first_suspended = 0;                                 ///< no lower number is suspended
+    std::uint64_t stored = std::numeric_limits<std::uint64_t>::max();  ///< numbers from here on wait for a sync
+    std::uint64_t recovered = 0;  ///< an earlier process may have sent the numbers below this
     SequenceBuffer<Pending> pending;
     RoundTrip round_trip;
   };
@@ -140,6 +152,7 @@ class ReliableLayer : public Layer {
     std::uint64_t owed = 0;  ///< the last number that came in order, if its answer waits; 0 otherwise
     std::vector<std::pair<std::uint32_t, std::uint32_t>> evidence;  ///< the latest, a ring: what number, what content
     DedupWindow window;
+    std::uint64_t stored_floor = 1;  ///< the highest floor that the journal has
   };
   /// When an attempt has waited long enough, or its deadline has come.
   struct Due {
@@ -214,8 +227,9 @@ class ReliableLayer : public Layer {
   bool plausible(const Outgoing& stream, const DeliveryAck& ack) const;
   void give_up(AgentId to, Outgoing& stream, std::uint64_t sequence, TokenState state, std::string_view reason,
                Outbox& out);
+  void give_up_dependants(AgentId to, Outgoing& stream, std::uint64_t sequence, Outbox& out);
   void bury(AgentId to, Pending& pending, TokenState state, std::string_view reason, Outbox& out);
-  void arrived(AgentId from, Outgoing& stream, Pending& pending);
+  void arrived(AgentId from, Outgoing& stream, std::uint64_t sequence);
   void on_refused(const View& view, AgentId from, Outgoing& stream, std::uint64_t sequence);
   void end(AgentId to, Pending& pending, TokenState state, bool tell);
   void settle_floor(Outgoing& stream);
@@ -246,7 +260,21 @@ class ReliableLayer : public Layer {
   void retry_due(const View& view, const Due& due, Outbox& out);
   void want_next();
 
+  // reliable_persistence.cpp
+  static View without_disk(const View& view);
+  void commit(const View& view, Outbox& out);
+  void store_message(AgentId to, std::uint64_t sequence, const Pending& pending, Outbox& out);
+  void store_floor(AgentId from, Incoming& incoming, std::uint64_t floor);
+  bool hand_over_durably(const View& view, const Place& place, const RecordPtr& body, Outbox& out);
+  bool store_for_order(AgentId self, const RecordPtr& body);
+  void recover(const View& view, std::span<const RecordPtr> records, Outbox& out);
+  void restore_outbox(const StoredRange& submitted);
+  void restore_receipts(const StoredRange& received);
+
   // reliable_layer.cpp
+  void handle_input(const View& view, const Input& input, Outbox& out);
+  void handle_timer(const View& view, TimerKey key, Outbox& out);
+  void greet_order(const View& view, Outbox& out);
   void settle(const View& view, AgentId told, Outbox& out);
   void answer(const View& view, const DeliveryQuery& query, Outbox& out);
   void tell_order(const View& view, const Record& body, Outbox& out);
@@ -258,7 +286,12 @@ class ReliableLayer : public Layer {
   const Stream draws_;
   const InitialCredit initial_credit_;
   Departures departures_;
+  std::unique_ptr<DeliveryJournal> journal_;  ///< null unless the layer is durable
+  Outbox step_;                               ///< the effects of a durable layer's step, until the journal commits them
+  std::unique_ptr<DeadLetters> dead_letters_;  ///< null if the ordering layer skips them, or if there is none
+  bool gives_up_dependants_ = false;
   std::uint64_t epoch_ = 0;
+  std::uint64_t life_ = 0;  ///< as a receiver; it changes whenever the layer may have forgotten acknowledged messages
   Time restarted_ = Time::min();
   FlatTable<Outgoing> outgoing_;  ///< by receiver
   FlatTable<Incoming> incoming_;  ///< by sender

@@ -16,11 +16,20 @@ constexpr Duration kBurstTimeoutMax = std::chrono::seconds(10);
 /// Workload messages that may be queued ahead of an acknowledgement at moderate load.
 constexpr std::uint64_t kQueuedMessages = 4;
 
-void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Derivation& derivation) {
+/// A durable receiver acknowledges after the sync in progress and its own.
+Duration receipt_sync_time(const Deployment& deployment) {
+  Duration longest{};
+  for (const Group& group : deployment.roster.groups())
+    if (DeliveryPolicy::of(deployment.estimate, group).durable)
+      longest = std::max(longest, deployment.estimate.of(group.agents).sync);
+  return repeated(longest, 2);
+}
+
+void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Duration syncs, Derivation& derivation) {
   const bool timeout_given = derivation.given("timeout");
   if (timeout_given && !derivation.given("timer")) options.timer = RetryTimer::fixed;
-  const Duration loaded = repeated(estimate.round_trip_behind(kQueuedMessages), 2) + estimate.path().repair();
-  const Duration initial = std::max(loaded, repeated(estimate.round_trip_after_fan_in(), 2));
+  const Duration loaded = repeated(estimate.round_trip_behind(kQueuedMessages) + syncs, 2) + estimate.path().repair();
+  const Duration initial = std::max(loaded, repeated(estimate.round_trip_after_fan_in() + syncs, 2));
   const bool fixed = options.timer == RetryTimer::fixed;
   if (!fixed) {
     derivation.at_least("timeout", options.timeout, initial);  // a short one is corrected by the first measurement
@@ -83,7 +92,7 @@ void check_reliable_options(const ReliableOptions& options, const Value& written
 
 void derive_reliable_options(ReliableOptions& options, const Deployment& deployment, Derivation& derivation) {
   const LayerEstimate estimate(deployment);
-  derive_timeouts(options, estimate, derivation);
+  derive_timeouts(options, estimate, receipt_sync_time(deployment), derivation);
   derive_window_bytes(options, estimate, derivation);
 }
 

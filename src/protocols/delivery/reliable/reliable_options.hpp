@@ -10,6 +10,7 @@
 #include "core/backoff.hpp"
 #include "core/derivation.hpp"
 #include "core/setting_scope.hpp"
+#include "words/delivery/policies.hpp"
 
 namespace conclave {
 
@@ -40,6 +41,9 @@ struct ReliableOptions : Backoff {
   std::uint32_t remember = 1024;
   std::uint32_t evidence = 8;
   bool confirm = false;
+  bool durable = false;
+  AcknowledgeAt acknowledge = AcknowledgeAt::after_sync;
+  RecordAt record = RecordAt::with_step;
 };
 
 /// A `timeout` without `timer` selects the fixed timer.
@@ -100,7 +104,18 @@ Params<Options> reliable_params() {
            {.least = 1, .most = kMessagesMax})
       .add("remember", &Options::remember, "number of finished messages whose state can still be queried",
            {.most = kMessagesMax})
-      .add("confirm", &Options::confirm, "notify the sender of each delivery, not only of messages that are given up");
+      .add("confirm", &Options::confirm, "notify the sender of each delivery, not only of messages that are given up")
+      .add("durable", &Options::durable,
+           "keep the outbox, the inbox and the positions of `fifo`, `per_key` or `dag` on the group's `disk`, and "
+           "resume from them after a restart")
+      .add("acknowledge", &Options::acknowledge,
+           "when a message is acknowledged, relative to the sync of its receipt. With before_sync, a power failure "
+           "can lose it")
+      .only_if("durable is true")
+      .add("record", &Options::record,
+           "when a delivery is recorded, relative to the application's step. with_step: in one transaction; "
+           "before_step: a restart can lose the message; after_step: a power failure can repeat it")
+      .only_if("durable is true");
 }
 
 /// Rejects given options that contradict each other.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "protocols/delivery/label.hpp"
+#include "protocols/delivery/reliable/journal.hpp"
 #include "protocols/delivery/reliable/reliable_layer.hpp"
 #include "words/delivery/events.hpp"
 
@@ -26,6 +27,7 @@ void ReliableLayer::on_envelope(const View& view, AgentId from, const DeliveryEn
   begins = begins || envelope.epoch > incoming.epoch;
   if (envelope.epoch > incoming.epoch) incoming = begin();
   if (begins) on_life(view, from, envelope.epoch, out);
+  if (journal_) store_floor(from, incoming, envelope.floor);
   if (repeats_ == Repeats::delivered) {
     const bool taken = hand_over(view, {from, envelope.sequence}, envelope.body, out);
     return acknowledge(from, incoming, envelope.sequence, envelope.attempt, taken, out);
@@ -73,6 +75,7 @@ bool ReliableLayer::hand_over(const View& view, const Place& place, const Record
   tell_order(view, *body, out);
   declined_ = false;
   handed_ = place;
+  if (journal_) return hand_over_durably(view, place, body, out);
   forward(view, Message{place.first, body}, out);
   return !std::exchange(declined_, false);
 }
@@ -146,7 +149,7 @@ std::shared_ptr<Answer> ReliableLayer::answer_to(const AnswerKey& key, std::uint
   answer->attempt = attempt;
   answer->low = key.low;
   answer->credit = std::min(options_.credit, options_.window);  // more would be refused
-  answer->receiver = epoch_;
+  answer->receiver = life_;
   return answer;
 }
 
@@ -164,6 +167,7 @@ void ReliableLayer::on_turn(const DeliveryTurn& turn) {
     tickets_.insert_or_assign(turn.ticket, handed_);
   } else if (const auto place = tickets_.find(turn.ticket); place != tickets_.end()) {
     held_.erase(place->second);
+    if (journal_) journal_->changes().released.push_back({place->second.first, place->second.second});
     turns_.push_back(place->second);
     tickets_.erase(place);
   }

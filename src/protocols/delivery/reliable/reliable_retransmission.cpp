@@ -67,6 +67,7 @@ void ReliableLayer::on_timeout(const View& view, AgentId to, std::uint64_t seque
   Pending& pending = stream.pending[sequence];
   const auto over = [&](TokenState state, std::string_view reason) {
     give_up(to, stream, sequence, state, reason, out);
+    if (gives_up_dependants_) give_up_dependants(to, stream, sequence, out);
     release(view, to, stream, out);
   };
   if (options_.deadline && pending.stage != Stage::held && view.now >= pending.submitted + *options_.deadline)

@@ -1,7 +1,10 @@
 // The reliable layer's send path: buffering, numbering and flow control.
 
 #include "protocols/delivery/label.hpp"
+#include "protocols/delivery/reliable/dead_letters.hpp"
+#include "protocols/delivery/reliable/journal.hpp"
 #include "protocols/delivery/reliable/reliable_layer.hpp"
+#include "words/delivery/policy_events.hpp"
 
 namespace conclave {
 
@@ -31,6 +34,7 @@ ReliableLayer::Outgoing& ReliableLayer::outgoing_to(AgentId to) {
                    .pending = {},
                    .round_trip = RoundTrip(options_.timeout, std::min(options_.least, options_.cap), options_.cap)};
     fresh.granted = initial_credit_.of(to);
+    if (journal_) fresh.stored = 1;
     return fresh;
   });
 }
@@ -45,12 +49,17 @@ std::optional<ReliableLayer::CopyKey> ReliableLayer::accept(const View& view, Ag
   message.token = ledger_.open();
   message.submitted = view.now;
   message.bytes = bytes;
+  if (gives_up_dependants_ && dead_letters_->block(to, *body)) {
+    bury(to, message, TokenState::dead_lettered, kFollowsDeadLetter, out);
+    return {};
+  }
   // A declaration that messages were given up is always accepted, because the receiver may be waiting for it.
   if (stream.open >= options_.buffer && !is_declaration(*body)) {
     bury(to, message, TokenState::dead_lettered, "the buffer is full", out);
     return {};
   }
   const std::uint64_t sequence = stream.pending.push(std::move(message));
+  if (journal_) store_message(to, sequence, stream.pending[sequence], out);
   const std::uint64_t level = ++stream.open;
   if (level <= options_.buffer || !is_declaration(*body)) high_water_.reaches(level, to, out);
   if (sequence != stream.untried || !has_room(stream, sequence)) {
@@ -74,12 +83,13 @@ Duration ReliableLayer::patience_with(const Outgoing& stream, const Record& body
 void ReliableLayer::note_attempt(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence) {
   Pending& pending = stream.pending[sequence];
   pending.last_sent = options_.congestion_control ? departures_.queue(view, pending.bytes) : view.now;
-  if (pending.attempts == 0) {
+  if (sequence >= stream.untried) {
     stream.untried = sequence + 1;
     pending.first_sent = pending.last_sent;
   }
   if (pending.stage != Stage::held) enter(stream, pending, Stage::flying);
   pending.attempts++;
+  if (journal_) journal_->changes().attempted.push_back({to, sequence, pending.attempts, pending.answered});
   pending.transmission = ++stream.transmissions;
   pending.deferred = pending.queued = false;
   start_timeout(to, stream, sequence, pending.last_sent);
@@ -112,7 +122,7 @@ bool ReliableLayer::window_open(const Outgoing& stream) const {
 
 /// True if a message may be sent for the first time.
 bool ReliableLayer::has_room(const Outgoing& stream, std::uint64_t sequence) const {
-  return stream.refused == 0 && window_open(stream) &&
+  return stream.refused == 0 && window_open(stream) && sequence < stream.stored &&
          sequence < stream.missing + std::uint64_t{stream.granted} * kAhead;
 }
 
@@ -136,7 +146,9 @@ void ReliableLayer::release(const View& view, AgentId to, Outgoing& stream, Outb
 void ReliableLayer::send_untried(const View& view, AgentId to, Outgoing& stream, std::uint64_t most, Outbox& out) {
   while (most > 0 && stream.untried < stream.pending.next() && has_room(stream, stream.untried)) {
     if (stream.pending[stream.untried].body) {
-      attempt(view, to, stream, stream.untried, out);
+      const bool sent_before_restart = stream.pending[stream.untried].attempts > 0;
+      sent_before_restart ? retransmit(view, to, stream, stream.untried, out)
+                          : attempt(view, to, stream, stream.untried, out);
       most--;
     } else {
       stream.untried++;  // it was given up before it was sent

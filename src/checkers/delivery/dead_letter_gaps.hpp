@@ -1,0 +1,154 @@
+// The gaps that dead letters leave in an order, and what the author's `after_dead_letter` promises about them.
+#pragma once
+
+#include <fmt/core.h>
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "observe/fault_timeline.hpp"
+#include "words/delivery/events.hpp"
+#include "words/delivery/policies.hpp"
+
+namespace conclave {
+
+/// The policy of each agent.
+class DeliveryPolicies {
+ public:
+  explicit DeliveryPolicies(const RunFacts& facts) {
+    for (const Group& group : facts.roster.groups())
+      policies_.insert(policies_.end(), group.agents.count, DeliveryPolicy::of(facts.estimate, group));
+  }
+  const DeliveryPolicy& of(AgentId id) const { return policies_[index(id)]; }
+
+ private:
+  std::vector<DeliveryPolicy> policies_;
+};
+
+/// Decides about deliveries past a dead letter, for the checker of one order.
+class GapRule {
+ public:
+  GapRule(const RunFacts& facts, DeliveryOrder order) : policies_(facts), order_(order) {}
+
+  /// Takes one such delivery. Returns the end of a violation's text if the author's layer promises to prevent it.
+  std::optional<std::string> violation(AgentId author) {
+    const DeliveryPolicy& policy = policies_.of(author);
+    const bool has_option = policy.order == order_;
+    if (has_option && policy.after_dead_letter != AfterDeadLetter::skip)
+      return fmt::format("which was given up and never delivered (`after_dead_letter: {}`)",
+                         ParamType<AfterDeadLetter>::write(policy.after_dead_letter).text);
+    skips_++;
+    names_option_ = names_option_ || has_option;
+    return std::nullopt;
+  }
+  /// For the end of a verdict that holds; empty if no gap was skipped.
+  std::string skips() const {
+    if (skips_ == 0) return {};
+    return fmt::format("; {} delivered past a dead letter{}", skips_,
+                       names_option_ ? " (`after_dead_letter: skip`)" : "");
+  }
+
+ private:
+  DeliveryPolicies policies_;
+  DeliveryOrder order_;
+  std::uint64_t skips_ = 0;
+  bool names_option_ = false;
+};
+
+/// Dead letters by lane, which is a conversation or a key. A lane ends when its author loses its state. So it spans
+/// several lives of an author whose layers are durable.
+class LaneGaps {
+ public:
+  explicit LaneGaps(const RunFacts& facts) : policies_(facts) {}
+
+  /// Takes every emitted event.
+  void observe(const Event& event) {
+    if (!policies_.of(event.agent).durable) return;
+    if (const auto* submitted = event.record->as<MessageSubmitted>())
+      first_lives_.try_emplace({event.agent, submitted->life},
+                               current_.try_emplace(event.agent, submitted->life).first->second);
+    else if (FaultTimeline::loses_state(event))
+      current_.erase(event.agent);
+  }
+
+  void add(const MessageName& message, AgentId to, std::uint32_t lane) {
+    gaps_[key_of(message, to, lane)].insert(message);
+  }
+  /// The message has been delivered. Returns an earlier one of its lane that has not, if there is one.
+  std::optional<MessageName> pass(const MessageName& message, AgentId to, std::uint32_t lane) {
+    const auto gaps = gaps_.empty() ? gaps_.end() : gaps_.find(key_of(message, to, lane));
+    if (gaps == gaps_.end()) return std::nullopt;
+    gaps->second.erase(message);
+    if (gaps->second.empty() || message < *gaps->second.begin()) return std::nullopt;
+    return *gaps->second.begin();
+  }
+  bool has_gap(const MessageName& message, AgentId to, std::uint32_t lane) const {
+    return gaps_.contains(key_of(message, to, lane));
+  }
+
+ private:
+  using Key = std::tuple<AgentId, std::uint64_t, AgentId, std::uint32_t>;  ///< author, first life, receiver and lane
+
+  Key key_of(const MessageName& message, AgentId to, std::uint32_t lane) const {
+    const auto first = first_lives_.find({message.author, message.life});
+    return {message.author, first == first_lives_.end() ? message.life : first->second, to, lane};
+  }
+
+  DeliveryPolicies policies_;
+  std::map<AgentId, std::uint64_t> current_;  ///< the first life of each durable author since it last lost its state
+  std::map<std::pair<AgentId, std::uint64_t>, std::uint64_t> first_lives_;  ///< the same, for each of their lives
+  std::map<Key, std::set<MessageName>> gaps_;
+};
+
+/// Finds the copies that `after_dead_letter: hold` keeps waiting for ever.
+class HeldCopies {
+ public:
+  explicit HeldCopies(const RunFacts& facts) : policies_(facts), lanes_(facts) {}
+
+  /// Takes every emitted event.
+  void observe(const Event& event) {
+    const DeliveryPolicy& policy = policies_.of(event.agent);
+    if (policy.after_dead_letter != AfterDeadLetter::hold) return;
+    lanes_.observe(event);
+    const auto* submitted = event.record->as<MessageSubmitted>();
+    if (!submitted) return;
+    Position& position = positions_[{event.agent, submitted->life, submitted->number}];
+    if (policy.order == DeliveryOrder::dag && policy.labelled)
+      position.required = submitted->requires_before;
+    else
+      position.lane = policy.order == DeliveryOrder::per_key ? submitted->key : submitted->conversation;
+  }
+
+  /// Returns true if the copy is ordered after a dead letter. Requires all copies that their receivers lack, in the
+  /// order of their names.
+  bool waits(const MessageName& message, AgentId to, bool given_up) {
+    const auto known = positions_.find(message);
+    if (known == positions_.end()) return false;
+    const Position& position = known->second;
+    bool blocked = position.lane && lanes_.has_gap(message, to, *position.lane);
+    for (const MessageName& required : position.required) blocked = blocked || missing_.contains({required, to});
+    if (given_up && position.lane) lanes_.add(message, to, *position.lane);
+    if ((given_up || blocked) && !position.lane) missing_.emplace(message, to);
+    return blocked;
+  }
+
+ private:
+  struct Position {
+    std::optional<std::uint32_t> lane;  ///< nothing if the order is that of the dependencies
+    std::vector<MessageName> required;
+  };
+
+  DeliveryPolicies policies_;
+  LaneGaps lanes_;
+  std::map<MessageName, Position> positions_;
+  std::set<std::pair<MessageName, AgentId>> missing_;  ///< dead letters and their dependants, each with its receiver
+};
+
+}  // namespace conclave

@@ -1,0 +1,91 @@
+// Counts what restarts have cost the groups whose reliable layer is durable.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <vector>
+
+#include "core/fault_events.hpp"
+#include "observe/delivery/message_work.hpp"
+#include "words/delivery/policies.hpp"
+#include "words/delivery/policy_events.hpp"
+
+namespace conclave {
+
+class RestartLosses {
+ public:
+  /// Borrows the work.
+  RestartLosses(const RunFacts& facts, const MessageWork& work) : work_(&work) {
+    for (const Group& group : facts.roster.groups()) {
+      durable_.insert(durable_.end(), group.agents.count, DeliveryPolicy::of(facts.estimate, group).durable);
+      applies_ = applies_ || (group.agents.count > 0 && durable_.back());
+    }
+  }
+
+  /// False if no group is durable.
+  bool applies() const { return applies_; }
+
+  /// Takes every emitted event, after the work has seen it.
+  void observe(const Event& event) {
+    if (!applies_) return;
+    const Record& record = *event.record;
+    if (record.as<MessageAccepted>()) {
+      accepted_++;
+    } else if (const auto* at_risk = record.as<MessageAtRisk>()) {
+      forget(at_risk->message, event.agent);
+      // A duplicate cannot be lost.
+      if (!work_->before() || !work_->before()->received) at_risk_[event.agent].insert(at_risk->message);
+    } else if (const auto* received = record.as<MessageReceived>()) {
+      forget(received->message, event.agent);
+      if (is_repeated_after_restart(event)) repeated_++;
+    } else if (const auto* settled = record.as<MessageSettled>(); settled && settled->state != "delivered") {
+      forget({event.agent, settled->life, settled->number}, settled->to);
+    } else if (fault_effect(event) == FaultEffect::restarted_from_disk) {
+      interrupted_[event.agent].merge(at_risk_[event.agent]);
+    }
+  }
+
+  std::uint64_t accepted() const { return accepted_; }
+  /// Copies that a durable sender never synced, because it stopped or the run ended.
+  std::uint64_t not_accepted() const {
+    std::uint64_t count = 0;
+    work_->book().each([&](const MessageName& message, AgentId, const MessageWork::Copy& copy) {
+      if (durable_[index(message.author)] && !copy.accepted && copy.is_open()) count++;
+    });
+    return count;
+  }
+  /// Copies that were at risk when their receiver stopped, and have not reached it again.
+  std::uint64_t lost() const {
+    std::uint64_t count = 0;
+    for (const auto& [receiver, messages] : interrupted_) count += messages.size();
+    return count;
+  }
+  /// Deliveries of a copy that an earlier process of the same receiver had delivered.
+  std::uint64_t repeated() const { return repeated_; }
+
+ private:
+  void forget(const MessageName& message, AgentId receiver) {
+    at_risk_[receiver].erase(message);
+    interrupted_[receiver].erase(message);
+  }
+
+  bool is_repeated_after_restart(const Event& event) const {
+    const std::optional<MessageWork::Copy>& copy = work_->before();
+    if (!durable_[index(event.agent)] || !copy || !copy->received) return false;
+    const TimeWindow since{copy->submitted + copy->took, event.time + Duration(1)};
+    for (const Downtime& downtime : work_->timeline().downtimes(event.agent))
+      if (downtime.work_kept != Downtime::WorkKept::all && since.contains(downtime.window.until)) return true;
+    return false;
+  }
+
+  const MessageWork* work_;
+  std::vector<bool> durable_;  ///< by agent
+  bool applies_ = false;
+  std::map<AgentId, std::set<MessageName>> at_risk_;      ///< in the present process of each receiver
+  std::map<AgentId, std::set<MessageName>> interrupted_;  ///< at risk in an earlier one
+  std::uint64_t accepted_ = 0;
+  std::uint64_t repeated_ = 0;
+};
+
+}  // namespace conclave

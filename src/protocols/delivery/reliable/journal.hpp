@@ -1,0 +1,137 @@
+// What a durable reliable layer keeps on the agent's disk: its outbox, its inbox and the positions of the ordering
+// layer inside it. All changes of one step form one record, so a power failure keeps all of them or none. A snapshot is
+// a record of the same kind, and the running layer applies its own records exactly as a recovery does.
+//
+// A transaction also contains the events that it makes true, such as the delivery of a message. They stand for the
+// application's own writes, and enter the trace when the transaction is durable.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <span>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "core/disk.hpp"
+#include "protocols/delivery/gone_numbers.hpp"
+#include "protocols/delivery/positions.hpp"
+#include "words/delivery/policies.hpp"
+
+namespace conclave {
+
+/// A message for one receiver or from one sender. Only an entry that adds a message has its body.
+struct StoredCopy {
+  AgentId peer = kNobody;
+  std::uint64_t sequence = 0;
+  std::uint32_t attempts = 0;
+  std::uint32_t answered = 0;  ///< attempts that do not count towards the limit
+  Time submitted{};
+  RecordPtr body{};
+  static void fields(auto& self, auto& field) {
+    field("peer", self.peer);
+    field("sequence", self.sequence);
+    field("attempts", self.attempts);
+    field("answered", self.answered);
+    field("submitted", self.submitted);
+    field("body", self.body);
+  }
+};
+
+struct StoredEvent : RecordOf<StoredEvent> {
+  static constexpr std::string_view kName = "stored_event";
+  RecordPtr event;
+  /// Whether the trace already shows the event. No process could know this after a crash, so it is not a field, and it
+  /// decides nothing except that the trace shows each committed event once.
+  mutable bool traced = false;
+  static void fields(auto& self, auto& field) { field("event", self.event); }
+};
+
+/// The lists are applied in the order of their declaration.
+struct DeliveryTransaction : RecordOf<DeliveryTransaction> {
+  static constexpr std::string_view kName = "delivery_transaction";
+  std::uint64_t epoch = 0;
+  std::vector<StoredRange> ranges;
+  std::vector<StoredCopy> accepted;   ///< enter the outbox
+  std::vector<StoredCopy> attempted;  ///< have new counts of attempts
+  std::vector<StoredCopy> settled;    ///< leave the outbox
+  std::vector<StoredCopy> held;       ///< enter the inbox, where they wait for their turn
+  std::vector<StoredCopy> released;   ///< leave the inbox
+  std::vector<RecordPtr> events;      ///< each is a StoredEvent
+  static void fields(auto& self, auto& field) {
+    field("epoch", self.epoch);
+    field("ranges", self.ranges);
+    field("accepted", self.accepted);
+    field("attempted", self.attempted);
+    field("settled", self.settled);
+    field("held", self.held);
+    field("released", self.released);
+    field("events", self.events);
+  }
+};
+
+class DeliveryJournal {
+ public:
+  using StoredCopies = std::map<std::pair<AgentId, std::uint64_t>, StoredCopy>;  ///< by peer and sequence number
+  /// What may happen once a transaction is durable.
+  struct Continuation {
+    std::vector<StoredRange> sendable;                      ///< messages of the outbox
+    std::vector<std::pair<AgentId, RecordPtr>> deliveries;  ///< for the protocol inside, each with its sender
+  };
+
+  explicit DeliveryJournal(const DeliveryPolicy& policy) : policy_(policy) {}
+  const DeliveryPolicy& policy() const { return policy_; }
+
+  /// Replays the records that earlier processes left. If there are none, a new epoch begins at `start`.
+  void recover(std::span<const RecordPtr> records, std::uint64_t start);
+  /// These four give the state after the last commit.
+  std::uint64_t epoch() const { return epoch_; }
+  const StoredCopies& outbox() const { return outbox_; }
+  const StoredCopies& inbox() const { return inbox_; }
+  std::vector<StoredRange> ranges() const;
+
+  /// The transaction of the current step, and what waits for it.
+  DeliveryTransaction& changes() { return changes_; }
+  Continuation& after_sync() { return after_sync_; }
+
+  /// Ends a step. Writes its transaction, and passes on its effects, each as soon as it is safe. If anything waits for
+  /// the transaction, a WorkFinished with `key` follows.
+  void commit(const View& view, const Outbox& step, WorkKey key, Outbox& out);
+  /// Takes that WorkFinished. Emits the events of the oldest unsynced transaction, and returns what waited for it.
+  Continuation on_synced(Outbox& out);
+
+ private:
+  struct Numbers {
+    std::uint64_t epoch = 0;
+    GoneNumbers members;
+  };
+  struct Unsynced {
+    std::vector<RecordPtr> events;
+    Continuation continuation;
+    bool gives_up = false;
+  };
+
+  void apply(const DeliveryTransaction& transaction);
+  void apply(const StoredRange& range);
+  bool is_transactional(const Effect& effect) const;
+  bool may_overtake_sync(const Record& message) const;
+  void write(Disk& disk, WorkKey key, bool gives_up);
+  void compact_if_long(Disk& disk);
+
+  const DeliveryPolicy policy_;
+  std::uint64_t epoch_ = 0;
+  StoredCopies outbox_;
+  StoredCopies inbox_;
+  std::map<std::tuple<NumberSet, AgentId, std::uint32_t>, Numbers> sets_;  ///< by kind, peer and lane
+  DeliveryTransaction changes_;
+  Continuation after_sync_;
+  std::vector<RecordPtr> recovered_events_;  ///< that the trace does not show yet
+  bool recovering_ = false;                  ///< the recovered records may not be durable, so they need a sync
+  std::deque<Unsynced> unsynced_;            ///< one for each requested sync, oldest first
+  std::uint64_t unsynced_give_ups_ = 0;      ///< among those
+};
+
+}  // namespace conclave

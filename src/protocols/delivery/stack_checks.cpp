@@ -1,0 +1,65 @@
+#include "protocols/delivery/stack_checks.hpp"
+
+#include <fmt/core.h>
+
+#include <string_view>
+
+#include "core/group_stack.hpp"
+
+namespace conclave {
+namespace {
+
+/// A layer that numbers or relays messages, other than one reliable layer and one of `fifo`, `per_key` and `dag`.
+const ComponentInfo* unsupported_layer(const Deployment& deployment) {
+  bool reliable = false, ordered = false;
+  for (const ComponentInfo* layer : stack_layers(deployment.estimate, deployment.group)) {
+    const StackRole role = layer->traits.stack.role;
+    if (role == StackRole::undeclared) continue;
+    if (role == StackRole::reliability && !std::exchange(reliable, true)) continue;
+    if (resumable_order(layer->name) != DeliveryOrder::none && !std::exchange(ordered, true)) continue;
+    return layer;
+  }
+  return nullptr;
+}
+
+const ComponentInfo* other_user_of_disk(const Deployment& deployment) {
+  for (const ComponentInfo* layer : stack_layers(deployment.estimate, deployment.group))
+    if (layer->persists && layer->traits.stack.role != StackRole::reliability) return layer;
+  const ComponentInfo* protocol = find_component(ProtocolKind::kName, deployment.group.protocol);
+  return protocol && protocol->persists ? protocol : nullptr;
+}
+
+Location place_of_option(const Value& written, std::string_view option) {
+  const Value* value = written.is_map() ? written.find(option) : nullptr;
+  return value ? value->at : written.at;
+}
+
+constexpr std::string_view kSupportedStack =
+    "expected one reliable layer, and inside it at most one of `fifo`, `per_key` and `dag`";
+
+}  // namespace
+
+void check_durable_stack(const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
+  const Location at = place_of_option(written, "durable");
+  if (const ComponentInfo* user = other_user_of_disk(deployment))
+    diagnostics.error(at, fmt::format("`{}` uses the disk itself, and only one component of a stack may", user->name),
+                      "remove `durable`");
+  if (const ComponentInfo* layer = unsupported_layer(deployment))
+    diagnostics.error(
+        at, fmt::format("`{}` cannot keep its state on disk in this stack, so it cannot be durable", layer->name),
+        std::string(kSupportedStack));
+}
+
+void check_dead_letter_policy(AfterDeadLetter policy, const Deployment& deployment, const Value& written,
+                              Diagnostics& diagnostics) {
+  if (policy == AfterDeadLetter::skip) return;
+  const Location at = place_of_option(written, "after_dead_letter");
+  if (!layer_with(deployment.estimate, deployment.group, StackRole::reliability))
+    diagnostics.error(at, "`after_dead_letter` needs a reliable layer, because only that gives messages up",
+                      "put `exactly_once` or `at_least_once` outside this layer");
+  else if (const ComponentInfo* layer = unsupported_layer(deployment))
+    diagnostics.error(at, fmt::format("`after_dead_letter` must be `skip` in a stack that also has `{}`", layer->name),
+                      std::string(kSupportedStack));
+}
+
+}  // namespace conclave
