@@ -7,7 +7,7 @@ agents:
   - group: producer
     count: 1
     stack: [exactly_once, traffic]
-    exactly_once: { durable: true, confirm: true }
+    exactly_once: { durable: true }
     disk: { sync: 1ms }
     traffic: { to: consumer }
     workload: { arrivals: poisson, every: 2ms, duration: 10s, payload: 100B }

@@ -29,15 +29,17 @@ class OrderChecker : public DeliveryChecker {
     } else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered") {
       const MessageName message{event.agent, settled->life, settled->number};
       const Copy* copy = book_.find(message, settled->to);
-      if (copy && !copy->received) gaps_.add(message, settled->to, copy->lane);
+      if (!copy || copy->received || !judges(settled->to)) return;
+      gaps_.add(message, settled->to, copy->lane);
+      rule_.note_dead_letter(event.agent);
     } else if (incarnations_.observe(event)) {
       last_[index(event.agent)] = {};
     }
   }
   Verdict conclude(const RunEnd&) final {
     return verdict(fmt::format("{} copies of messages received, none after a later one of its {}{}", received_, what_,
-                               rule_.skips()),
-                   received_);
+                               rule_.clauses()),
+                   received_ + rule_.judged());
   }
 
  protected:

@@ -34,11 +34,12 @@ void OfferLog::on_requested(const Event& event) {
     known = workloads_.emplace(event.agent, Workload{offer_schedule(estimate_, event.agent)}).first;
   Workload& workload = known->second;
   if (event.message <= workload.taken_up.size()) return;
-  const auto downtimes = faults_.downtimes(event.agent);
-  const auto last_crash = std::find_if(downtimes.rbegin(), downtimes.rend(),
-                                       [](const Downtime& one) { return one.cause == Downtime::Cause::crash; });
+  // Crashes can overlap, so the one that lasts need not be the latest.
+  const bool crashed = std::ranges::any_of(faults_.downtimes(event.agent), [&](const Downtime& one) {
+    return one.cause == Downtime::Cause::crash && one.window.contains(event.time);
+  });
   while (workload.taken_up.size() < event.message) workload.taken_up.push_back(false);
-  workload.taken_up.back() = last_crash == downtimes.rend() || !last_crash->window.contains(event.time);
+  workload.taken_up.back() = !crashed;
   workload.last_event = event.number;
   if (is_scheduled(workload.schedule)) return;
   while (workload.times.size() + 1 < event.message)  // skipped while the host was off

@@ -92,7 +92,7 @@ class Observation final : public Observer, private WorkLog {
   std::uint64_t first_work_completed = 0;
   std::set<Step> steps;
   std::vector<Copy> copies;
-  std::uint64_t dropped = 0;  ///< except by an outage, which a scenario may have before its new work
+  std::uint64_t dropped = 0;   ///< except by an outage, which a scenario may have before its new work
   std::uint64_t accepted = 0;  ///< copies that durable senders have synced
   std::set<std::pair<MessageName, AgentId>> undelivered;  ///< among those, each with its receiver
 

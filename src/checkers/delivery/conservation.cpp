@@ -54,7 +54,8 @@ class Conservation final : public DeliveryChecker {
     held_.observe(event);
     if (const auto* received = event.record->as<MessageReceived>())
       check_time(event, received->message, event.agent, "received");
-    else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered")
+    else if (const auto* settled = event.record->as<MessageSettled>();
+             settled && settled->state != "delivered" && !held_.applies_to(event.agent))  // count() checks the others
       check_time(event, {event.agent, settled->life, settled->number}, settled->to, "given up");
   }
 
@@ -131,11 +132,15 @@ class Conservation final : public DeliveryChecker {
     const WorkUnit copy = work_->unit_of(message, to, *before);
     if (event.time <= copy.offered + within_) return;
     const Time due = deadline(work_->resumed_unit_of(message, to, *before));
-    if (event.time <= due || late_++ > 0) return;
+    if (event.time > due) note_late(copy, how, event.time, due, event);
+  }
+
+  void note_late(const WorkUnit& copy, std::string_view how, Time at, Time due, const std::optional<EventPlace>& in) {
+    if (late_++ > 0) return;
     Subject about = subject(copy);
-    about.events.emplace_back(event);
+    if (in) about.events.push_back(*in);
     first_late_.note(fmt::format("{}, {}, was {} at {:.6f} s, but `within` allows {:.6f} s", name(copy), history(copy),
-                                 how, seconds(event.time), seconds(due)),
+                                 how, seconds(at), seconds(due)),
                      std::move(about), kLateWork, values(due));
   }
 
@@ -159,14 +164,17 @@ class Conservation final : public DeliveryChecker {
     const bool held = is_held(message, to, mark);
     totals.submitted++;
     if (copy.state == WorkState::completed) return void(totals.received++);
+    const Time due = deadline(work_->resumed_unit_of(message, to, mark));
     if (copy.state == WorkState::failed) {
       totals.given_up++;
+      // A held copy can be given up at any time, when its receiver stops answering.
+      if (held_.applies_to(message.author) && !held && copy.ended > due)
+        note_late(copy, "given up", copy.ended, due, {});
       if (complete_ && copy.started >= heal_at_ && !is_excused(copy))
         fail(fmt::format("{} was given up", name(copy)), subject(copy), kFailedWork, {{"work", kMessagesWork}});
       return;
     }
     if (held) return void(totals.held++);
-    const Time due = deadline(work_->resumed_unit_of(message, to, mark));
     if (due > end) return void((due == kNever ? totals.excused : totals.in_flight)++);
     fail(fmt::format("{}, {}, was neither received nor given up by {:.6f} s", name(copy), history(copy), seconds(due)),
          subject(copy), kUnfinishedWork, values(due));

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "core/checker.hpp"
+#include "core/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/delivery/events.hpp"
 #include "words/delivery/policies.hpp"
@@ -37,29 +38,50 @@ class GapRule {
  public:
   GapRule(const RunFacts& facts, DeliveryOrder order) : policies_(facts), order_(order) {}
 
-  /// Takes one such delivery. Returns the end of a violation's text if the author's layer promises to prevent it.
+  /// Takes a copy that was given up before it was delivered.
+  void note_dead_letter(AgentId author) {
+    if (forbids_skipping(author)) dead_letters_[policies_.of(author).after_dead_letter]++;
+  }
+  /// Takes a delivery past a dead letter. Returns the end of a violation's text if the author's layer must prevent it.
   std::optional<std::string> violation(AgentId author) {
-    const DeliveryPolicy& policy = policies_.of(author);
-    const bool has_option = policy.order == order_;
-    if (has_option && policy.after_dead_letter != AfterDeadLetter::skip)
-      return fmt::format("which was given up and never delivered (`after_dead_letter: {}`)",
-                         ParamType<AfterDeadLetter>::write(policy.after_dead_letter).text);
+    if (forbids_skipping(author))
+      return fmt::format("which was given up and never delivered {}",
+                         option_text(policies_.of(author).after_dead_letter));
     skips_++;
-    names_option_ = names_option_ || has_option;
+    names_option_ = names_option_ || policies_.of(author).order == order_;
     return std::nullopt;
   }
-  /// For the end of a verdict that holds; empty if no gap was skipped.
-  std::string skips() const {
-    if (skips_ == 0) return {};
-    return fmt::format("; {} delivered past a dead letter{}", skips_,
-                       names_option_ ? " (`after_dead_letter: skip`)" : "");
+
+  /// The dead letters that no message may pass. Each is a case for the checker, even if nothing is delivered.
+  std::uint64_t judged() const {
+    std::uint64_t all = 0;
+    for (const auto& [policy, count] : dead_letters_) all += count;
+    return all;
+  }
+  /// For the end of a verdict that holds; empty if no dead letter mattered.
+  std::string clauses() const {
+    std::string all;
+    if (skips_ > 0) all = fmt::format("; {} delivered past a dead letter", skips_);
+    if (names_option_) all += " " + option_text(AfterDeadLetter::skip);
+    for (const auto& [policy, count] : dead_letters_)
+      all += fmt::format("; none delivered past {} {}", counted(count, "dead letter"), option_text(policy));
+    return all;
   }
 
  private:
+  static std::string option_text(AfterDeadLetter policy) {
+    return fmt::format("(`after_dead_letter: {}`)", ParamType<AfterDeadLetter>::write(policy).text);
+  }
+  bool forbids_skipping(AgentId author) const {
+    const DeliveryPolicy& policy = policies_.of(author);
+    return policy.order == order_ && policy.after_dead_letter != AfterDeadLetter::skip;
+  }
+
   DeliveryPolicies policies_;
   DeliveryOrder order_;
+  std::map<AfterDeadLetter, std::uint64_t> dead_letters_;
   std::uint64_t skips_ = 0;
-  bool names_option_ = false;
+  bool names_option_ = false;  ///< some of the skips were those of a layer with this option
 };
 
 /// Dead letters by lane, which is a conversation or a key. A lane ends when its author loses its state. So it spans
@@ -114,8 +136,8 @@ class HeldCopies {
 
   /// Takes every emitted event.
   void observe(const Event& event) {
+    if (!applies_to(event.agent)) return;
     const DeliveryPolicy& policy = policies_.of(event.agent);
-    if (policy.after_dead_letter != AfterDeadLetter::hold) return;
     lanes_.observe(event);
     const auto* submitted = event.record->as<MessageSubmitted>();
     if (!submitted) return;
@@ -125,6 +147,8 @@ class HeldCopies {
     else
       position.lane = policy.order == DeliveryOrder::per_key ? submitted->key : submitted->conversation;
   }
+
+  bool applies_to(AgentId author) const { return policies_.of(author).after_dead_letter == AfterDeadLetter::hold; }
 
   /// Returns true if the copy is ordered after a dead letter. Requires all copies that their receivers lack, in the
   /// order of their names.

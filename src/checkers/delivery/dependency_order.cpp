@@ -34,14 +34,16 @@ class DependencyOrder final : public DeliveryChecker {
     } else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered") {
       Copy* copy = book_.find({event.agent, settled->life, settled->number}, settled->to);
       if (copy) copy->given_up = true;
+      if (copy && !copy->received && judges(settled->to)) rule_.note_dead_letter(event.agent);
     } else if (const auto* received = event.record->as<MessageReceived>()) {
       on_received(event, received->message);
     }
   }
 
   Verdict conclude(const RunEnd&) override {
-    return verdict(fmt::format("{} copies of messages received, {} requirements met{}", received_, met_, rule_.skips()),
-                   received_);
+    return verdict(
+        fmt::format("{} copies of messages received, {} requirements met{}", received_, met_, rule_.clauses()),
+        received_ + rule_.judged());
   }
 
  private:

@@ -42,8 +42,8 @@ class MessageWork final : public Observer {
   /// submitted.
   const std::optional<Copy>& before() const { return before_; }
   WorkUnit unit_of(const MessageName& message, AgentId to, const Copy& copy) const;
-  /// The same for deadlines. An open copy that its sender has on disk starts again with each restart from that disk,
-  /// so the sender does not lose it.
+  /// The same for deadlines. An undelivered copy that its sender has on disk starts again with each restart from that
+  /// disk, so the sender does not lose it.
   WorkUnit resumed_unit_of(const MessageName& message, AgentId to, const Copy& copy) const;
   /// The copies that workloads offered to any agent, and that it never submitted.
   void each_unsubmitted(Time end, const WorkAccount::Visit& visit) const { offers_.each_unsubmitted(end, visit); }

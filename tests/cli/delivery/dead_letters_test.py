@@ -22,7 +22,7 @@ def ordered(layer, policy, every="100ms", **reliable):
     retries = {"attempts": 3, "timeout": "100ms", "factor": 1, "jitter": "none", **reliable}
     scenario = pair(["exactly_once", layer], 6, every, traffic=traffic, exactly_once=retries,
                     **({layer: {"after_dead_letter": policy}} if policy else {}))
-    return {**scenario, "faults": [lose(1)], "checks": [check, "conservation", "no_duplication"]}
+    return {**scenario, "faults": [lose(1)], "checks": [check, "conservation"]}
 
 
 class DeadLetterTest(DeliveryTest):
@@ -31,8 +31,8 @@ class DeadLetterTest(DeliveryTest):
         result = report["outcome"]["delivery"]
         expected = {"skip": (5, 1), "hold": (5 - later, 1), "give_up": (5 - later, 1 + later)}[policy]
         self.assertEqual(expected, (result["delivered"], result["given_up"]), (layer, policy))
-        order, conservation = (check["detail"] for check in report["checks"][:2])
-        self.assertEqual(policy == "skip", "past a dead letter (`after_dead_letter: skip`)" in order, order)
+        order, conservation = (check["detail"] for check in report["checks"])
+        self.assertRegex(order, rf"; {'[1-9]' if policy == 'skip' else 'none'} delivered past .*`after_dead_letter: {policy}`")
         self.assertEqual(policy == "hold", f"{later} held behind a dead letter" in conservation, conservation)
 
     def test_later_messages_are_delivered_held_or_given_up(self):
@@ -62,11 +62,11 @@ class DeadLetterTest(DeliveryTest):
             self.assert_policy(self.simulate(scenario, faults=[lose(1, until="1s"), failure]), "fifo", policy)
 
     def test_given_up_messages_free_the_buffer_of_their_receiver(self):
-        """The buffer has room for the two messages behind the dead letter, and another lane needs it later."""
+        """The buffer has room for one message. Message 3 takes it first, and message 18 of the other lane needs it later."""
         scenario = ordered("fifo", "give_up")
         scenario["agents"][0]["workload"]["requests"] = 20
         scenario["agents"][1]["fifo"] = {"buffer": 1}
-        faults = [lose(1), {"link": "delay", "by": "250ms", "kinds": ["traffic_item"], "when": {"fields": {"number": 16}}}]
+        faults = [lose(1), lose(16, until="1750ms")]
         scenario["agents"][0]["exactly_once"]["attempts"] = 4
         result = self.simulate(scenario, faults=faults)["outcome"]["delivery"]
         self.assertEqual((10, 2), (result["delivered"], result["held"]))

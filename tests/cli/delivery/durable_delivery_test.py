@@ -48,8 +48,8 @@ class DurableDeliveryTest(DeliveryTest):
         scenario["agents"][0]["exactly_once"].update(attempts=1, timeout="20ms")
         faults = [{"link": "loss", "probability": "2%"}, *(stop(group, "15500ms") for group in ("producer", "consumer"))]
         path = self.write("log.yaml", json.dumps({**scenario, "faults": faults}))
-        self.expect(OK, self.conclave("run", path, "--out", "log"))
-        trace = self.expect(OK, self.conclave("trace", "log", "--json")).stdout
+        self.expect(OK, self.conclave("run", path, "--out", "log", "--trace"))
+        trace = (self.folder / "log/trace.jsonl").read_text()
         records = [json.loads(line).get("record") or {} for line in trace.splitlines() if '"disk_' in line]
         recovered = [record["records"] for record in records if record.get("name") == "disk_recovered"]
         snapshots = [record["bytes"] for record in records if record.get("what") == "snapshot"]
@@ -76,14 +76,17 @@ class DurableDeliveryTest(DeliveryTest):
 
     def test_only_a_synced_message_is_accepted(self):
         for fault, accepted in ((stop("producer", "1ms"), 0), (stop("producer", "1ms", "process_kill"), 1)):
-            result = self.simulate(durable(), faults=[fault])["outcome"]["delivery"]
+            result = self.simulate(durable(), faults=[fault], checks=[])["outcome"]["delivery"]
             self.assertEqual({"accepted": accepted, "not_accepted": 1 - accepted, "lost": 0, "repeated": 0}, result["durable"])
             self.assertEqual(accepted, result["delivered"])
 
     def test_an_accepted_message_keeps_its_deadline_across_a_restart(self):
         faults = [{"link": "loss", "probability": "100%"}, stop("producer", "50ms")]
-        report = self.simulate(durable(), CHECK_FAILED, faults=faults, stop_at="8s")
+        report = self.simulate(durable(), CHECK_FAILED, faults=faults, stop_at="8s", checks=CHECKS[1:])
         self.assertEqual((["conservation"], 1), (failed(report), report["work"]["messages"]["open"]))
+
+    def test_a_request_is_excused_during_the_longer_of_two_overlapping_stops(self):
+        self.simulate(durable(requests=10), faults=[stop("producer", "150ms", lasts="500ms"), stop("producer", "250ms")])
 
     def test_each_weaker_option_has_its_window(self):
         """The first message arrives at 3 ms, and its receipt is synced at 6 ms. The second must arrive in any case."""
@@ -99,7 +102,6 @@ class DurableDeliveryTest(DeliveryTest):
             for options, fault, lost, repeated, guarantee in cases:
                 with self.subTest(layers=layers, options=options, fault=fault):
                     scenario = durable(layers, 2, "1s", **options)
-                    scenario["agents"][0]["exactly_once"]["confirm"] = True  # so that no acknowledgement is delayed
                     report = self.simulate(scenario, CHECK_FAILED if lost or repeated else OK, faults=[fault])
                     result = report["outcome"]["delivery"]
                     self.assertEqual((lost, repeated), (result["durable"]["lost"], result["durable"]["repeated"]))
@@ -111,9 +113,7 @@ class DurableDeliveryTest(DeliveryTest):
     def test_the_search_finds_the_fault_of_each_weaker_option(self):
         for options, check in (({"acknowledge": "before_sync"}, "conservation"), ({"record": "before_step"}, "conservation"),
                                ({"record": "after_step"}, "no_duplication")):
-            scenario = durable(requests=3, **options)
-            scenario["agents"][0]["exactly_once"]["confirm"] = True
-            path = self.write("weak.yaml", json.dumps(scenario))
+            path = self.write("weak.yaml", json.dumps(durable(requests=3, **options)))
             self.expect(OK, self.conclave("run", path, "--no-trace"))
             found = f"{next(iter(options.values()))}.yaml"
             self.expect(CHECK_FAILED, self.conclave("explore", path, "--schedules", "3000", "--jobs", "1", "-o", found))

@@ -48,6 +48,10 @@ def generate(draft: Draft) -> Case:
                     workload={"requests": requests, "every": duration(every), "payload": f"{payload}B", "arrivals": "poisson"})
     add_faults(draft, FaultModel("peer", n, 0), requests * every)
     add_restarts(draft, n, requests * every)
+    # The faults can last as long as the workload, so a new sender tests the recovered receivers.
+    draft.add_group("late", 1, draft.groups[0]["stack"], **{reliable: {"durable": True, "confirm": options[reliable]["confirm"]}},
+                    disk=DISKS[0], traffic={"to": "peer"},
+                    workload={"requests": 2 * n, "every": duration(every), "start": duration(draft.healed + requests * every)})
     within = 2 * min(draft.healed, 4 * draft.longest_fault) + 10 * draft.network.delay + 30
 
     def oracle(outcome: Json) -> Iterator[str]:
@@ -60,7 +64,7 @@ def generate(draft: Draft) -> Case:
 
     checks: list[Any] = ["delivery_integrity", *ORDER_CHECKS[order], {"conservation": {"within": duration(within)}}]
     checks += ["no_duplication"] * (reliable == "exactly_once" or order != "") + ["sender_belief"] * options[reliable]["confirm"]
-    stop_at = max(2 * requests * every, draft.healed) + within + 1
+    stop_at = (2 * requests + 2 * n) * every + draft.healed + within + 1
     work = n * requests * burst * copies * (payload + 300)
     # A message that waits behind a dead letter is probed every 10 s.
     probes = stop_at * (work / 10 * gives_up + n * n * (payload + 300))

@@ -65,7 +65,8 @@ void ReliableLayer::on_fresh(const View& view, AgentId from, Incoming& incoming,
     incoming.evidence[envelope.sequence % options_.evidence] = evidence_of(envelope);
   }
   const bool in_order = low_of(from, incoming) >= envelope.sequence;
-  if (in_order && envelope.patience > Duration::zero()) return owe(view, from, incoming, envelope, out);
+  const bool before_sync = journal_ && options_.acknowledge == AcknowledgeAt::before_sync;
+  if (in_order && !before_sync && envelope.patience > Duration::zero()) return owe(view, from, incoming, envelope, out);
   acknowledge(from, incoming, envelope.sequence, envelope.attempt, true, out);
 }
 
