@@ -270,7 +270,7 @@ golden: TARGET := --target conclave conclave_unit
 golden: build ## rewrite expected notebooks, fingerprints and totals, then show the diff
 	@REWRITE=1 $(BUILD)/tests/conclave_unit -tc='*notebook*' || echo "some notebooks cannot be read: see above"
 	@$(BUILD)/conclave test --update
-	@/usr/bin/python3 -B tests/envelope/envelope.py $(BUILD)/conclave --count 1100 --jobs $(JOBS) --record tests/envelope/totals.json
+	@/usr/bin/python3 -B tests/envelope/envelope.py $(BUILD)/conclave --count 1158 --jobs $(JOBS) --record tests/envelope/totals.json
 	@git status --short tests/notebooks tests/envelope scenarios
 
 pictures: TARGET := --target conclave

@@ -1,7 +1,7 @@
 # Random scenarios with default timers, run through the engine. `make envelope` runs many more of them.
 set(environment CONCLAVE=$<TARGET_FILE:conclave> PYTHONDONTWRITEBYTECODE=1)
 add_test(NAME "envelope: generator" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/generator_test.py)
-set(count 1100 --totals ${CMAKE_CURRENT_SOURCE_DIR}/totals.json)
+set(count 1158 --totals ${CMAKE_CURRENT_SOURCE_DIR}/totals.json)
 set(seeds 7)
 if(CONCLAVE_SANITIZE)
   set(count 35)

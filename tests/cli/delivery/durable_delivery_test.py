@@ -110,6 +110,11 @@ class DurableDeliveryTest(DeliveryTest):
                     for check in report["checks"]:
                         self.assertIn(f"across restarts, `consumer` delivers {guarantee}", check["detail"])
 
+    def test_a_lost_message_stays_lost_if_its_retransmission_is_discarded(self):
+        scenario = durable(["at_least_once", "fifo"], 2, "1s", record="before_step")
+        report = self.simulate(scenario, CHECK_FAILED, faults=[stop("consumer", "4ms", "process_kill")])
+        self.assertEqual(1, report["outcome"]["delivery"]["durable"]["lost"])
+
     def test_the_search_finds_the_fault_of_each_weaker_option(self):
         for options, check in (({"acknowledge": "before_sync"}, "conservation"), ({"record": "before_step"}, "conservation"),
                                ({"record": "after_step"}, "no_duplication")):

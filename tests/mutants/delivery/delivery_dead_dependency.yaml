@@ -1,4 +1,4 @@
-# The first message is given up, and the others depend on it.
+# The first message is given up, and some of the others depend on it.
 edition: 2
 seed: 1
 platform: { star: { hosts: 2 } }
@@ -8,8 +8,8 @@ agents:
     stack: [exactly_once, dag, traffic]
     exactly_once: { attempts: 3 }
     dag: { after_dead_letter: hold }
-    traffic: { requires: 100% }
-    workload: { requests: 3, every: 100ms }
+    traffic: { requires: 50% }
+    workload: { requests: 10, every: 100ms }
 faults:
   - { link: loss, kinds: [traffic_item], when: { fields: { number: 1 } } }
 stop_at: 60s

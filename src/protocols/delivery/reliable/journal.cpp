@@ -86,6 +86,9 @@ void DeliveryJournal::commit(const View& view, const Outbox& step, WorkKey key, 
     StoredEvent stored;
     stored.event = std::get<Emit>(effect).event;
     gives_up = gives_up || stored.event->as<DeadLettered>();
+    const auto* delivery = stored.event->as<MessageReceived>();
+    if (delivery && policy_.acknowledge == AcknowledgeAt::before_sync)
+      out.emit(MessageAtRisk{.message = delivery->message});
     changes_.events.push_back(share(std::move(stored)));
   }
   Disk disk(view, out);

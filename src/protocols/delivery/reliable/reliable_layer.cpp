@@ -119,7 +119,7 @@ void ReliableLayer::on_effect(const View& view, const Effect& wanted, Outbox& ou
   if (!send) return out.put(wanted);
   if (const auto* query = send->body->as<DeliveryQuery>()) return answer(view, *query, out);
   if (const auto* turn = send->body->as<DeliveryTurn>()) return on_turn(*turn);
-  if (!journal_ || !store_for_order(view.self, send->body)) out.put(wanted);
+  if (!journal_ || !store_for_order(view.self, send->body, out)) out.put(wanted);
 }
 
 void ReliableLayer::handle_timer(const View& view, TimerKey key, Outbox& out) {

@@ -266,7 +266,7 @@ class ReliableLayer : public Layer {
   void store_message(AgentId to, std::uint64_t sequence, const Pending& pending, Outbox& out);
   void store_floor(AgentId from, Incoming& incoming, std::uint64_t floor);
   bool hand_over_durably(const View& view, const Place& place, const RecordPtr& body, Outbox& out);
-  bool store_for_order(AgentId self, const RecordPtr& body);
+  bool store_for_order(AgentId self, const RecordPtr& body, Outbox& out);
   void recover(const View& view, std::span<const RecordPtr> records, Outbox& out);
   void restore_outbox(const StoredRange& submitted);
   void restore_receipts(const StoredRange& received);

@@ -29,6 +29,11 @@ std::optional<MessageName> true_name(AgentId author, const Record& envelope) {
   return std::nullopt;
 }
 
+/// The message is recorded now, and delivered only after the sync.
+void report_risk(AgentId from, const Record& body, Outbox& out) {
+  if (const auto message = true_name(from, body)) out.emit(MessageAtRisk{.message = *message});
+}
+
 }  // namespace
 
 /// The disk belongs to this layer, so the components inside it do not see it.
@@ -83,17 +88,13 @@ void ReliableLayer::store_floor(AgentId from, Incoming& incoming, std::uint64_t 
 /// hand_over() for a durable layer.
 bool ReliableLayer::hand_over_durably(const View& view, const Place& place, const RecordPtr& body, Outbox& out) {
   const auto [from, sequence] = place;
-  const DeliveryPolicy& policy = journal_->policy();
-  if (const auto message = policy.may_lose() ? true_name(from, *body) : std::nullopt) {
-    MessageAtRisk at_risk;
-    at_risk.message = *message;
-    out.emit(std::move(at_risk));
-  }
   // An ordering layer must record its position first, so it defers the delivery itself.
-  if (policy.record == RecordAt::before_step && !ordered_)
+  if (journal_->policy().record == RecordAt::before_step && !ordered_) {
+    report_risk(from, *body, out);
     journal_->after_sync().deliveries.emplace_back(from, body);
-  else
+  } else {
     forward(view, Message{from, body}, out);
+  }
   if (std::exchange(declined_, false)) return false;
   const std::uint64_t epoch = incoming_.find(index(from))->epoch;
   journal_->changes().ranges.push_back({NumberSet::received, from, 0, epoch, sequence, sequence + 1});
@@ -102,13 +103,15 @@ bool ReliableLayer::hand_over_durably(const View& view, const Place& place, cons
 }
 
 /// Takes a message that the agent sends to itself. Returns false if it is not meant for the journal.
-bool ReliableLayer::store_for_order(AgentId self, const RecordPtr& body) {
-  if (const auto* position = body->as<DeliveryPosition>())
+bool ReliableLayer::store_for_order(AgentId self, const RecordPtr& body, Outbox& out) {
+  if (const auto* position = body->as<DeliveryPosition>()) {
     journal_->changes().ranges.push_back(position->range);
-  else if (body->as<DeliveryDeferred>())
-    journal_->after_sync().deliveries.emplace_back(self, body);
-  else
-    return false;
+    return true;
+  }
+  const auto* deferred = body->as<DeliveryDeferred>();
+  if (!deferred) return false;
+  report_risk(deferred->from, *deferred->message, out);
+  journal_->after_sync().deliveries.emplace_back(self, body);
   return true;
 }
 
