@@ -43,6 +43,7 @@ OTHER_MEANINGS = {
     "outcomes/auction/auction.cpp bidder": "a key of the results",
     "outcomes/consensus/leader_slots.hpp committed": "the decision on a leader",
     "outcomes/consensus/stake_results.cpp witness": "a key of the results",
+    "outcomes/delivery/retry_schedule.cpp adaptive": "a choice of the option `timer`",
     "outcomes/delivery/retry_schedule.cpp jitter": "an option of reliable layers",
     "outcomes/models/conversation_log.cpp conversations": "a key of the results",
     "outcomes/models/models.cpp conversations": "a key of the results",
