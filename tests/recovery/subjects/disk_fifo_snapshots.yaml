@@ -8,7 +8,7 @@ agents:
     stack: [exactly_once, fifo, traffic]
     exactly_once: { durable: true, confirm: true }
     disk: { sync: 700us }
-    traffic: { burst: 45 }
+    traffic: { burst: 80 }
     workload: { requests: 2, every: 10s }
 stop_at: 20s
 checks: [no_duplication, fifo_order, sender_belief, { conservation: { within: 5s, complete: true } }]
