@@ -43,9 +43,10 @@ class OrderChecker : public DeliveryChecker {
   }
 
  protected:
-  /// `orders` are those of the layer `conversations` that guarantee this order.
-  OrderChecker(std::string_view what, DeliveryOrder order, const DeliveryCheckerOptions& options, const RunFacts& facts,
-               std::initializer_list<std::string_view> orders = {})
+  /// `orders` are those of the layer `conversations` that guarantee this order. The layer that keeps `order` decides
+  /// whether messages may pass a dead letter.
+  OrderChecker(std::string_view what, const DeliveryCheckerOptions& options, const RunFacts& facts,
+               std::initializer_list<std::string_view> orders = {}, DeliveryOrder order = DeliveryOrder::none)
       : DeliveryChecker(options, facts),
         what_(what),
         scope_(facts, orders),

@@ -13,7 +13,6 @@
 #include <vector>
 
 #include "core/checker.hpp"
-#include "core/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/delivery/events.hpp"
 #include "words/delivery/policies.hpp"
@@ -48,7 +47,7 @@ class GapRule {
       return fmt::format("which was given up and never delivered {}",
                          option_text(policies_.of(author).after_dead_letter));
     skips_++;
-    names_option_ = names_option_ || policies_.of(author).order == order_;
+    names_option_ = names_option_ || has_option(author);
     return std::nullopt;
   }
 
@@ -64,7 +63,8 @@ class GapRule {
     if (skips_ > 0) all = fmt::format("; {} delivered past a dead letter", skips_);
     if (names_option_) all += " " + option_text(AfterDeadLetter::skip);
     for (const auto& [policy, count] : dead_letters_)
-      all += fmt::format("; none delivered past {} {}", counted(count, "dead letter"), option_text(policy));
+      all +=
+          fmt::format("; none delivered past {} dead letter{} {}", count, count == 1 ? "" : "s", option_text(policy));
     return all;
   }
 
@@ -72,9 +72,11 @@ class GapRule {
   static std::string option_text(AfterDeadLetter policy) {
     return fmt::format("(`after_dead_letter: {}`)", ParamType<AfterDeadLetter>::write(policy).text);
   }
+  bool has_option(AgentId author) const {
+    return order_ != DeliveryOrder::none && policies_.of(author).order == order_;
+  }
   bool forbids_skipping(AgentId author) const {
-    const DeliveryPolicy& policy = policies_.of(author);
-    return policy.order == order_ && policy.after_dead_letter != AfterDeadLetter::skip;
+    return has_option(author) && policies_.of(author).after_dead_letter != AfterDeadLetter::skip;
   }
 
   DeliveryPolicies policies_;

@@ -14,7 +14,7 @@ class FifoOrder final : public OrderChecker {
     }
   };
   FifoOrder(const Options& options, const RunFacts& facts)
-      : OrderChecker("conversation", DeliveryOrder::fifo, options, facts, {"strict", "causal"}) {}
+      : OrderChecker("conversation", options, facts, {"strict", "causal"}, DeliveryOrder::fifo) {}
 
  protected:
   std::uint32_t lane_of(const MessageSubmitted& message) const override { return message.conversation; }

@@ -14,7 +14,7 @@ class KeyOrder final : public OrderChecker {
     }
   };
   KeyOrder(const Options& options, const RunFacts& facts)
-      : OrderChecker("key", DeliveryOrder::per_key, options, facts, {"per_key"}) {}
+      : OrderChecker("key", options, facts, {"per_key"}, DeliveryOrder::per_key) {}
 
  protected:
   std::uint32_t lane_of(const MessageSubmitted& message) const override { return message.key; }

@@ -13,7 +13,7 @@
 namespace conclave {
 
 /// Every stored position is a set of sequence numbers that only grows within an epoch.
-enum class NumberSet : std::uint8_t {
+enum class StoredSet : std::uint8_t {
   submitted,  ///< that the reliable layer has given to messages for the peer
   received,   ///< that the reliable layer has taken from the peer, or that the peer will not send any more
   dead,       ///< of the ordering layer, whose messages the reliable layer has given up
@@ -24,7 +24,7 @@ enum class NumberSet : std::uint8_t {
 
 /// The numbers from `first` to `below` - 1 belong to a set. A later epoch of the peer replaces the whole set.
 struct StoredRange {
-  NumberSet set = NumberSet::submitted;
+  StoredSet set = StoredSet::submitted;
   AgentId peer = kNobody;
   std::uint32_t lane = 0;
   std::uint64_t epoch = 0;

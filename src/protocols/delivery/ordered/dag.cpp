@@ -160,7 +160,7 @@ class Dag final : public Layer {
   Key number(AgentId self, AgentId to, const TrafficItem* item, Outbox& out) {
     Outgoing& stream = outgoing_.get(index(to), [] { return Outgoing(); });
     Key key{.sequence = ++stream.last, .all_up_to = 0, .requires_before = {}};
-    positions_.store(self, {NumberSet::numbered, to, 0, epoch_, key.sequence, key.sequence + 1}, out);
+    positions_.store(self, {StoredSet::numbered, to, 0, epoch_, key.sequence, key.sequence + 1}, out);
     SequenceBuffer<std::uint64_t>& named = stream.named;
     const std::uint64_t before = named.empty() ? 0 : named[named.next() - 1];
     // Without a label it is ordered after everything, rather than not at all.
@@ -243,7 +243,7 @@ class Dag final : public Layer {
   void hand_over(const View& view, AgentId from, Incoming& stream, const DagEnvelope& envelope, Outbox& out) {
     const std::uint64_t sequence = envelope.sequence;
     stream.had.mark(sequence);
-    positions_.store(view.self, {NumberSet::passed, from, 0, stream.epoch, sequence, sequence + 1}, out);
+    positions_.store(view.self, {StoredSet::passed, from, 0, stream.epoch, sequence, sequence + 1}, out);
     if (!positions_.defer(view.self, from, envelope.body, out)) forward(view, Message{from, envelope.body}, out);
   }
 
@@ -295,7 +295,7 @@ class Dag final : public Layer {
       while (positions_.durable() && next < end && stream->had.judge(next) == DedupWindow::Verdict::duplicate) next++;
       if (!pass_over(from, *stream, next, end, out))
         return out.emit(violation("beyond_window", from, stream->had.low() + 1, gone.first));
-      if (next < end) positions_.store(view.self, {NumberSet::passed, from, 0, stream->epoch, next, end}, out);
+      if (next < end) positions_.store(view.self, {StoredSet::passed, from, 0, stream->epoch, next, end}, out);
       next = end + 1;
     }
     drain(view, from, *stream, gone.first, gone.below, out);
@@ -328,7 +328,7 @@ class Dag final : public Layer {
       stream->had.mark(sequence);
       stream->discarded.add(sequence, sequence + 1);
       stream->needed.erase(sequence);
-      for (const NumberSet set : {NumberSet::passed, NumberSet::discarded})
+      for (const StoredSet set : {StoredSet::passed, StoredSet::discarded})
         positions_.store(view.self, {set, from, 0, stream->epoch, sequence, sequence + 1}, out);
       const auto waiting = stream->waiting.extract(sequence);
       if (!waiting) continue;
@@ -345,15 +345,15 @@ class Dag final : public Layer {
   void resume(const DeliveryResumed& resumed) {
     positions_.resume(resumed);
     for (const StoredRange& range : resumed.ranges) {
-      if (range.set == NumberSet::numbered) {
+      if (range.set == StoredSet::numbered) {
         Outgoing& stream = outgoing_.get(index(range.peer), [] { return Outgoing(); });
         stream.last = range.below - 1;
         stream.named = SequenceBuffer<std::uint64_t>(range.below);
-      } else if (range.set == NumberSet::passed || range.set == NumberSet::discarded) {
+      } else if (range.set == StoredSet::passed || range.set == StoredSet::discarded) {
         Incoming& stream = incoming_.get(index(range.peer),
                                          [&] { return Incoming{.epoch = range.epoch, .waiting = {}, .needed = {}}; });
         if (range.epoch != stream.epoch) continue;  // discarded in an earlier epoch of the sender
-        range.set == NumberSet::passed ? stream.had.insert(range.first, range.below)
+        range.set == StoredSet::passed ? stream.had.insert(range.first, range.below)
                                        : stream.discarded.add(range.first, range.below);
       }
     }

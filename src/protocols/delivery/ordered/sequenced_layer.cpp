@@ -64,8 +64,8 @@ void SequencedLayer::resume(const DeliveryResumed& resumed) {
   positions_.resume(resumed);
   for (const StoredRange& range : resumed.ranges) {
     const Lane name{range.peer, range.lane};
-    if (range.set == NumberSet::numbered) outgoing_.get(packed(name), [] { return Outgoing(); }).last = range.below - 1;
-    if (range.set != NumberSet::passed) continue;
+    if (range.set == StoredSet::numbered) outgoing_.get(packed(name), [] { return Outgoing(); }).last = range.below - 1;
+    if (range.set != StoredSet::passed) continue;
     if (!incoming_.find(packed(name))) lanes_[range.peer]++;
     Incoming& lane = incoming_.get(packed(name), [&] { return Incoming{.epoch = range.epoch}; });
     if (range.first <= lane.expected)
@@ -78,7 +78,7 @@ void SequencedLayer::resume(const DeliveryResumed& resumed) {
 /// Passes a message to the protocol inside, and stores that its number has had its turn.
 void SequencedLayer::deliver(const View& view, AgentId from, const SequencedEnvelope& envelope, Outbox& out) {
   const std::uint64_t sequence = envelope.sequence;
-  positions_.store(view.self, {NumberSet::passed, from, envelope.lane, envelope.epoch, sequence, sequence + 1}, out);
+  positions_.store(view.self, {StoredSet::passed, from, envelope.lane, envelope.epoch, sequence, sequence + 1}, out);
   if (!positions_.defer(view.self, from, envelope.body, out)) forward(view, Message{from, envelope.body}, out);
 }
 
@@ -102,7 +102,7 @@ void SequencedLayer::on_effect(const View& view, const Effect& wanted, Outbox& o
 std::uint64_t SequencedLayer::number(AgentId self, AgentId to, std::uint32_t lane, const RecordPtr& body, Outbox& out) {
   Outgoing& stream = outgoing_.get(packed({to, lane}), [] { return Outgoing(); });
   stream.last++;
-  positions_.store(self, {NumberSet::numbered, to, lane, epoch_, stream.last, stream.last + 1}, out);
+  positions_.store(self, {StoredSet::numbered, to, lane, epoch_, stream.last, stream.last + 1}, out);
   if (!turns_.carried()) {
     stream.history.push({body});
     if (stream.history.size() > options_.history) stream.history.pop();
@@ -262,7 +262,7 @@ void SequencedLayer::on_skip(const View& view, AgentId from, const SequencedSkip
   if (gone.first > lane->expected && gap.gone.size() >= options_.buffer)  // what is next always has room
     return out.emit(violation("beyond_window", from, lane->expected, gone.first, conversation_of(gone)));
   gap.gone.add(gone.first, gone.below);
-  positions_.store(view.self, {NumberSet::passed, from, gone.lane, gone.epoch, gone.first, gone.below}, out);
+  positions_.store(view.self, {StoredSet::passed, from, gone.lane, gone.epoch, gone.first, gone.below}, out);
   drain(view, name, *lane, gap, out);
 }
 

@@ -20,9 +20,9 @@ class DeadLetters {
   /// The gap that this message leaves if it is given up; nothing if it has no place in an order.
   static std::optional<StoredRange> gap_of(AgentId to, const Record& body) {
     if (const auto* ordered = body.as<SequencedEnvelope>())
-      return StoredRange{NumberSet::dead, to, ordered->lane, ordered->epoch, ordered->sequence, ordered->sequence + 1};
+      return StoredRange{StoredSet::dead, to, ordered->lane, ordered->epoch, ordered->sequence, ordered->sequence + 1};
     if (const auto* ordered = body.as<DagEnvelope>())
-      return StoredRange{NumberSet::dead, to, 0, ordered->epoch, ordered->sequence, ordered->sequence + 1};
+      return StoredRange{StoredSet::dead, to, 0, ordered->epoch, ordered->sequence, ordered->sequence + 1};
     return std::nullopt;
   }
 

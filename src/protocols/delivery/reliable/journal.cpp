@@ -47,7 +47,7 @@ void DeliveryJournal::apply(const StoredRange& range) {
   if (range.epoch > numbers.epoch) {
     numbers = {.epoch = range.epoch, .members = {}};
     // A sender that has lost its state will not fill the gaps behind which its messages wait.
-    if (range.set == NumberSet::received)
+    if (range.set == StoredSet::received)
       inbox_.erase(inbox_.lower_bound({range.peer, 0}),
                    inbox_.upper_bound({range.peer, std::numeric_limits<std::uint64_t>::max()}));
   }

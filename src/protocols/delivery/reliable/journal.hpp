@@ -125,7 +125,7 @@ class DeliveryJournal {
   std::uint64_t epoch_ = 0;
   StoredCopies outbox_;
   StoredCopies inbox_;
-  std::map<std::tuple<NumberSet, AgentId, std::uint32_t>, Numbers> sets_;  ///< by kind, peer and lane
+  std::map<std::tuple<StoredSet, AgentId, std::uint32_t>, Numbers> sets_;  ///< by kind, peer and lane
   DeliveryTransaction changes_;
   Continuation after_sync_;
   std::vector<RecordPtr> recovered_events_;  ///< that the trace does not show yet

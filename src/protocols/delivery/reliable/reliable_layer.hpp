@@ -80,7 +80,7 @@ class ReliableLayer : public Layer {
   void on_input(const View& view, const Input& input, Outbox& out) final;
   void on_effect(const View& view, const Effect& wanted, Outbox& out) final;
   void on_timer(const View& view, TimerKey key, Outbox& out) final;
-  void on_work(const View& view, const WorkFinished& work, Outbox& out) final;
+  void on_work(const View& view, const WorkFinished& work, Outbox& out) override;
 
  private:
   enum Timer : std::uint32_t { kRetry, kNotify, kAnswer };

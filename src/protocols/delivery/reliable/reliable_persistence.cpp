@@ -9,7 +9,6 @@
 //
 // A process that restarts continues in its old epoch, so to its peers the restart looks like lost messages.
 
-#include "core/assert.hpp"
 #include "core/clock.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/reliable/dead_letters.hpp"
@@ -50,7 +49,7 @@ void ReliableLayer::commit(const View& view, Outbox& out) {
 
 /// A transaction has become durable.
 void ReliableLayer::on_work(const View& view, const WorkFinished&, Outbox& out) {
-  CONCLAVE_ASSERT(journal_);
+  if (!journal_) return;
   const View inner = without_disk(view);
   const DeliveryJournal::Continuation next = journal_->on_synced(out);
   for (const StoredRange& range : next.sendable) {
@@ -64,7 +63,7 @@ void ReliableLayer::on_work(const View& view, const WorkFinished&, Outbox& out) 
 }
 
 void ReliableLayer::store_message(AgentId to, std::uint64_t sequence, const Pending& pending, Outbox& out) {
-  const StoredRange number{NumberSet::submitted, to, 0, epoch_, sequence, sequence + 1};
+  const StoredRange number{StoredSet::submitted, to, 0, epoch_, sequence, sequence + 1};
   journal_->changes().ranges.push_back(number);
   journal_->changes().accepted.push_back(
       {.peer = to, .sequence = sequence, .submitted = pending.submitted, .body = pending.body});
@@ -82,7 +81,7 @@ void ReliableLayer::store_message(AgentId to, std::uint64_t sequence, const Pend
 void ReliableLayer::store_floor(AgentId from, Incoming& incoming, std::uint64_t floor) {
   if (floor <= incoming.stored_floor) return;
   incoming.stored_floor = floor;
-  journal_->changes().ranges.push_back({NumberSet::received, from, 0, incoming.epoch, 1, floor});
+  journal_->changes().ranges.push_back({StoredSet::received, from, 0, incoming.epoch, 1, floor});
 }
 
 /// hand_over() for a durable layer.
@@ -97,7 +96,7 @@ bool ReliableLayer::hand_over_durably(const View& view, const Place& place, cons
   }
   if (std::exchange(declined_, false)) return false;
   const std::uint64_t epoch = incoming_.find(index(from))->epoch;
-  journal_->changes().ranges.push_back({NumberSet::received, from, 0, epoch, sequence, sequence + 1});
+  journal_->changes().ranges.push_back({StoredSet::received, from, 0, epoch, sequence, sequence + 1});
   if (held_.contains(place)) journal_->changes().held.push_back({.peer = from, .sequence = sequence, .body = body});
   return true;
 }
@@ -126,9 +125,9 @@ void ReliableLayer::recover(const View& view, std::span<const RecordPtr> records
   if (!records.empty()) restarted_ = view.now;
   const std::vector<StoredRange> ranges = journal_->ranges();
   for (const StoredRange& range : ranges) {
-    if (range.set == NumberSet::submitted) restore_outbox(range);
-    if (range.set == NumberSet::received) restore_receipts(range);
-    if (range.set == NumberSet::dead) dead_letters_->add(range);
+    if (range.set == StoredSet::submitted) restore_outbox(range);
+    if (range.set == StoredSet::received) restore_receipts(range);
+    if (range.set == StoredSet::dead) dead_letters_->add(range);
   }
   if (policy.order != DeliveryOrder::none) {
     DeliveryResumed resumed;
@@ -142,7 +141,7 @@ void ReliableLayer::recover(const View& view, std::span<const RecordPtr> records
   for (const auto& [place, copy] : journal_->inbox()) hand_over(view, place, copy.body, out);
   // The ordering layer may have lost declarations that it had not sent yet, so it declares all gaps again.
   for (const StoredRange& range : ranges)
-    if (ordered_ && range.set == NumberSet::submitted)
+    if (ordered_ && range.set == StoredSet::submitted)
       forward(view, Message{view.self, forgotten(range.peer, outgoing_to(range.peer))}, out);
   settle(view, kNobody, out);
 }
@@ -173,7 +172,7 @@ void ReliableLayer::restore_outbox(const StoredRange& submitted) {
     accepted_++;
     if (options_.deadline) await(to, stream, sequence, pending.submitted + *options_.deadline);
   }
-  journal_->after_sync().sendable.push_back({NumberSet::submitted, to, 0, epoch_, first, submitted.below});
+  journal_->after_sync().sendable.push_back({StoredSet::submitted, to, 0, epoch_, first, submitted.below});
 }
 
 void ReliableLayer::restore_receipts(const StoredRange& received) {
