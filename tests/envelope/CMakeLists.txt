@@ -29,7 +29,7 @@ set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws
 
 if(NOT CONCLAVE_SANITIZE)
   add_test(NAME "envelope: scenarios, in full"
-           COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --count 1100
+           COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --count 1158
                    --totals ${CMAKE_CURRENT_SOURCE_DIR}/totals.json --jobs 1)
   add_test(NAME "envelope: late protocols, in full"
            COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 30)
