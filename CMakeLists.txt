@@ -84,7 +84,7 @@ add_library(conclave_components OBJECT ${COMPONENT_SOURCES})
 # A component is a small file under large headers: half the time of a whole build without the precompiled ones.
 target_precompile_headers(conclave_plain_components PRIVATE <algorithm> <map> <set> <fmt/format.h> <nlohmann/json.hpp>
                                                      [["core/checker.hpp"]] [["core/component.hpp"]])
-target_precompile_headers(conclave_components PRIVATE <algorithm> <map> <set> <fmt/core.h> [["core/behaviour.hpp"]])
+target_precompile_headers(conclave_components PRIVATE <algorithm> <map> <set> <fmt/format.h> [["core/behaviour.hpp"]])
 foreach(target conclave_plain_components conclave_components)
   target_compile_definitions(${target} PRIVATE CONCLAVE_BUILT_IN)
   target_link_libraries(${target} PUBLIC conclave_options Eigen3::Eigen PkgConfig::LEMON nlohmann_json::nlohmann_json)

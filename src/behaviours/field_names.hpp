@@ -1,7 +1,7 @@
 // Resolves the names of fields that the options of a behaviour give.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <span>

@@ -1,7 +1,7 @@
 // Options of behaviours that name single agents.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <optional>
 #include <string>

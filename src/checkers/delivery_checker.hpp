@@ -1,7 +1,7 @@
 // What checkers of delivery share: whom they judge, and how they tell of the first violation.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <optional>
 #include <string>

@@ -1,7 +1,7 @@
 // How verdicts name a job of a hierarchy.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdint>
 #include <string>

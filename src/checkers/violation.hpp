@@ -2,7 +2,7 @@
 // so it is not kept.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdint>
 #include <optional>

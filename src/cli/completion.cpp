@@ -2,7 +2,7 @@
 // components. The script asks the program itself, by the hidden command `complete`, so it also knows components that a
 // program of somebody else's has.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <memory>

@@ -2,7 +2,7 @@
 // or
 // `--reference` it prints Markdown (reference.hpp).
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <memory>

@@ -1,6 +1,6 @@
 // conclave explore FILE: searches for a schedule that violates a check, and writes the counterexample as a scenario.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <array>
 #include <bit>

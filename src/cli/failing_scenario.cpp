@@ -1,6 +1,6 @@
 #include "cli/failing_scenario.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <tuple>
 

@@ -1,6 +1,6 @@
 // conclave list [KIND]: the components that a scenario can name; all, or those of one kind or family.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <memory>

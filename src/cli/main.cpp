@@ -1,6 +1,6 @@
 // The command line: parses it, hands over to a command, and answers what it cannot understand.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <csignal>

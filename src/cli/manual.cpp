@@ -1,6 +1,6 @@
 // conclave manual: the man page, written from what the commands declare.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

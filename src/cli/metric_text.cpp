@@ -1,6 +1,6 @@
 #include "cli/metric_text.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <vector>
 

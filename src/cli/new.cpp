@@ -2,7 +2,7 @@
 // Each folder of docs/templates/ is such a project, together with what is in common/, of a protocol called unison; here
 // it gets its name. docs/templates/python/ has the same folders for projects in Python.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <filesystem>

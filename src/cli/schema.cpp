@@ -2,7 +2,7 @@
 
 #include "scenario/schema.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <memory>
 

@@ -1,7 +1,7 @@
 // Colour on terminals that want it, plain text elsewhere.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <cstdio>

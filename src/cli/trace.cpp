@@ -1,6 +1,6 @@
 // conclave trace export DIR --format FORMAT [-o FILE]
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <chrono>
 #include <filesystem>

@@ -1,6 +1,6 @@
 // conclave validate FILE…: everything that is wrong with scenarios, without running them.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <memory>

@@ -1,6 +1,6 @@
 #include "cli/verdict_counts.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 

@@ -1,6 +1,6 @@
 // The metric catalogue's entries that belong to no family. outcomes/outcome_keys.cpp has the others.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

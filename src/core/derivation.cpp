@@ -1,6 +1,6 @@
 #include "core/derivation.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>

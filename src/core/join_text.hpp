@@ -1,7 +1,7 @@
 // Lists in text. Use this instead of fmt::join, which compiles fmt's formatters again in each translation unit.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <string>
 #include <string_view>

@@ -1,6 +1,6 @@
 #include "core/metric_catalogue.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "core/wording.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <utility>
 

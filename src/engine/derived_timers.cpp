@@ -1,6 +1,6 @@
 #include "engine/derived_timers.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <memory>

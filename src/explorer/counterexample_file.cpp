@@ -1,6 +1,6 @@
 #include "explorer/counterexample_file.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <utility>
 

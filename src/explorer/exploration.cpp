@@ -1,6 +1,6 @@
 #include "explorer/exploration.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <filesystem>

@@ -1,6 +1,6 @@
 #include "host/clock_options.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 namespace conclave {
 

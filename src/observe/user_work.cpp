@@ -1,6 +1,6 @@
 #include "observe/user_work.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <utility>
 

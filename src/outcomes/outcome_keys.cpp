@@ -1,7 +1,7 @@
 // The metric catalogue's entries for the built-in outcomes. A key that is missing here is rejected in `expect` and in
 // sweeps; tests/cli/results/catalogue_test.py compares them with the results of all shipped scenarios.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <string>
 #include <vector>

@@ -1,6 +1,6 @@
 // Fields of compiled types to and from Python, by their FieldShape.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstring>

@@ -1,6 +1,6 @@
 #include "python/code_checks.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

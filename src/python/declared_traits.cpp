@@ -1,6 +1,6 @@
 #include "python/declared_traits.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

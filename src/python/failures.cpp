@@ -1,6 +1,6 @@
 #include "python/failures.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <tuple>
 #include <vector>

@@ -1,6 +1,6 @@
 #include "python/native.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <deque>
 

@@ -2,7 +2,7 @@
 
 #include "python/native_effects.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 // Functions of `_conclave` that have no effects: time, randomness, the roster, and records of built-in kinds.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <bit>
 

@@ -1,6 +1,6 @@
 #include "python/progress_guard.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <set>
 

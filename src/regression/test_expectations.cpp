@@ -1,6 +1,6 @@
 #include "regression/test_expectations.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <fstream>

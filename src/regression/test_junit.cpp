@@ -1,6 +1,6 @@
 #include "regression/test_junit.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

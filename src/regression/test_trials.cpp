@@ -1,6 +1,6 @@
 #include "regression/test_trials.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 #include <utility>

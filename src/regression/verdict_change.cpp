@@ -1,6 +1,6 @@
 #include "regression/verdict_change.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "report/job_result.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <charconv>
 #include <set>

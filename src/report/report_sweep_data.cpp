@@ -1,6 +1,6 @@
 // The data of a sweep's report: its points, their means, and the result of each run (web/src/sweep.js).
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

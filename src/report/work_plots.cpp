@@ -1,6 +1,6 @@
 #include "report/work_plots.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 #include "scenario/access_link.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "scenario/changes_section.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <set>

@@ -1,6 +1,6 @@
 // `checks`: names of checkers, or one-key maps from a name to its options.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "core/checker.hpp"
 #include "core/join_text.hpp"

@@ -1,7 +1,7 @@
 // Hints for unknown names of components and of their options.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <string>

@@ -1,6 +1,6 @@
 #include "scenario/disk_settings.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <vector>

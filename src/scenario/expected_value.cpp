@@ -1,6 +1,6 @@
 #include "scenario/expected_value.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>

@@ -1,6 +1,6 @@
 #include "scenario/fault_period.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>

@@ -1,6 +1,6 @@
 // `faults`: which agents misbehave, and how.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>

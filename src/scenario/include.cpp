@@ -1,6 +1,6 @@
 #include "scenario/include.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <vector>

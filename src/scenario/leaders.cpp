@@ -1,6 +1,6 @@
 #include "scenario/leaders.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <limits>

@@ -2,7 +2,7 @@
 
 #include "scenario/link_faults.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "scenario/maelstrom_scenario.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 #include "scenario/named_file.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include "scenario/shipped.hpp"

@@ -1,6 +1,6 @@
 #include "scenario/option_tables.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "scenario/other_files.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 namespace conclave {
 

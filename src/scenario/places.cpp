@@ -1,6 +1,6 @@
 #include "scenario/places.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>

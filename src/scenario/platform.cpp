@@ -1,6 +1,6 @@
 // `platform`: exactly one kind, of a bearable size. What a platform file holds is for the engine to judge.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>

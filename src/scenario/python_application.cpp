@@ -1,6 +1,6 @@
 #include "scenario/python_application.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "scenario/python_files.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

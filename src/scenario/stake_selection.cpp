@@ -1,6 +1,6 @@
 #include "scenario/stake_selection.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 // `outages`, `heal_at`, `over_time` and `stop_at`: what happens when must be possible in this order.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "scenario/draft.hpp"
 

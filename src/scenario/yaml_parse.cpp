@@ -1,7 +1,7 @@
 // Builds the tree from yaml-cpp's events, not from its nodes: events carry the place of everything, and its nodes
 // accept keys given twice, aliases that contain themselves and documents that expand without end.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/exceptions.h>
 #include <yaml-cpp/mark.h>

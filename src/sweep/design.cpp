@@ -1,6 +1,6 @@
 #include "sweep/design.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "sweep/equal_points.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <utility>
 

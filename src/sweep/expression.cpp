@@ -1,6 +1,6 @@
 #include "sweep/expression.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

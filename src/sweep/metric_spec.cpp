@@ -1,6 +1,6 @@
 #include "sweep/metric_spec.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>

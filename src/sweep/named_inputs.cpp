@@ -1,6 +1,6 @@
 #include "sweep/named_inputs.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "scenario/input_files.hpp"
 #include "scenario/shipped.hpp"

@@ -1,6 +1,6 @@
 #include "sweep/precision_tally.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "sweep/progress_tally.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <vector>

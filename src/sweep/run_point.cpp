@@ -1,6 +1,6 @@
 #include "sweep/run_point.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <nlohmann/json.hpp>

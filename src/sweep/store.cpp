@@ -1,7 +1,7 @@
 #include "sweep/store.hpp"
 
 #include <SQLiteCpp/SQLiteCpp.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <sqlite3.h>
 #include <sys/statfs.h>
 #include <unistd.h>

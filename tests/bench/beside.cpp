@@ -1,6 +1,6 @@
 #include "bench/beside.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdio>
 #include <future>

@@ -1,6 +1,6 @@
 // Rows of commands as a user of edition 2 types them. Each figure is the CPU time or peak memory of the whole command.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "bench/bench.hpp"
 #include "bench/process.hpp"

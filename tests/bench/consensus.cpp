@@ -1,6 +1,6 @@
 // Rows of consensus protocols: one decision, from the request to the last reply, under the checkers of safety.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <array>
 #include <utility>

@@ -1,7 +1,7 @@
 // Rows of delivery: what each layer costs in the simulator, as a factor on the same messages without a layer. A hundred
 // agents write to each other on a network that loses nothing, so that the work is the layer's own.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "bench/bench.hpp"
 #include "bench/play.hpp"

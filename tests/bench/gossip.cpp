@@ -1,7 +1,7 @@
 // Rows for GossipSub and SWIM. Each case is the CPU time and the peak memory of a whole `conclave run`, so it includes
 // loading, the overlay, checkers, outcomes and the run folder.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <limits>
 

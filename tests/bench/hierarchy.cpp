@@ -1,7 +1,7 @@
 // Rows of hierarchies: one of ten thousand members, a stream of jobs, and the assignment of a thousand roles to a
 // thousand agents.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <limits>
 

@@ -1,7 +1,7 @@
 // The rows that compare Conclave with other simulators, on the models of three_phases.hpp and python/quorum_writes.py.
 // Conclave runs as a new user would run it, without flags. Each figure is the CPU time of a whole process.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdlib>
 #include <fstream>

@@ -1,6 +1,6 @@
 // Rows of the program as its users meet it: with a trace, and from the shell.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include "bench/bench.hpp"

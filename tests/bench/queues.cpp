@@ -1,6 +1,6 @@
 // Rows against bare event loops.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <utility>
 

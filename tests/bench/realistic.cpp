@@ -1,7 +1,7 @@
 // Rows for runs with processing costs, faults, ordering layers and expensive checkers. Each case is the CPU time of a
 // whole `conclave` process, so it includes loading, checkers, outcomes and the run folder.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cmath>
 #include <filesystem>

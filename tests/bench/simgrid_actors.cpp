@@ -1,6 +1,6 @@
 #include "bench/simgrid_actors.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <simgrid/s4u.hpp>
 

@@ -1,7 +1,7 @@
 // Rows for a small group under steady load: the cost of a message against that in dense voting, and the memory of a run
 // that is ten times as long. Each case is a whole `conclave run`.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <limits>
 

@@ -1,6 +1,6 @@
 // Rows of sweeps: many small runs, in shared worker processes, stored as they end.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>

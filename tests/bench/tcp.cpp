@@ -1,6 +1,6 @@
 // Rows for `network.transport: tcp`: whole runs against the same scenario without it, and a fan-out against ns-3.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "bench/fan_out.hpp"
 #include "bench/play.hpp"

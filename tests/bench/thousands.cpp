@@ -1,6 +1,6 @@
 // Rows for scenarios/thousands/: the CPU time and memory of the whole `conclave run` process.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <filesystem>

@@ -1,6 +1,6 @@
 #include "bench/three_phases.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cmath>
 #include <ctime>

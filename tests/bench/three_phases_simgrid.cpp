@@ -1,6 +1,6 @@
 // The model of three_phases.hpp with an actor and a mailbox for each agent, on SimGrid's network model CM02.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <simgrid/s4u.hpp>
 

@@ -1,6 +1,6 @@
 // Rows against SimGrid's actors.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "bench/bench.hpp"
 #include "bench/play.hpp"

@@ -1,7 +1,7 @@
 // Faults meet a message when it leaves and while it arrives, not when it is queued.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cmath>
 

@@ -3,7 +3,7 @@
 #include "core/derivation.hpp"
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <filesystem>
 

@@ -2,7 +2,7 @@
 // kind of platform, with several agents a host, outages, timers, busy agents, single messages, lists and broadcasts.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdio>
 

@@ -1,7 +1,7 @@
 // Faults of whoever leads at a given time.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "core/fault_events.hpp"
 #include "engine/stage.hpp"

@@ -2,7 +2,7 @@
 // (five standard errors, once in 1.7 million), times to the nanosecond.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cmath>
 

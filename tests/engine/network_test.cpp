@@ -1,7 +1,7 @@
 // What a message costs in time, against closed forms and against SimGrid's own fluid model.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cmath>
 

@@ -2,7 +2,7 @@
 // be run.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "engine/stage.hpp"
 

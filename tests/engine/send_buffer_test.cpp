@@ -1,7 +1,7 @@
 // What an agent can learn about its own link: View::backlog(), View::queued_bytes() and Outbox::set_timer_after_send().
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "engine/stage.hpp"
 

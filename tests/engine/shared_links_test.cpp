@@ -1,7 +1,7 @@
 // Messages and SimGrid's flows on one link: together they get what it has.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

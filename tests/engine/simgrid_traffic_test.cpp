@@ -2,7 +2,7 @@
 // fairly instead of queueing. docs/validation.md has the figures that these tests print.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>

@@ -1,7 +1,7 @@
 // TCP's direct path is an optimisation: random traffic has the same events and metrics with and without it.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <array>
 #include <nlohmann/json.hpp>

@@ -1,6 +1,6 @@
 // Fuzzes the readers of tables, workflows and recordings. The seeds are in imports/, the dictionary is imports.dict.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdint>
 #include <cstdlib>

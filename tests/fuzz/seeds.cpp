@@ -1,6 +1,6 @@
 // Writes one file for each kind of record: a default one, as bytes. Where the fuzzer of the decoders starts from.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <filesystem>
 #include <fstream>

@@ -1,6 +1,6 @@
 // One component of each kind, as somebody adds them to a project of their own: tests/installed/installed_test.py does.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 

@@ -1,6 +1,6 @@
 #include "lab/notebook.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <vector>

@@ -5,7 +5,7 @@
 //   - Each member that has the step loses power or is killed, in turn.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <array>
 #include <chrono>

@@ -1,7 +1,7 @@
 // The clock faults. The agent's clock layer (host/clock_layer.hpp) applies them, so that a clock does not depend on the
 // order of the faults. These behaviours only record in the trace when a fault begins and ends.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <string>
 #include <utility>

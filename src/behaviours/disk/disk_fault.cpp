@@ -1,6 +1,6 @@
 #include "behaviours/disk/disk_fault.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 // A member that accuses live members. It otherwise follows SWIM, so it is never suspected itself. It reads the updates
 // that it receives, so that each accusation names the victim's latest incarnation.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -12,7 +12,7 @@
 //
 // Auctions of several tasks are judged by auction_optimum, those in rounds by auction_epsilon.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

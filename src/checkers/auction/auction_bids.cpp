@@ -2,7 +2,7 @@
 // bid, in this auction, at this price. A bid that an honest auctioneer scores as an honest bidder's is one that this
 // bidder has placed.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 #include <set>

@@ -3,7 +3,7 @@
 // shows the losing bid that picks the winner. What winners are paid may change as the mechanism says, and is not judged
 // here.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

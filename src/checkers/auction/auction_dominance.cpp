@@ -9,7 +9,7 @@
 // monotone in the price and whose payment is constant or monotone for each task. The verdict says so, and `exhaustive`
 // tries all prices.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <set>

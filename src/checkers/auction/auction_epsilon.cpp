@@ -3,7 +3,7 @@
 // from none; who holds nothing could gain at most epsilon; and a task that nobody holds is still at its reserve. From
 // these three follows that the assignment is within n epsilon of the best.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <tuple>

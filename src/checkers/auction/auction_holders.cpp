@@ -4,7 +4,7 @@
 // caught up. A holding that begins in a slowed step also ends late, so that much of its end does not count. A bidder
 // that has lost its state holds nothing.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

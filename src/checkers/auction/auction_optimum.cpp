@@ -7,7 +7,7 @@
 //
 // The value of an assignment is the sum of what it saves against the reserves.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <tuple>

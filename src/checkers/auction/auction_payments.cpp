@@ -2,7 +2,7 @@
 // reserve, and never less than the winner had asked for, so that nobody is worse off for having bid (individual
 // rationality). For honest bidders their true cost counts as well, which only they and this checker know.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -1,7 +1,7 @@
 // The order in which bids came does not matter: the published rule, asked again with the same bids forwards, backwards
 // and from the middle, gives the first award of every task, with its payment.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 //
 // Both times start again when an auctioneer comes back after being down. A task that it lost with its state is excused.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -9,7 +9,7 @@
 // inside the envelopes of any layer. A bid that a layer holds back or rejects, or that reaches an auctioneer that is
 // down, counts from when the auctioneer takes it. Bidding in rounds is judged by auction_epsilon.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 #include <set>

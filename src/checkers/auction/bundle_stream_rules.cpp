@@ -1,6 +1,6 @@
 #include "checkers/auction/bundle_stream_rules.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

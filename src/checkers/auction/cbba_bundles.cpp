@@ -13,7 +13,7 @@
 // The optimum is exact; for more tasks on journeys than can be gone through it is not judged
 // (words/auction/best_bundles.hpp). Groups that allocate continuously have the rules of bundle_stream_rules.hpp.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -4,7 +4,7 @@
 //   integrity        the payload of an honest origin's root is the one that it encoded
 //   no duplication   a member decodes a root once, unless it was down in between and may have lost its state
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 #include <optional>

@@ -5,7 +5,7 @@
 // A replica that crashes, pauses or is slow must not be accused. One that has restarted without its state may be: it
 // can contradict what it has signed before.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 #include <set>

@@ -1,6 +1,6 @@
 // Agreement: no two honest replicas of a group decide different values for one slot, and none decides twice otherwise.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 #include <vector>

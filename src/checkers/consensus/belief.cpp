@@ -3,7 +3,7 @@
 // been in, and not one from before a write that had been answered when the read began (linearizability: Herlihy and
 // Wing, 1990). Each group of replicas has a state of its own.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <iterator>

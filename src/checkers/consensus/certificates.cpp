@@ -4,7 +4,7 @@
 // In a group with stake, a quorum is a weight. If members change, it is one of the stage that applies to the slot.
 // Without a `change_delay` a later stage can commit a slot, so the stage of the certifying replica counts.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <bit>

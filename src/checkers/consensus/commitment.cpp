@@ -5,7 +5,7 @@
 #include "checkers/consensus/safety_scope.hpp"
 #include "words/consensus/commitment.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <set>
 #include <utility>

@@ -10,7 +10,7 @@
 //
 // An event can precede the decision that justifies it in the same instant. So a suspect is judged again at the end.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <chrono>

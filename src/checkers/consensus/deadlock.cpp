@@ -6,7 +6,7 @@
 // the limit grows with the time since the last decision as exponential backoff does. Requests do not count while their
 // client is down.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -13,7 +13,7 @@
 // before the request lacks it too. Any other replica may still have it, so a commit index need not be durable. If all
 // of those are down at the end, the write cannot be judged, which is a warning.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstddef>

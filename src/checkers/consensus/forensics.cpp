@@ -8,7 +8,7 @@
 
 #include "words/consensus/forensics.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

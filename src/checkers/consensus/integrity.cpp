@@ -2,7 +2,7 @@
 // what it has decided for that slot. A slot may hold several requests. After a restart from disk it may repeat its
 // decisions and executions, each in the same slot as before.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 #include <optional>

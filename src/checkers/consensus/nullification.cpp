@@ -7,7 +7,7 @@
 
 #include "words/consensus/nullification.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 #include <optional>

@@ -9,7 +9,7 @@
 // the bound is their product, and the premise is checked too: a message that was sent after heal_at and took longer
 // than Δ fails the check, for then nothing was owed and nothing is shown.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>

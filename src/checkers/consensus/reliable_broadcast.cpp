@@ -12,7 +12,7 @@
 // made on links that lose nothing: who was off meanwhile is not owed what it has missed, but held to all else. A
 // paused agent misses nothing, so its bound counts from the end of the pause.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -4,7 +4,7 @@
 // The first honest replica of a group to come so far writes its log; every other one must repeat it. After a restart
 // from disk a replica may go back to any request that it had executed.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 // nobody could have asked for it, which events cannot tell: such values are counted and reported. A client that only
 // drops or delays messages, or that uses another group, excuses no value in the name of an honest client.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -1,7 +1,7 @@
 // The gaps that dead letters leave in an order, and what the author's `after_dead_letter` promises about them.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdint>
 #include <map>

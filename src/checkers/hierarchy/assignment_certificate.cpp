@@ -6,7 +6,7 @@
 // `gap` is how far from the bound an assignment may be that claims to be optimal, in thousandths of what it costs,
 // since the bound may be 0: 0 where nothing but the number of roles limits agents.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

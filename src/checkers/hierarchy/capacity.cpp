@@ -3,7 +3,7 @@
 // than are wanted of it, and none fewer than it must have unless that has been said. What agents have is what they have
 // declared.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

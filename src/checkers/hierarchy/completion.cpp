@@ -9,7 +9,7 @@
 // A job may grow. A root creates a task only after it has settled the creator as completed, and it ends a job only when
 // it has settled all that it has created. Further attempts of a task do not add to the number of tasks.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -5,7 +5,7 @@
 // member or an outdated root that is cut off. Such executions are counted, and `copies_most` limits them. In the
 // pipeline, a member pays for a task in the step in which it finishes it, so this count covers payments.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 #include <optional>

@@ -7,7 +7,7 @@
 // same reason it leaves out the time in which a created task is open, the time by which tasks exceed estimates that
 // have no bound, and the time in which members wait for models (call_time.hpp).
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstdlib>

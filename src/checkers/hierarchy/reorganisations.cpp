@@ -2,7 +2,7 @@
 // and comes no sooner than `calm` after the last such change. Of all changes, forced ones too, there are at most `most`
 // within `per`: a member that makes its root change again and again must be found out before that.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <deque>
 #include <optional>

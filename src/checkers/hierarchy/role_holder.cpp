@@ -7,7 +7,7 @@
 //   two
 //                 at a time. Bully and ring cannot promise this in a divided network, a lease can
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 

@@ -2,7 +2,7 @@
 // order of its start; stopped work begins again or is given up; and no manager begins again more often within `period`
 // than `restarts` allow, where giving up counts as the end of it.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <deque>
 #include <map>

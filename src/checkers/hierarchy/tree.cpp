@@ -10,7 +10,7 @@
 //
 // Only a root gives out places, so neither time runs while too few electors are up to elect one.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -5,7 +5,7 @@
 // dropped a message of the agents concerned. A given `within` does not. A short pause moves a deadline by its length.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

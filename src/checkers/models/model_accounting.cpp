@@ -1,7 +1,7 @@
 // Model accounting: every call is accounted for. A provider decides each call once, and bills it at most once and at
 // its price. A caller ends each call once, and takes only a reply that was sent.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <vector>

@@ -1,7 +1,7 @@
 // Model budgets: what honest providers bill for the calls of honest callers stays within every budget. The bills
 // include calls that their callers abandoned.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 

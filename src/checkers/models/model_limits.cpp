@@ -4,7 +4,7 @@
 // tests this with the theoretical arrival time of the generic cell rate algorithm, and so shares no arithmetic with the
 // provider. Times are those of the provider's own clock.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

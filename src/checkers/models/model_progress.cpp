@@ -2,7 +2,7 @@
 // the agent reports. The bound counts from the offer, so it includes the wait for a free conversation, refusals and
 // backoff. It starts again at heal_at and after the client's downtime. A request that the client has lost is excused.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <string>
 

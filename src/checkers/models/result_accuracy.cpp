@@ -1,7 +1,7 @@
 // Result accuracy: a target for the share of results that are correct, and for the share that is accepted but wrong.
 // It is a target for one scenario, not a property of a protocol, so searches leave it out.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "core/component.hpp"
 #include "observe/models/result_count.hpp"

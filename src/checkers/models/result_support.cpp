@@ -7,7 +7,7 @@
 //   - Each answer in a result that needs a review was accepted by a model. A Byzantine agent can fake a verdict, so
 //     this is checked only if no agent that can take part in a review may forge messages.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 // conclave sweep submit FILE --jobs N: submits a sweep to Slurm and returns. conclave sweep cancel: cancels its jobs.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"

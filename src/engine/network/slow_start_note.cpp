@@ -1,6 +1,6 @@
 #include "engine/network/slow_start_note.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

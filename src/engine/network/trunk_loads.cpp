@@ -1,6 +1,6 @@
 #include "engine/network/trunk_loads.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <limits>

@@ -1,6 +1,6 @@
 #include "engine/network/usage.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <simgrid/s4u.hpp>

@@ -1,6 +1,6 @@
 #include "engine/platform/graph_platform.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <set>
 #include <simgrid/s4u.hpp>

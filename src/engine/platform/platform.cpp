@@ -1,6 +1,6 @@
 #include "engine/platform/platform.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <sys/mman.h>
 #include <unistd.h>
 

@@ -1,6 +1,6 @@
 #include "engine/platform/region_trunks.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>

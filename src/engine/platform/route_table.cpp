@@ -2,7 +2,7 @@
 
 #include "engine/platform/route_table.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>

@@ -2,7 +2,7 @@
 
 #include "core/reporting.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "words/coded/messages.hpp"
 

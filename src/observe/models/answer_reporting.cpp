@@ -1,6 +1,6 @@
 // How answers and votes appear in reports, and the note about a kind of task that no call had.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <set>
 

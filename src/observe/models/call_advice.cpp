@@ -1,6 +1,6 @@
 // Notes about defaults of callers that have kept a provider's option from acting, and about truncated replies.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <set>

@@ -1,6 +1,6 @@
 // The note that a run's cost is incomplete, because models without prices served some of its calls.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 // The results of coded dissemination: reach over time, uploads, useless fragments and repairs.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 #include "outcomes/consensus/change_results.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 #include <set>

@@ -15,7 +15,7 @@
 // A round that fails says in which phase and why: the first reason for which a replica refused its proposal, or that it
 // timed out, or that the run ended. Its phases count the honest replicas that saw a quorum in each.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

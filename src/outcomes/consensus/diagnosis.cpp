@@ -1,6 +1,6 @@
 #include "outcomes/consensus/diagnosis.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

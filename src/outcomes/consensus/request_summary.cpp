@@ -1,6 +1,6 @@
 #include "outcomes/consensus/request_summary.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>

@@ -1,6 +1,6 @@
 #include "outcomes/consensus/stake_results.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

@@ -1,6 +1,6 @@
 #include "outcomes/consensus/timer_costs.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <iterator>

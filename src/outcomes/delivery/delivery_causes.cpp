@@ -1,6 +1,6 @@
 #include "outcomes/delivery/delivery_causes.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <string_view>

@@ -1,6 +1,6 @@
 #include "outcomes/delivery/retry_schedule.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 // The results of dissemination layers: coverage, its course over time, hops, duplicates and bytes.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

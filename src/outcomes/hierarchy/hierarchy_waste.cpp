@@ -1,6 +1,6 @@
 #include "outcomes/hierarchy/hierarchy_waste.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <vector>

@@ -1,7 +1,7 @@
 // Counts how jobs have changed while they ran.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdint>
 #include <nlohmann/json.hpp>

@@ -1,6 +1,6 @@
 #include "outcomes/hierarchy/job_progress.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>

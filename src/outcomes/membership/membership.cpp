@@ -1,7 +1,7 @@
 // What a run reports of its failure detector: how long detections and rejoins took, how often it was wrong, and what it
 // cost. docs/reference/membership-rules.md defines each value.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

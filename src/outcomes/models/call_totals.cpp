@@ -1,6 +1,6 @@
 #include "outcomes/models/call_totals.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "outcomes/values.hpp"
 

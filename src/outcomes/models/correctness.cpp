@@ -1,6 +1,6 @@
 #include "outcomes/models/correctness.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cmath>
 

@@ -1,6 +1,6 @@
 #include "outcomes/models/limit_options.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "core/group_stack.hpp"
 #include "words/models/events.hpp"

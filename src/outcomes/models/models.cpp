@@ -1,7 +1,7 @@
 // What a run reports of its calls to language models: cost, tokens, refusals, times, and how many results are right.
 // docs/reference/model-rules.md defines each value.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #include "outcomes/models/provider_usage.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

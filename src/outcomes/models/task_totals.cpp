@@ -1,6 +1,6 @@
 #include "outcomes/models/task_totals.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <set>
 

@@ -1,7 +1,7 @@
 // What a run reports of its polls: how they ended, how many votes were missing, how often voters or replicas agreed on
 // a wrong answer, and how long a result took. The outcome `models` has the accuracy and the cost.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 // Distances travelled, transmissions, and the graph that the radio range forms over time.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <string>

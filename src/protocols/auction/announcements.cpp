@@ -1,6 +1,6 @@
 #include "protocols/auction/announcements.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "words/auction/amounts.hpp"
 #include "words/auction/missed.hpp"

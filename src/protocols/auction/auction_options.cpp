@@ -1,6 +1,6 @@
 #include "protocols/auction/auction_options.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

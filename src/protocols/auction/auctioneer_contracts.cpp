@@ -1,7 +1,7 @@
 // From the award to the end of a task: the winner answers, works and delivers, or does not, and then the next of the
 // ranking has its chance.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -20,7 +20,7 @@
 // its own secret, and told only to the observers of the run. With a language model, they come from that model
 // (model_bidding.hpp), and its conversations need no core.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <deque>

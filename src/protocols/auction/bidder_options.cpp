@@ -1,6 +1,6 @@
 #include "protocols/auction/bidder_options.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "words/models/provider_options.hpp"
 

@@ -1,6 +1,6 @@
 #include "protocols/auction/evaluation.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <tuple>

@@ -1,6 +1,6 @@
 #include "protocols/auction/model_tasks.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "protocols/auction/own_data.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

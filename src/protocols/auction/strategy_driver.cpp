@@ -1,6 +1,6 @@
 #include "protocols/auction/strategy_driver.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

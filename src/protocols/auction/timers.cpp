@@ -1,6 +1,6 @@
 #include "protocols/auction/timers.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstdint>

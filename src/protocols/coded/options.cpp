@@ -1,6 +1,6 @@
 #include "protocols/coded/options.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <vector>

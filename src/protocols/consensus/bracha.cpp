@@ -22,7 +22,7 @@
 // Every request of the workload is one broadcast of the agent that it comes to. The network must not lose messages, as
 // in the paper: nothing is sent twice. What a liar can make others remember is bounded by `open`.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 #include <optional>

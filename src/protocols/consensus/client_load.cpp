@@ -1,6 +1,6 @@
 #include "protocols/consensus/client_load.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>

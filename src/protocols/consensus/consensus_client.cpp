@@ -20,7 +20,7 @@
 // protocols that answer no unordered reads, the client has every read ordered at once. Raft's leader can answer a read
 // alone, so there it goes to the leader and is retried like a write.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <deque>

@@ -1,7 +1,7 @@
 // For components that count the signed replies of a group of replicas against one threshold.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <string_view>
 

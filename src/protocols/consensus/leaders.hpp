@@ -2,7 +2,7 @@
 // Also which leaders a replica has stopped waiting for.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdint>
 #include <optional>

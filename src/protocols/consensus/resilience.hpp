@@ -1,7 +1,7 @@
 // How many Byzantine replicas a group is told to bear, and whether it can: n >= 3f + 1.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdint>
 #include <optional>

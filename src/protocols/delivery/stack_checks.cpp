@@ -1,6 +1,6 @@
 #include "protocols/delivery/stack_checks.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <string_view>
 

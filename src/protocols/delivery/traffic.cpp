@@ -7,7 +7,7 @@
 // which makes messages depend on each other across agents, as causal order has it. With `asks` it asks the reliable
 // layer outside some time after each message what has become of it.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <deque>

@@ -5,7 +5,7 @@
 //
 // Under a radio range and without an overlay, it sends one broadcast, which the previous hop hears too.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "core/geography.hpp"
 #include "core/relay_estimate.hpp"

@@ -1,7 +1,7 @@
 // A source and sink for dissemination layers. A few agents of the group publish on a schedule, and any agent publishes
 // when its workload asks. The other agents have no timers, so a large group costs nothing while it is idle.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>

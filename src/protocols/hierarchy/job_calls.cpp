@@ -1,6 +1,6 @@
 #include "protocols/hierarchy/job_calls.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <functional>

@@ -1,6 +1,6 @@
 #include "protocols/hierarchy/job_checks.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <functional>

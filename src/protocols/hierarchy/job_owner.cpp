@@ -5,7 +5,7 @@
 // Every request of the workload is one job. The result of a job with model calls consists of the answers to all its
 // tasks. The owner cannot tell whether they are right.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

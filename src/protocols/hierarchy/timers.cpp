@@ -1,6 +1,6 @@
 #include "protocols/hierarchy/timers.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

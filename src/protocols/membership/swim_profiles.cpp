@@ -1,6 +1,6 @@
 // Validates SWIM's options, and fills in those that the user did not set from a profile that fits the platform.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

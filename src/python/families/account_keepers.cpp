@@ -1,6 +1,6 @@
 #include "python/families/account_keepers.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <set>

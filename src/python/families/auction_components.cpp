@@ -1,7 +1,7 @@
 // Bidding strategies, mechanisms, scoring rules and criteria in Python. Python sees amounts as floats. After an
 // exception, which fails the run, a component returns the empty result.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>

@@ -1,6 +1,6 @@
 // The functions behind `conclave.consensus.Plan`. Each takes an agent of the group first.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <vector>
 

@@ -1,6 +1,6 @@
 #include "python/families/model_calls.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>

@@ -2,7 +2,7 @@
 
 #include "python/loop/event_loop.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 // The class `_conclave.Loop`, by which Python code uses an EventLoop.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "python/context.hpp"
 #include "python/loop/event_loop.hpp"

@@ -1,6 +1,6 @@
 #include "run/judge/cost_notes.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cmath>
 #include <filesystem>

@@ -1,6 +1,6 @@
 #include "run/judge/fault_log.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 #include <string_view>

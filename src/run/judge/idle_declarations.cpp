@@ -1,6 +1,6 @@
 #include "run/judge/idle_declarations.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <vector>
 

@@ -1,6 +1,6 @@
 #include "run/judge/long_timers.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <vector>
 

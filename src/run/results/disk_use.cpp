@@ -1,6 +1,6 @@
 #include "run/results/disk_use.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

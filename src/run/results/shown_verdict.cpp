@@ -1,6 +1,6 @@
 #include "run/results/shown_verdict.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>

@@ -1,6 +1,6 @@
 #include "run/results/stall_traffic.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

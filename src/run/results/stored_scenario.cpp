@@ -1,6 +1,6 @@
 #include "run/results/stored_scenario.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <functional>

@@ -1,6 +1,6 @@
 #include "run/trials/memory_estimate.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <sys/resource.h>
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "run/trials/trial.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 

@@ -1,6 +1,6 @@
 #include "run/trials/verdict_tally.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <set>
 

@@ -1,6 +1,6 @@
 #include "scenario/import/arrival_table.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <numeric>

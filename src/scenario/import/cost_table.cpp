@@ -1,6 +1,6 @@
 // Tables of costs: a row for each agent and a column for each task.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>

@@ -1,6 +1,6 @@
 #include "scenario/import/edge_columns.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <charconv>
 #include <utility>

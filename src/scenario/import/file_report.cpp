@@ -1,6 +1,6 @@
 #include "scenario/import/file_report.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 // The Graph Modelling Language (Himsolt, 1997), as NetworkX, igraph, Shadow and the Internet Topology Zoo write it:
 // pairs of a key and a number, a quoted text or a list of pairs in brackets.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>

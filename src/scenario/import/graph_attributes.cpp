@@ -1,6 +1,6 @@
 #include "scenario/import/graph_attributes.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "scenario/import/node_positions.hpp"
 

@@ -1,7 +1,7 @@
 // GraphML, as NetworkX, igraph, Gephi and the Internet Topology Zoo write it. A node's label is its `id`, and each
 // attribute of edges becomes a column.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 #include "scenario/import/json_records.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <iterator>

@@ -1,6 +1,6 @@
 // Matrix Market's coordinate format: a banner, a line with the size, and a line for each entry, numbered from 1.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>

@@ -1,6 +1,6 @@
 #include "scenario/import/node_positions.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>

@@ -1,6 +1,6 @@
 // Tables with one record per row and one key per column, such as the tasks of an auction.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>

@@ -1,6 +1,6 @@
 // Round-trip times as rows of source, destination and time, as ping measurements are usually published.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

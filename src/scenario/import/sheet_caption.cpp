@@ -1,6 +1,6 @@
 #include "scenario/import/sheet_caption.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>

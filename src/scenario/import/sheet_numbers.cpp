@@ -1,6 +1,6 @@
 #include "scenario/import/sheet_numbers.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>

@@ -1,6 +1,6 @@
 // Finds the captions, the header and the row of units in a sheet, and selects the rows of a table.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <iterator>

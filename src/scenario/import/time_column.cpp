@@ -1,6 +1,6 @@
 #include "scenario/import/time_column.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 // Pegasus DAX.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // The workflow that a DOT graph describes. Nextflow and dask also draw their channels and data as nodes; those become
 // connectors.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "scenario/import/workflow_graph.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <queue>

@@ -1,7 +1,7 @@
 // WfCommons. Up to schema 1.4 a task is one object, and tasks refer to each other by name. From 1.5 on a workflow has a
 // specification (tasks and files, by id) and an execution (run times and programs).
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

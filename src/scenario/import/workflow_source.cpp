@@ -1,6 +1,6 @@
 #include "scenario/import/workflow_source.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>

@@ -1,6 +1,6 @@
 #include "scenario/workload/replayed_requests.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <numeric>

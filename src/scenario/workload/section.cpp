@@ -1,6 +1,6 @@
 #include "scenario/workload/section.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>

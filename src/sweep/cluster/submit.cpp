@@ -1,6 +1,6 @@
 #include "sweep/cluster/submit.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <charconv>
 #include <numeric>

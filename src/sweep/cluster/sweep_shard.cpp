@@ -1,6 +1,6 @@
 #include "sweep/cluster/sweep_shard.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>

@@ -1,6 +1,6 @@
 #include "words/auction/amounts.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 namespace conclave {
 

@@ -2,7 +2,7 @@
 
 #include "core/group_rules.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "words/auction/rules.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "core/user_error.hpp"
 #include "words/auction/bid_measure.hpp"

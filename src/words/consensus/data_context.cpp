@@ -1,6 +1,6 @@
 #include "words/consensus/data_context.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 namespace conclave {
 

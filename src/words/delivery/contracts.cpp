@@ -1,6 +1,6 @@
 #include "words/delivery/contracts.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

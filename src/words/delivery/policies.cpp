@@ -1,6 +1,6 @@
 #include "words/delivery/policies.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <vector>
 

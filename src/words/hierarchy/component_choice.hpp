@@ -1,7 +1,7 @@
 // An option that names a component, alone or as the only key of a map with the component's options.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <optional>
 #include <string>

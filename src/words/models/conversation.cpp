@@ -1,6 +1,6 @@
 #include "words/models/conversation.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

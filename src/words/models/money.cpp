@@ -1,6 +1,6 @@
 #include "words/models/money.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <string_view>
 

@@ -1,7 +1,7 @@
 // Notes about options of models that had no effect. Agents in Python choose their calls freely, so this is known only
 // after the run.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -2,7 +2,7 @@
 // the network loses, duplicates and reorders messages, and honest replicas restart.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <array>
 #include <cstdlib>

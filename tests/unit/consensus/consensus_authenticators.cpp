@@ -14,7 +14,7 @@
 // logarithms; its standard error says how straight that line is.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cmath>
 #include <string>

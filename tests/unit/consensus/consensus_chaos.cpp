@@ -6,7 +6,7 @@
 // If the replicas have disks, a restart is a power failure, and now and then all of them lose power at once.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>

@@ -3,7 +3,7 @@
 // `make chaos` plays thousands of seeds; what `make test` plays is a part of them.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <cstdlib>
 #include <map>

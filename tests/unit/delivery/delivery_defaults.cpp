@@ -2,7 +2,7 @@
 // (delivery_chaos.cpp) draws the rest.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <map>
 #include <string>

@@ -2,7 +2,7 @@
 // and how many messages go out. Each by a script on a network that the test describes.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <functional>
 #include <set>

@@ -1,7 +1,7 @@
 // Workflow files: the same three tasks in every format, the rules of each format, and invalid files.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "scenario/import/workflow.hpp"
 

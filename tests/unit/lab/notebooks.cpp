@@ -1,7 +1,7 @@
 // Runs every notebook of tests/notebooks, and tests the lab's own machinery: what it refuses and what it compares.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstdlib>

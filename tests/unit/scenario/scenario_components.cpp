@@ -1,6 +1,6 @@
 #include "unit/scenario/scenario_components.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "core/catalog.hpp"
 

@@ -1,7 +1,7 @@
 // Faults of agents that are named by the part they play.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 // YAML in: what is read, where it stood, and what is refused. YAML out: what is written is read back the same.
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <string>
 #include <string_view>

@@ -4,7 +4,7 @@
 #include "unit/tidy/tidy.hpp"
 
 #include <doctest/doctest.h>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

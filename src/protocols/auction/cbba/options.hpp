@@ -1,7 +1,7 @@
 // The options of CBBA.
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <optional>
 #include <string>

@@ -1,6 +1,6 @@
 // Admission by name: only the agents of some groups may have anything ordered.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <vector>

@@ -1,6 +1,6 @@
 // A limit to the size of what is ordered.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "words/consensus/data_context.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "protocols/consensus/mysticeti/options.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>

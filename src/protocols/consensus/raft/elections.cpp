@@ -1,7 +1,7 @@
 // Elections: sections 5.2 and 5.4.1 of the paper; of the thesis sections 9.6 (pre-vote) and 6.2 (a leader that nobody
 // follows).
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <utility>
 

@@ -1,6 +1,6 @@
 // Load-time rules for options of Raft that are unsafe, or that conflict with the disk, the clocks or the clients.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <span>
 #include <string>

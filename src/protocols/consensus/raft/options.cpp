@@ -1,6 +1,6 @@
 // The options of Raft, and the defaults that follow from the deployment.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

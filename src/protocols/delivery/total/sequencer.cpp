@@ -19,7 +19,7 @@
 // That somebody takes over needs agreement on who, and on what was ordered before, which is consensus:
 // `atomic_broadcast` where members crash, `pbft` where they lie.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 #include "protocols/hierarchy/member/member_options.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "protocols/hierarchy/root/planning.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <Eigen/Core>
 #include <algorithm>

@@ -1,6 +1,6 @@
 // Which subordinate gets which task, and which tasks are executed a second time.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

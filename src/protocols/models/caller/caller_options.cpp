@@ -1,6 +1,6 @@
 #include "protocols/models/caller/caller_options.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <set>

@@ -1,6 +1,6 @@
 #include "protocols/models/caller/workload_calls.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <set>

@@ -3,7 +3,7 @@
 // Admission charges the rate limits and reserves the cost for the whole call, output included. Charging on completion
 // would let concurrent calls exceed every limit. The call is billed when it ends.
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <set>

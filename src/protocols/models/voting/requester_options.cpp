@@ -1,6 +1,6 @@
 #include "protocols/models/voting/requester_options.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

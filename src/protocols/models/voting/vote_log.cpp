@@ -1,6 +1,6 @@
 #include "protocols/models/voting/vote_log.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <array>
 #include <bit>

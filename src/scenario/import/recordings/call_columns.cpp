@@ -1,6 +1,6 @@
 #include "scenario/import/recordings/call_columns.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 

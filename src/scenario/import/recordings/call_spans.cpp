@@ -1,6 +1,6 @@
 #include "scenario/import/recordings/call_spans.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>
