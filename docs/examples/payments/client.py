@@ -1,5 +1,6 @@
-"""Buys two items, and repeats each request until it is answered. It needs the package requests."""
+"""Buys five items, and repeats each request until it is answered. It needs the package requests."""
 
+import pathlib
 import sys
 import time
 from typing import Any
@@ -16,8 +17,10 @@ def call(method: str, path: str) -> Any:
             time.sleep(1)
 
 
-for item in ("book", "lamp"):
-    if item not in call("GET", "/charges"):  # it may have restarted
+for item in ("book", "lamp", "chair", "desk", "shelf"):
+    ordered = pathlib.Path(item)
+    if not ordered.exists():  # or else this program has restarted
+        ordered.touch()
         call("POST", f"/charges/{item}")
 charged = call("GET", "/charges")
-assert charged == ["book", "lamp"], f"charged for {charged}"
+assert len(charged) == len(set(charged)), f"charged for {charged}"

@@ -14,7 +14,7 @@ database.execute("CREATE TABLE IF NOT EXISTS charges (key TEXT UNIQUE, item TEXT
 async def charge(item: str, idempotency_key: str | None = Header(None)) -> None:
     with database:
         database.execute("INSERT OR IGNORE INTO charges VALUES (?, ?)", (idempotency_key, item))
-    await asyncio.sleep(0.2)  # stands for sending the receipt
+    await asyncio.sleep(1)  # stands for sending the receipt
 
 
 @app.get("/charges")

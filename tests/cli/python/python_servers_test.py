@@ -121,6 +121,9 @@ class Searches(ApplicationTest):
         shutil.copytree(PROJECT / "docs/examples/payments", self.folder, dirs_exist_ok=True)
         found = self.expect(CHECK_FAILED, self.conclave("explore", "payments.yaml", "--schedules", 100, "--jobs", 1))
         self.assertRegex(found.stdout, r"charged for \[.*('\w+'), \1")
+        keyed = "--set", 'agents.client.python_application.arguments=["http://service-0:8000", --idempotent]'
+        self.expect(OK, self.conclave("run", "found.yaml", "--no-trace", *keyed))
+        self.expect(OK, self.conclave("explore", "payments.yaml", "--schedules", 20, "--jobs", 1, *keyed))
 
     def replicas(self, more=""):
         self.write("replica.py", textwrap.dedent(REPLICA))
