@@ -16,7 +16,7 @@ from ._warnings import remark
 
 DEPTH_MAX = 4  # of the containers and objects within a variable
 ELEMENTS_MAX = 64  # that are compared at each end of a container, beside its length
-FIRST_VALUES = 30_000  # that are compared before sampling begins
+FIRST_VALUES = 6_000  # that are compared before sampling begins
 SKIPPED_STEPS_PER_VALUE = 200
 NAMES_MAX = 5  # in a note
 _NEVER = 1 << 62
