@@ -52,9 +52,11 @@ class Crashes(ProcessTest):
 
     def test_the_finaliser_of_an_agent_with_callbacks_writes_nothing(self):
         self.define("""
+            import gc
             class Mine(Base):
                 def on_start(self):
                     self.is_first, self.cycle = self.now == 0, self
+                    gc.collect()
 
                 def __del__(self):
                     if self.is_first:
@@ -65,11 +67,16 @@ class Crashes(ProcessTest):
 
     def test_an_error_in_the_cleanup_of_a_task_fails_nothing(self):
         self.main("asyncio.run(serve())\n", """
+            async def close():
+                raise ValueError
+
             async def serve():
                 try:
                     await asyncio.sleep(100)
                 finally:
-                    raise ValueError
+                    asyncio.create_task(close())
+                    await asyncio.sleep(0)
+                    await asyncio.sleep(0)
             """, scenario=ALONE, more="faults: [{ behaviour: crash_recover, agents: peer, at: 1s, lasts: 1s, state: lost }]")
         self.assertEqual("", self.expect(OK, self.conclave("run", "mine.yaml", "--no-trace")).stderr)
 
