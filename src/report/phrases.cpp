@@ -6,6 +6,7 @@
 #include <charconv>
 #include <iterator>
 
+#include "core/disk_events.hpp"
 #include "core/units.hpp"
 #include "core/utf8.hpp"
 #include "core/wording.hpp"
@@ -78,6 +79,9 @@ std::string fill_phrase(std::string_view words, std::string_view json, const Ros
 
 std::string event_words(std::string_view name, std::string_view json, const Roster& roster,
                         const ShortNames& short_names) {
+  // Without writes or records there is nothing to count. An application, for one, keeps its state in files instead.
+  if (name == DiskInterrupted::kName && value_at(json, "unsynced") == "0") return "stops, and loses its memory";
+  if (name == DiskRecovered::kName && value_at(json, "records") == "0") return "restarts as a new process";
   const auto phrase = std::ranges::find(phrases(), name, &Phrase::record);
   return phrase == phrases().end() ? "emits " + spoken(name) : fill_phrase(phrase->words, json, roster, short_names);
 }

@@ -1,5 +1,6 @@
 """Unchanged programs as processes: their memory, folders, command lines and ends."""
 
+import fcntl
 import json
 import os
 import shutil
@@ -7,6 +8,7 @@ import textwrap
 import unittest
 
 from application_support import ApplicationTest
+from sizes import in_both_sizes, only_in_full, sample
 from support import CHECK_FAILED, OK, USAGE
 
 COUNTER = """
@@ -79,6 +81,12 @@ class Memory(ApplicationTest):
         self.assertEqual({"node[0]": ["1"], "node[1]": ["1"]}, self.output())
         self.assertEqual({}, self.advice)
 
+    def test_a_package_that_keeps_the_standard_streams_writes_as_the_running_process(self):
+        self.write("site-packages/banner.py", "from sys import stderr, stdout\n")
+        self.environment["PYTHONPATH"] = str(self.folder / "site-packages")
+        self.application("import banner; print('out', file=banner.stdout); print('error', file=banner.stderr)")
+        self.assertEqual({"node[0]": ["out", "error"]}, self.output())
+
 
 class Folders(ApplicationTest):
     def test_each_agent_gets_a_copy_and_the_result_folder_has_all_inputs(self):
@@ -139,8 +147,9 @@ class CommandLines(ApplicationTest):
         arguments = ["1/3", "node-1:1", "node-0:2", "node-2:2", "node-0,node-1,node-2", "{rank}", '{"a": 1}']
         self.assertEqual([f"{arguments} node-0,node-2"], self.output()["node[1]"])
 
+    @in_both_sizes
     def test_mistakes_are_rejected(self):
-        for run, options, message in (
+        for run, options, message in sample([
                 ("mian.py", "", "mian.py"), ("absent:main", "", "there is no module `absent`"),
                 ("'uvicorn shop:app'", "", "give its arguments under `arguments`"),
                 ("main.py", "folder: nowhere", "no folder `nowhere`"),
@@ -148,11 +157,12 @@ class CommandLines(ApplicationTest):
                 ("main.py", "environment: [A]", "expected NAME=value"),
                 ("main.py", "arguments: ['{hosts.nodes}']", "there is no group `nodes`"),
                 ("main.py", "fresh: [json]", "cannot list"),
-                ("main.py", "fresh: [absent]", "there is no module `absent`")):
+                ("main.py", "fresh: [absent]", "there is no module `absent`")], 3):
             with self.subTest(message):
                 self.application("", run=run, options=options)
-                self.assertRegex(self.expect(USAGE, self.conclave("validate", "run.yaml")).stderr, r"run.yaml:\d+:\d+")
-                self.assertIn(message, self.conclave("validate", "run.yaml").stderr)
+                error = self.expect(USAGE, self.conclave("validate", "run.yaml")).stderr
+                self.assertRegex(error, r"run.yaml:\d+:\d+")
+                self.assertIn(message, error)
 
     def test_explain_lists_the_options(self):
         self.assertIn("fresh", self.expect(OK, self.conclave("explain", "python_application")).stdout)
@@ -212,6 +222,7 @@ class Ends(ApplicationTest):
 
     def test_an_exit_code_or_an_exception_fails_the_run(self):
         for code, expected in (("import argparse; argparse.ArgumentParser().parse_args(['x'])", "exit code 2(?s:.*)unrecognized"),
+                               ("import sys; sys.exit(True)", "exit code 1"),
                                ("import os; os._exit(3)", "exit code 3"), ("1 / 0", r"ZeroDivisionError(?s:.*)main.py\", line 1")):
             self.application(code)
             done = self.expect(CHECK_FAILED, self.conclave("run", "run.yaml", "--json", "--no-trace"))
@@ -223,6 +234,38 @@ class Ends(ApplicationTest):
         self.application("import time; open('a', 'w'); print('up'); time.sleep(100)")
         self.output("--twice")
         self.assertEqual([], os.listdir(self.environment["TMPDIR"]))
+
+    def test_the_folder_of_a_killed_run_is_removed_by_the_next_run(self):
+        temporary = self.folder / "temporary"
+        temporary.mkdir()
+        self.environment["TMPDIR"] = str(temporary)
+        self.application("import ctypes; getattr(ctypes.CDLL(None), 'raise')(9)")
+        self.conclave("run", "run.yaml", "--no-trace", environment=self.environment)
+        left, = temporary.iterdir()
+        self.application("")
+        with open(left / "lock") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)  # as if its run were still going on
+            self.output()
+            self.assertEqual([left], list(temporary.iterdir()))
+        self.output()
+        self.assertEqual([], list(temporary.iterdir()))
+
+    @only_in_full
+    def test_the_explanation_of_a_kill_counts_no_writes_or_records(self):
+        self.application("""
+            import socket, sys, time
+            if sys.argv[1] == "0":
+                connection, _ = socket.create_server(("", 80)).accept()
+                time.sleep(1)
+                connection.sendall(b"x")
+            else:
+                assert socket.create_connection(("node-0", 80)).recv(1)
+            """, count=2, options="arguments: ['{rank}']")
+        others = "losses", "delays", "duplicates", "partitions", "one_way_partitions", "restarts", "pauses", "connection_resets"
+        found = self.expect(CHECK_FAILED, self.conclave("explore", "run.yaml", "--schedules", 60, "--jobs", 1,
+                                                        *(f"--without={kind}" for kind in others))).stdout
+        self.assertRegex(found, "stops, and loses its memory(?s:.*)restarts as a new process")
+        self.assertNotRegex(found, "unsynced|stored records")
 
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@ import textwrap
 import unittest
 
 from application_support import ApplicationTest, group
+from sizes import only_in_full
 from support import CHECK_FAILED, OK, PROJECT
 
 CLIENT = """
@@ -72,6 +73,7 @@ AUDITOR = """
         longest = max(longest, entries, key=len)
         print(len(longest))
     """
+KEYED = "--set", 'agents.client.python_application.arguments=["http://service-0:8000", --idempotent]'
 SWARM = """
     swarm:
       of: replica
@@ -92,12 +94,14 @@ class Servers(ApplicationTest):
                       more="faults: [{ behaviour: process_kill, agents: 'server[0]', at: 2s, lasts: 1s }]")
         self.assertEqual(list(expected), self.output("--no-trace", "--twice", "--strict")["client[0]"])
 
+    @only_in_full
     def test_uvicorn_as_a_command(self):
         self.serve(FASTAPI, "uvicorn", "arguments: ['server:app']")
 
     def test_uvicorn_in_a_script(self):
         self.serve(FASTAPI + "import uvicorn\nuvicorn.run(app, host='0.0.0.0', port=8000)")
 
+    @only_in_full
     def test_flask_as_a_command(self):
         self.serve(FLASK, "flask", "arguments: [--app, server, run, --port, '8000']")
 
@@ -109,6 +113,9 @@ class Servers(ApplicationTest):
 
     def test_tornado(self):
         self.serve(TORNADO + "asyncio.run(main())")
+
+    @only_in_full
+    def test_tornado_with_its_own_loop(self):
         self.serve(TORNADO + "app.listen(8000)\ntornado.ioloop.IOLoop.current().start()")
 
     def test_http_server(self):
@@ -117,13 +124,20 @@ class Servers(ApplicationTest):
 
 
 class Searches(ApplicationTest):
-    def test_the_example_charges_twice_without_an_idempotency_key(self):
+    def test_the_example_charges_twice_after_a_kill_unless_it_has_an_idempotency_key(self):
+        shutil.copytree(PROJECT / "docs/examples/payments", self.folder, dirs_exist_ok=True)
+        kill = "faults=[{ behaviour: process_kill, agents: service, at: 500ms, lasts: 10ms }]"
+        run = "run", "payments.yaml", "--no-trace", "--set", kill
+        self.assertIn("charged for ['book', 'book',", self.expect(CHECK_FAILED, self.conclave(*run)).stdout)
+        self.expect(OK, self.conclave(*run, *KEYED))
+
+    @only_in_full
+    def test_a_search_finds_the_duplicate_charge_of_the_example(self):
         shutil.copytree(PROJECT / "docs/examples/payments", self.folder, dirs_exist_ok=True)
         found = self.expect(CHECK_FAILED, self.conclave("explore", "payments.yaml", "--schedules", 100, "--jobs", 1))
         self.assertRegex(found.stdout, r"charged for \[.*('\w+'), \1")
-        keyed = "--set", 'agents.client.python_application.arguments=["http://service-0:8000", --idempotent]'
-        self.expect(OK, self.conclave("run", "found.yaml", "--no-trace", *keyed))
-        self.expect(OK, self.conclave("explore", "payments.yaml", "--schedules", 20, "--jobs", 1, *keyed))
+        self.expect(OK, self.conclave("run", "found.yaml", "--no-trace", *KEYED))
+        self.expect(OK, self.conclave("explore", "payments.yaml", "--schedules", 20, "--jobs", 1, *KEYED))
 
     def replicas(self, more=""):
         self.write("replica.py", textwrap.dedent(REPLICA))
@@ -135,6 +149,7 @@ class Searches(ApplicationTest):
         self.replicas("faults: [{ behaviour: process_kill, agents: 'replica[0]', at: 8s, lasts: 1s }]")
         self.assertGreater(int(self.output("--no-trace", "--twice")["auditor[0]"][-1]), 15)
 
+    @only_in_full
     def test_a_swarm_finds_that_pysyncobj_forgets_its_term(self):
         self.replicas(SWARM)
         batches = (self.conclave("swarm", "run.yaml", "--first", first, "--seeds", 3, "--jobs", 1) for first in range(12, 250, 3))

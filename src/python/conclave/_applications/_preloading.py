@@ -11,6 +11,7 @@ import os
 from importlib.machinery import PathFinder
 from typing import Iterable
 
+from . import _output
 from ._sources import Sources
 
 
@@ -55,8 +56,10 @@ class _Importer:
             return all(self.visit(each) for each in imported) and is_all
         if name.partition(".")[0] in self._skipped:
             return name.partition(".")[0] not in self._sources.own_names
-        with contextlib.suppress(Exception, SystemExit):
-            importlib.import_module(name)
+        # A package that keeps a standard stream must get that of the applications.
+        with contextlib.redirect_stdout(_output.stream), contextlib.redirect_stderr(_output.stream):
+            with contextlib.suppress(Exception, SystemExit):
+                importlib.import_module(name)
         return True
 
 

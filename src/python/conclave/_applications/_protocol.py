@@ -7,9 +7,7 @@ import gc
 import importlib
 import os
 import runpy
-import shutil
 import sys
-import tempfile
 import threading
 import types
 from typing import Any, NoReturn
@@ -18,11 +16,12 @@ from .._components._agent import Agent, _BlockingEntry
 from .._declarations import _registry
 from .._declarations._options import option
 from .._declarations._traits import Traits
-from .._interpreter import _cleanup, _descriptors, _open_files, _shared_variables
+from .._interpreter import _cleanup, _descriptors, _shared_variables
 from .._stdlib._determinism import START_OF_RUN
 from ._placeholders import expand
 from ._preloading import preload
 from ._process import Process
+from ._root_folder import RootFolder
 from ._sources import Loader, Sources, code_of
 
 _sources: dict[tuple[object, ...], Sources] = {}  # by the options that determine them
@@ -37,11 +36,10 @@ class _Execution:
     current: "_Execution | None" = None
 
     def __init__(self) -> None:
-        self.root = os.path.realpath(tempfile.mkdtemp(prefix="conclave-application-", dir=os.environ.get("TMPDIR") or "/tmp"))
+        self.root = RootFolder()
         self.folders: dict[int, str] = {}  # by agent
         self.lives: collections.Counter[int] = collections.Counter()
         self.processes: list[Process] = []
-        _open_files.private_folder = self.root + os.sep
         _cleanup.at_end_of_execution.append(self._end)
         if _descriptors.has_searched_old_objects:  # the collection at each process's end must skip them
             _descriptors.has_searched_old_objects = False
@@ -50,7 +48,7 @@ class _Execution:
 
     def folder_of(self, agent: int, is_kept: bool, files: dict[str, bytes | None]) -> str:
         if not is_kept or agent not in self.folders:
-            folder = self.folders[agent] = os.path.join(self.root, str(len(self.processes)))
+            folder = self.folders[agent] = os.path.join(self.root.path, str(len(self.processes)))
             for name in ("home", "tmp"):
                 os.makedirs(os.path.join(folder, name))
             for name, content in files.items():
@@ -67,7 +65,7 @@ class _Execution:
         _Execution.current = None
         for process in self.processes:
             process.kill()
-        shutil.rmtree(self.root, ignore_errors=True)
+        self.root.remove()
 
 
 @_registry.component("protocol", Agent, "python_application", "any", Traits(reads=["wall_clock"]), persists=True, application=True)
@@ -165,7 +163,7 @@ class Application(Agent):
             for state in list(dict.fromkeys(loop.network.sockets.values())):
                 state.close()
             if status not in (None, 0):
-                reason = f"exit code {status}" if isinstance(status, int) else f"exit code 1: {status}"
+                reason = f"exit code {status:d}" if isinstance(status, int) else f"exit code 1: {status}"
                 loop.fail(ExitStatus("\n".join([f"`{self.run}` has ended with {reason}", *process.lines.last])))
             threading.Event().wait()
         raise SystemExit(status)
