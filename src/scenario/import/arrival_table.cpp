@@ -82,8 +82,9 @@ class ArrivalReader {
       if (counted) out_.counts.push_back(read_count(arrival.row));
       if (!tokens_.empty()) out_.tokens.push_back(tokens_[arrival.call]);
     }
-    const bool coreless = request_.jobs && !request_.jobs->cores &&
-                          std::ranges::all_of(out_.jobs, [](const RecordedJob& job) { return job.cores == 1; });
+    const auto gives_cores = [&](const Column& column) { return column.name == "cores" && file_.rows().has(column); };
+    const bool coreless =
+        request_.jobs && !request_.jobs->cores && std::ranges::none_of(job_columns(*request_.jobs, {}), gives_cores);
     table_.report_columns(coreless ? "; each job has one core, unless `columns: { cores: TITLE }` names a column"
                           : counted || request_.jobs || !tokens_.empty()
                               ? ""

@@ -39,12 +39,11 @@ constexpr std::array kSwfTitles{"job",
                                 "think_time_s"};
 constexpr std::size_t kSwfRunTime = 3, kSwfProcessors = 4, kSwfRequestedProcessors = 7, kSwfStatus = 10;
 
-/// Logs write -1 for an unknown value, and Slurm a word for a job without a time limit.
+/// Logs write a negative number for an unknown value, and Slurm a word for a job without a time limit.
 bool is_recorded(const Table::Cell& cell) {
   if (!cell.has_value()) return false;
   const std::string value = folded(*cell.text);
-  return !(value.starts_with("-1") && value.find_first_not_of(".,0", 2) == value.npos) && value != "unlimited" &&
-         value != "invalid" && !value.starts_with("partition");
+  return !value.starts_with('-') && value != "unlimited" && value != "invalid" && !value.starts_with("partition");
 }
 
 /// Also reads Slurm's `1-02:00:00`, and its raw fields.
@@ -300,7 +299,7 @@ Sheet read_swf(std::string_view text, FileReport& report) {
       throw CellError(cell_place(row, row.cells.size() - 1),
                       "the line does not have the 18 fields of the Standard Workload Format",
                       "write -1 for an unknown value");
-    if (row.cell(kSwfProcessors) == "-1") row.cells[kSwfProcessors] = row.cell(kSwfRequestedProcessors);
+    if (row.cell(kSwfProcessors).starts_with('-')) row.cells[kSwfProcessors] = row.cell(kSwfRequestedProcessors);
     sheet.rows.push_back(std::move(row));
   }
   if (extended == true) report.unused.emplace_back("19 and later");
@@ -313,10 +312,8 @@ std::optional<Sheet> read_sacct(std::string_view text, FileReport& report) {
   while (!rest.empty() && (titles.empty() || titles.starts_with('#'))) titles = take_line(rest);
   const std::string_view rule = take_line(rest);
   const bool ruled = rule.starts_with("--") && rule.find_first_not_of("- ") == rule.npos;
-  const std::string between = fmt::format("{0}{1}{0}", ruled ? ' ' : '|', titles);
-  const auto has = [&](std::string_view title) {
-    return between.find(fmt::format("{0}{1}{0}", ruled ? ' ' : '|', title)) != between.npos;
-  };
+  const auto framed = [&](std::string_view part) { return fmt::format("{0}{1}{0}", ruled ? ' ' : '|', part); };
+  const auto has = [&](std::string_view title) { return framed(titles).find(framed(title)) != std::string::npos; };
   if (titles.find_first_of(" |") == titles.npos || (!has("Submit") && !has("JobID"))) return std::nullopt;
   std::string barred;
   for (rest = text; ruled && !rest.empty(); barred += '\n') {

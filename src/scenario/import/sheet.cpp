@@ -37,6 +37,12 @@ bool has_outside_quotes(std::string_view line, char wanted) {
   return false;
 }
 
+std::size_t count_data(std::string_view line, char separator) {
+  std::size_t count = 0;
+  each_filled_part(line, separator, [&](std::string_view part) { count += is_datum(std::string(part)); });
+  return count;
+}
+
 /// Evidence about the separator, collected line by line.
 class SeparatorCounts {
  public:
@@ -49,6 +55,7 @@ class SeparatorCounts {
     if (spaced_labels_) add_labels(line);
     if (!has_outside_quotes(line, '|')) return;
     bars_++;
+    if (line.find(',') != line.npos && count_data(line, '|') > 2 && count_data(line, ',') == 0) barred_lists_++;
     spaced_bars_ = spaced_bars_ || line.find(" | ") != line.npos;
     if (!barred_numbers_)
       each_filled_part(line, '|', [&](std::string_view part) { barred_numbers_ |= is_digit(part[0]); });
@@ -64,7 +71,7 @@ class SeparatorCounts {
     if (tabs_ > std::max<std::size_t>(commas_, 1)) return '\t';
     const bool spaces = commas_ == 0 && (only_values_ || (aligned_ && lines_ > 1));
     const bool bars = bars_ == lines_ || (2 * bars_ >= lines_ && bars_ > 1 && barred_numbers_);
-    if (bars && commas_ < bars_ && (!spaces || spaced_bars_)) return '|';
+    if (bars && (commas_ < bars_ || 2 * barred_lists_ > lines_) && (!spaces || spaced_bars_)) return '|';
     return spaces || (spaced_labels_ && has_comma_labels_) ? ' ' : ',';
   }
 
@@ -96,6 +103,7 @@ class SeparatorCounts {
   }
 
   std::size_t lines_ = 0, semicolons_ = 0, tabs_ = 0, commas_ = 0, bars_ = 0, label_fields_ = 0;
+  std::size_t barred_lists_ = 0;  ///< lines whose commas are within fields, such as `7|12|cpu=12,node=1|60`
   bool spaced_bars_ = false, barred_numbers_ = false;
   bool spaced_labels_ = true;  ///< spaces give equal rows, and commas give no number
   bool has_comma_labels_ = false;
@@ -258,6 +266,16 @@ char find_separator(std::string_view text, const HeaderScore& score) {
   return best.first > 0 && best.first > fit_of(frequent) ? best.second : frequent;
 }
 
+/// Lines at the top that begin with `;` are comments, if the rows below them have no semicolon.
+std::string with_plain_comments(std::string text) {
+  std::string_view rows = text;
+  while (rows.starts_with(';') || rows.starts_with('\n')) take_line(rows);
+  if (rows.empty() || rows.size() == text.size() || rows.find(';') != rows.npos) return text;
+  for (std::size_t at = 0; at < text.size() - rows.size(); at = text.find('\n', at) + 1)
+    if (text[at] == ';') text[at] = '#';
+  return text;
+}
+
 /// Markdown has a bar at both ends of each row.
 void remove_frame(std::vector<SheetRow>& rows) {
   const auto is_framed = [](const SheetRow& row) {
@@ -344,7 +362,7 @@ bool holds_data(const SheetRow& row) {
 }
 
 Sheet read_sheet(std::string_view text, const HeaderScore& score, char separator) {
-  const std::string plain = decoded_text(text);
+  const std::string plain = with_plain_comments(decoded_text(text));
   if (static_cast<std::size_t>(std::count(plain.begin(), plain.end(), '\n')) > kSheetLinesMax)
     throw TableError(fmt::format("the table has more than {} lines", kSheetLinesMax));
   if (is_access_log(plain)) return read_access_log(plain);

@@ -17,6 +17,8 @@ namespace {
 
 enum TrackColumn : std::uint8_t { kTrackAgent, kTrackTime, kTrackX, kTrackY };
 
+constexpr Duration kTrackSpanMax = std::chrono::years(100);
+
 /// A table of `tracks` has more rows than agents. Only there do the rarer titles stand for the agent and the time.
 std::vector<Column> track_columns(const TrackChoice& choice, bool tracks) {
   std::vector<Column> all{
@@ -77,7 +79,8 @@ WideCount track_origin(const Table::Instants& read) {
 Time track_time(Table& table, std::size_t row, const Table::Instants& times, WideCount origin) {
   const Table::Cell cell = track_cell(table, row, kTrackTime);
   const WideCount since = times.times[row].value_or(-1) - origin;
-  if (since < 0 || since > kLongestDuration.count())
+  // A long period between dates is no sign of a wrong unit.
+  if (since < 0 || since > (times.absolute ? kTrackSpanMax : kLongestDuration).count())
     throw CellError(cell.at, fmt::format("the time `{}` is outside any run", *cell.text), "expected 0 to 115 days");
   return kStartOfRun + Duration(static_cast<std::int64_t>(since));
 }
@@ -161,14 +164,18 @@ std::vector<AgentTrack> read_track_table(std::string_view text, const Group& gro
   for (const auto& [label, waypoints] : places) labels.push_back(label);
   std::ranges::stable_sort(labels, natural_before);
   std::vector<AgentTrack> tracks;
-  bool renamed = false;
+  bool renamed = false, cut = false;
   for (const std::string& label : labels) {
     renamed |= label != std::to_string(tracks.size()) && label != fmt::format("{}[{}]", group.name, tracks.size());
     std::vector<Waypoint>& points = tracks.emplace_back().points;
     points.push_back({kStartOfRun, places[label].begin()->second});
     for (const auto& [time, place] : places[label])
       if (time > kStartOfRun) points.push_back({time, place});
+    if (points.back().time <= kStartOfRun + kLongestDuration) continue;
+    tracks.back().stop(kStartOfRun + kLongestDuration);
+    cut = true;
   }
+  if (cut) report.notes.emplace_back("the tracks are cut off after 115 days, which no run exceeds");
   if (renamed)
     report.notes.push_back(
         fmt::format("the labels become agents in sorted order, from `{1}` as {0}[0] to `{2}` as {0}[{3}]", group.name,

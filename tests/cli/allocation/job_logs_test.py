@@ -129,6 +129,11 @@ class JobLogs(CliTest):
         rows = "".join(f"{at},{time * 1000},{cores},{limit}\n" for at, time, cores, limit in JOBS)
         for log, keys in ((swf(JOBS).replace("-1 -1 -1\n", "-1 -1 -1 {3,4} long\n"), {}),
                           (rows, {"columns": {"time": 1, "run_time": "2 (ms)", "cores": 3, "estimate": 4}}),
+                          ("; Format: 1.0\n;\n; 1: submission\n" + rows.replace(",", " "),
+                           {"columns": {"time": 1, "run_time": "2 (ms)", "cores": 3, "estimate": 4}}),
+                          (rows.replace(",", "|").replace("\n", "|cpu=1,node=1\n"),
+                           {"columns": {"time": 1, "run_time": "2 (ms)", "cores": 3, "estimate": 4}}),
+                          (swf([*JOBS, (30, -7, 1, 5)]), {}),
                           ("when,took_ms,width,estimate\n" + rows,
                            {"columns": {"time": "when", "run_time": "took", "cores": "width"}}),
                           ("submission_time,execution_time_ms,requested_number_of_resources,requested_time\n" + rows,
@@ -139,6 +144,8 @@ class JobLogs(CliTest):
         self.assertIn("are read as seconds", "".join(self.results["notes"]))
         self.replay("submit,duration_ms,width,estimate\n" + rows, jobs=True)
         self.assertIn("each job has one core", "".join(self.results["notes"]))
+        self.replay("submit,duration,cores,memory\n0,1,1,64\n", jobs=True)
+        self.assertNotIn("each job has one core", "".join(self.results["notes"]))
 
     def test_long_and_wide_jobs_take_their_recorded_time(self):
         """The second exceeds the work of one task, and the third has a time limit of 31 years."""

@@ -195,6 +195,13 @@ class MovementTest(CliTest):
         self.simulate(group("beacon", 1, {"file": "t.csv", "where": {"id": "b"}}, how="never"))
         self.assertEqual([[0, 1, 1], [5e9, 1, 1], [9e9, 2, 2]], self.tracks()[0])
 
+    def test_a_dated_track_can_be_longer_than_any_run(self):
+        self.write("t.csv", "t,x,y\n2024-01-01T00:00:00,0,0\n2024-08-18T00:00:00,19872000,0\n")
+        self.simulate(group("beacon", 1, {"file": "t.csv"}, how="never"))
+        time, x, _ = self.tracks()[0][-1]
+        self.assertGreater(time, 0)
+        self.assertAlmostEqual(time / 1e9, x, places=6)
+
     def test_stop_early_waits_for_open_legs(self):
         self.write("t.csv", "time_s,x,y\n0,0,0\n50,100,0\n")
         client = group("consensus_client", 1, {"file": "t.csv"}, keys={"workload": {"requests": 1}})
