@@ -41,6 +41,13 @@ class Memory(ApplicationTest):
                 self.assertEqual({"node[0]": ["1 00", expected], "node[1]": ["1 00"]}, self.output())
         self.assertEqual([], [name for name in self.files() if name.endswith(".db")])
 
+    def test_a_program_can_be_required_to_exit(self):
+        restart = "faults: [{ behaviour: crash_recover, agents: node, at: 5s, lasts: 1s }]\n"
+        for seconds, faults, code in ((4.5, "", OK), (20, "", CHECK_FAILED), (4.5, restart, CHECK_FAILED)):
+            with self.subTest(seconds=seconds, faults=faults):
+                self.application(f"import sys, time\ntime.sleep({seconds})\nsys.exit()", more="checks: [main_returns]\n" + faults)
+                self.run_json("run.yaml", "--no-trace", "--cause-runs=0", code=code)
+
     def test_a_kill_after_lost_state_keeps_the_new_folder(self):
         self.write("memory.py", "starts = 0\n")
         self.application(COUNTER, more="""

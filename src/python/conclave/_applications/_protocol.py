@@ -17,6 +17,7 @@ from .._declarations import _registry
 from .._declarations._options import option
 from .._declarations._traits import Traits
 from .._interpreter import _cleanup, _descriptors, _shared_variables
+from .._native import native
 from .._stdlib._determinism import START_OF_RUN
 from ._placeholders import expand
 from ._preloading import preload
@@ -117,6 +118,7 @@ class Application(Agent):
         process.configure(self.source, [self.run, *expand(self.arguments, self.id, self.peers, may_split=True)],
                           {name: value for name, _, value in variables}, number, self._exit)
         execution.processes.append(process)
+        native.note_main(False)
         _shared_variables.add_application(sources.words.difference(self.fresh, sources.own_names))
         process.enter()
         try:
@@ -160,6 +162,7 @@ class Application(Agent):
         if process and not loop.is_closed():
             process.lines.finish()
             loop.has_exited = True
+            native.note_main(True)
             for state in list(dict.fromkeys(loop.network.sockets.values())):
                 state.close()
             if status not in (None, 0):
