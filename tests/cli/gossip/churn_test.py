@@ -65,7 +65,8 @@ class Churn(PythonTest):
         self.assertEqual(["0 start 1", "1.5 timer 1", "3 start 1", "4.5 timer 1"], self.notes(agent=0)[:4])
 
     def test_the_schedule_continues_after_a_host_outage(self):
-        for until, expected in (("7s", [7, 7, 8, 9]), ("5500ms", [5.5, 6, 8, 9]), ("1500ms", [2, 3, 5, 6])):
+        """An absence within the outage has no effect, and one that outlasts it is reported when it begins."""
+        for until, expected in (("7s", [8, 9, 11, 12]), ("5500ms", [5, 6, 8, 9]), ("1500ms", [2, 3, 5, 6])):
             self.churn(FIXED, more=f"outages: [{{ host: host-0, at: 1s, until: {until} }}]")
             self.assertEqual([time * S for time in expected], self.changes()[0][:4])
 
