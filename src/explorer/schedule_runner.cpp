@@ -232,6 +232,12 @@ Execution ScheduleRunner::run(const Schedule& schedule) {
   Execution execution = execute(nullptr, quiet_);
   if (!execution.failure) return execution;
   Judgement extended = judge_extended(run_, variant_, searched_, stop_);
+  // More time repairs no final failure. If the same execution passes now, Python code is not deterministic, and the
+  // failure has still happened.
+  if (!extended.failure && !scenario_.python.empty() && failure_is_final(scenario_, execution.failure->check)) {
+    change(schedule);
+    if (!execute(nullptr, quiet_).failure) return execution;
+  }
   execution.failure = std::move(extended.failure);
   execution.cut_at = extended.cut_at;
   execution.stop_at = extended.stop_at;

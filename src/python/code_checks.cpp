@@ -12,6 +12,7 @@
 #include "core/component.hpp"
 #include "core/reporting.hpp"
 #include "core/run_end.hpp"
+#include "core/traits.hpp"
 #include "core/units.hpp"
 #include "core/wording.hpp"
 #include "observe/fault_timeline.hpp"
@@ -40,6 +41,21 @@ class CodeAdvisories : public IdleRunReader {
  protected:
   ~CodeAdvisories() = default;
 
+  /// True if a fault may have kept a message from being sent or from arriving. Any answer can depend on that message,
+  /// so the fault explains an `ask` that never returns. Delays, duplicates and pauses that have ended explain nothing.
+  bool may_lack_messages(const RunFacts& facts) const {
+    const FaultTimeline faults(facts);
+    const auto is_isolation = [](const Impairment& each) { return each.kind == BenignFault::isolation; };
+    for (std::size_t i = 0; i < facts.roster.size(); i++)
+      if (!faults.live(agent(i), facts.stop_at) || faults.lost_inputs(agent(i), {kStartOfRun, kNever}) ||
+          std::ranges::any_of(faults.impairments(agent(i)), is_isolation))
+        return true;
+    return has_dropped_;
+  }
+
+  static constexpr EventKinds kInterests{EventKind::dropped};
+  void note_event(const Event& event) { has_dropped_ = has_dropped_ || event.kind == EventKind::dropped; }
+
   Advisories collect(const RunFacts& facts) const {
     if (!is_python_execution()) return {};
     Advisories found{listed(runtime("run_warnings")()), listed(runtime("run_notes")())};
@@ -48,7 +64,7 @@ class CodeAdvisories : public IdleRunReader {
     std::vector<std::optional<std::string>> names(facts.roster.size());
     for (std::size_t i = 0; i < names.size(); i++)
       if (faults.live(agent(i), facts.stop_at)) names[i] = facts.roster.name(agent(i));
-    for (const Advisory& wait : listed(runtime("describe_waits")(*waits_, names)))
+    for (const Advisory& wait : listed(runtime("describe_waits")(*waits_, names, may_lack_messages(facts))))
       wait.kind == "waiting_tasks" ? found.note(wait.kind, wait.text) : found.warn(wait.kind, wait.text);
     return found;
   }
@@ -63,6 +79,7 @@ class CodeAdvisories : public IdleRunReader {
   }
 
   std::optional<Object> waits_;
+  bool has_dropped_ = false;
 };
 
 class PythonWarnings final : public WarningSource, public CodeAdvisories {
@@ -72,8 +89,8 @@ class PythonWarnings final : public WarningSource, public CodeAdvisories {
   PythonWarnings& operator=(const PythonWarnings&) = delete;
   ~PythonWarnings() override { warning_readers--; }
 
-  EventKinds interests() const override { return {}; }
-  void observe(const Event&) override {}
+  EventKinds interests() const override { return kInterests; }
+  void observe(const Event& event) override { note_event(event); }
   Advisories advisories(const RunFacts& facts) const override { return collect(facts); }
 };
 
@@ -83,11 +100,14 @@ class PythonWarningCheck final : public Checker, public CodeAdvisories {
   PythonWarningCheck(const Options&, const RunFacts& facts) : facts_(facts) {}
   static void check(const Options&, const RunFacts&, const Value&, Diagnostics&) {}
 
-  EventKinds interests() const override { return {}; }
-  void observe(const Event&) override {}
+  EventKinds interests() const override { return kInterests; }
+  void observe(const Event& event) override { note_event(event); }
 
   Verdict conclude(const RunEnd&) override {
-    const std::vector<Advisory> found = collect(facts_).warnings;
+    std::vector<Advisory> found = collect(facts_).warnings;
+    // A handler that returns nothing may intend to reply after a further message.
+    if (may_lack_messages(facts_))
+      std::erase_if(found, [](const Advisory& each) { return each.kind == "unanswered_ask"; });
     if (found.empty()) return {.detail = "no Python code caused a warning", .judged = facts_.roster.size()};
     return {.holds = false,
             .detail = found.front().text,

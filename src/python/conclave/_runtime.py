@@ -91,12 +91,12 @@ def waiting_tasks() -> list[Any]:
     return find_waits(event_loop.open_loops)
 
 
-def describe_waits(waits: list[Any], names: tuple[str | None, ...]) -> list[list[str]]:
+def describe_waits(waits: list[Any], names: tuple[str | None, ...], may_lack_messages: bool) -> list[list[str]]:
     """Each as its text and its kind. Takes the name of each agent, or None for one that is down or Byzantine."""
     if not waits:
         return []
     from ._loop._waiting import report
-    return report(waits, {agent: name for agent, name in enumerate(names) if name})
+    return report(waits, {agent: name for agent, name in enumerate(names) if name}, may_lack_messages)
 
 
 class Description(NamedTuple):

@@ -270,12 +270,16 @@ class Waiting(PythonTest):
         self.define(in_main("if self.id: self.spawn(self.ask(0, Noted('')))"), "faults: [{ link: loss, probability: 100% }]")
         self.assertIn("in Agent.ask()", str(self.simulate("--strict")["notes"]))
 
-    def test_a_main_that_waits_for_a_lost_answer_is_a_warning(self):
+    def test_a_main_that_waits_for_an_answer_is_a_warning_unless_a_fault_explains_it(self):
+        silent = "    @conclave.on(Noted)\n    async def answer(self, sender, question):\n        await asyncio.Event().wait()\n"
         for waiting in ("self.ask(0, Noted(''))", "asyncio.gather(self.spawn(self.ask(0, Noted(''))))"):
-            self.define(in_main(f"if self.id: await {waiting}"), "faults: [{ link: loss, probability: 100% }]")
-            warning, = self.simulate("--strict", code=CHECK_FAILED)["advisories"]
+            self.define(in_main(f"if self.id: await {waiting}") + "\n" + silent, "faults: [{ link: slow, by: 1ms }]")
+            warning, _ = self.simulate("--strict", code=CHECK_FAILED)["advisories"]
             self.assertEqual(("warning", "stuck_main"), (warning["level"], warning["kind"]))
             self.assertRegex(warning["text"], r"main\(\) cannot return: .* 2 tasks wait, the first of peer\[1\], in Agent.ask")
+        for fault in ("link: loss", *(f'behaviour: {each}, agents: "peer[0]"' for each in ("crash, at: 1s", "isolate"))):
+            notes = self.simulate("--strict", "--set", f"faults=[{{{fault}}}]")["notes"]
+            self.assertIn("in Agent.ask()", str(notes))
 
     def test_a_lock_is_a_deadlock_only_if_no_message_can_release_it(self):
         for waiting in ("await asyncio.Semaphore(0).acquire()", "await asyncio.gather(hold(self.receive), hold(self.receive))",

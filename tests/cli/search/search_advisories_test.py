@@ -2,6 +2,7 @@
 
 import json
 import shlex
+import textwrap
 import unittest
 
 from python_support import SCENARIO, PythonTest, in_main
@@ -40,6 +41,34 @@ ASKING = """
         def answer(self, sender, question):
             return question
 """
+# The first agent answers when both others have asked. The checker reaches its rule through a table.
+BARRIER = """
+    class Mine(Base):
+        def __init__(self):
+            self.questions = {}
+
+        async def main(self):
+            if self.id:
+                await self.ask(0, Noted(""))
+                self.note()
+
+        @conclave.on(Noted)
+        def answer(self, sender, question):
+            self.questions[sender] = question
+            for asker, each in self.questions.items() if len(self.questions) == 2 else ():
+                self.reply(asker, each, each)
+
+    @conclave.checker("own")
+    class Own(conclave.Checker):
+        def rule(self, agent):
+            self.require(agent > 0, "the first agent has asked")
+
+        RULES = [rule]
+
+        @conclave.on(Noted)
+        def noted(self, agent, event):
+            self.RULES[0](self, agent)
+"""
 ONCE = ASKING.replace("MAIN", 'await self.ask(1 - self.id, Noted(""))')
 PATIENT = ASKING.replace("MAIN", "await self.patiently()")
 FRAGILE = ASKING.replace("MAIN", 'await self.ask(1 - self.id, Noted(""), timeout=1)')
@@ -56,10 +85,10 @@ class Advisories(Search):
         self.define(DEADLOCK, scenario=PAIR)
         self.assertEqual([], self.simulate()["warnings"])
         seen = {each["kind"]: each for each in self.explore(schedules=100)["advisories"]}
-        for kind in ("deadlocked_tasks", "stuck_main"):
+        for kind in ("deadlocked_tasks", "waiting_tasks"):
             self.assertIn(seen[kind]["executions"], range(1, 100))
             again = self.run_json(*shlex.split(seen[kind]["repeat"])[2:])
-            self.assertIn(seen[kind]["text"], again["warnings"])
+            self.assertIn(seen[kind]["text"], again["warnings"] + again["notes"])
         self.assertRegex(self.conclave("explore", "mine.yaml", "--schedules", 100).stdout,
                          r"! warning in \d+ executions: deadlock: .*\n    reproduce: conclave run mine.yaml")
 
@@ -74,6 +103,17 @@ class Advisories(Search):
     def test_a_strict_search_accepts_sound_code(self):
         self.define(PATIENT, "checks: [main_returns]", scenario=PAIR)
         self.assertEqual([], self.explore("--strict", schedules=200)["advisories"])
+
+    def test_a_strict_search_accepts_what_its_faults_explain(self):
+        self.define(BARRIER, "checks: [own]")
+        kinds = {each["kind"] for each in self.explore("--strict")["advisories"]}
+        self.assertLessEqual({"waiting_tasks", "unanswered_ask"}, kinds)
+
+    def test_a_variable_that_changes_only_under_faults_is_noted(self):
+        self.define("RETRIES = []\n" + textwrap.dedent(PATIENT).replace("pass", "RETRIES.append(1)"), scenario=PAIR)
+        seen, = self.explore(schedules=100)["advisories"]
+        self.assertEqual("shared_variable", seen["kind"])
+        self.assertIn(seen["text"], self.run_json(*shlex.split(seen["repeat"])[2:])["notes"])
 
     def test_mistakes_without_any_fault(self):
         checker = """
@@ -140,6 +180,14 @@ class NothingLost(Search):
         self.assertEqual((False, False), (report["found"]["repeats"], report["found"]["confirmed"]))
         self.assertRegex(str(report["warnings"]), "not deterministic. The usual causes .* installed modules")
         self.assertTrue((self.folder / "found.yaml").exists())
+
+    def test_a_failure_that_happens_only_once_is_kept(self):
+        # An installed module keeps its state, so the search's second look at the failing schedule passes.
+        self.define("import json\n" + in_main("""
+            self.broadcast(Noted(""))
+            json.starts = getattr(json, "starts", 0) + 1
+            assert json.starts != 9"""), scenario=PAIR)
+        self.assertIn("not deterministic", str(self.explore(code=CHECK_FAILED)["warnings"]))
 
 
 class LosingRules(Search):

@@ -141,9 +141,10 @@ def _report_ignored_code(instance: Checker, handled: int) -> None:
     used |= {each.__name__ for each in methods if hasattr(each, "_handles")} | set(invariants_of(cls))
     for unused in instance._conclave_states.unused():
         remark("ignored_check", f"an invariant of {cls.__name__} watches {unused.__name__}, which no agent runs")
-    # It is a warning if the checker has no other call of require(), and so has checked nothing.
-    report = remark if instance._conclave_required or any(
-        "require" in _names_in(each.__code__) for each in methods if each.__name__ in used) else note
+    # It is a warning if the checker has certainly checked nothing. Code can also reach a method through getattr() or a table,
+    # which an execution without events cannot show.
+    may_require = any(_names_in(each.__code__) & {"require", "getattr"} for each in methods if each.__name__ in used)
+    report = remark if instance._conclave_required or may_require or not handled else note
     for each in methods:
         if each.__name__ not in used and "require" in each.__code__.co_names:
             report("ignored_check", f"{place_of(each)} calls require(), but it has no @on, is not named conclude(), and no "

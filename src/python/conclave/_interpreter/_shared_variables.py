@@ -2,6 +2,9 @@
 
 The user's modules are compared before and after steps. That is slow, so after the first steps only a sample of them is inspected,
 and a change in another step has an unknown author. Installed packages are compared only at the end of the run.
+
+Only a search has several executions in one process. After the first, it compares only their beginnings with their ends, until a
+variable has changed.
 """
 
 import collections
@@ -91,6 +94,9 @@ _lives: dict[int, _Life] = {}  # the latest of each agent
 _instances: collections.Counter[type] = collections.Counter()  # by protocol
 _applications: collections.Counter[str] = collections.Counter()  # the number of processes that name each package
 _installed: dict[str, _Snapshot] = {}  # by module, from before any application has used it
+_is_inspecting = True  # the steps of this execution
+_has_inspected = False  # an execution of this process
+_has_seen_change = False  # in this process
 
 
 def begin_execution(user_modules: Iterable[str]) -> None:
@@ -108,10 +114,15 @@ def add_life(agent: int, protocol: type) -> None:
 
 def _changes() -> list[str]:
     """Since the previous call."""
-    global _latest, _values_compared
+    global _latest, _values_compared, _is_inspecting, _has_inspected, _has_seen_change
     earlier, _latest = _latest, _Snapshot(_user_modules)
     _values_compared += _latest.values
-    return _latest.changes_since(earlier) if earlier else []
+    if earlier is None:
+        _is_inspecting, _has_inspected = _has_seen_change or not _has_inspected, True
+        return []
+    names = _latest.changes_since(earlier)
+    _has_seen_change = _has_seen_change or bool(names)
+    return names
 
 
 def before_step() -> None:
@@ -124,7 +135,7 @@ def before_step() -> None:
 def after_step(agent: int) -> int:
     """Returns the number of steps to skip."""
     global _has_skipped
-    if _latest is None:
+    if _latest is None or not _is_inspecting:
         return _NEVER
     for name in _changes():
         _authors.setdefault(name, set()).add(_lives.get(agent))

@@ -22,6 +22,7 @@ _WAITS_FOR_HOLDER = ("Lock.acquire", "Semaphore.acquire")
 _HEADINGS = {"deadlocked_tasks": "deadlock: nothing is scheduled",
              "stuck_main": "main() cannot return: nothing is scheduled",
              "waiting_tasks": "nothing is scheduled"}
+_EXPLAINED_MAIN = "main() cannot return, which a fault may explain: nothing is scheduled"
 
 
 class Wait(NamedTuple):
@@ -56,13 +57,18 @@ def find_waits(loops: Iterable[AgentLoop]) -> list[Wait]:
     return waits
 
 
-def report(waits: Iterable[Wait], names: dict[int, str]) -> list[list[str]]:
-    """Each advisory as its text and its kind. `names` has the agents that are up and not Byzantine."""
+def report(waits: Iterable[Wait], names: dict[int, str], may_lack_messages: bool) -> list[list[str]]:
+    """Each advisory as its text and its kind. `names` has the agents that are up and not Byzantine.
+
+    If a fault may have cost a message, a `main` that waits for an answer is no evidence of a mistake.
+    """
     found: dict[str, dict[str, list[str]]] = {kind: {} for kind in _HEADINGS}  # the agent of each task, by stack
     for wait in waits:
         if wait.agent in names:
             found[wait.kind].setdefault(wait.stack, []).append(names[wait.agent])
-    return [[line, kind] for kind, stacks in found.items() for line in _lines(_HEADINGS[kind], stacks)]
+    explained = _lines(_EXPLAINED_MAIN, found.pop("stuck_main")) if may_lack_messages else []
+    return [[line, "waiting_tasks"] for line in explained] + [
+        [line, kind] for kind, stacks in found.items() for line in _lines(_HEADINGS[kind], stacks)]
 
 
 def _runs_main(frames: list[types.FrameType], loop: AgentLoop) -> bool:
