@@ -85,7 +85,7 @@ def unobserved_exceptions() -> list[Any]:
 def waiting_tasks() -> list[Any]:
     """Call it while the agents exist."""
     event_loop = sys.modules.get(f"{__package__}._loop._event_loop")
-    if not event_loop:
+    if not event_loop or not any(loop.tasks() or loop.waiting_threads for loop in event_loop.open_loops):
         return []
     from ._loop._waiting import find_waits
     return find_waits(event_loop.open_loops)

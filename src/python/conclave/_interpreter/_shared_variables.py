@@ -157,8 +157,11 @@ def watch_imported_packages() -> None:
 
 
 def report() -> None:
+    global _latest
     if _latest:
         before_step()
+    if not _is_inspecting:
+        _latest = None  # a further call has nothing to compare
     if names := [name for name, authors in _authors.items() if _is_shared(authors)]:
         remark("shared_variable", f"agents have changed {_listed(names)}, which all agents share and which no restart resets, "
                "unlike the memory of a process: keep such state in the agent, or run the code as a `python_application`")
