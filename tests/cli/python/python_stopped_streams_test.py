@@ -170,6 +170,27 @@ class StoppedStreams(PythonTest):
         self.define("class Mine(Base): pass", "faults: [{link: reset, at: 3s, lasts: 1s}]")
         self.assertIn("`until` has no effect on a reset", self.rejection())
 
+    def test_a_connection_does_not_survive_a_reset_whose_packets_are_lost(self):
+        self.define("""
+            class Mine(Base):
+                async def serve(self, reader, writer):
+                    try:
+                        self.note(self.id, await reader.read(4))
+                    except ConnectionResetError:
+                        self.note(self.id, "reset", round(self.now))
+
+                async def main(self):
+                    if self.id == 0:
+                        await asyncio.start_server(self.serve, port=7)
+                    elif self.id == 1:
+                        reader, writer = await asyncio.open_connection("peer[0]", 7)
+                        await asyncio.sleep(6)
+                        writer.write(b"late")
+                        await self.serve(reader, writer)
+            """)
+        faults = "faults=[{link: reset, at: 3s}, {link: loss, from: 2s, until: 4s}]"
+        self.assertEqual(["0 reset 6", "1 reset 6"], self.notes("--set", faults))
+
     def test_the_search_finds_a_request_that_is_repeated_after_a_disconnect(self):
         self.define("""
             class Mine(Base):

@@ -80,4 +80,5 @@ def cut(loop: Any, peer: int) -> None:
     """The peer's end breaks when the packet arrives, and its answer breaks this end."""
     for other, stream in _established(loop):
         if other == peer:
+            loop.network.cut.add((peer, stream))
             native.send(peer, StreamCut(stream ^ 1))

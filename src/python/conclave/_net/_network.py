@@ -5,7 +5,7 @@ from typing import Any
 from .._native import native
 from .._stdlib._host_names import resolve
 from ._addresses import address_of
-from ._packets import StreamData
+from ._packets import Datagram, StreamCut, StreamData, StreamReset
 
 EPHEMERAL_PORTS = range(49152, 65536)
 
@@ -39,6 +39,7 @@ class Network:
         self.sockets_made = 0
         self.connections: dict[tuple[int, int], Any] = {}  # by peer and stream
         self.held: dict[tuple[int, int], HeldStream] = {}  # until the process has caught up
+        self.cut: set[tuple[int, int]] = set()  # the streams that a link fault has reset, until this end learns of it
         self._ended: dict[tuple[int, int], int | None] = {}  # the bytes received, or None after a reset
 
     def destination(self, host: Any, port: Any) -> tuple[int, int]:
@@ -48,11 +49,15 @@ class Network:
             raise OverflowError(f"expected a port from 0 to {EPHEMERAL_PORTS[-1]}, found {port}")
         return agent, int(port or 0)
 
-    def send(self, receiver: int, packet: object) -> None:
+    def send(self, receiver: int, packet: Any) -> None:
+        """A stream that was cut repeats the cut instead of its packets, because the first one can be lost."""
+        if self.cut and not isinstance(packet, (Datagram, StreamReset)) and (receiver, packet.stream ^ 1) in self.cut:
+            packet = StreamCut(packet.stream)
         if self.host_acts or self.loop.can_act():
             native.send(receiver, packet)
 
     def forget(self, connection: Any, orderly: bool) -> None:
         key = connection.peer, connection.stream
         del self.connections[key]
+        self.cut.discard(key)
         self._ended[key] = connection.received if orderly else None
