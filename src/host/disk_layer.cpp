@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -18,6 +19,50 @@
 namespace conclave {
 
 namespace {
+
+/// The timers and the work of the instance inside a disk layer. The engine ends them at its own stops. It does not know
+/// of a stop that a user's behaviour sends as a DiskCommand, so the layer must keep them from the next instance.
+class AwaitedInputs {
+ public:
+  void track(const Effect& effect) {
+    std::visit(Overload{[&](const SetTimer& set) { timers_.insert(set.key); },
+                        [&](const CancelTimer& cancel) { timers_.erase(cancel.key); },
+                        [&](const Compute& compute) { work_.insert(compute.key); },
+                        [&](const Transfer& transfer) { work_.insert(transfer.key); }, [](const auto&) {}},
+               effect);
+  }
+
+  /// Returns false if an instance that has ended asked for this input.
+  bool take(const Input& input) {
+    if (const auto* fired = std::get_if<TimerFired>(&input)) return timers_.erase(fired->key) > 0 || !has_ended_one_;
+    const auto* work = std::get_if<WorkFinished>(&input);
+    if (!work) return true;
+    if (erase_one(orphaned_work_, work->key)) return false;
+    erase_one(work_, work->key);
+    return true;
+  }
+
+  void end_instance(Outbox& out) {
+    for (const TimerKey key : timers_) out.cancel_timer(key);
+    timers_.clear();
+    orphaned_work_.merge(work_);
+    has_ended_one_ = true;
+  }
+
+ private:
+  static bool erase_one(std::multiset<WorkKey>& keys, WorkKey key) {
+    const auto found = keys.find(key);
+    if (found == keys.end()) return false;
+    keys.erase(found);
+    return true;
+  }
+
+  std::set<TimerKey> timers_;
+  // A later instance may use the key of work whose end is still to be reported, so keys are counted.
+  std::multiset<WorkKey> work_;
+  std::multiset<WorkKey> orphaned_work_;
+  bool has_ended_one_ = false;
+};
 
 class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
  public:
@@ -44,7 +89,7 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
       obey(view, *command, out);
     } else if (std::holds_alternative<Start>(input) || std::holds_alternative<Restarted>(input)) {
       boot(view, input, out);
-    } else {
+    } else if (pending_.take(input) && commanded_stops_ == 0) {
       run(view, input, out);
     }
     end_step(out);
@@ -71,7 +116,7 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
       process_.unheld = nullptr;
       return out.put(wanted);
     }
-    send || std::holds_alternative<Transfer>(wanted) ? hold(wanted, out) : out.put(wanted);
+    send || std::holds_alternative<Transfer>(wanted) ? hold(wanted, out) : let_out(wanted, out);
   }
 
  private:
@@ -133,8 +178,13 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
   }
 
   void hold(const Effect& effect, Outbox& out) {
-    if (process_.barrier <= log_.synced()) return out.put(effect);
+    if (process_.barrier <= log_.synced()) return let_out(effect, out);
     process_.held.push_back({process_.barrier, effect});
+  }
+
+  void let_out(const Effect& effect, Outbox& out) {
+    pending_.track(effect);
+    out.put(effect);
   }
 
   /// A cancellation must not overtake its transfer.
@@ -190,7 +240,7 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
                         .released = held_messages(flush.through)});
     log_.sync(flush.through);
     for (auto& held = process_.held; !held.empty() && held.front().through <= flush.through; held.pop_front())
-      out.put(held.front().what);
+      let_out(held.front().what, out);
     notify(view, out);
   }
 
@@ -213,9 +263,12 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
   void obey(const View& view, const DiskCommand& command, Outbox& out) {
     using Action = DiskCommand::Action;
     switch (command.action) {
-      case Action::kill:
-      case Action::power_off:
-      case Action::restart: reject_stop_in_stack();
+      case Action::kill: return stop_on_command(std::nullopt, out);
+      case Action::power_off: return stop_on_command(command.keeps ? *command.keeps : random_prefix(), out);
+      case Action::restart:
+        CONCLAVE_ASSERT(commanded_stops_ > 0);
+        if (--commanded_stops_ == 0) recover(view, out);
+        return;
       case Action::slow_down: slowdowns_.push_back(command.slowdown); return;
       case Action::speed_up:
         CONCLAVE_ASSERT(std::ranges::count(slowdowns_, command.slowdown) > 0);
@@ -227,6 +280,14 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
         if (--stalls_ == 0 && process_.flush && process_.flush->blocked_since) finish_flush(view, out);
         return;
     }
+  }
+
+  void stop_on_command(std::optional<std::uint64_t> keeps, Outbox& out) {
+    commanded_stops_++;
+    stop(keeps, out);
+    pending_.end_instance(out);
+    out.cancel_timer(timer(kFlushed));
+    out.cancel_timer(timer(kNotify));
   }
 
   std::uint64_t random_prefix() { return Random(draws_.child(kLosses).child(failures_++)).below(log_.unsynced() + 1); }
@@ -241,7 +302,10 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
     const Time since = std::exchange(last_boot_, view.now);
     const bool rebooted = std::holds_alternative<Restarted>(input) && rebooted_(view.self, since, view.now);
     const RestartState state = owner_ ? owner_->restart_state() : RestartState::kept;
+    if (std::holds_alternative<Restarted>(input)) pending_ = {};
     if (rebooted) stop(random_prefix(), out);
+    if (state == RestartState::lost) log_ = {};
+    if (commanded_stops_ > 0) return;
     if (state == RestartState::lost) return start_empty(view, out);
     if (rebooted && state == RestartState::kept)
       out.emit(FaultInjected{.behaviour = std::string(kPowerFailure),
@@ -254,7 +318,6 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
   }
 
   void start_empty(const View& view, Outbox& out) {
-    log_ = {};
     process_ = {};
     restarts_ = 0;
     replace_inner(another_inner());
@@ -286,10 +349,12 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
   const Stream draws_;
   DiskLog log_;
   Volatile process_;
+  AwaitedInputs pending_;
   std::vector<DiskCommand::Slowdown> slowdowns_;
-  std::vector<RecordPtr> recovered_;  ///< during the Start of a recovery
-  Time last_boot_;                    ///< the latest Start or Restarted
-  std::uint32_t stalls_ = 0;          ///< faults that stall the disk
+  std::vector<RecordPtr> recovered_;   ///< during the Start of a recovery
+  Time last_boot_;                     ///< the latest Start or Restarted
+  std::uint32_t stalls_ = 0;           ///< faults that stall the disk
+  std::uint32_t commanded_stops_ = 0;  ///< the commands kill and power_off whose restart is still to come
   std::uint64_t restarts_ = 0;
   std::uint64_t flushes_ = 0;
   std::uint64_t failures_ = 0;

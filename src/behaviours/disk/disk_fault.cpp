@@ -5,14 +5,21 @@
 #include <utility>
 
 #include "core/disk_events.hpp"
+#include "core/fault_events.hpp"
 
 namespace conclave {
 
 namespace {
 
+/// The engine applies such a fault. It stays a layer only if a user's behaviour has no trait that says what it is.
+bool ends_process(DiskCommand::Action action) {
+  return action == DiskCommand::Action::kill || action == DiskCommand::Action::power_off;
+}
+
 /// The action that undoes one that begins a fault. Other actions are returned unchanged.
 DiskCommand::Action ending_of(DiskCommand::Action action) {
   using Action = DiskCommand::Action;
+  if (ends_process(action)) return Action::restart;
   return action == Action::stall ? Action::resume : action == Action::slow_down ? Action::speed_up : action;
 }
 
@@ -53,8 +60,8 @@ DiskFault::DiskFault(std::string_view name, const Deployment& deployment, const 
       period_(options.at ? options.window() : TimeWindow{kNever, kNever}) {}
 
 std::optional<StopPlan> DiskFault::stop_plan() const {
+  if (!ends_process(begin_.action)) return std::nullopt;
   const bool kills = begin_.action == DiskCommand::Action::kill;
-  if (!kills && begin_.action != DiskCommand::Action::power_off) return std::nullopt;
   return StopPlan{.name = catalog_name_,
                   .kind = kills ? StopPlan::Kind::kill : StopPlan::Kind::power_failure,
                   .state = RestartState::disk,
@@ -92,7 +99,8 @@ void DiskFault::on_effect(const View& view, const Effect& wanted, Outbox& out) {
     period_ = {from, options_.lasts ? from + *options_.lasts : kNever};
     set_alarms(view, out);
   }
-  out.put(wanted);
+  const bool cuts_off = phase_ == Phase::triggered && options_.when && ends_process(begin_.action);
+  if (!cuts_off || !outgoing(view, wanted)) out.put(wanted);
 }
 
 bool DiskFault::triggers(const View& view, const Effect& wanted) {
@@ -113,8 +121,9 @@ void DiskFault::set_alarms(const View& view, Outbox& out) const {
 void DiskFault::begin_if_due(const View& view, Outbox& out) {
   if (phase_ >= Phase::active || view.now < period_.from) return;
   phase_ = Phase::active;
+  apply_to_queue(options_.queued, out);
   const bool stalls = begin_.action == DiskCommand::Action::stall;
-  inject(out, stalls ? "stalled" : "disk slowed");
+  inject(out, ends_process(begin_.action) ? effect_text(FaultEffect::crashed) : stalls ? "stalled" : "disk slowed");
   command(view, begin_, out);
 }
 
@@ -122,7 +131,7 @@ void DiskFault::advance(const View& view, Outbox& out) {
   begin_if_due(view, out);
   if (phase_ == Phase::active && view.now >= period_.until) {
     phase_ = Phase::over;
-    inject(out, "resumed");
+    inject(out, ends_process(begin_.action) ? effect_text(FaultEffect::restarted_from_disk) : "resumed");
     DiskCommand end = begin_;
     end.action = ending_of(begin_.action);
     command(view, end, out);

@@ -7,9 +7,11 @@
 #include <string>
 #include <vector>
 
+#include "behaviours/disk/disk_fault.hpp"
 #include "core/catalog.hpp"
 #include "core/disk.hpp"
 #include "core/disk_events.hpp"
+#include "core/fault_events.hpp"
 #include "host/disk_section.hpp"
 #include "lab/rehearsal.hpp"
 #include "observe/fault_timeline.hpp"
@@ -99,6 +101,66 @@ const bool registered = ProtocolCatalog::add<Journal>({.name = "journal",
                                                        .about = "A protocol for the tests of the disk.",
                                                        .example = "stack: [journal]",
                                                        .persists = true});
+
+/// A user's behaviour that sends the commands of the installed header itself.
+class CommandedStop final : public Behaviour {
+ public:
+  struct Options : WindowOptions {
+    std::optional<std::uint64_t> keeps;
+    static const ParamTable& params() {
+      static const auto table = window_params<Options>().add("keeps", &Options::keeps, "makes it a power failure");
+      return table;
+    }
+  };
+  CommandedStop(const Options& options, const Deployment& deployment)
+      : Behaviour("test_commanded_stop", deployment, options.window()), keeps_(options.keeps) {}
+
+ private:
+  enum Alarm : std::uint32_t { kBegin, kEnd };
+
+  void on_input(const View& view, const Input& input, Outbox& out) override {
+    if (std::holds_alternative<Start>(input) || std::holds_alternative<Restarted>(input)) {
+      if (view.now < window().from) out.set_timer(timer(kBegin), window().from - view.now);
+      if (view.now < window().until) out.set_timer(timer(kEnd), window().until - view.now);
+    }
+    forward(view, input, out);
+  }
+
+  void on_timer(const View& view, TimerKey key, Outbox& out) override {
+    using Action = DiskCommand::Action;
+    const bool ends = key.name == kEnd;
+    inject(out, effect_text(ends ? FaultEffect::restarted_from_disk : FaultEffect::crashed));
+    const Action begin = keeps_ ? Action::power_off : Action::kill;
+    const RecordPtr command = share(DiskCommand{.action = ends ? Action::restart : begin, .keeps = keeps_});
+    forward(view, Message{kNobody, command}, out);
+  }
+
+  const std::optional<std::uint64_t> keeps_;
+};
+
+/// A user's disk fault that declares no traits, so it is an ordinary layer.
+class UndeclaredKill final : public DiskFault {
+ public:
+  struct Options : DiskFaultOptions {
+    static const ParamTable& params() {
+      static const auto table = disk_fault_params<Options>();
+      return table;
+    }
+  };
+  UndeclaredKill(const Options& options, const Deployment& deployment)
+      : DiskFault("test_undeclared_kill", deployment, options,
+                  {.action = DiskCommand::Action::kill, .keeps = std::nullopt}) {}
+};
+
+const bool stops_registered =
+    BehaviourCatalog::add<CommandedStop>(
+        {.name = "test_commanded_stop",
+         .family = "any",
+         .summary = "a behaviour of the tests",
+         .benign = true,
+         .traits = {.fault = {.kind = BenignFault::restart, .controls_disk = true}}}) &&
+    BehaviourCatalog::add<UndeclaredKill>(
+        {.name = "test_undeclared_kill", .family = "any", .summary = "a behaviour of the tests", .benign = true});
 
 /// Times in milliseconds, each with a number.
 using Timeline = std::vector<std::pair<std::int64_t, std::uint64_t>>;
@@ -247,6 +309,38 @@ TEST_CASE("overlapping faults cause one restart, after the last of them") {
   CHECK(timeline.down(agent(0), Time(40ms)));
   CHECK(timeline.up_since(agent(0), Time(1s)) == Time(50ms));
   CHECK(!timeline.lost_state(agent(0), {}));
+}
+
+TEST_CASE("a user's behaviour that sends disk commands stops the process as the built-in faults do") {
+  REQUIRE(stops_registered);
+  const std::vector<std::pair<std::string, std::string>> same{
+      {"test_commanded_stop{from=15ms, until=20ms}", "process_kill{at=15ms, until=20ms}"},
+      {"test_commanded_stop{from=15ms, until=20ms, keeps=1}", "power_failure{at=15ms, until=20ms, keeps=1}"},
+      {"test_undeclared_kill{at=15ms, until=20ms}", "process_kill{at=15ms, until=20ms}"},
+      {"test_undeclared_kill{when={slot=2}, lasts=7ms}", "process_kill{when={slot=2}, lasts=7ms}"}};
+  for (const auto& faults : same) {
+    for (const std::string mode : {"barrier", "async", "lazy"}) {
+      CAPTURE(faults.first);
+      CAPTURE(mode);
+      JournalRun own(journal("mode=" + mode), faults.first, {0, 12, 13, 17, 60});
+      JournalRun built_in(journal("mode=" + mode), faults.second, {0, 12, 13, 17, 60});
+      CHECK(own.until().sent == built_in.until().sent);
+      CHECK(own.stored() == built_in.stored());
+      CHECK(own.recoveries() == built_in.recoveries());
+      CHECK(own.recoveries().size() == 1);
+    }
+  }
+}
+
+TEST_CASE("a commanded stop holds the process down beyond a stop of the engine") {
+  const auto recoveries = [](const std::string& other) {
+    JournalRun run(journal("mode=lazy"), "test_commanded_stop{from=5ms, until=50ms}, " + other, {0, 1, 40});
+    CHECK(run.until().sent == Timeline{{0, 1}, {1, 2}});
+    return run.recoveries();
+  };
+  CHECK(recoveries("crash_recover{at=20ms, until=30ms}") == std::vector<Numbers>{{1, 2}});
+  CHECK(recoveries("power_failure{at=20ms, until=30ms, keeps=1}") == std::vector<Numbers>{{1}});
+  CHECK(recoveries("crash_recover{at=20ms, until=30ms, state=lost}") == std::vector<Numbers>{Numbers{}});
 }
 
 TEST_CASE("a fault can begin at a message, which is not sent, or after the step of a write") {
