@@ -4,7 +4,9 @@
 
 #include <string_view>
 
+#include "core/derivation.hpp"
 #include "core/group_stack.hpp"
+#include "words/delivery/directions.hpp"
 
 namespace conclave {
 namespace {
@@ -60,6 +62,21 @@ void check_dead_letter_policy(AfterDeadLetter policy, const Deployment& deployme
   else if (const ComponentInfo* layer = unsupported_layer(deployment))
     diagnostics.error(at, fmt::format("`after_dead_letter` must be `skip` in a stack that also has `{}`", layer->name),
                       std::string(kSupportedStack));
+}
+
+void note_unused_dead_letter_policy(AfterDeadLetter policy, const Deployment& deployment, Derivation& derivation) {
+  if (policy == AfterDeadLetter::skip || may_send_messages(deployment.estimate, deployment.group)) return;
+  derivation.no_effect("after_dead_letter",
+                       "has no effect, because it is an option of the sender, and this group sends no messages");
+}
+
+void note_unused_receiver_options(const Deployment& deployment, Derivation& derivation) {
+  constexpr std::string_view kReason =
+      "has no effect, because it is an option of the receiver, and no group sends messages to this one";
+  const DeliveryPolicy policy = DeliveryPolicy::of(deployment.estimate, deployment.group);
+  if (!policy.durable || may_receive_messages(deployment.roster, deployment.estimate, deployment.group)) return;
+  if (policy.acknowledge != AcknowledgeAt::after_sync) derivation.no_effect("acknowledge", kReason);
+  if (policy.record != RecordAt::with_step) derivation.no_effect("record", kReason);
 }
 
 }  // namespace conclave

@@ -1,4 +1,5 @@
-// Rejects stacks in which `durable` or `after_dead_letter` could not keep its promise.
+// Rejects stacks in which `durable` or `after_dead_letter` could not keep its promise, and reports options that are
+// set at the wrong end.
 #pragma once
 
 #include "core/component.hpp"
@@ -12,5 +13,9 @@ void check_durable_stack(const Deployment& deployment, const Value& written, Dia
 /// For an ordering layer with this option.
 void check_dead_letter_policy(AfterDeadLetter policy, const Deployment& deployment, const Value& written,
                               Diagnostics& diagnostics);
+
+/// These two need the workloads, which are known only when options are derived.
+void note_unused_dead_letter_policy(AfterDeadLetter policy, const Deployment& deployment, Derivation& derivation);
+void note_unused_receiver_options(const Deployment& deployment, Derivation& derivation);
 
 }  // namespace conclave

@@ -2,10 +2,12 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <vector>
 
 #include "core/group_stack.hpp"
 #include "core/join_text.hpp"
+#include "words/delivery/directions.hpp"
 
 namespace conclave {
 namespace {
@@ -14,6 +16,15 @@ std::string_view guarantee_across_restarts(const DeliveryPolicy& policy) {
   const bool may_repeat = !policy.deduplicates || policy.record == RecordAt::after_step;
   if (policy.may_lose()) return may_repeat ? "can lose and repeat messages" : "delivers at most once";
   return may_repeat ? "delivers at least once" : "delivers exactly once";
+}
+
+/// A durable group cannot make up for a peer that forgets its outbox or its receipts.
+std::string risk_of_volatile_group(const Roster& roster, const NetworkEstimate& estimate, const Group& group) {
+  std::vector<std::string> risks;
+  if (may_send_messages(estimate, group)) risks.emplace_back("lose");
+  if (may_receive_messages(roster, estimate, group)) risks.emplace_back("repeat");
+  if (risks.empty() || !layer_with(estimate, group, StackRole::reliability)) return {};
+  return fmt::format("; `{}` is not durable, so its restart can {} messages", group.name, join_text(risks, " or "));
 }
 
 }  // namespace
@@ -43,10 +54,14 @@ DeliveryPolicy DeliveryPolicy::of(const NetworkEstimate& estimate, const Group& 
 }
 
 std::string durable_guarantees(const Roster& roster, const NetworkEstimate& estimate) {
+  const auto is_durable = [&](const Group& group) { return DeliveryPolicy::of(estimate, group).durable; };
+  if (std::ranges::none_of(roster.groups(), is_durable)) return {};
   std::string clauses;
   for (const Group& group : roster.groups()) {
     const DeliveryPolicy policy = DeliveryPolicy::of(estimate, group);
-    if (!policy.durable) continue;
+    if (!policy.durable) clauses += risk_of_volatile_group(roster, estimate, group);
+    // The guarantee follows from the options of the receiver.
+    if (!policy.durable || !may_receive_messages(roster, estimate, group)) continue;
     clauses += fmt::format("; across restarts, `{}` {}", group.name, guarantee_across_restarts(policy));
     std::vector<std::string> weaker;
     if (policy.acknowledge == AcknowledgeAt::before_sync) weaker.emplace_back("`acknowledge: before_sync`");

@@ -110,6 +110,44 @@ class DurableDeliveryTest(DeliveryTest):
                     for check in report["checks"]:
                         self.assertIn(f"across restarts, `consumer` delivers {guarantee}", check["detail"])
 
+    def test_a_verdict_promises_nothing_for_an_end_that_is_not_durable(self):
+        consumer = "; across restarts, `consumer` delivers exactly once"
+        cases = [(None, consumer), (0, "; `producer` is not durable, so its restart can lose messages" + consumer),
+                 (1, "; `consumer` is not durable, so its restart can repeat messages")]
+        for volatile, clauses in cases:
+            scenario = durable()
+            if volatile is not None:
+                del scenario["agents"][volatile]["disk"], scenario["agents"][volatile]["exactly_once"]
+            for check in self.simulate(scenario)["checks"]:
+                self.assertEqual(clauses, check["detail"][check["detail"].index(";"):])
+
+    def test_an_option_at_the_wrong_end_is_reported(self):
+        for layer in ("fifo", "per_key", "dag"):
+            for answers in (False, True):
+                scenario = durable(["exactly_once", layer])
+                for group in scenario["agents"]:
+                    group["exactly_once"].update(record="after_step", acknowledge="before_sync")
+                    group[layer] = {"after_dead_letter": "hold"}
+                if answers:
+                    scenario["agents"][1]["traffic"] = {"to": "producer", "answers": "100%"}
+                unused = {one["values"]["option"] for one in self.simulate(scenario)["advisories"] if one["kind"] == "no_effect"}
+                self.assertEqual(set() if answers else {f"agents.consumer.{layer}.after_dead_letter",
+                                                        "agents.producer.exactly_once.acknowledge",
+                                                        "agents.producer.exactly_once.record"}, unused)
+
+    def test_a_stop_within_a_step_neither_loses_nor_repeats_a_message(self):
+        """The stops hit the steps that submit, send, receive and commit the first message. A pause overlaps each."""
+        for group, at in (("producer", "1500us"), ("producer", "4500us"), ("consumer", "6500us"), ("consumer", "10500us")):
+            for behaviour in ("power_failure", "process_kill"):
+                scenario = durable(["exactly_once", "fifo"], 2)
+                for each in scenario["agents"]:
+                    each["handling"] = "1ms"
+                pause = {"behaviour": "pause", "agents": group, "from": "11ms", "until": "30ms"}
+                result = self.simulate(scenario, faults=[stop(group, at, behaviour), pause])["outcome"]["delivery"]
+                accepted = 1 if (at, behaviour) == ("1500us", "power_failure") else 2
+                self.assertEqual((accepted, accepted, 0),
+                                 (result["durable"]["accepted"], result["delivered"], result["duplicates"]), (at, behaviour))
+
     def test_a_lost_message_stays_lost_if_its_retransmission_is_discarded(self):
         scenario = durable(["at_least_once", "fifo"], 2, "1s", record="before_step")
         report = self.simulate(scenario, CHECK_FAILED, faults=[stop("consumer", "4ms", "process_kill")])

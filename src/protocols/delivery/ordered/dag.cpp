@@ -81,6 +81,7 @@ class Dag final : public Layer {
   }
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_again(options.again, deployment, derivation);
+    note_unused_dead_letter_policy(options.after_dead_letter, deployment, derivation);
   }
 
  protected:

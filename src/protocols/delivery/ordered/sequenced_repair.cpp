@@ -5,6 +5,7 @@
 
 #include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/ordered/sequenced_layer.hpp"
+#include "protocols/delivery/stack_checks.hpp"
 
 namespace conclave {
 namespace {
@@ -20,6 +21,7 @@ constexpr std::uint64_t kHistoryMax = 1u << 20;
 }  // namespace
 
 void SequencedLayer::derive(SequencedOptions& options, const Deployment& deployment, Derivation& derivation) {
+  note_unused_dead_letter_policy(options.after_dead_letter, deployment, derivation);
   const LayerEstimate estimate(deployment);
   const Duration repair = estimate.round_trip_behind(1);
   Duration retry = options.retry.value_or(repeated(options.patience, 2));

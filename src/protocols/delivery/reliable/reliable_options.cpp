@@ -5,6 +5,7 @@
 #include "core/roster.hpp"
 #include "core/units.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
+#include "protocols/delivery/stack_checks.hpp"
 
 namespace conclave {
 namespace {
@@ -94,6 +95,7 @@ void derive_reliable_options(ReliableOptions& options, const Deployment& deploym
   const LayerEstimate estimate(deployment);
   derive_timeouts(options, estimate, receipt_sync_time(deployment), derivation);
   derive_window_bytes(options, estimate, derivation);
+  note_unused_receiver_options(deployment, derivation);
 }
 
 InitialCredit::InitialCredit(std::string_view layer, const ReliableOptions& own, const Deployment& deployment)
