@@ -622,7 +622,7 @@ void Mechanics<Derived>::execute(Agent& agent, Time done) {
                      }
                      stream_.emitted(agent.log, agent.id, done, wanted.event);
                      if (tcp_) [[unlikely]]
-                       tcp_->observe(now_, agent, done, *wanted.event);
+                       tcp_->observe(now_, agent, *wanted.event);
                      if (wanted.event->as<RunEndRequested>()) [[unlikely]]
                        simulation_.early_end.request(agent.id, done, simulation_.routes.smallest_latency);
                    },

@@ -22,8 +22,8 @@ struct DiskSection;
 /// Valid only in a Message from kNobody, which no agent can send.
 struct DiskCommand : RecordOf<DiskCommand> {
   static constexpr std::string_view kName = "disk_command";
-  /// Each stall is followed by one resume, and each slow_down by one speed_up. The first three are never sent: kill
-  /// and power_off only tell a DiskFault which stop it is.
+  /// Each stall is followed by one resume, and each slow_down by one speed_up. Each kill and power_off is followed
+  /// by one restart. Those three act only when the agent takes an input, so prefer a Stop (host/stop.hpp).
   enum class Action : std::uint8_t { kill, power_off, restart, stall, resume, slow_down, speed_up };
   /// A sync takes `factor` times as long, plus `by`.
   struct Slowdown {

@@ -111,19 +111,19 @@ Duration TcpTransport::send_backlog(const Agent& agent) const {
   return simulation_.routes.access[agent.host].up.of(bytes);
 }
 
-void TcpTransport::observe(Time now, Agent& agent, Time done, const Record& emitted) {
+void TcpTransport::observe(Time now, Agent& agent, const Record& emitted) {
   const auto* fault = emitted.as<FaultInjected>();
   if (!fault || !is_process_restart(effect_of(fault->what))) return;
   now_ = now;
   TcpEndpoint& endpoint = network_.endpoint(agent.id);
-  endpoint.restarted = done;
-  endpoint.written_at = std::max(endpoint.written_at, done);
+  endpoint.restarted = now;
+  endpoint.written_at = std::max(endpoint.written_at, now);
   close_all(agent);
   for (TcpSender& peer : endpoint.senders) {
     if (!std::exchange(peer.connected, false)) continue;
     const AgentId sender = peer.id;
-    Burst reset{.from = agent.id, .to = sender, .number = ++endpoint.bursts, .sent = done};
-    const Time arrives = done + network_.path(agent, sender).latency;
+    Burst reset{.from = agent.id, .to = sender, .number = ++endpoint.bursts, .sent = now};
+    const Time arrives = now + network_.path(agent, sender).latency;
     const QueueEntry entry = tcp_entry(TcpEvent::reset, arrives, sender, index(agent.id), reset.number);
     driver_.post(entry, std::move(reset));
   }

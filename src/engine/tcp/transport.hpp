@@ -54,8 +54,9 @@ class TcpTransport final : private ConnectionsView {
   void lose_unsent(Time now, Agent& agent, Time at);
   /// The time that its link needs for the bytes in its socket buffers.
   Duration send_backlog(const Agent& agent) const;
-  /// A step that ends at `done` has emitted this. If it reports a restart, the agent's connections are reset.
-  void observe(Time now, Agent& agent, Time done, const Record& emitted);
+  /// A step that begins now has emitted this. If it reports a restart, the agent's connections are reset at once, so
+  /// that those which peers open during the first step stay.
+  void observe(Time now, Agent& agent, const Record& emitted);
   /// Valid until the next call.
   const ConnectionsView* view(Time now, const Agent& agent) {
     now_ = now;
