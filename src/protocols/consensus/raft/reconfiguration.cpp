@@ -9,12 +9,12 @@
 //
 // Replicas answer appends and votes whatever their stage, because it may be out of date.
 
-#include "core/assert.hpp"
 #include "words/consensus/reconfiguration.hpp"
 
 #include <algorithm>
 #include <utility>
 
+#include "core/assert.hpp"
 #include "core/clock.hpp"
 #include "protocols/consensus/raft/replica.hpp"
 
