@@ -14,7 +14,7 @@ namespace {
 
 using StateJson = nlohmann::json;
 
-constexpr int kStateFormat = 4;
+constexpr int kStateFormat = 5;
 
 StateJson written(const Deviation& deviation) {
   return {static_cast<int>(deviation.act),

@@ -229,7 +229,8 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.assertEqual(("10s", "pass", ""), (passed["stop_at"], passed["verdict"], passed["failures"]))
         self.assertIn("`1,280` is ambiguous", passed["warnings"])
         self.assertEqual(("1ms", str(seed), "fail"), (failed["stop_at"], failed["seed"], failed["verdict"]))
-        self.assertIn(("progress", "1"), [(row["failed check or status"], row["runs"]) for row in self.rows("failures")])
+        self.assertIn(("progress was not tested", "1"),
+                      [(row["failed check or status"], row["runs"]) for row in self.rows("failures")])
         self.assertEqual(["2"], [row["runs"] for row in self.rows("warnings") if "ambiguous" in row["warning"]])
         # The command of the failed run reproduces exactly the failures that the page shows.
         self.browser.run("document.querySelector('[aria-label=runs] td button').click()")
