@@ -131,6 +131,8 @@ test-packages: packages
 	$(call install,$(LINKER) $(ANALYSIS) $(BROWSER) $(PYTHON_TESTS) $(SITE_TOOLS))
 	-$(call install,$(CLUSTER))
 	-$(call install,$(GO))
+	@# The tests write no bytecode, and would otherwise compile the package in each of their runs.
+	-@/usr/bin/python3 -m compileall -q src/python/conclave
 
 # What the steps of .ci/run install.
 ci-packages: test-packages tools
