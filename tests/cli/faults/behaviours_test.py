@@ -22,7 +22,7 @@ stop_at: 6s
 agents:
   - {{ group: replica, count: 7, stack: [{protocol}]{workload}{disk} }}
 {clients}faults:
-  - {{ behaviour: crash, agents: "{crashed}", at: 300ms }}
+  - {{ behaviour: crash, agents: "{crashed}", at: {crash_at} }}
   - {example}
 """
 WORKLOAD = "workload: { requests: 60, every: 50ms }"
@@ -167,6 +167,7 @@ class Behaviours(CliTest):
         example = self.example(behaviour).replace("client[", "replica[" if alone else "client[")
         scenario = STAGE.format(protocol=protocol, example=example, clients="" if alone else CLIENTS,
                                 crashed="replica[1]" if '"replica[0]"' in example else "replica[0]",
+                                crash_at="5s" if '"replica[leader]"' in example else "300ms",  # or it would select the dead leader
                                 workload=f", {WORKLOAD}" if alone else "",
                                 disk=", disk: { sync: 1ms }" if behaviour in OF_DISKS else "")
         return self.missed(behaviour, protocol, scenario)
