@@ -174,6 +174,11 @@ struct OutcomeFiles {
   Output* outcome;
 };
 
+/// The files of an application do not pass through its disk.
+bool stores_on_disk(const GroupSection& group) {
+  return group.disk && group.protocol.name != kPythonApplication;
+}
+
 /// `detail` and `files` are read again after the run, because an observer may give up the work table.
 Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail& detail,
                   const OutcomeFiles& files, bool finds_settled_point) {
@@ -203,11 +208,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   options.observers.push_back(&stall);
 
   std::optional<DiskObserver> disks;
-  // The files of an application do not pass through its disk.
-  const auto uses_disk = [](const GroupSection& group) {
-    return group.disk && group.protocol.name != kPythonApplication;
-  };
-  if (std::ranges::any_of(scenario.groups, uses_disk)) options.observers.push_back(&disks.emplace());
+  if (std::ranges::any_of(scenario.groups, stores_on_disk)) options.observers.push_back(&disks.emplace());
 
   PerformanceMeter performance(scenario, detail, options.observers);
   SettledEnd settled(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); });

@@ -12,6 +12,7 @@
 #include "core/random.hpp"
 #include "fuzz/import_properties.hpp"
 #include "source_dir.hpp"
+#include "test_size.hpp"
 
 namespace conclave {
 namespace {
@@ -41,7 +42,7 @@ void mutate_import(std::string& text, const std::vector<std::string>& tokens, co
 }  // namespace
 
 TEST_CASE("imports: mutated tables and workflows are rejected cleanly or give well-formed results") {
-  constexpr std::uint64_t kMutants = 400;
+  const std::uint64_t mutants = test_size(20, 400);
   const std::filesystem::path folder = std::filesystem::path(source_dir()) / "tests/fuzz";
   const std::vector<std::string> tokens = import_dictionary(folder / "imports.dict");
   const std::set<std::filesystem::path> seeds(std::filesystem::directory_iterator(folder / "imports"), {});
@@ -52,7 +53,7 @@ TEST_CASE("imports: mutated tables and workflows are rejected cleanly or give we
     CAPTURE(seed);
     REQUIRE(fuzz::check_imports(original).accepted > 0);
     std::uint64_t accepted = 0;
-    for (std::uint64_t i = 0; i < kMutants; i++) {
+    for (std::uint64_t i = 0; i < mutants; i++) {
       std::string text = original;
       const Stream random = Stream(1, seed.filename().string()).child(i);
       for (std::uint64_t step = 0; step <= i % 4; step++) mutate_import(text, tokens, random.child(step));
@@ -61,9 +62,10 @@ TEST_CASE("imports: mutated tables and workflows are rejected cleanly or give we
       REQUIRE(result.violation == "");
       accepted += result.accepted > 0;
     }
+    if (mutants < 100) continue;  // too few to tell
     // The mutants must reach both the error paths and the code behind them.
     CHECK(accepted > 0);
-    CHECK(accepted < kMutants);
+    CHECK(accepted < mutants);
   }
 }
 
