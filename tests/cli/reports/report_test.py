@@ -237,9 +237,8 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.expect(CHECK_FAILED, self.conclave(*shlex.split(self.text(".command code"))[1:], "--out", "again"))
         verdict = json.loads((self.folder / "again/verdict.json").read_text())
         self.assertEqual(seed, verdict["seed"])
-        *untested, progress = [f"{check['name']}: {check['detail']}" for check in verdict["checks"] if check["verdict"] != "pass"]
-        self.assertEqual([progress, *(each.replace(": nothing was judged", " was not tested") for each in untested)],
-                         failed["failures"].split("\n"))
+        self.assertEqual([f"{check['name']} was not tested: {check['detail'].removeprefix('nothing was judged: ')}"
+                          for check in verdict["checks"] if check["verdict"] != "pass"], failed["failures"].split("\n"))
 
     def test_table_names_the_unit_of_its_values_above_them(self):
         self.open_sweep(self.LATENCY)
