@@ -7,7 +7,7 @@ import unittest
 from consensus_protocols import ROTATING, for_each
 from consensus_support import ConsensusTest, scenario
 
-# The table in docs/consensus.md.
+# The table in docs/reference/consensus-rules.md.
 TIMEOUTS_PER_TURN = for_each(ROTATING, hotstuff=3, tendermint=2, simplex=1, mysticeti=2)
 CRASH = {"behaviour": "crash", "agents": "replica[2]", "at": "0s"}
 

@@ -22,8 +22,9 @@ class Reference(CliTest):
                     self.assertCountEqual([each["name"] for each in components if each["family"] == family],
                                           re.findall(r"^### (\w+)$", part, re.MULTILINE))
 
-    def test_every_checker_is_in_a_table_of_the_guide(self):
-        rows = [line for page in PROJECT.glob("docs/*.md") for line in page.read_text(encoding="utf-8").splitlines()
+    def test_every_checker_is_in_a_table_of_the_manual(self):
+        pages = [*PROJECT.glob("docs/*.md"), *PROJECT.glob("docs/reference/*-rules.md")]
+        rows = [line for page in pages for line in page.read_text(encoding="utf-8").splitlines()
                 if line.startswith("| ") and page.name not in ("validation.md", "performance.md")]
         named = {name for row in rows for cell in row.split("|")[1:3] for name in re.findall(r"`(\w+)`", cell)}
         components = json.loads(self.expect(OK, self.conclave("list", "--json")).stdout)
