@@ -14,6 +14,7 @@
 #include "core/ideal_network.hpp"
 #include "core/roster.hpp"
 #include "core/time.hpp"
+#include "core/time_window.hpp"
 
 namespace conclave {
 
@@ -38,6 +39,8 @@ struct RunFacts {
 struct RunEnd {
   Time at;
   bool interrupted;  ///< by the user: promises about the whole run cannot be judged
+  /// The period that every share refers to: from the first offer to the end of the last work. It is set for outcomes.
+  TimeWindow measured{};
 };
 
 /// An event by its place in the stream, which is also how the trace calls it.

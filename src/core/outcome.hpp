@@ -22,9 +22,17 @@ struct WorkCount {
   std::uint64_t offered = 0;
   std::uint64_t completed = 0;
   std::uint64_t failed = 0;  ///< given up, rejected or ended with an error
+  std::uint64_t cancelled = 0;  ///< by its owner
+  std::uint64_t expired = 0;    ///< its deadline passed
+  std::uint64_t refused = 0;    ///< by an admission limit
 
-  /// Neither completed nor failed when the run ended.
-  std::uint64_t open() const { return offered > completed + failed ? offered - completed - failed : 0; }
+  /// Ended on purpose without a result, which is no failure.
+  std::uint64_t stopped() const { return cancelled + expired + refused; }
+  /// Not ended in any way when the run ended.
+  std::uint64_t open() const {
+    const std::uint64_t ended = completed + failed + stopped();
+    return offered > ended ? offered - ended : 0;
+  }
 };
 
 class Outcome : public Observer {

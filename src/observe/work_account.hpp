@@ -20,7 +20,8 @@
 
 namespace conclave {
 
-enum class WorkState : std::uint8_t { open, completed, failed };
+/// The last three end a unit on purpose, and are no failures (see WorkCount).
+enum class WorkState : std::uint8_t { open, completed, failed, cancelled, expired, refused };
 
 struct WorkUnit {
   AgentId owner = kNobody;   ///< to whom it was offered; kNobody if it does not depend on one agent

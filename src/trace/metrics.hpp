@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string_view>
@@ -14,6 +15,7 @@
 #include "core/event.hpp"
 #include "core/record.hpp"
 #include "core/time.hpp"
+#include "core/time_window.hpp"
 #include "trace/tcp_metrics.hpp"
 #include "trace/usage.hpp"
 
@@ -52,6 +54,8 @@ class KindCounts {
   std::size_t last_ = 0;
 };
 
+class UsageHistory;
+
 struct Metrics {
   std::uint64_t messages_sent = 0;  ///< copies: a broadcast to n counts n
   std::uint64_t messages_delivered = 0;
@@ -73,6 +77,11 @@ struct Metrics {
   Duration waited_to_be_handled{};  ///< any input, until its agent was free
   std::vector<HostUse> hosts;       ///< as busiest() gives them
   std::vector<TrunkUse> links;      ///< the same, of links between access links
+  std::vector<HostEnergy> energy;   ///< of the hosts that have wattages
+  TimeWindow period{};              ///< that `hosts`, `links` and `energy` refer to
+  bool period_estimated = false;    ///< traffic that went on after its end was told apart by an estimate
+  /// Gives the five members above for any period (trace/usage_history.hpp).
+  std::shared_ptr<const UsageHistory> usage;
 
   std::uint64_t dropped() const;
   void merge(const Metrics& other);

@@ -33,6 +33,12 @@ struct TrunkUse {
   double most() const { return peak; }
 };
 
+/// What a host has consumed, by SimGrid's energy plugin.
+struct HostEnergy {
+  std::string host;
+  double joules = 0;
+};
+
 /// As many as results list, unless all are asked for.
 inline constexpr std::size_t kUsesListed = 32;
 

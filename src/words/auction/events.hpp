@@ -294,6 +294,7 @@ struct TaskClosed : RecordOf<TaskClosed> {
   AgentId bidder = kNobody;  ///< who has done it
   std::string reason;        ///< why it failed
   TaskSetback setback{};
+  bool withdrawn = false;  ///< its seller no longer wants it, which is no failure; not encoded
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);
