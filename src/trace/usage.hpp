@@ -1,4 +1,4 @@
-// What hosts and links had to carry, as shares of the run.
+// What hosts and links had to carry, as shares of the measurement period.
 #pragma once
 
 #include <algorithm>
@@ -20,6 +20,7 @@ struct HostUse {
   double handling = 0;   ///< time in steps: at most the number of agents
   double computing = 0;  ///< of what its cores can do
   Duration waited{};     ///< by all that waited for its link or its agents, together
+  Duration computed{};   ///< in the whole run: the time that one core at its full speed needs for its operations
 
   double most() const { return std::max({sending, receiving, handling, computing}); }
 };
@@ -27,7 +28,7 @@ struct HostUse {
 /// A link between access links.
 struct TrunkUse {
   std::string link;
-  double mean = 0;  ///< over the run
+  double mean = 0;  ///< over the period
   double peak = 0;  ///< over its busiest stretch; above 1 it was asked for more than it can carry
 
   double most() const { return peak; }
