@@ -94,7 +94,9 @@ class Installed(Prefix):
                       call(self.program, "run", "typo.yaml", cwd=self.home, code=2))
 
     def test_tests_the_shipped_scenarios(self):
-        self.assertIn(" 0 failed", call(self.program, "test", "scenarios/published", "scenarios/programs", cwd=self.home))
+        # Each needs further installed files: a table of latencies, and programs.
+        self.assertIn(" 0 failed", call(self.program, "test", "scenarios/published/mysticeti_49.yaml", "scenarios/programs",
+                                        cwd=self.home))
 
     def test_does_not_know_where_it_was_built(self):
         for path in [self.program, *(self.prefix / "lib/cmake").rglob("*"), *(self.prefix / "share/man").rglob("*")]:

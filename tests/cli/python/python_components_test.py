@@ -4,6 +4,7 @@ import json
 import unittest
 
 from python_support import SCENARIO, TEMPLATES, PythonTest
+from sizes import only_in_full
 from support import CHECK_FAILED, OK, PBFT_4, PROJECT, USAGE
 
 EVERYTHING = """
@@ -323,6 +324,7 @@ class Families(PythonTest):
 
 
 class Exploring(PythonTest):
+    @only_in_full
     def test_a_planted_quorum_bug_is_found_despite_state_in_the_module(self):
         source = (TEMPLATES / "consensus/unison.py").read_text()
         self.write("scenarios/unison.yaml", (TEMPLATES / "consensus/scenarios/unison.yaml").read_text())

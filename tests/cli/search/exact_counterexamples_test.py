@@ -5,6 +5,7 @@ import re
 import unittest
 from xml.etree import ElementTree
 
+from sizes import only_in_full
 from support import CHECK_FAILED, INTERNAL, OK, PROJECT, SMALL, USAGE, CliTest
 
 PROTOCOL = '''\
@@ -250,6 +251,7 @@ class Exact(Case):
         drawn = " ".join(text.strip() for text in ElementTree.parse(self.folder / "found.svg").getroot().itertext())
         self.assertIn(found["causes"][0], drawn)
 
+    @only_in_full
     def test_so_does_shrink_after_swarm(self):
         swarm = ORDERS + "swarm: { of: seller, victims: 0, faults: 1, draw: [{ link: reorder, probability: 20%, spread: 1s }] }\n"
         self.assert_names_the_late_try("small.yaml", self.call("shrink", swarm, "--swarm"))
@@ -261,6 +263,7 @@ class Exact(Case):
         self.assertIn("further_searches", found)
         self.rerun("found.yaml", "--set=platform.star.latency=1010us")
 
+    @only_in_full
     def test_a_race_with_a_timer_stays_if_there_is_no_other(self):
         self.write("race.py", RACER.replace("self.overtaken < 3", "True"))
         found = self.call("explore", RACE, "--schedules=50", "--without=delays")["found"]
@@ -440,6 +443,7 @@ checks: [belief]
         check, = self.run_json(scenario, "--seed=52", code=CHECK_FAILED)["cause_test"]["checks"]  # its sampled clocks fail too
         self.assertEqual(([0, 1], [2]), (check.get("necessary"), check.get("redundant")))
 
+    @only_in_full
     def test_a_failure_of_the_seed_alone_gets_its_clocks(self):
         self.write("lender.py", LENDER)
         self.assert_pins_both_clocks("small.yaml", self.call("shrink", LENT, "--seed=52"))

@@ -219,6 +219,7 @@ class Warnings(ExploreTest):
 
 
 class Stopping(ExploreTest):
+    @only_in_full
     def test_seconds_with_external_programs_and_progress_is_saved(self):
         began = time.monotonic()
         report = self.explore(PROGRAMS, "--reliable", "--seconds", 4, "--state", "state",

@@ -5,6 +5,7 @@ import re
 import shutil
 import unittest
 
+from sizes import only_in_full
 from support import CHECK_FAILED, OK, PROJECT, SMALL, USAGE, CliTest
 
 
@@ -34,6 +35,7 @@ class ServiceTest(CliTest):
 
 
 class Crashes(ServiceTest):
+    @only_in_full
     def test_a_group_with_a_quorum_loses_f_members(self):
         found = self.find("register", "waits_for_all", "--method=crashes")
         self.assertRegex("".join(found["faults"]), r"^\{behaviour: crash, [^\n]*\}$")
@@ -89,6 +91,7 @@ class Allocation(ServiceTest):
 
 
 class Counterexamples(ServiceTest):
+    @only_in_full
     def test_many_faults_become_few_and_the_run_ends_soon(self):
         found = self.find("ballots", "old_report")
         self.assertLessEqual(len(found["faults"]), 2)
@@ -97,6 +100,7 @@ class Counterexamples(ServiceTest):
         amount, unit = re.search(r"^stop_at: (\d+)(m?s)$", (self.folder / "found.yaml").read_text(), re.M).groups()
         self.assertLess(int(amount), 10_000 if unit == "ms" else 10)
 
+    @only_in_full
     def test_those_of_streams_survive_unrelated_edits(self):
         fault, = self.find("mail_drop", "stores_again")["faults"]
         self.assertNotIn("python_stream", fault)

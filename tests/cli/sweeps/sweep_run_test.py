@@ -264,7 +264,7 @@ class Failures(Sweeps):
     def test_of_the_time_limit_is_a_row_that_can_be_retried(self):
         self.write("tiny.yaml", ENDLESS)
         self.write("sweep.yaml", "scenario: tiny.yaml\nparameters: [ { grid: { stop_at: [1s, 2000h] } } ]\n"
-                                 "time_limit: 4s\n")
+                                 "time_limit: 1500ms\n")
         result = self.run_sweep(code=CHECK_FAILED)
         self.assertIn("timed out: stop_at=2000h", result.stdout)
         self.assertEqual({"ok": 1, "timed out": 1}, self.status()["by_status"])
