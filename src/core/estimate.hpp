@@ -60,6 +60,11 @@ struct PathEstimate {
   std::uint64_t header_bytes = 0;
   /// TCP's initial window in segments; 0 without TCP. With it, all times include slow start on a cold connection.
   std::uint64_t initial_window = 0;
+  /// The time for which the layers of a stack can hold a message if nothing is lost. All times below include it once.
+  Duration hold{};
+  /// The time for which those layers can hold a message behind a lost one, or for a silent agent. Only a timer that
+  /// takes silence for a failure should add it.
+  Duration stall{};
 
   /// One message from one sender to one receiver.
   Duration message(MessageEstimate sent = {}) const;
@@ -106,6 +111,8 @@ class NetworkEstimate {
 
   /// The estimate for messages that no layer relays (core/relay_estimate.hpp).
   virtual const NetworkEstimate& direct() const { return *this; }
+  /// The estimate without `hold` and `stall`, for the layers that hold messages and those outside them.
+  virtual const NetworkEstimate& unheld() const { return *this; }
   /// Nothing unless a layer of the group relays only large broadcasts.
   virtual std::optional<BulkEstimate> bulk(const Group& group) const;
 };

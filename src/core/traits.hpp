@@ -86,6 +86,8 @@ struct StackTraits {
   /// The option of a protocol after which it takes a silent peer for crashed. It is safe only if no running peer is
   /// suspected, so a search keeps its link faults shorter.
   std::string_view suspects_after{};
+  /// The option of a layer that gives the longest time for which it holds a message. Derived timers include that time.
+  std::string_view holds_for{};
 };
 
 enum class PropertyKind : std::uint8_t {

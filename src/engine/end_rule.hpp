@@ -21,6 +21,7 @@ struct PendingInputs {
   /// The last time at which a host or link goes down, returns or changes; nothing if none does. It is kNever if a link
   /// stays down or follows a profile.
   std::optional<Time> platform_changes;
+  std::uint64_t events = 0;  ///< of the run so far
 };
 
 /// Where an EndRule has found that the run may end.
@@ -36,6 +37,8 @@ class EndRule {
   /// All observers have seen every event before `now`. Returns the time of the next look, or nothing if the run may
   /// end.
   virtual std::optional<Time> look(Time now, const PendingInputs& pending) = 0;
+  /// True if the time of the last look replaces `stop_at`. Otherwise the rest of the run counts as having no events.
+  virtual bool moves_end() const { return false; }
 
  protected:
   ~EndRule() = default;

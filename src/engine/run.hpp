@@ -25,7 +25,7 @@ struct RunOptions {
   std::function<bool(Time)> poll{};  ///< called now and then with the simulated time; true ends the run early
   unsigned threads = 1;              ///< of the windowed executor
   bool aside = false;                ///< observers see the events on a thread of their own, while the run goes on
-  EndRule* end_rule = nullptr;       ///< borrowed. If it ends the run, RunEnd::at is still `stop_at`
+  EndRule* end_rule = nullptr;       ///< borrowed. RunEnd::at stays `stop_at` unless the rule moves the end
   bool end_rule_ends = true;         ///< if false, the run only records where the rule would have ended it
   /// An observer sets it when it has no more interests, so that the events that only it wanted are no longer built.
   /// Borrowed; not with `aside`.
@@ -42,11 +42,12 @@ struct RunResult {
   std::vector<Advisory> warnings;     ///< what of the platform does not count, a line each
   std::vector<bool> links_struck;     ///< by entry of the scenario's link faults: it was about some message
   std::vector<Advisory> notes{};      ///< advice about the network model, a line each
-  SettledPoint settled{};            ///< by RunOptions::end_rule, whether or not it has ended the run
-  Time settled_at = kNever;          ///< the same time, if it has
-  bool trace_omitted = false;        ///< for its size; set by whoever records the run
+  SettledPoint settled{};             ///< by RunOptions::end_rule, whether or not it has ended the run
+  Time settled_at = kNever;           ///< the same time, if it has
+  bool trace_omitted = false;         ///< for its size; set by whoever records the run
   std::vector<bool> leaders_found{};  ///< by behaviour with `leader_only`: its group had a leader at that time
   std::shared_ptr<const MovementLog> movement{};  ///< null if no agent has a position
+  bool end_moved = false;                         ///< by RunOptions::end_rule, so `end` is before `stop_at`
 };
 
 /// A platform that is ready to run: what is known before the first event, for the head of the trace.

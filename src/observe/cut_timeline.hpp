@@ -60,6 +60,9 @@ class CutTimeline final : public LinkCuts {
   /// Counts only the cuts that have dropped a message by the end of the window.
   bool cut(AgentId from, AgentId to, TimeWindow during) const override;
   std::uint32_t side(AgentId id) const override;
+  std::optional<Reach> reach(AgentId id, Time at) const override {
+    return schedule_ ? schedule_->reach(id, at) : std::nullopt;
+  }
   /// The end of the cut that dropped the message. Nothing if it never ends, or if it blocks only some messages.
   std::optional<Time> end_of_cut(const Drop& drop) const;
   /// True if a cut that dropped a message before this time is still in force.

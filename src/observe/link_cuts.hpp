@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 
 #include "core/ids.hpp"
 #include "core/time_window.hpp"
@@ -18,6 +19,15 @@ class LinkCuts {
   virtual bool cut(AgentId from, AgentId to, TimeWindow during) const = 0;
   /// Agents with the same number have the same cuts to and from every other agent.
   virtual std::uint32_t side(AgentId id) const = 0;
+
+  /// A position, and the distance beyond which the links to other agents with a position are cut.
+  struct Reach {
+    double x = 0;
+    double y = 0;
+    double range = 0;
+  };
+  /// Nothing if no radio range applies to the agent. The time must be in the past.
+  virtual std::optional<Reach> reach(AgentId /*id*/, Time /*at*/) const { return std::nullopt; }
 };
 
 /// For checkers written against earlier releases; those of Conclave read the CutTimeline of RunFacts::faults.

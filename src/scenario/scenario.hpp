@@ -293,6 +293,7 @@ struct Scenario {
   int edition = 1;                            ///< selects the defaults of settings that the file leaves out
   bool signatures_given = false;              ///< the file sets `crypto.signatures`, so the edition does not
   bool stop_early = false;                    ///< see run/judge/settled_end.hpp
+  std::optional<Duration> stop_after_work;    ///< see run/judge/work_end.hpp
   ResultsSection results;
 
   Roster roster;  ///< the groups' agents, faulty ones marked
