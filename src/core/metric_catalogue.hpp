@@ -29,6 +29,9 @@ struct OutcomeKeys {
   std::vector<ResultKeys> (*keys)();
   std::vector<std::string> auxiliary_work{};
   std::string_view cost{};  ///< the key of the money that the run has spent, if it has one
+  /// The paths whose totals are the sums, or the joined lists, of the instances' values, because an outcome that sees
+  /// several instances would mix them up.
+  std::vector<std::string> summed{};
 };
 
 /// To be called before main(). An outcome that declares nothing can have any keys.
@@ -57,6 +60,7 @@ struct ResultLookup {
   std::string pattern;   ///< the path as all_metrics() spells it
   std::string kind;      ///< of work, if the path names one
   std::string outcome;   ///< likewise
+  std::string instance;  ///< likewise
 
   bool is_below(std::string_view prefix) const;
 };

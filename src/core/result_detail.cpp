@@ -24,7 +24,7 @@ bool ResultDetail::asks_for(std::string_view key) const {
 
 std::size_t ResultDetail::entries_most(std::string_view key, std::size_t usual) const {
   if (all_ || covered_.contains(key)) return std::numeric_limits<std::size_t>::max();
-  return short_ ? std::min(usual, kShortListEntries) : usual;
+  return std::min(limit_, short_ ? std::min(usual, kShortListEntries) : usual);
 }
 
 void put_list(nlohmann::ordered_json& object, const std::string& key, nlohmann::ordered_json list,

@@ -28,6 +28,8 @@ class ResultDetail {
   bool asks_for(std::string_view key) const;
   /// Limits the lists that need not be complete to kShortListEntries.
   void shorten() { short_ = true; }
+  /// Limits them to this many entries, whatever else is set. Requires at least 1.
+  void limit(std::size_t entries) { limit_ = entries; }
   /// The most entries that the list with this key may have; `usual` unless it must be complete or short.
   std::size_t entries_most(std::string_view key, std::size_t usual) const;
 
@@ -37,6 +39,7 @@ class ResultDetail {
  private:
   bool all_ = false;
   bool short_ = false;
+  std::size_t limit_ = SIZE_MAX;
   std::set<std::string, std::less<>> covered_;
 };
 

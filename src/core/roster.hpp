@@ -60,14 +60,21 @@ class Roster {
     planned_.clear();
   }
 
-  std::uint32_t size() const { return static_cast<std::uint32_t>(faulty_.size()); }
+  /// A view for the observers of one instance. Its groups() are those at these ascending positions, and its other
+  /// queries answer for the whole run. It borrows this roster, and must not be changed.
+  Roster part(std::span<const std::size_t> positions) const;
+  /// The roster of the run, which is this one unless it is a part.
+  const Roster& whole() const { return whole_ ? *whole_ : *this; }
+  bool is_part() const { return whole_ != nullptr; }
+
+  std::uint32_t size() const { return static_cast<std::uint32_t>(whole().faulty_.size()); }
   const std::vector<Group>& groups() const { return groups_; }
   /// Neither Byzantine nor benignly faulty. Checkers should use truthful() and a FaultTimeline.
-  bool honest(AgentId id) const { return index(id) < size() && faulty_[index(id)] == FaultClass::none; }
+  bool honest(AgentId id) const { return index(id) < size() && fault_class(id) == FaultClass::none; }
   /// Not Byzantine: all that it does follows its protocol, so safety properties apply to it.
-  bool truthful(AgentId id) const { return index(id) < size() && faulty_[index(id)] != FaultClass::byzantine; }
+  bool truthful(AgentId id) const { return index(id) < size() && fault_class(id) != FaultClass::byzantine; }
   /// Requires a valid id.
-  FaultClass fault_class(AgentId id) const { return faulty_[index(id)]; }
+  FaultClass fault_class(AgentId id) const { return whole().faulty_[index(id)]; }
   std::span<const PlannedFault> planned_faults(AgentId id) const;
   /// The group of that name, or nullptr.
   const Group* find(std::string_view name) const;
@@ -94,7 +101,14 @@ class Roster {
   void set_random_streams(RandomStreams streams) { random_streams_ = streams; }
 
  private:
+  /// Null if none of groups() has the agent.
+  const Group* own_group_of(AgentId id) const;
+  /// The slot of `by_name_` that has this name, or else the empty one for it. Requires a group.
+  std::size_t slot_of(std::string_view name) const;
+
+  const Roster* whole_ = nullptr;
   std::vector<Group> groups_;
+  std::vector<std::uint32_t> by_name_;  ///< a hash table of positions in `groups_`, from 1; 0 is an empty slot
   std::vector<FaultClass> faulty_;
   std::map<AgentId, std::vector<PlannedFault>> planned_;
   std::shared_ptr<const Overlays> overlays_;

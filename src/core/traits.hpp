@@ -147,6 +147,29 @@ struct SizeOption {
   std::string_view value{};  ///< that makes it small; empty for a size or a count
 };
 
+/// For which part of a run a checker or outcome is made. It sees only the events of that part.
+enum class JudgedPart : std::uint8_t {
+  undeclared,  ///< `instance` for a built-in component, and `run` for a user's
+  run,
+  instance,  ///< a group with its clients, owners or bidders
+  group,     ///< one group of an instance, without its clients
+};
+
+/// How the groups of a family form instances, which are judged apart (docs/reference/instances.md).
+struct InstanceTraits {
+  /// The option of a protocol or layer that names the other groups of its instance; or `nothing`.
+  std::string_view joins{};
+  bool leads = false;  ///< the instance has the name of this group, and not that of the group that it joins
+  /// A protocol that is a client of any number of instances, and says which of them each of its events belongs to.
+  bool addresses_groups = false;
+  /// The checks that apply only to instances with this component, or with another that lists them, separated by commas.
+  std::string_view own_checks{};
+  bool only_own_checks = false;  ///< the other checks of its family do not apply to this component
+  JudgedPart part = JudgedPart::undeclared;
+  /// A checker whose cases are faults or their repairs. It is tested if one instance has a case.
+  bool examines_faults = false;
+};
+
 struct Traits {
   /// The shared settings that a protocol or layer reads, separated by commas: `workload`, `workload.payload`,
   /// `overlay`, `crypto` and `wall_clock`, each optionally followed by ` if CONDITION`; or `nothing`. A setting that
@@ -176,6 +199,7 @@ struct Traits {
   std::optional<bool> idle_when_silent{};
   RetryTimerTraits retry_timer{};
   std::span<const SizeOption> size_options{};
+  InstanceTraits instance{};
 };
 
 }  // namespace conclave

@@ -110,7 +110,8 @@ const bool registered = CheckerCatalog::add<Accountability>(
      .family = "consensus",
      .summary = "only Byzantine agents are accused, and transferable evidence verifies",
      .traits = {.checker = {.property = PropertyKind::safety, .search_options = "least: 0"},
-                .idle_when_silent = true}});
+                .idle_when_silent = true,
+                .instance = {.part = JudgedPart::run}}});
 
 }  // namespace
 }  // namespace conclave

@@ -91,7 +91,8 @@ const bool registered = CheckerCatalog::add<Reorganisations>(
      .family = "hierarchy",
      .summary = "voluntary reorganisations are worth their cost, and their rate is bounded",
      .traits = {.checker = {.property = PropertyKind::safety, .search_options = "most: 1000000"},
-                .idle_when_silent = true}});
+                .idle_when_silent = true,
+                .instance = {.examines_faults = true}}});
 
 }  // namespace
 }  // namespace conclave

@@ -128,11 +128,13 @@ class SupervisionJudge final : public Checker {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<SupervisionJudge>(
-    {.name = "supervision",
-     .family = "hierarchy",
-     .summary = "restart intensity, and the order in which work stops",
-     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
+const bool registered =
+    CheckerCatalog::add<SupervisionJudge>({.name = "supervision",
+                                           .family = "hierarchy",
+                                           .summary = "restart intensity, and the order in which work stops",
+                                           .traits = {.checker = {.property = PropertyKind::safety},
+                                                      .idle_when_silent = true,
+                                                      .instance = {.examines_faults = true}}});
 
 }  // namespace
 }  // namespace conclave

@@ -190,7 +190,9 @@ const bool registered = CheckerCatalog::add<FailureDetection>(
               "that cuts the observer's messages also extends it, with a warning. The check is vacuous if no failure "
               "is either detected or overdue.",
      .example = "checks: [{ failure_detection: { within: 30s } }]",
-     .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
+     .traits = {.checker = {.property = PropertyKind::liveness},
+                .idle_when_silent = true,
+                .instance = {.examines_faults = true}}});
 
 }  // namespace
 }  // namespace conclave

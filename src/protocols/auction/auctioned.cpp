@@ -148,7 +148,10 @@ const bool registered = LayerCatalog::add<Auctioned>(
               "when its task is closed. See docs/pipeline.md.",
      .example = "- { group: lead, count: 7, stack: [auctioned, hierarchy_member], auctioned: { auctioneer: { bidders: "
                 "contractor } } }",
-     .traits = {.reads = "crypto, wall_clock", .serves = "auctioned_tasks", .idle_when_silent = true}});
+     .traits = {.reads = "crypto, wall_clock",
+                .serves = "auctioned_tasks",
+                .idle_when_silent = true,
+                .instance = {.joins = "nothing"}}});
 
 }  // namespace
 }  // namespace conclave

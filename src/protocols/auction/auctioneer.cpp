@@ -598,16 +598,17 @@ std::uint32_t Auctioneer::earlier_attempts(std::uint64_t task) const {
 
 namespace {
 
-const bool registered =
-    ProtocolCatalog::add<Auctioneer>({.name = "auctioneer",
-                                      .family = "auction",
-                                      .summary = "calls for bids on every request, awards, supervises and pays",
-                                      .uses_host = true,
-                                      .traits = {.reads = "workload, workload.tokens, crypto, wall_clock",
-                                                 .links = LinkAssumption::timely,
-                                                 .links_if = "mechanism is bertsekas",
-                                                 .serves = "auctioned_tasks",
-                                                 .idle_when_silent = true}});
+const bool registered = ProtocolCatalog::add<Auctioneer>(
+    {.name = "auctioneer",
+     .family = "auction",
+     .summary = "calls for bids on every request, awards, supervises and pays",
+     .uses_host = true,
+     .traits = {.reads = "workload, workload.tokens, crypto, wall_clock",
+                .links = LinkAssumption::timely,
+                .links_if = "mechanism is bertsekas",
+                .serves = "auctioned_tasks",
+                .idle_when_silent = true,
+                .instance = {.joins = "bidders", .leads = true, .own_checks = "auction_holders"}}});
 
 }  // namespace
 }  // namespace conclave

@@ -708,12 +708,12 @@ class Bidder final : public Protocol {
   std::vector<std::uint64_t> left_;  ///< jobs that ended in this step while their conversation was open
 };
 
-const bool registered =
-    ProtocolCatalog::add<Bidder>({.name = "bidder",
-                                  .family = "auction",
-                                  .summary = "bids for tasks and does what it is awarded",
-                                  .uses_host = true,
-                                  .traits = {.reads = "crypto, wall_clock", .idle_when_silent = true}});
+const bool registered = ProtocolCatalog::add<Bidder>(
+    {.name = "bidder",
+     .family = "auction",
+     .summary = "bids for tasks and does what it is awarded",
+     .uses_host = true,
+     .traits = {.reads = "crypto, wall_clock", .idle_when_silent = true, .instance = {.joins = "nothing"}}});
 
 }  // namespace
 }  // namespace conclave

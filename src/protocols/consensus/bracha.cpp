@@ -216,7 +216,8 @@ const bool registered = ProtocolCatalog::add<Bracha>(
                 .links = LinkAssumption::reliable,
                 .serves = "broadcasts",
                 .replica = {.executes_requests = false, .why_no_stake = kWhyBrachaHasNoStake},
-                .idle_when_silent = true}});
+                .idle_when_silent = true,
+                .instance = {.joins = "nothing", .own_checks = "reliable_broadcast", .only_own_checks = true}}});
 
 }  // namespace
 }  // namespace conclave

@@ -205,7 +205,10 @@ const bool registered = LayerCatalog::add<Committed>(
               "signed replies. The receiver rejects it without them. Both need the layer. See docs/pipeline.md.",
      .example = "- { group: lead, count: 7, stack: [committed, auctioned, hierarchy_member], committed: { messages: "
                 "[award], consensus_client: { replicas: board } } }",
-     .traits = {.reads = "crypto", .serves = "requests", .idle_when_silent = true}});
+     .traits = {.reads = "crypto",
+                .serves = "requests",
+                .idle_when_silent = true,
+                .instance = {.joins = "nothing", .own_checks = "commitment"}}});
 
 }  // namespace
 }  // namespace conclave

@@ -248,12 +248,15 @@ class JobOwner final : public Protocol {
   Time refusing_since_ = kNever;  ///< earlier terms, without a message from the root of the known one
 };
 
-const bool registered = ProtocolCatalog::add<JobOwner>(
-    {.name = "job_owner",
-     .family = "hierarchy",
-     .summary = "submits jobs to a hierarchy and verifies their results",
-     .traits = {
-         .reads = "workload, workload.tokens", .submits_jobs = true, .serves = "jobs", .idle_when_silent = true}});
+const bool registered =
+    ProtocolCatalog::add<JobOwner>({.name = "job_owner",
+                                    .family = "hierarchy",
+                                    .summary = "submits jobs to a hierarchy and verifies their results",
+                                    .traits = {.reads = "workload, workload.tokens",
+                                               .submits_jobs = true,
+                                               .serves = "jobs",
+                                               .idle_when_silent = true,
+                                               .instance = {.joins = "members"}}});
 
 }  // namespace
 }  // namespace conclave

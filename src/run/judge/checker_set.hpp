@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -13,6 +14,7 @@
 
 namespace conclave {
 
+class RunInstances;
 struct Scenario;
 
 /// A check is vacuous if it examined no case. That shows nothing, so it fails unless there is a reason for it.
@@ -23,10 +25,19 @@ enum class Vacuity {
   family_absent,  ///< no agent runs a protocol of the checker's family; worth a warning
 };
 
+/// What a check says of one instance of its family.
+struct InstanceVerdict {
+  std::string instance;
+  CheckState state = CheckState::holds;
+  std::optional<std::uint64_t> judged{};
+  std::string detail{};
+};
+
 struct CheckResult {
   std::string name;
   Verdict verdict;
   Vacuity vacuity = Vacuity::none;
+  std::vector<InstanceVerdict> instances{};  ///< those to which it applies; empty unless the family has several
 
   /// A check that fails is violated if the checker found a counterexample. A checker that counts only completed cases
   /// can find one with a count of 0, and then names its subject.
@@ -57,6 +68,8 @@ class CheckerSet {
   std::vector<CheckResult> conclude(const RunEnd& end);
   /// In the order of the checks.
   const Checker& operator[](std::size_t check) const { return *checkers_[check]; }
+  /// The instances of the run's families, to which outcomes can be added before subscribe().
+  RunInstances& instances() const { return *instances_; }
 
  private:
   /// Whether no agent can have emitted an event for this checker, even if it does not count its cases.
@@ -64,6 +77,7 @@ class CheckerSet {
   Vacuity vacuity_of(const std::string& name) const;
 
   const Scenario* scenario_ = nullptr;
+  std::shared_ptr<RunInstances> instances_;  ///< outlives the checkers, which borrow from it
   std::vector<std::string> names_;
   std::vector<std::unique_ptr<Checker>> checkers_;
 };

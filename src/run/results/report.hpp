@@ -25,6 +25,13 @@ struct OutcomeResult {
   SummaryFigures summary;
 };
 
+/// The figures of one instance. Instances of different families that have the same name share an entry.
+struct InstanceResult {
+  std::string name;
+  nlohmann::ordered_json value;           ///< its member of `instances` in the results
+  std::vector<OutcomeResult> outcomes{};  ///< only their summaries
+};
+
 struct Report {
   const Scenario& scenario;
   RunPlan plan;
@@ -50,6 +57,7 @@ struct Report {
   nlohmann::ordered_json performance{};        ///< see run/results/performance.hpp; may be null
   Expect expect{};                             ///< the scenario's
   std::vector<ExpectationResult> expectations{};  ///< see run/judge/expectations.hpp; no part of the run folder
+  std::vector<InstanceResult> instances{};        ///< empty unless a family has several
 
   /// `warnings`, and then those of the engine.
   std::vector<Advisory> all_warnings() const;

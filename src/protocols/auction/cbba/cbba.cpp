@@ -50,16 +50,19 @@ class Cbba final : public Protocol {
 
 const bool registered =
     protocols_with_places().emplace("cbba", add_cbba_places).second &&
-    ProtocolCatalog::add<Cbba>({.name = "cbba",
-                                .family = "auction",
-                                .summary = "agents share out tasks without an auctioneer",
-                                .uses_host = true,
-                                .traits = {.reads = "overlay, workload",
-                                           .links = LinkAssumption::timely,
-                                           .links_if = "reallocate is not true and workload is not given",
-                                           .serves = "bundle_tasks",
-                                           .stack = {.suspects_after = "silence"},
-                                           .idle_when_silent = true}});
+    ProtocolCatalog::add<Cbba>(
+        {.name = "cbba",
+         .family = "auction",
+         .summary = "agents share out tasks without an auctioneer",
+         .uses_host = true,
+         .traits = {.reads = "overlay, workload",
+                    .links = LinkAssumption::timely,
+                    .links_if = "reallocate is not true and workload is not given",
+                    .serves = "bundle_tasks",
+                    .stack = {.suspects_after = "silence"},
+                    .idle_when_silent = true,
+                    .instance = {
+                        .joins = "nothing", .own_checks = "auction_holders, cbba_bundles", .only_own_checks = true}}});
 
 }  // namespace
 }  // namespace conclave

@@ -131,7 +131,8 @@ const bool registered = ProtocolCatalog::add<Simplex>({.name = "simplex",
                                                                               .counts_stake = true},
                                                                   .idle_when_silent = true,
                                                                   .retry_timer = {"resend", Simplex::kResendTimer},
-                                                                  .size_options = kSimplexSizeOptions}});
+                                                                  .size_options = kSimplexSizeOptions,
+                                                                  .instance = {.own_checks = "nullification"}}});
 const bool simplex_leader_order = declare_weighted_leader_order(
     "simplex", [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<SimplexOrder>(resolved_options<SimplexOptions>(written), group);

@@ -413,7 +413,10 @@ const bool registered = LayerCatalog::add<Dag>(
               "waits. A message without a label depends on all earlier ones. Use it inside `exactly_once`. By default, "
               "a dependency that was given up is skipped.",
      .example = "- { group: peer, count: 4, stack: [exactly_once, dag, traffic], traffic: { requires: 50% } }",
-     .traits = {.reads = "nothing", .stack = {.role = StackRole::order, .envelope = "dag"}, .idle_when_silent = true}});
+     .traits = {.reads = "nothing",
+                .stack = {.role = StackRole::order, .envelope = "dag"},
+                .idle_when_silent = true,
+                .instance = {.own_checks = "dependency_order"}}});
 
 }  // namespace
 }  // namespace conclave

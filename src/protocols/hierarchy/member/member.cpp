@@ -299,12 +299,12 @@ void HierarchyMember::hear_elector(const View& view, const Message& message, Out
 
 namespace {
 
-const bool registered =
-    ProtocolCatalog::add<HierarchyMember>({.name = "hierarchy_member",
-                                           .family = "hierarchy",
-                                           .summary = "a manager or worker of a hierarchy",
-                                           .uses_host = true,
-                                           .traits = {.reads = "crypto", .idle_when_silent = true}});
+const bool registered = ProtocolCatalog::add<HierarchyMember>(
+    {.name = "hierarchy_member",
+     .family = "hierarchy",
+     .summary = "a manager or worker of a hierarchy",
+     .uses_host = true,
+     .traits = {.reads = "crypto", .idle_when_silent = true, .instance = {.joins = "nothing"}}});
 
 }  // namespace
 }  // namespace conclave
