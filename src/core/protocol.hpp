@@ -23,6 +23,7 @@ namespace conclave {
 class BodyView;
 class DiskView;
 class ClockView;
+class StreamInterceptor;
 
 /// The first input of every agent.
 struct Start {};
@@ -94,6 +95,8 @@ struct View {
   const ConnectionsView* connections = nullptr;
   const LinkQueueView* link_queue = nullptr;  ///< null if messages leave at once, as in the lab
   const BodyView* body = nullptr;             ///< null if the agent has no position; see core/movement.hpp
+  /// The innermost behaviour that sees whole messages before they are written to a stream; null if there is none.
+  StreamInterceptor* stream_interceptor = nullptr;
 
   /// The content of the send buffer, as the time that the link needs for it.
   Duration backlog() const { return sent_until > now ? sent_until - now : Duration::zero(); }
