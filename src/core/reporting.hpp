@@ -50,6 +50,17 @@ using WorkTracker = bool (*)(const Event& event, const Roster& roster, WorkLog& 
 bool add_work_tracker(WorkTracker tracker);
 const std::vector<WorkTracker>& work_trackers();
 
+/// How often one execution has reached a part of a user's code.
+struct ReachedCode {
+  std::string name;  ///< such as `Node.vote()`, or that of a counter
+  std::uint64_t count = 0;
+  bool is_counter = false;  ///< the user has named it
+};
+/// The kind of the note that lists the code with a count of 0. A search gives it once, for all its executions.
+inline constexpr std::string_view kUnreachedCode = "unreached_code";
+/// The kind of a failed checker's note about the state that it watches. Its value `changes` is a list of sentences.
+inline constexpr std::string_view kStateChanges = "state_changes";
+
 /// Watches a run and warns about results that may mislead. Warnings do not change the verdict.
 class WarningSource : public Observer {
  public:
@@ -60,6 +71,8 @@ class WarningSource : public Observer {
     return texts_of(advisories(facts).warnings);
   }
   virtual std::vector<std::string> notes(const RunFacts& facts) const { return texts_of(advisories(facts).notes); }
+  /// Valid after the checkers have concluded. It also lists the code that was not reached.
+  virtual std::vector<ReachedCode> reached() const { return {}; }
 };
 struct WarningSourceInfo {
   std::string_view name;    ///< orders the warnings, which must not depend on the order of linking

@@ -199,6 +199,8 @@ struct Traits {
   std::optional<bool> idle_when_silent{};
   RetryTimerTraits retry_timer{};
   std::span<const SizeOption> size_options{};
+  /// A protocol that must work after a restart without its memory. All restarts that a search tries then lose it.
+  bool loses_memory = false;
   /// A protocol that keeps its state in files of its own. They do not pass through the group's disk, so no fault loses
   /// a write that was not synced.
   bool own_files = false;

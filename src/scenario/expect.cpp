@@ -37,7 +37,7 @@ void read_check(const Value::Entry& entry, Expect& expect, Diagnostics& diagnost
 }
 
 Expect read_expect(const ExpectSection& section, Diagnostics& diagnostics) {
-  Expect expect{.because = section.because, .warnings = section.warnings};
+  Expect expect{.because = section.because, .warnings = section.warnings, .variations = section.variations.value_or(0)};
   if (section.verdict) expect.passes = *section.verdict == ExpectedVerdict::pass;
   for (const Value::Entry& entry : section.checks.written.entries) read_check(entry, expect, diagnostics);
   for (const Value::Entry& entry : section.values.written.entries)
@@ -67,7 +67,10 @@ const ParamTable& ExpectSection::params() {
                "an almost identical scenario in the same folder that passes; `conclave explore` writes it")
           .add("causes", &ExpectSection::causes,
                "what each fault of a failing run does and causes; `conclave explore` and `conclave shrink` write it, "
-               "and reports show it");
+               "and reports show it")
+          .add("variations", &ExpectSection::variations,
+               "number of variations of the faults under which `conclave test` also requires that no check is "
+               "violated; `--regression` writes it");
   return table;
 }
 
@@ -96,6 +99,9 @@ void check_expect(Draft& draft) {
   if (fails && expect.passes == true)
     draft.diagnostics.error(place_of(written, "verdict"), "`pass` can never match, because a check is expected to fail",
                             "expected `fail`");
+  if (fails && expect.variations > 0)
+    draft.diagnostics.error(place_of(written, "variations"), "`variations` must pass, but the scenario expects to fail",
+                            "remove it, or expect `verdict: pass`");
   if (fails && expect.because.empty())
     draft.diagnostics.error(written.at, "an expected failure needs a reason",
                             "add one, such as `because: no quorum is left`");

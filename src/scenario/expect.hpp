@@ -26,6 +26,7 @@ struct Expect {
   std::vector<ExpectedCheck> checks;
   std::vector<ExpectedValue> values;
   std::optional<std::vector<std::string>> warnings;  ///< their kinds
+  std::uint32_t variations = 0;                      ///< of the faults, which must violate no check either
 
   bool names_failure_of(const std::string& check) const;
 };

@@ -129,6 +129,7 @@ struct ExpectSection {
   std::optional<Duration> lost_from;
   std::string good;
   std::vector<std::string> causes;
+  std::optional<std::uint32_t> variations;
   static const ParamTable& params();
 };
 

@@ -39,6 +39,13 @@ void WarningSources::advise(const RunFacts& facts, std::vector<Advisory>& warnin
   }
 }
 
+std::vector<ReachedCode> WarningSources::reached() const {
+  std::vector<ReachedCode> all;
+  for (const auto& source : sources_)
+    for (ReachedCode& code : source->reached()) all.push_back(std::move(code));
+  return all;
+}
+
 void add_checker_advisories(const CheckerSet& checkers, std::span<const CheckResult> results,
                             std::vector<Advisory>& warnings, std::vector<Advisory>& notes) {
   for (std::size_t i = 0; i < results.size(); i++) {

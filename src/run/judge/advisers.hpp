@@ -18,6 +18,8 @@ class WarningSources {
   WarningSources(const Scenario& scenario, std::vector<Observer*>& observers);
   /// Requires that the checkers have concluded, because users' checkers can cause warnings.
   void advise(const RunFacts& facts, std::vector<Advisory>& warnings, std::vector<Advisory>& notes) const;
+  /// Requires the same.
+  std::vector<ReachedCode> reached() const;
 
  private:
   std::vector<std::unique_ptr<WarningSource>> sources_;
