@@ -14,6 +14,7 @@
 #include "cli/families.hpp"
 #include "cli/metric_text.hpp"
 #include "cli/reference.hpp"
+#include "cli/result_topics.hpp"
 #include "cli/style.hpp"
 #include "core/component.hpp"
 #include "core/join_text.hpp"
@@ -88,6 +89,11 @@ void print_family(const std::string& family, const Style& style) {
   fmt::print("\n  {}\n", style.dim(fmt::format("`conclave list {}` summarises each of them", family)));
 }
 
+void print_topic(const ResultTopic& topic) {
+  fmt::print("{}\n\n", paragraph(topic.answer));
+  for (const std::string_view key : topic.keys) fmt::print("  {}\n", topic.path_of(key));
+}
+
 /// Those of scenarios, then those of sweep files.
 std::vector<SectionInfo> known_sections() {
   std::vector<SectionInfo> all = all_sections();
@@ -136,9 +142,14 @@ bool explain_name(const std::string& name) {
       print_param(param, style);
     }
   }
-  if (const std::string text = name == kMetrics ? "" : metrics_named(name, !found); !text.empty()) {
+  const std::string metrics = name == kMetrics ? "" : metrics_named(name, !found);
+  for (const ResultTopic* topic : result_topics_named(name)) {
+    title(fmt::format("result of the family {}: {}", topic->outcome, topic->terms.front()));
+    print_topic(*topic);
+  }
+  if (!metrics.empty()) {
     title("metric of a run");
-    fmt::print("{}", text);
+    fmt::print("{}", metrics);
   }
   return found;
 }
@@ -148,6 +159,12 @@ std::vector<std::string> all_names() {
   for (std::string& family : family_names()) names.insert(std::move(family));
   for (const MetricInfo& metric : all_metrics()) names.insert(metric.path);
   for (const BlockKind& kind : block_kinds()) names.emplace(kind.name);
+  for (const ResultTopic& topic : result_topics()) {
+    // With underscores, a suggested or completed term needs no quotes.
+    std::string term(topic.terms.front());
+    std::ranges::replace(term, ' ', '_');
+    names.insert(std::move(term));
+  }
   for (const ComponentInfo& component : all_components()) names.emplace(component.name);
   for (const SectionInfo& section : known_sections()) {
     names.insert(section.name);
@@ -210,6 +227,7 @@ void add_explain(const Command& app) {
   command.option("--python", *python, "also know the components of these Python files").of("FILE");
   command.examples(R"(conclave explain pbft                       the options of a component
 conclave explain metrics                    the numbers in results
+conclave explain 'winning bid'              where the results answer a question
 conclave explain --reference consensus      a page of the reference)");
   command.runs([name, all, json, part, python] {
     if (*name == kPythonApplication) python->push_back(application_module().string());
