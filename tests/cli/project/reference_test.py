@@ -17,7 +17,7 @@ class Reference(CliTest):
             with self.subTest(family):
                 part = self.expect(OK, self.conclave("explain", "--reference", family)).stdout
                 self.assertTrue(part in whole, "`explain --all` lacks this part")
-                self.assertTrue(f"conclave explain --reference {family} -->" in stored, "it has no page of options")
+                self.assertTrue(f"option_pages.py {family} -->" in stored, "it has no page of options")
                 if family != "scenario":
                     self.assertCountEqual([each["name"] for each in components if each["family"] == family],
                                           re.findall(r"^### (\w+)$", part, re.MULTILINE))
@@ -28,6 +28,12 @@ class Reference(CliTest):
         named = {name for row in rows for cell in row.split("|")[1:3] for name in re.findall(r"`(\w+)`", cell)}
         components = json.loads(self.expect(OK, self.conclave("list", "--json")).stdout)
         self.assertEqual([], [each["name"] for each in components if each["kind"] == "checker" and each["name"] not in named])
+
+    def test_shared_sections_are_printed_once_and_no_row_is_lost(self):
+        stored = "".join(page.read_text(encoding="utf-8") for page in PROJECT.glob("docs/reference/options/*.md"))
+        rows, whole = (re.findall(r"^\| `.*", text, re.MULTILINE) for text in (stored, self.conclave("explain", "--all").stdout))
+        self.assertEqual(set(whole), set(rows))
+        self.assertLess(len(rows), 1.1 * len(set(rows)), "only a row that is shared alone may be repeated")
 
     def test_nested_sections_are_described(self):
         self.assertIn("### platform.star\n", self.conclave("explain", "--reference", "scenario").stdout)
