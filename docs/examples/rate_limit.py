@@ -17,7 +17,8 @@ def answer(question: str) -> str | None:
     """Your program, which knows nothing of Conclave."""
     messages: list[Any] = [{"role": "user", "content": question}]
     while True:
-        reply = client.chat.completions.create(model="small", messages=messages, tools=TOOLS).choices[0].message
+        completion = client.chat.completions.create(model="small", messages=messages, tools=TOOLS)
+        reply = completion.choices[0].message
         if not reply.tool_calls:
             return reply.content
         messages.append(reply)
@@ -37,15 +38,18 @@ class Assistant(ModelAgent):
             self.abandon(task, "rate limit")
 
 
-MODEL = {"name": "small", "first_token": "1s", "per_token": "10ms", "prices": {"input": 1, "output": 10}}
+MODEL = {"name": "small", "first_token": "1s", "per_token": "10ms",
+         "prices": {"input": 1, "output": 10}}
 SCENARIO = {
-    "edition": 2, "seed": 1, "python": [__file__], "platform": {"star": {"hosts": 18}}, "stop_at": "1h",
+    "edition": 2, "seed": 1, "python": [__file__], "platform": {"star": {"hosts": 18}},
+    "stop_at": "1h",
     "agents": [
         {"group": "provider", "count": 1, "stack": ["model_provider"],
          "model_provider": {"models": [MODEL], "limits": {"requests": 60}, "retry_after": True}},
         {"group": "gateway", "count": 1, "stack": ["chat_gateway"],
          "chat_gateway": {"calls": {"input_tokens": 1000, "output_tokens": 100}}},
-        {"group": "user", "count": 10, "stack": ["assistant"], "workload": {"requests": 30, "every": "20s"}},
+        {"group": "user", "count": 10, "stack": ["assistant"],
+         "workload": {"requests": 30, "every": "20s"}},
     ],
     "checks": ["model_limits", "model_accounting"],
 }
@@ -55,4 +59,5 @@ if __name__ == "__main__":
         run = conclave.run(SCENARIO, set={"agents.user.count": agents}, trace=False)
         run.assert_passed()
         tasks, cost = run.outcome["models"]["tasks"], run.outcome["models"]["cost"]
-        print(f"{agents} agents: {tasks['completed']} tasks completed, {tasks['failed']} failed, cost {cost:.2f}")
+        print(f"{agents} agents: {tasks['completed']} tasks completed, "
+              f"{tasks['failed']} failed, cost {cost:.2f}")

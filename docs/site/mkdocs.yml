@@ -4,12 +4,12 @@ use_directory_urls: false
 theme:
   name: material
   font: false  # the site requests nothing from other hosts
-  features: [navigation.tabs, navigation.sections]
+  features: [navigation.tabs, navigation.sections, navigation.footer]
 plugins:
   - search: { separator: '[\s\-,:=()\[\]{}"]+' }  # names in code are words too
 extra_css: [site.css]
 markdown_extensions:
-  - pymdownx.highlight
+  - pymdownx.highlight: { pygments_lang_class: true }
   - pymdownx.superfences
   - toc:
       permalink: true

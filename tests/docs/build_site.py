@@ -1,8 +1,7 @@
 #!/usr/bin/python3
 """build_site.py FOLDER [PROJECT]: builds the manual as a searchable site in FOLDER, with MkDocs. A broken link fails it.
 
-The table under the README's heading "Manual" gives the reading order. An index is followed by the pages of its folder, in the
-order of its links. A linked text file, such as a scenario, becomes a page too.
+navigation.py gives the order of the pages. A linked text file, such as a scenario, becomes a page too.
 """
 
 import html
@@ -17,15 +16,10 @@ import urllib.parse
 import mkdocs.commands.build
 import mkdocs.config
 
+from navigation import CODE_OR_LINK, linked_files, navigation
+
 CONFIGURATION = pathlib.Path(__file__).resolve().parents[2] / "docs/site/mkdocs.yml"
 IMAGES = (".png", ".svg")
-DEVELOPERS, REFERENCE = "Developers", "Reference"  # these rows of the table are separate from the user guide
-CODE_OR_LINK = re.compile(r"^ *```.*?^ *```$|`[^`\n]*`|\]\((?!\w+://)(?P<path>[^)#\s]+)", re.MULTILINE | re.DOTALL)
-
-
-def linked_files(page: pathlib.Path, text: str) -> list[pathlib.Path]:
-    paths = (match["path"] for match in CODE_OR_LINK.finditer(text) if match["path"])
-    return list(dict.fromkeys((page.parent / path).resolve() for path in paths))
 
 
 def is_listing(file: str | pathlib.Path) -> bool:
@@ -56,24 +50,6 @@ def copy_sources(project: pathlib.Path, folder: pathlib.Path) -> None:
         else:
             (folder / name).write_text(for_mkdocs(text), encoding="utf-8")
             files += [linked for linked in linked_files(file, text) if linked.is_file() and linked not in files]
-
-
-def navigation(project: pathlib.Path) -> list:
-    readme = project / "README.md"
-    rows = re.findall(r"^\| (.+?) \| (\[.+) \|$", readme.read_text(encoding="utf-8").partition("\n## Manual\n")[2], re.MULTILINE)
-    parts = {title: linked_files(readme, links) for title, links in rows}
-    listed = {page for pages in parts.values() for page in pages}
-
-    def entry(page: pathlib.Path) -> str | dict:
-        text = page.read_text(encoding="utf-8")
-        folder = page.parent if page.name == "README.md" else page.with_suffix("")
-        below = [file for file in linked_files(page, text) if file.suffix == ".md" and folder in file.parents]
-        names = [str(file.relative_to(project)) for file in (page, *below) if file == page or file not in listed]
-        return {text.partition("\n")[0].lstrip("# "): names} if len(names) > 1 else names[0]
-
-    sections = {title: [entry(page) for page in pages if page.is_file()] for title, pages in parts.items()}
-    separate = [{title: sections.pop(title)} for title in (REFERENCE, DEVELOPERS) if title in sections]
-    return [{"User guide": ["README.md", *({title: pages} for title, pages in sections.items())]}, *separate]
 
 
 def broken_links(site: pathlib.Path) -> list[str]:

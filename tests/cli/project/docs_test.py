@@ -22,15 +22,16 @@ class Generated(unittest.TestCase):
 class Analysis(CliTest):
     def test_example_of_the_page_on_sweeps(self):
         """With the smallest of the sweep's points."""
-        page = (PROJECT / "docs/sweeps.md").read_text()
-        sweep, run = re.search(r"```\nconclave (sweep run .+)\nconclave (run .+)\nPYTHONPATH=analysis ", page).groups()
+        page = (PROJECT / "docs/reference/sweep-rules.md").read_text()
+        sweep, run = re.search(r"```\nconclave (sweep run .+)\nconclave (run .+)\n```", page).groups()
         example = re.search(r"```python\n(.+?)```", page, re.DOTALL)[1]
         (self.folder / "analysis").symlink_to(PROJECT / "analysis")
         (self.folder / "scenarios").symlink_to(PROJECT / "scenarios")
         self.expect(OK, self.conclave(*sweep.split(), "--where", "count = 4"))
         self.expect(OK, self.conclave(*run.split()))
-        printed = self.expect(OK, subprocess.run([sys.executable, "-c", example], cwd=self.folder, capture_output=True,
-                                                 text=True, env=clean_environment({"PYTHONPATH": "analysis"}))).stdout
+        environment = clean_environment({"PYTHONPATH": f"analysis:{PROJECT}/src/python"})
+        printed = self.expect(OK, subprocess.run([sys.executable, "-B", "-c", example], cwd=self.folder, capture_output=True,
+                                                 text=True, env=environment)).stdout
         self.assertIn("'latency': 'ns'", printed)
         self.assertRegex(printed, r"Tendermint +4 +\d")
         self.assertRegex(printed, r"requested +50\n")

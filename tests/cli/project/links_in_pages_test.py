@@ -1,4 +1,4 @@
-"""Links in the manual lead to existing files and headings, and the source files that it names exist."""
+"""The manual's links lead to existing files and headings, the files that it names exist, and its guide stays short."""
 
 import os
 import re
@@ -8,10 +8,13 @@ import unittest
 from support import PROJECT
 
 sys.path.insert(0, str(PROJECT / "tests/docs"))
+from navigation import reading_path  # noqa: E402
 from pages import all_pages  # noqa: E402
 
 # Files that the reader is told to create.
-EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "assessment.py", "test_account.py", "mirror.py"}
+EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "assessment.py", "test_account.py"}
+PATH_WORDS_MAX = 27_000  # as `wc -w` counts them, with the code and the output of the examples
+CODE_COLUMNS_MAX = 102  # what the site shows without scrolling
 
 
 def prose(page):
@@ -44,8 +47,21 @@ class Manual(unittest.TestCase):
         self.assertEqual([], broken)
 
     def test_readme_lists_every_page(self):
-        listed = {file for file, _ in links(PROJECT / "README.md")}
+        listed = {file for index in ("README.md", "docs/reference/README.md") for file, _ in links(PROJECT / index)}
         self.assertEqual([], [page.name for page in PROJECT.glob("docs/*.md") if page not in listed])
+
+    def test_the_reading_path_stays_short(self):
+        words = {page.name: len(page.read_text(encoding="utf-8").split()) for page in reading_path(PROJECT)}
+        self.assertLessEqual({"installing.md", "consensus.md", "faults.md", "sweeps.md", "python.md"}, set(words))
+        self.assertLessEqual(sum(words.values()), PATH_WORDS_MAX, f"move a subject to the reference or to a topic: {words}")
+
+    def test_code_in_the_guide_fits_the_site(self):
+        """The program's output is left out, because the site wraps it."""
+        wide = [f"{page.name}: {line}" for page in (PROJECT / "README.md", *PROJECT.glob("docs/*.md"))
+                for language, code in re.findall(r"^```(\w*)\n(.*?)^```$", page.read_text(encoding="utf-8"), re.M | re.S)
+                for line in code.splitlines()
+                if len(line) > CODE_COLUMNS_MAX and (language != "console" or line.startswith("$ "))]
+        self.assertEqual([], wide)
 
     def test_indexes_list_every_page_of_their_folder(self):
         indexes = {PROJECT / "docs" / name: PROJECT / "docs" / name / "README.md" for name in ("reference", "decisions")}

@@ -127,7 +127,7 @@ class Projects(PythonTest):
             shutil.copy(PROJECT / name, self.folder / "clone")
         subprocess.run("git init -q && git add . && git -c user.name=a -c user.email=a@b commit -qm a", shell=True, check=True,
                        cwd=self.folder / "clone")
-        documented, = re.findall(r'pip install "(.*)"', (PROJECT / "docs/installing.md").read_text())
+        documented, = re.findall(r'pip install "(.*)"', (PROJECT / "docs/reference/packages.md").read_text())
         requirement = documented.replace("/path/to/conclave", f"{self.folder}/clone")
         subprocess.run([sys.executable, "-m", "pip", "install", "-q", "--no-index", "--no-build-isolation", "--target", "packages",
                         "--no-deps", requirement], cwd=self.folder, check=True, capture_output=True)
