@@ -1,7 +1,7 @@
 """The order of the manual, which the table under the README's heading "Manual" defines.
 
-Its numbered rows are the reading path. An index is followed by the pages of its folder, in the order of its links. The reference
-has a group for each heading of its index.
+The README and its numbered rows are the reading path. An index is followed by the pages of its folder, in the order of its links.
+The reference has a group for each heading of its index.
 """
 
 import pathlib
@@ -30,7 +30,7 @@ def is_on_path(title: str) -> bool:
 
 
 def reading_path(project: pathlib.Path) -> list[pathlib.Path]:
-    return [page for title, pages in parts(project).items() if is_on_path(title) for page in pages]
+    return [project / "README.md", *(page for title, pages in parts(project).items() if is_on_path(title) for page in pages)]
 
 
 def title_of(page: pathlib.Path) -> str:
