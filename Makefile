@@ -282,7 +282,7 @@ golden: build ## rewrite expected notebooks, fingerprints and totals, then show 
 
 pictures: TARGET := --target conclave
 pictures: build ## draw the pictures of the documentation again
-	$(call install,$(ANALYSIS) $(BROWSER) python3-pil python3-pytest)
+	$(call install,$(ANALYSIS) $(BROWSER) python3-pytest)
 	@/usr/bin/python3 -B tests/docs/pages.py $(BUILD)/conclave --update --pictures $$(grep -l '^<!-- picture' README.md docs/*.md)
 
 site: ## build the manual as a searchable site in build/site; a broken link fails it

@@ -2,8 +2,9 @@
 
     python3 analysis/search_times.py --build build --write docs/validation/bug-tables.md
 
-Each part is a table in Markdown. Times are CPU times and include shrinking and the confirming run. The exit code is 1 if a
-repaired protocol raises an alarm, or the unmutated program fails a mutant's counterexample.
+Each part is printed as a table in Markdown, and `--write` also stores those for which the page has a place. Times are CPU times
+and include shrinking and the confirming run. The exit code is 1 if a repaired protocol raises an alarm, or the unmutated
+program fails a mutant's counterexample.
 """
 
 import argparse
@@ -362,8 +363,11 @@ class Benchmark:
 def write_part(page: pathlib.Path, part: str, text: str) -> None:
     begin, end = f"<!-- bugs: {part} -->\n", "\n<!-- bugs: end -->"
     before, marker, rest = page.read_text().partition(begin)
-    if not marker or end not in rest:
-        sys.exit(f"{page}: expected the lines {begin.strip()} and {end.strip()}")
+    if not marker:
+        print(f"{page} has no line {begin.strip()}, so this table is only printed", file=sys.stderr)
+        return
+    if end not in rest:
+        sys.exit(f"{page}: expected the line {end.strip()} after {begin.strip()}")
     page.write_text(before + begin + text + rest[rest.index(end):])
 
 

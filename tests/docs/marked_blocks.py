@@ -11,7 +11,7 @@ A marker is an HTML comment on the line before a block. The blocks of a page run
     <!-- generated: COMMAND --> The text up to `<!-- end -->` is the output of COMMAND, which may span several lines.
     <!-- generated slow: ... --> The same, for commands that are too slow for the test suite. They run only on request.
     <!-- picture: FILE -->      The image on the next line is the SVG file FILE, which an earlier block has written.
-    <!-- picture: FILE; PART --> It is the figure or section with the title PART of the HTML page FILE. Both are drawn on request.
+    <!-- picture: FILE; PART --> It is the figure with the title PART, as the HTML page FILE saves it. Both are drawn on request.
 """
 
 import dataclasses

@@ -82,7 +82,7 @@ def main() -> int:
     parser.add_argument("pages", type=pathlib.Path, nargs="*", help="default: all pages with markers")
     parser.add_argument("--update", action="store_true", help="rewrite the pages instead of comparing them")
     parser.add_argument("--slow", action="store_true", help="also run the blocks that are marked as slow")
-    parser.add_argument("--pictures", action="store_true", help="draw the pictures again; needs Chromium and Pillow")
+    parser.add_argument("--pictures", action="store_true", help="draw the pictures again; needs Chromium")
     arguments = parser.parse_intermixed_args()
     program = arguments.program.resolve()
     pages = [page.resolve() for page in arguments.pages] or marked_pages()

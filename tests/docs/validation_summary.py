@@ -89,7 +89,7 @@ def summary() -> Iterator[tuple[str, str, str, str, str]]:
     tcp = rows("tcp", "worst error")[-1]
     yield "TCP transfers", "tcp.md", "ns-3 and Linux", f"{tcp['worst error']}; median {tcp['median error']}", DESIGN
     yield "TCP, mixed traffic", "tcp.md#mixed-and-sustained-traffic", "Linux", between("tcp", "Linux", "Conclave"), DESIGN
-    yield "Search", "bug-finding.md", "known bugs", bugs_missed(), DESIGN
+    yield "Search", "bug-finding.md", "known bugs, in a short search", bugs_missed(), DESIGN
     yield "Default options", "generated-scenarios.md", "bounds on generated scenarios", "pass or fail", DESIGN
     yield "Queues", "network.md#queueing-theory", "M/D/1 waits", "within 10%", KNOWN
     yield "Consensus", "consensus.md", "the papers' message counts and complexity", "counts exact, exponents within 0.2", KNOWN

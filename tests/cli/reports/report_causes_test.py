@@ -131,6 +131,7 @@ class Causes(Pages):
         plot = ElementTree.fromstring(self.browser.run(SAVED_SVG))
         (shade,) = plot.findall(f".//{SVG}rect[@fill='#b3261e']")
         self.assertGreater(float(shade.get("width")), 300)
+        self.assertIn("a fault is in force", [text.text for text in plot.iter(SVG + "text")])
         blocks = self.browser.run("[...document.querySelectorAll('[data-dag] title')].map(title => title.textContent).join()")
         self.assertRegex(blocks, r" at 9\d\d\.\d+ ms")
         self.assertRegex(blocks, r" at [5-7]\.\d+ s")

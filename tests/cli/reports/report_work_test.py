@@ -6,7 +6,7 @@ import json
 import unittest
 
 from report_test import Pages
-from support import OK, SMALL, USAGE
+from support import OK, PROJECT, SMALL, USAGE
 
 RAFT_RESTART = """\
 seed: 3
@@ -48,6 +48,13 @@ class WorkPlots(Pages):
         self.assertAlmostEqual(expected["latency_ns"]["mean"], sum(latencies) / 80, delta=1)
         rates = self.plotted("Throughput")
         self.assertAlmostEqual(80, sum(row[1] for row in rates) * (rates[1][0] - rates[0][0]), places=3)
+
+    def test_rejected_results_and_the_lost_trust_of_their_bidder_are_shown(self):
+        self.open(self.report(PROJECT / "scenarios/auction/overclaiming.yaml"))
+        self.assertEqual(9, self.browser.run("document.querySelectorAll('.bar.bad').length"))
+        _, *last = self.plotted("Assessed reliability")[-1]
+        cheat = last.pop(3)
+        self.assertLess(cheat, min(last) / 2)
 
     def pad_trace(self, line, count):
         with (self.folder / "out/trace.jsonl").open("a") as trace:

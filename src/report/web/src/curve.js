@@ -2,6 +2,7 @@
 import uPlot from "uplot";
 import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
+import { FAULT_KEY, legend, savedDrawing } from "./saved_drawing.js";
 import { tickLabel, ticks } from "./units.js";
 
 const COLOURS = ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c7"];
@@ -24,11 +25,14 @@ function xRange({ values }) {
 
 const labelWidth = (labels) => Math.max(...labels.map((label) => label.length), 1) * CHARACTER_WIDTH;
 
-function drawing({ title, x, y, lines, faults = [] }) {
+const faultKeys = ({ x, faults = [] }) => (faults.some(([begin, end]) => begin < xRange(x)[1] && end > xRange(x)[0]) ? [FAULT_KEY] : []);
+
+function drawing(shown) {
+  const { title, x, y, lines, faults = [] } = shown;
   const [[from, until], [low, high]] = [xRange(x), yRange(lines)];
   const yTicks = ticks(low, high, 6);
-  const [width, top, bottom] = [640, 30, 280];
-  const [left, right, height] = [labelWidth(yTicks.map(tickLabel)) + 36, width - 20, bottom + 46 + 16 * lines.length];
+  const [width, top, bottom] = [640, 8, 258];
+  const [left, right, height] = [labelWidth(yTicks.map(tickLabel)) + 36, width - 20, bottom + 40];
   const across = (value) => Number((left + ((value - from) / (until - from)) * (right - left)).toFixed(1));
   const up = (value) => Number((bottom - ((value - low) / (high - low)) * (bottom - top)).toFixed(1));
   const text = (px, py, words, more) => svg("text", { x: px, y: py, "font-size": 12, fill: "#333", ...more }, words);
@@ -37,24 +41,24 @@ function drawing({ title, x, y, lines, faults = [] }) {
     return b > a && svg("rect", { x: a, width: b - a, y: top, height: bottom - top, fill: "#b3261e", opacity: 0.12 });
   });
   const style = getComputedStyle(document.documentElement);
+  const keys = lines.map((line, i) => ({ fill: style.getPropertyValue(COLOURS[i % COLOURS.length]).trim(), text: line.name }));
   const curves = lines.map((line, i) => {
-    const stroke = style.getPropertyValue(COLOURS[i % COLOURS.length]).trim();
+    const stroke = keys[i].fill;
     const points = x.values.flatMap((value, j) => (line.values[j] == null ? [] : [[across(value), up(line.values[j])]]));
     return [
       !line.dots && svg("polyline", { points: points.join(" "), fill: "none", stroke, "stroke-width": 1.6 }),
       (line.dots || points.length < 40) && points.map(([cx, cy]) => svg("circle", { cx, cy, r: 2.5, fill: stroke })),
-      text(left, bottom + 52 + 16 * i, line.name, { fill: stroke }),
     ];
   });
-  return svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, "font-family": "sans-serif" },
-    svg("rect", { width, height, fill: "white" }), text(left, 18, title, { "font-size": 14 }), shades,
+  const plot = svg("svg", { viewBox: `0 0 ${width} ${height}` }, shades,
     ticks(from, until, 6).map((value) => text(across(value), bottom + 18, tickLabel(value), { "text-anchor": "middle" })),
     yTicks.map((value) => [
       svg("line", { x1: left, x2: right, y1: up(value), y2: up(value), stroke: "#ddd" }),
       text(left - 6, up(value) + 4, tickLabel(value), { "text-anchor": "end" })]),
     curves,
     text((left + right) / 2, bottom + 34, x.name, { "text-anchor": "middle" }),
-    text(0, 0, y, { "text-anchor": "middle", transform: `translate(16 ${(top + bottom) / 2}) rotate(-90)` })).outerHTML;
+    text(0, 0, y, { "text-anchor": "middle", transform: `translate(16 ${(top + bottom) / 2}) rotate(-90)` }));
+  return savedDrawing(title, plot, [...keys.filter((key) => lines.length > 1 || key.text !== y), ...faultKeys(shown)]);
 }
 
 const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
@@ -117,5 +121,5 @@ export function curve(shown) {
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", draw);
   const rows = () => [[x.name, ...lines.map((line) => line.name)],
     ...x.values.map((value, i) => [value, ...lines.map((line) => line.values[i])])];
-  return figure(title, { drawing: () => drawing(shown), rows }, holder);
+  return figure(title, { drawing: () => drawing(shown), rows }, holder, legend(faultKeys(shown)));
 }

@@ -2,6 +2,7 @@
 import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
 import { whole } from "./plots.js";
+import { savedDrawing, sentences } from "./saved_drawing.js";
 import { count, moment } from "./units.js";
 
 const RECORDS = ["dag_block_made", "dag_leader_decided", "dag_equivocation_seen"];
@@ -107,10 +108,11 @@ function dagFigure(trace, dag, title) {
   const rows = () => [["round", "author", "blocks", "requests", "leader", "equivocation"], ...cells.map((cell) =>
     [cell.round, trace.nameOf(cell.agent), [...cell.blocks.keys()].join(" "), [...cell.blocks.values()].map((block) => block.requests).join(" "),
       [...cell.decisions].join(" and "), equivocated(cell) ? "yes" : ""])];
-  return figure(title, { drawing: () => holder.firstChild.outerHTML, rows },
-    h("p", { class: "quiet" }, "A circle is a block, filled if it has requests. A solid green frame is a committed leader, and a dashed amber one a skipped leader. ",
-      "Two red circles are an equivocation. ",
-      dag.group.count > ALL_EDGES_MAX ? "Only references to decided leaders are drawn." : "Lines are references to the previous round, green if to a decided leader."),
+  const keys = ["A circle is a block, filled if it has requests.", "A solid green frame is a committed leader, and a dashed amber one a skipped leader.",
+    "Two red circles are an equivocation.",
+    dag.group.count > ALL_EDGES_MAX ? "Only references to decided leaders are drawn." : "Lines are references to the previous round, green if to a decided leader."];
+  return figure(title, { drawing: () => savedDrawing(title, holder.firstChild, sentences(keys)), rows },
+    h("p", { class: "quiet" }, keys.join(" ")),
     (long || wide) && h("div", { class: "tools" }, long && h("label", {}, "first round ", round), wide && h("label", {}, "first author ", rank), status),
     holder);
 }

@@ -1,4 +1,5 @@
 // The sections for each protocol family: consensus, broadcast, auctions, bundles, hierarchies, delivery and Maelstrom.
+import { assessments } from "./assessments.js";
 import { coded } from "./coded.js";
 import { curve } from "./curve.js";
 import { dagFigures } from "./dag.js";
@@ -15,6 +16,8 @@ import { latencyPlot, points, rates, seconds, shortenedNote, spans, throughputPl
 import { routeMap } from "./route_map.js";
 import { table } from "./table.js";
 import { duration, moment, rounded } from "./units.js";
+
+const BELOW_SPECIFICATION = 5; // of ContractEnd in words/auction/events.hpp
 
 /** A column of durations. Its cells show their units; the CSV file has nanoseconds. */
 const ms = (name, ns) => ({ name, unit: "ns", value: (row) => ns(row) ?? null, show: (row) => (ns(row) == null ? "–" : duration(ns(row))) });
@@ -55,7 +58,7 @@ function consensus(outcome, trace, faults, work) {
 
 /** `tasks` are those of the outcome, with their names. */
 function holdings(trace, tasks = []) {
-  return whole(trace, ["task_held", "task_left"], "Task assignment over time", () => holdingsChart(trace, tasks));
+  return whole(trace, ["task_held", "task_left", "contract_ended"], "Task assignment over time", () => holdingsChart(trace, tasks));
 }
 
 function holdingsChart(trace, tasks) {
@@ -63,12 +66,14 @@ function holdingsChart(trace, tasks) {
   const nameOf = (auctioneer, task) => names.get(`${trace.nameOf(auctioneer)} ${task}`) || `task ${task}`;
   const held = new Map();
   const bars = [];
+  const rejected = new Set();
+  trace.eachSaid(["contract_ended"], (row, said) => said.end === BELOW_SPECIFICATION && rejected.add(`${said.bidder} ${trace.agent[row]} ${said.task}`));
   trace.eachSaid(["task_held", "task_left"], (row, said) => {
     const key = `${trace.agent[row]} ${said.auctioneer} ${said.task}`;
     if (said.executed === undefined) held.set(key, trace.time[row]);
     else if (held.has(key)) {
       const name = nameOf(said.auctioneer, said.task);
-      bars.push({ agent: trace.agent[row], from: held.get(key), until: trace.time[row], name, label: `${name}, ${said.reason}`, bad: !said.executed });
+      bars.push({ agent: trace.agent[row], from: held.get(key), until: trace.time[row], name, label: `${name}, ${said.reason}`, bad: !said.executed || rejected.has(key) });
       held.delete(key);
     }
   });
@@ -88,7 +93,8 @@ function auction(outcome, trace, faults) {
   trace?.eachSaid(["bidder_paid"], (row, said) => payments.push([trace.time[row], (paid += said.amount / 1e6)]));
   return section("Auctions",
     holdings(trace, tasks),
-    h("div", { class: "figures" }, whole(trace, ["bidder_paid"], "Cumulative payments", () => points("Cumulative payments", "total paid", payments, faults))),
+    h("div", { class: "figures" }, whole(trace, ["bidder_paid"], "Cumulative payments", () => points("Cumulative payments", "total paid", payments, faults)),
+      whole(trace, ["capability_assessed"], "Assessed reliability", () => assessments("Assessed reliability", trace, faults))),
     h("h3", {}, "Tasks"),
     shortenedNote(outcome, "auctions", "auctions"),
     table([

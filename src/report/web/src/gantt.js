@@ -2,6 +2,7 @@
 import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
 import { downtimeBands, lanesOf } from "./lanes.js";
+import { FAULT_KEY, legend, savedDrawing } from "./saved_drawing.js";
 import { duration, moment, ticks } from "./units.js";
 
 const BARS_MAX = 4000;
@@ -84,9 +85,10 @@ export function gantt(title, trace, bars, faults = []) {
     shown.map(bar),
     ticks(0, end, 8).map((time) => svg("text", { x: x(time), y: bottom + 18, "text-anchor": "middle" }, duration(time))));
   const rows = () => [["agent", "from [ns]", "until [ns]", "task"], ...bars.map((one) => [trace.nameOf(one.agent), one.from, one.until, one.label])];
-  const keys = [...BAR_KINDS.filter((kind) => shown.some((one) => kindOf(one) === kind)), ...(downtimes.length ? [{ fill: "#7777", text: "agent down" }] : [])];
-  return figure(title, { drawing: () => drawing.outerHTML, rows },
+  const keys = [...BAR_KINDS.filter((kind) => shown.some((one) => kindOf(one) === kind)), ...(downtimes.length ? [{ fill: "#c9c9c9", text: "agent down" }] : []),
+    ...(faults.some(([from]) => from < end) ? [FAULT_KEY] : [])];
+  return figure(title, { drawing: () => savedDrawing(title, drawing, keys), rows },
     bars.length > BARS_MAX && h("p", { class: "note" }, `The chart shows the first ${BARS_MAX} of ${bars.length} bars. The CSV file has all of them.`),
-    keys.length > 0 && h("p", { class: "legend" }, keys.map(({ fill, text }) => h("span", {}, h("i", { class: "dot", style: `background: ${fill}` }), text))),
+    legend(keys),
     h("div", { class: "picture tall", tabindex: 0, role: "region", "aria-label": title }, drawing));
 }

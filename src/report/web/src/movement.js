@@ -4,6 +4,7 @@ import { h, section, svg } from "./dom.js";
 import { figure } from "./figure.js";
 import { seconds, spans } from "./plots.js";
 import { COLOURS } from "./route_map.js";
+import { savedDrawing, sentences } from "./saved_drawing.js";
 import { count, counted, duration, rounded, tickLabel, ticks } from "./units.js";
 
 const [SIZE, MARGIN, STEPS] = [640, 48, 1000];
@@ -75,11 +76,12 @@ function trackMap({ agents, tasks, end_ns }) {
   const slider = h("input", { type: "range", min: 0, max: STEPS, value: STEPS, oninput: () => show(end * (slider.value / STEPS)) });
   show(end);
   const rows = () => [["agent", "time_ns", "x", "y"], ...agents.flatMap(({ agent, track }) => track.map((point) => [agent, ...point]))];
-  return figure("Map", { drawing: () => drawing.outerHTML, rows },
+  const keys = [`Circles are agents, with their tracks${trail < end ? ` of the last ${duration(trail)}` : ""}.`,
+    agents[0].range && "Dashed lines join agents that are in range of each other.", tasks.length > 0 && "Squares are tasks, filled when done."].filter(Boolean);
+  return figure("Map", { drawing: () => savedDrawing(`Map ${status.textContent}`, drawing, sentences(keys)), rows },
     h("div", { class: "tools" }, h("label", {}, "time ", slider), status),
     h("div", { class: "picture tracks" }, drawing),
-    h("p", { class: "quiet" }, `Circles are agents, with their tracks${trail < end ? ` of the last ${duration(trail)}` : ""}.`,
-      agents[0].range && " Dashed lines join agents that are in range of each other.", tasks.length > 0 && " Squares are tasks, filled when done."));
+    h("p", { class: "quiet" }, keys.join(" ")));
 }
 
 /** `map` is the content of movement.json, or the reason why the page lacks it. */

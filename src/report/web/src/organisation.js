@@ -1,6 +1,7 @@
 // An organisation as a tree, at any moment of the run.
 import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
+import { savedDrawing, sentences } from "./saved_drawing.js";
 import { BENIGN, NOBODY } from "./trace.js";
 import { moment } from "./units.js";
 
@@ -17,6 +18,7 @@ export function membersAt(joined, left, time) {
 }
 
 const LEAVES_MAX = 40;
+const LABEL_BOTTOM = 27; // below the centre of a member; its edges start there, so that they cross no label
 
 /** Folds a wide tree: the subordinates that are drawn of each member, and how many others are below it. */
 function fold(roots, reports, notable) {
@@ -64,7 +66,7 @@ function drawTree(trace, members, off) {
     "aria-label": `${members.size} members below ${roots.map((root) => trace.nameOf(root)).join(", ")}` },
     drawn.filter((member) => places.has(members.get(member))).map((member) => {
       const [[x1, y1], [x2, y2]] = [at(members.get(member)), at(member)];
-      return svg("line", { x1, y1, x2, y2, stroke: "#999" });
+      return svg("line", { x1, y1: y1 + LABEL_BOTTOM, x2, y2, stroke: "#999" });
     }),
     drawn.map((member) => {
       const [x, y] = at(member);
@@ -106,7 +108,10 @@ export function organisation(trace) {
   const slider = h("input", { type: "range", min: 0, max: changes.length - 1, value: changes.length - 1, oninput: () => show(changes[slider.value]) });
   show(changes[changes.length - 1]);
   const rows = () => [["member", "reports to"], ...[...members].map((pair) => pair.map((agent) => trace.nameOf(agent)))];
-  return figure("Reporting structure", { drawing: () => holder.firstChild.outerHTML, rows },
+  const saved = () => savedDrawing(`Reporting structure ${status.textContent}`, holder.firstChild, sentences([
+    `Red members are ${trace.byzantine ? "Byzantine" : "faulty"}, amber ones have a benign fault, and hollow ones are down.`,
+    members.size > LEAVES_MAX && "+n counts the subordinates that are not drawn."]));
+  return figure("Reporting structure", { drawing: saved, rows },
     h("div", { class: "tools" }, h("label", {}, "step through changes ", slider), status,
       h("span", { class: "bad" }, `red: ${trace.byzantine ? "Byzantine" : "faulty"}`), h("span", { class: "warn" }, "amber: benign fault; hollow: down"),
       members.size > LEAVES_MAX && h("span", {}, "+n: subordinates that are not drawn")),

@@ -1,6 +1,7 @@
 // A map of the tasks with the route of each agent.
 import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
+import { savedDrawing, sentences } from "./saved_drawing.js";
 
 export const COLOURS = ["#0072b2", "#c25400", "#008a65", "#b35c90", "#a87400", "#2a93cc", "#777"];
 
@@ -36,7 +37,8 @@ export function routeMap(trace) {
     }));
   const rows = () => [["task", "x", "y", "assigned to"], ...places.map((place, i) =>
     [i + 1, place.x / 1e6, place.y / 1e6, (taken.get(i + 1) || []).map((agent) => trace.nameOf(agent)).join(" and ")])];
-  return figure("Routes", { drawing: () => drawing.outerHTML, rows },
-    h("p", { class: "quiet" }, "Squares are the agents' homes. Red tasks are assigned more than once, and white tasks are unassigned."),
+  const keys = ["Squares are the agents' homes.", "Red tasks are assigned more than once, and white tasks are unassigned."];
+  return figure("Routes", { drawing: () => savedDrawing("Routes", drawing, sentences(keys)), rows },
+    h("p", { class: "quiet" }, keys.join(" ")),
     h("div", { class: "picture map" }, drawing));
 }

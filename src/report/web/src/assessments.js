@@ -1,0 +1,26 @@
+// How an auctioneer's estimates of its bidders' reliability change during a run.
+import { curve } from "./curve.js";
+import { h } from "./dom.js";
+import { seconds, spans } from "./plots.js";
+import { count } from "./units.js";
+
+const LINES_MAX = 7;
+
+/** Each auctioneer has its own estimates, so the plot shows those of the first one, for the bidders that it trusts least at the end. */
+export function assessments(title, trace, faults) {
+  const bidders = new Map(); // each with its estimates by time
+  let auctioneer;
+  trace.eachSaid(["capability_assessed"], (row, { bidder, reliability }) => {
+    auctioneer ??= trace.agent[row];
+    if (trace.agent[row] !== auctioneer) return;
+    const estimates = bidders.get(bidder)?.estimates ?? new Map();
+    bidders.set(bidder, { bidder, estimates: estimates.set(trace.time[row], reliability / 1e6), last: reliability });
+  });
+  const shown = [...bidders.values()].sort((a, b) => a.last - b.last).slice(0, LINES_MAX).sort((a, b) => a.bidder - b.bidder);
+  const times = [...new Set(shown.flatMap(({ estimates }) => [...estimates.keys()]))].sort((a, b) => a - b);
+  if (times.length < 2) return null;
+  const lines = shown.map(({ bidder, estimates }) => ({ name: trace.nameOf(bidder), values: times.map((time) => estimates.get(time) ?? null) }));
+  return h("div", {},
+    curve({ title, x: { name: "time [s]", values: times.map(seconds) }, y: `estimate of ${trace.nameOf(auctioneer)}`, lines, faults: spans(faults) }),
+    bidders.size > LINES_MAX && h("p", { class: "note" }, `The plot shows the ${LINES_MAX} of ${count(bidders.size)} bidders with the lowest last estimates.`));
+}
