@@ -1,6 +1,6 @@
 """Runs and sweeps of Conclave as pandas DataFrames.
 
-    import conclave_results as conclave
+    import conclave   # or conclave_results, which has only these functions
     sweep = conclave.load_sweep("results/consensus_latency.sqlite")   # a row for each run
     means = conclave.mean_ci(sweep, ["stack", "count"], "latency")    # mean and 95 % confidence interval
     run = conclave.load_run("results/pbft_4-7")                       # run.events, run.metrics, run.verdict
@@ -82,9 +82,12 @@ def load_sweep(database):
     A parameter `seed` is the column `first_seed`. `failed_checks` has names joined by ", ", `warnings` and `notes` texts
     joined by " | ".
 
-    `frame.attrs` holds `units` (of metrics), `paths` (of parameters) and `provenance`.
+    `frame.attrs` holds `units` (of metrics), `shares` (the metrics that are shares), `paths` (of parameters) and `provenance`.
+    A sweep file stands for its default database, results/NAME.sqlite.
     """
     database = pathlib.Path(database)
+    if database.suffix in (".yaml", ".yml"):
+        database = pathlib.Path("results", f"{database.stem}.sqlite")
     if not database.exists():
         raise FileNotFoundError(f"{database}: there is no such database")
     with contextlib.closing(sqlite3.connect(f"{database.absolute().as_uri()}?mode=ro", uri=True)) as connection:
@@ -136,6 +139,10 @@ def load_sweep(database):
     frame = runs.merge(metrics.pivot(index="run", columns="name", values="value"), left_on="run", right_index=True,
                        how="left").drop(columns="run")
     frame.attrs["units"] = dict(zip(metrics["name"], metrics["unit"]))
+    presented = meta.get("presented_campaign") == meta["campaign"] and meta.get("presentation")
+    shares = {each["name"] for each in json.loads(presented)["metrics"] if each["share"]} if presented else set()
+    frame.attrs["shares"] = [name for name, unit in frame.attrs["units"].items()
+                             if name in shares or unit == "%" or (unit == "1" and name.endswith("_share"))]
     frame.attrs["paths"] = {name: path for path, name in names.items()}
     frame.attrs["provenance"] = {key: meta[key] for key in ("sweep", "title", "version", "program", "scenario")}
     return frame
@@ -160,14 +167,34 @@ def t95(degrees):
     return z + (z**3 + z) / (4 * degrees) + (5 * z**5 + 16 * z**3 + 3 * z) / (96 * degrees**2)
 
 
+def _share_interval(values, ci, whole):
+    """Wilson's interval if each value is 0 or `whole`; otherwise the mean's, cut off at these."""
+    mean, runs = values.mean(), len(values)
+    if runs < 2 or not values.between(0, whole).all():
+        return mean - ci, mean + ci
+    if values.isin([0, whole]).all():
+        share, added = mean / whole, 1.959964**2 / runs
+        mean = whole * (share + added / 2) / (1 + added)
+        ci = whole * math.sqrt(added * share * (1 - share) + added**2 / 4) / (1 + added)
+    return max(mean - ci, 0), min(mean + ci, whole)
+
+
 def mean_ci(frame, by, metric):
     """For each group: mean, half the 95 % confidence interval (`ci`), and number (`runs`) of the runs with the metric.
 
     Points that leave a parameter of `by` unset form groups with NaN there. `ci` is NaN for a single run.
+    The interval of a share is not symmetric, so use its further columns `low` and `high`. A list of metrics gives a row
+    for each group and `metric`.
     """
+    if not isinstance(metric, str):
+        return pandas.concat([mean_ci(frame, by, each).assign(metric=each) for each in metric], ignore_index=True)
     groups = frame.dropna(subset=[metric]).groupby(by, sort=True, dropna=False)[metric]
     out = groups.agg(mean="mean", std="std", runs="count").reset_index()
     out["ci"] = [t95(runs - 1) * std / math.sqrt(runs) if runs > 1 else math.nan for std, runs in zip(out["std"], out["runs"])]
+    if metric in frame.attrs.get("shares", ()):
+        whole = 100 if frame.attrs["units"][metric] == "%" else 1
+        ends = [_share_interval(groups.obj[groups.ngroup() == group], ci, whole) for group, ci in enumerate(out["ci"])]
+        out["low"], out["high"] = [low for low, _ in ends], [high for _, high in ends]
     return out.drop(columns="std")
 
 

@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <limits>
 #include <map>
+#include <set>
 
 #include "cli/commands.hpp"
 #include "core/units.hpp"
@@ -36,6 +37,11 @@ std::map<const CLI::Option*, Candidates>& candidates() {
   return all;
 }
 
+std::set<const CLI::Option*>& shipped_options() {
+  static std::set<const CLI::Option*> all;
+  return all;
+}
+
 DeclaredOption declared_option(const CLI::Option& option) {
   DeclaredOption declared{.about = option.get_description(),
                           .argument = option.get_positional(),
@@ -46,6 +52,7 @@ DeclaredOption declared_option(const CLI::Option& option) {
   for (const std::string& name : option.get_lnames()) declared.names.push_back("--" + name);
   if (declared.argument) declared.names = {option.get_name(true)};
   if (const auto known = candidates().find(&option); known != candidates().end()) declared.candidates = known->second;
+  declared.shipped = shipped_options().contains(&option);
   return declared;
 }
 
@@ -80,6 +87,7 @@ Option Option::of(std::string type) const {
   return Option(option_->type_name(std::move(type)));
 }
 Option Option::shipped() const {
+  shipped_options().insert(option_);
   return Option(option_->transform([](const std::string& file) { return or_shipped(file).string(); }));
 }
 

@@ -48,6 +48,7 @@ struct DeclaredOption {
   bool many = false;
   bool required = false;
   Candidates candidates;
+  bool shipped = false;  ///< see Option::shipped()
 };
 struct DeclaredCommand {
   std::string name;

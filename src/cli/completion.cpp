@@ -5,10 +5,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <memory>
 
 #include "cli/commands.hpp"
 #include "process/shell_word.hpp"
+#include "scenario/shipped.hpp"
 
 namespace conclave {
 
@@ -61,6 +63,24 @@ std::vector<Candidate> candidates_of(const DeclaredOption* option) {
   return found;
 }
 
+/// The shipped files that begin with this word. There are none if the shell should complete a file of the user instead.
+std::vector<Candidate> shipped_candidates(const std::string& word) {
+  namespace fs = std::filesystem;
+  std::vector<Candidate> found;
+  std::error_code failed;
+  const std::string folder = "scenarios", first = word.substr(0, word.find('/'));
+  if (first.empty() || !folder.starts_with(first)) return found;
+  for (const auto& own : fs::directory_iterator(".", failed))
+    if (own.path().filename().string().starts_with(first)) return found;
+  const fs::path root = shipped_path(folder);
+  for (const auto& entry : fs::recursive_directory_iterator(root, failed)) {
+    std::string name = (folder / entry.path().lexically_relative(root)).string();
+    if (name.starts_with(word) && name.ends_with(".yaml")) found.push_back({std::move(name), "shipped scenario"});
+  }
+  std::ranges::sort(found, {}, &Candidate::word);
+  return found;
+}
+
 const DeclaredOption* option_called(const DeclaredCommand& command, const std::string& name) {
   for (const DeclaredOption& option : command.options)
     if (!option.argument && std::find(option.names.begin(), option.names.end(), name) != option.names.end())
@@ -105,7 +125,9 @@ std::vector<Candidate> complete(const DeclaredCommand& program, const std::vecto
     return found;
   }
   for (const DeclaredCommand& each : command->commands) found.push_back({each.name, each.about});
-  return found.empty() ? candidates_of(argument_at(*command, arguments)) : found;
+  const DeclaredOption* argument = argument_at(*command, arguments);
+  if (found.empty() && argument && argument->shipped && !words.empty()) return shipped_candidates(words.back());
+  return found.empty() ? candidates_of(argument) : found;
 }
 
 }  // namespace

@@ -95,8 +95,14 @@ int run_command_line(int argc, char** argv) {
        {add_run, add_validate, add_test, add_swarm, add_explore, add_shrink, add_sweep, add_diff, add_report, add_trace,
         add_table, add_maelstrom, add_list, add_explain, add_schema, add_new, add_completion, add_manual})
     add(program);
+  // `conclave help run` means `conclave run --help`.
+  std::vector<const char*> arguments(argv, argv + argc);
+  if (argc > 1 && std::string_view(argv[1]) == "help") {
+    arguments.erase(arguments.begin() + 1);
+    arguments.push_back("--help");
+  }
   try {
-    app.parse(argc, argv);
+    app.parse(argc, arguments.data());
   } catch (const CLI::Success& asked) {  // for help or the version
     return app.exit(asked);
   } catch (const CLI::ParseError& error) {

@@ -201,9 +201,11 @@ void add_new(const Command& app) {
   auto command = std::make_shared<NewCommand>();
   const Command protocol = start.add("protocol", "create the folder NAME with a working protocol, scenarios and tests");
   protocol.option("NAME", command->name, "name of the protocol, such as my_protocol").required();
-  protocol.option("--family", command->family,
-                  "the template: consensus or hierarchy (protocols), delivery (a layer), auction (a mechanism); "
-                  "default: consensus");
+  protocol
+      .option("--family", command->family,
+              "the template: consensus or hierarchy (protocols), delivery (a layer), auction (a mechanism); "
+              "default: consensus")
+      .such_as([] { return known_families(or_shipped("docs/templates")); });
   protocol.flag("--python", command->python, "write it in Python, which needs no compiler (default: C++)");
   protocol.option("--from", command->from, "the git URL from which CMake and CI fetch Conclave if it is not installed");
   const std::string examples = R"(conclave new protocol my_paxos

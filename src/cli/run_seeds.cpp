@@ -38,6 +38,15 @@ std::vector<CheckVerdict> listed_failures(const RunVerdict& verdict) {
   return verdict.has_result() ? verdict.failures() : std::vector{CheckVerdict{"crash", verdict.reason}};
 }
 
+MetricSamples seed_samples(const std::string& path, const std::vector<double>& values) {
+  MetricSamples samples;
+  samples.name = samples.label = path;
+  samples.unit = unit_of_path(path);
+  samples.share = path.ends_with("_share");
+  for (std::size_t i = 0; i < values.size(); i++) samples.add(0, i, values[i]);
+  return samples;
+}
+
 class SeedsPrinter {
  public:
   SeedsPrinter(const SeedsCommand& command, const SeedResults& results)
@@ -63,8 +72,11 @@ class SeedsPrinter {
       if (values.size() < 2) continue;
       const MeanEstimate estimate = estimate_mean(values, kConfidence);
       const auto [least, most] = std::minmax_element(values.begin(), values.end());
+      const auto [low, high] = seed_samples(path, values).at(0).interval.value_or(ConfidenceInterval());
       results[path] = {{"mean", estimate.mean},
                        {"half_width", estimate.half_width},
+                       {"low", low},
+                       {"high", high},
                        {"least", *least},
                        {"most", *most},
                        {"runs", values.size()}};
@@ -126,12 +138,7 @@ class SeedsPrinter {
     std::vector<MetricSamples> rows;
     const auto add = [&](const std::string& path) {
       const auto found = numbers_.find(path);
-      if (found == numbers_.end()) return;
-      MetricSamples& row = rows.emplace_back();
-      row.name = row.label = path;
-      row.unit = unit_of_path(path);
-      row.share = path.ends_with("_share");
-      for (std::size_t i = 0; i < found->second.size(); i++) row.add(0, i, found->second[i]);
+      if (found != numbers_.end()) rows.push_back(seed_samples(path, found->second));
     };
     for (const char* path : kSeedPerformancePaths) add(path);
     if (rows.empty())
@@ -149,10 +156,13 @@ class SeedsPrinter {
     for (const auto& [path, values] : numbers_) {
       const auto [least, most] = std::minmax_element(values.begin(), values.end());
       if (*least == *most) continue;
-      const MeanEstimate estimate = estimate_mean(values, kConfidence);
+      const PointEstimate estimate = seed_samples(path, values).at(0);
+      const auto [low, high] = estimate.interval.value_or(ConfidenceInterval());
       const auto shown = [&name = path](double value) { return number_text(name, value); };
-      rows += fmt::format("  {:<52} {:>12} ± {:<10} {:>12} {:>12} {:>6}\n", path, shown(estimate.mean),
-                          shown(estimate.half_width), shown(*least), shown(*most), values.size());
+      const std::string interval =
+          estimate.half_width ? "± " + shown(*estimate.half_width) : fmt::format("[{:.2g}, {:.2g}]", low, high);
+      rows += fmt::format("  {:<52} {:>12} {:<12} {:>12} {:>12} {:>6}\n", path, shown(estimate.mean), interval,
+                          shown(*least), shown(*most), values.size());
     }
     if (rows.empty()) return rows;
     return fmt::format("  {:<52} {:>12}   {:<10} {:>12} {:>12} {:>6}\n", "", "mean", "95 %", "minimum", "maximum",

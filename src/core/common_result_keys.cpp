@@ -13,6 +13,7 @@ namespace {
 std::vector<ResultKeys> performance_keys() {
   return {
       {summary_keys("latency_ns"), "latency of the measured work, from its offer to its completion"},
+      {"latency_histogram[]{up_to_ns count}", "the same latencies in buckets, if a sweep has this list as a metric"},
       {"completed_per_s", "throughput"},
       {"completed_share", "completed units, as a share of those offered"},
       {"messages_per_unit", "messages sent in the period of the work, per completed unit"},

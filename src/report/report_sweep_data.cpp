@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <vector>
 
 #include "core/join_text.hpp"
@@ -13,12 +14,14 @@
 #include "report/report_page.hpp"
 #include "report/sweep_report.hpp"
 #include "sweep/axis.hpp"
+#include "sweep/comparison.hpp"
 #include "sweep/equal_points.hpp"
 #include "sweep/paths.hpp"
 #include "sweep/point_statistics.hpp"
 #include "sweep/precision_tally.hpp"
 #include "sweep/progress_tally.hpp"
 #include "sweep/store.hpp"
+#include "sweep/summary.hpp"
 #include "sweep/tally.hpp"
 
 namespace conclave {
@@ -155,18 +158,25 @@ class SweepPages {
     std::vector<std::string> titles, scenarios, notes = notes_;
     Json points = Json::array();
     RunProgress progress;
+    std::size_t tried = 0;
     for (const Part& sweep : sweeps_) {
       add_once(titles, sweep.plan.title);
+      progress += sweep.progress.total(sweep.plan);
+      const Json faults = sweep.plan.presentation.empty()
+                              ? Json::object()
+                              : parse_json<Json>(sweep.plan.presentation).value("faults", Json::object());
       for (const Point& point : sweep.plan.points) {
         add_once(scenarios, sweep.plan.scenario_of(point));
         const RunProgress own = sweep.progress.of_point(sweep.plan, points.size() - sweep.first_point);
-        progress += own;
         points.push_back({{"values", values_of(sweep, point)}, {"command", reproduce_command(sweep.plan, point)}});
         const PointCaveats caveats = statistics_.caveats(points.size() - 1);
         points.back().update({{"saturated", caveats.is_saturated()},
                               {"saturated_runs", caveats.saturated},
                               {"failed", caveats.failed},
                               {"incomplete", caveats.incomplete}});
+        if (own.planned == 0) points.back()["skipped"] = true;  // by the search for a limit
+        tried += own.planned > 0;
+        if (!faults.empty() && faults.contains(point.key())) points.back()["faults"] = faults.at(point.key());
         if (!own.complete() && !own.unknown)
           points.back()["planned"] = fmt::format("{}{}", own.at_most ? "at most " : "", own.planned);
       }
@@ -178,7 +188,7 @@ class SweepPages {
       for (const std::string& note : sweep.plan.notes) notes.push_back(prefix + note);
     }
     for (std::string& missed : table_.missed_expectations()) notes.push_back(std::move(missed));
-    const std::string title = join_text(titles, ", "), sentence = table_.summary(points_, progress);
+    const std::string title = join_text(titles, ", "), sentence = table_.summary(tried, progress);
     Json about{{"of", "sweep"}, {"title", title}, {"sentence", sentence}, {"notes", notes}};
     about["runs_done"] = progress.text();
     about["points"] = std::move(points);
@@ -187,6 +197,8 @@ class SweepPages {
     about["metrics"] = metrics();
     about["has_named_metrics"] = statistics_.has_named_metrics();
     about["figures"] = figures();
+    about["limits"] = limits();
+    about["correlations"] = correlations();
     return about;
   }
 
@@ -213,19 +225,56 @@ class SweepPages {
       list.push_back({{"path", path},
                       {"name", short_parameter_name(path, paths_)},
                       {"label", statistics_.label(path, paths_)},
-                      {"names", names}});
+                      {"names", names},
+                      {"sampled", std::ranges::any_of(sweeps_, [&](const Part& sweep) {
+                         return std::ranges::count(sweep.plan.sampled, path) > 0;
+                       })}});
     }
     return list;
   }
 
-  /// An estimate is [values, mean, half-width] in the stored unit.
+  Json limits() const {
+    Json list = Json::array();
+    for (const Part& sweep : sweeps_) {
+      if (!sweep.plan.limit) continue;
+      const std::vector<Limit> found = sweep.progress.limits(sweep.plan);
+      Json rows = Json::array();
+      for (const Limit& limit : found)
+        rows.push_back({{"name", limit.group.name},
+                        {"limit", limit_text(sweep.plan, limit)},
+                        {"interval", limit_interval_text(sweep.plan, limit)}});
+      list.push_back({{"heading", limit_heading(sweep.plan, statistics_.label(sweep.plan.limit->parameter, paths_))},
+                      {"rows", std::move(rows)},
+                      {"remarks", limit_remarks(sweep.plan, found)}});
+    }
+    return list;
+  }
+
+  Json correlations() const {
+    Json list = Json::array();
+    for (const Part& sweep : sweeps_)
+      for (const MetricSamples* metric : statistics_.metrics(!statistics_.has_named_metrics()))
+        for (const SampledEffect& effect :
+             sampled_effects(sweep.plan, all_points(sweep.plan.points.size()), *metric, sweep.first_point))
+          list.push_back({{"metric", metric->name},
+                          {"parameter", effect.parameter},
+                          {"group", sweeps_.size() > 1 ? label_of(sweep) + " " + effect.group.name : effect.group.name},
+                          {"value", effect.correlation.values > 0 ? Json(effect.correlation.mean) : Json()},
+                          {"text", estimate_text(effect.correlation, 1, true)}});
+    return list;
+  }
+
+  /// An estimate is [values, mean, half-width] in the stored unit, and then the ends of an interval that is not
+  /// symmetric.
   Json metrics() const {
     Json list = Json::array();
     for (const MetricSamples* metric : statistics_.metrics(true)) {
       Json estimates = Json::array();
       for (std::size_t point = 0; point < points_; point++) {
-        const auto [values, mean, half] = metric->at(point);
+        const auto [values, mean, half, interval] = metric->at(point);
         estimates.push_back(Json::array({values, values > 0 ? Json(mean) : Json(), half ? Json(*half) : Json()}));
+        if (interval && !half)
+          estimates.back().insert(estimates.back().end(), {Json(interval->low), Json(interval->high)});
       }
       const auto [unit, factor] = metric->display_unit();
       list.push_back({{"name", metric->name},
@@ -233,6 +282,10 @@ class SweepPages {
                       {"stored_unit", metric->unit},
                       {"unit", unit},
                       {"factor", factor},
+                      {"median", metric->median},
+                      {"shape", name_of(metric->shape)},
+                      {"entry_of", metric->entry_of},
+                      {"is_time", step_times_.contains(metric->entry_of)},
                       {"estimates", std::move(estimates)}});
     }
     return list;
@@ -260,6 +313,10 @@ class SweepPages {
     const Store store(stored.database, Store::Access::read);
     Part sweep{stored.database, stored.plan, points_};
     statistics_.present(sweep.plan);
+    if (!sweep.plan.presentation.empty())
+      for (const Json presentation = parse_json<Json>(sweep.plan.presentation);
+           const Json& metric : presentation.at("metrics"))
+        if (metric.value("path", "").ends_with("steps[].at_s")) step_times_.insert(metric.value("name", ""));
     PrecisionTally precision;
     store.each_run([&](RunRecord&& run) {
       if (!sweep.plan.includes(run)) return;
@@ -302,6 +359,7 @@ class SweepPages {
   std::size_t points_ = 0;
   SweepTable table_;
   PointStatistics statistics_;
+  std::set<std::string> step_times_;  ///< the metrics that are the starts of the steps of a time series
   ValueKeys value_keys_;
   std::map<std::pair<std::string, std::string>, std::string> spellings_;  ///< by path and key
 };

@@ -166,6 +166,7 @@ PointSet read_sampler(const Value& written, Sampler* sampler, Diagnostics& diagn
   if (axes.size() > kSobolDimensionsMax)
     diagnostics.error(over->at, fmt::format("{} parameters: {} at most", axes.size(), kSobolDimensionsMax));
   if (diagnostics.count() != errors) return set;
+  set.sampled = set.paths;
   for (const std::vector<double>& row : sampler(section.points, axes.size(), section.seed)) {
     set.points.emplace_back();
     for (std::size_t i = 0; i < axes.size(); i++)
@@ -291,6 +292,7 @@ PointSet read_blocks(const Value& written, Diagnostics& diagnostics) {
       all.places.push_back(set.places[i]);
     }
     all.variants.insert(all.variants.end(), set.variants.begin(), set.variants.end());
+    all.sampled.insert(all.sampled.end(), set.sampled.begin(), set.sampled.end());
     if (too_many(all.points.size(), set.points.size(), block.at, diagnostics)) return {};
     if (!set.points.empty()) all.points = combine(all.points, set.points);  // what is empty has been reported
   }

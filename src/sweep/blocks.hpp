@@ -16,6 +16,7 @@ struct PointSet {
   std::vector<Location> places;
   std::vector<Point> points;
   std::vector<Variant> variants{};
+  std::vector<std::string> sampled{};  ///< those of `paths` whose values a sampler has drawn
 };
 
 /// A way to choose points.

@@ -10,6 +10,8 @@
 #include "scenario/include.hpp"
 #include "sweep/axis.hpp"
 #include "sweep/equal_points.hpp"
+#include "sweep/fault_marks.hpp"
+#include "sweep/limit_search.hpp"
 #include "sweep/named_inputs.hpp"
 #include "sweep/pairing.hpp"
 #include "sweep/stop_rule.hpp"
@@ -183,8 +185,7 @@ std::string load_scenario_of(Campaign& campaign) {
       .until = sweep.until,
       .repetitions_least = sweep.repetitions,
       .folder = sweep.file.parent_path().string(),
-      .variants = sweep.variants,
-      .presentation = sweep.presentation};
+      .variants = sweep.variants};
   const std::size_t files_of_document = campaign.inputs->files().size();
   if (std::string error = read_further_scenarios(campaign); !error.empty()) return error;
   if (std::string errors = PointSurvey(campaign).run(); !errors.empty()) return errors;
@@ -196,6 +197,9 @@ std::string load_scenario_of(Campaign& campaign) {
     if (files[i].kind == InputKind::yaml) files[i].kind = InputKind::data;
   for (const std::string& hash : campaign.python_hashes) files.push_back({.name = "python", .hash = hash});
   campaign.plan.provenance = provenance_of(sweep, campaign.document, std::move(files), CONCLAVE_VERSION);
+  campaign.plan.present(with_fault_marks(campaign));
+  for (const Limit& limit : find_limits(campaign.plan, [](std::size_t) { return std::nullopt; }))
+    campaign.sweep.searched_points_max += limit.tried_max();
   return {};
 }
 

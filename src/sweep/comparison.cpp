@@ -6,14 +6,12 @@
 #include <array>
 #include <cmath>
 #include <map>
-#include <set>
 #include <span>
 #include <utility>
 
 #include "core/join_text.hpp"
 #include "core/wording.hpp"
-#include "sweep/point_statistics.hpp"
-#include "sweep/progress_tally.hpp"
+#include "sweep/summary.hpp"
 
 namespace conclave {
 
@@ -23,21 +21,6 @@ constexpr std::size_t kComparedMetricsMax = 6, kComparedColumnsMax = 8, kCompare
 
 std::size_t characters_in(const std::string& text) {
   return std::ranges::count_if(text, [](char byte) { return (byte & 0xc0) != 0x80; });
-}
-
-/// `12.3 ± 1.4`. The interval has two digits, and the mean the same decimals but at most four digits.
-std::string estimate_text(const PointEstimate& estimate, double factor, bool with_sign) {
-  if (estimate.values == 0) return "–";
-  const double mean = estimate.mean / factor, half = estimate.half_width.value_or(0) / factor;
-  const auto decimals_for = [](double value, int digits) {
-    return value == 0 ? 0 : std::clamp(digits - 1 - static_cast<int>(std::floor(std::log10(std::abs(value)))), 0, 12);
-  };
-  const int decimals = half > 0 ? std::min(decimals_for(half, 2), decimals_for(std::max(std::abs(mean), half), 4))
-                       : std::abs(mean - std::round(mean)) <= 1e-12 * std::abs(mean) ? 0
-                                                                                     : decimals_for(mean, 4);
-  std::string text = fmt::format("{}{:.{}f}", with_sign && mean > 0 ? "+" : "", mean, decimals);
-  if (estimate.half_width) text += fmt::format(" ± {:.{}f}", half, half > 0 ? decimals : 0);
-  return text;
 }
 
 using TextRows = std::vector<std::vector<std::string>>;
@@ -69,14 +52,18 @@ class CaveatMarks {
   /// `complete` is false if some runs of the point are not done.
   std::string of(const PointCaveats& caveats, const PointEstimate& estimate, bool complete) {
     std::string found;
-    if (caveats.failed > 0) found += use('F', "failed: a run failed a check or has no results");
+    if (caveats.session_limited > 0)
+      found += use('C', "client: much of the latency is the wait for one of a client's default sessions");
     if (caveats.incomplete > 0)
       found += use('I', "incomplete: a run has failed or overdue work, which its latency omits");
     if (estimate.values < caveats.with_results || !complete)
       found += use('M', "missing: some runs are not done, or lack the metric");
     if (caveats.is_saturated())
       found += use('S', "saturated: the backlog kept growing, so the latency depends on the length of the run");
-    return found.empty() ? found : " " + found;
+    if (!found.empty()) found.insert(0, " ");
+    if (caveats.failed == 0) return found;
+    return fmt::format(" {}{}{}", use('F', "failed: this many runs failed a check or have no results"), caveats.failed,
+                       found);
   }
 
   char use(char mark, std::string_view meaning) {
@@ -96,40 +83,34 @@ class CaveatMarks {
 };
 
 std::string metric_heading(const MetricSamples& metric, const std::string& unit) {
-  return unit.empty() ? metric.label : fmt::format("{} [{}]", metric.label, unit);
+  return metric.label + (unit.empty() ? "" : fmt::format(" [{}]", unit)) + (metric.median ? ", median over seeds" : "");
 }
 
 class SweepComparison {
  public:
-  SweepComparison(const Store& store, const SweepPlan& plan, const Where& where) : plan_(plan) {
-    statistics_.present(plan);
-    if (!statistics_.has_named_metrics()) return;
-    store.each_run([&](RunRecord&& run) {
-      if (!plan.includes(run)) return;
-      progress_.add(plan, run);
-      if (where.has(plan.points[run.point], run)) statistics_.add(run);
-    });
-    for (std::size_t point = 0; point < plan.points.size(); point++)
-      if (where.has(plan.points[point], point)) points_.push_back(point);
-    choose_parameters();
-    for (const std::size_t point : points_) place(point);
-  }
+  explicit SweepComparison(const SweepSummary& summary)
+      : summary_(summary),
+        plan_(summary.plan),
+        statistics_(summary.statistics),
+        selection_{plan_.points, plan_.paths, summary.points} {}
 
   std::string text() {
     const std::vector<const MetricSamples*> metrics = statistics_.metrics(false);
-    if (metrics.empty()) return {};
+    const auto shown = std::span(metrics).first(std::min(metrics.size(), kComparedMetricsMax));
     std::string out;
-    for (const MetricSamples* metric : std::span(metrics).first(std::min(metrics.size(), kComparedMetricsMax)))
-      out += table(*metric);
-    out += fmt::format(
-        "\n{}{}\n",
-        has_intervals_ ? "means with 95% confidence intervals" : "single runs, so raise `repetitions` for intervals",
-        designs_.size() > 1 ? fmt::format("; differences to {}, paired by seed", designs_.front()) : "");
+    if (plan_.limit) {
+      out = limit_table(shown);
+    } else if (!metrics.empty()) {
+      out = plan_.sampled.empty() ? tables(shown) : correlation_tables(shown);
+    }
+    if (const std::vector<std::string> series = statistics_.series_labels(); !series.empty())
+      out += fmt::format("`report` draws the series: {}\n", join_text(series, ", "));
     out += marks_.legend();
     std::vector<std::string> omitted;
     if (metrics.size() > kComparedMetricsMax)
       omitted.push_back(counted(metrics.size() - kComparedMetricsMax, "metric"));
-    if (points_.size() > cells_.size()) omitted.push_back(counted(points_.size() - cells_.size(), "point"));
+    if (!cells_.empty() && summary_.points.size() > cells_.size())
+      omitted.push_back(counted(summary_.points.size() - cells_.size(), "point"));
     if (!omitted.empty())
       out +=
           fmt::format("not shown: {}; --where selects points, and `report` shows all\n", join_text(omitted, " and "));
@@ -142,30 +123,63 @@ class SweepComparison {
     return own ? shown_value(*own) : path.empty() ? "" : "not set";
   }
 
-  std::size_t combinations(const std::vector<std::string>& paths) const {
-    std::set<std::string> keys;
-    for (const std::size_t point : points_) {
-      std::string key;
-      for (const std::string& path : paths) key += value(point, path) + '\n';
-      keys.insert(std::move(key));
+  using Metrics = std::span<const MetricSamples* const>;
+
+  std::string tables(Metrics metrics) {
+    design_ = design_parameter(plan_.paths);
+    others_ = selection_.free_parameters({design_});
+    if (!others_.empty()) {
+      across_ = others_.front();
+      others_.erase(others_.begin());
     }
-    return keys.size();
+    for (const std::size_t point : summary_.points) place(point);
+    std::string out;
+    for (const MetricSamples* metric : metrics) out += table(*metric);
+    const bool medians = std::ranges::all_of(metrics, &MetricSamples::median);
+    return out +
+           fmt::format("\n{}{}\n",
+                       has_intervals_ ? fmt::format("{} with 95% confidence intervals", medians ? "medians" : "means")
+                       : medians      ? "medians, whose intervals need 6 `repetitions`"
+                                      : "single runs, so raise `repetitions` for intervals",
+                       designs_.size() > 1 ? fmt::format("; differences to {}, paired by seed", designs_.front()) : "");
   }
 
-  /// Leaves out parameters that the earlier ones determine, as zipped and derived ones are.
-  void choose_parameters() {
-    for (const std::string_view path : {kScenarioPath, kDesignPath})
-      if (std::ranges::count(plan_.paths, path) > 0) design_ = path;
-    std::vector<std::string> chosen{design_};
-    std::size_t distinct = combinations(chosen);
-    for (const std::string& path : plan_.paths) {
-      chosen.push_back(path);
-      if (const std::size_t before = std::exchange(distinct, combinations(chosen)); distinct == before)
-        chosen.pop_back();
+  /// A row for each limit, with the metrics at its value.
+  std::string limit_table(Metrics metrics) {
+    TextRows rows{{"", "limit", "95% interval", "runs that meet it"}};
+    for (const MetricSamples* metric : metrics)
+      rows.front().push_back(metric_heading(*metric, metric->display_unit().first));
+    for (const Limit& limit : summary_.limits) {
+      rows.push_back({limit.group.name, limit_text(plan_, limit), limit_interval_text(plan_, limit)});
+      if (!limit.found) continue;
+      const std::size_t point = *limit.found;
+      rows.back().push_back(fmt::format("{} of {}{}", summary_.progress.met_runs(plan_, point).value_or(0),
+                                        plan_.repetitions,
+                                        marks_.of(statistics_.caveats(point), {.values = plan_.repetitions}, true)));
+      for (const MetricSamples* metric : metrics)
+        rows.back().push_back(estimate_text(metric->at(point), metric->display_unit().second, false));
     }
-    if (chosen.size() == 1) return;
-    across_ = chosen[1];
-    others_.assign(chosen.begin() + 2, chosen.end());
+    const std::string label = statistics_.label(plan_.limit.value_or(LimitRule()).parameter, plan_.paths);
+    std::string out = fmt::format("\n{}\n{}\n", limit_heading(plan_, label), aligned_rows(rows));
+    for (const std::string& remark : limit_remarks(plan_, summary_.limits)) out += remark + '\n';
+    return out;
+  }
+
+  /// For each metric, a row for each sampled parameter and a column for each design.
+  std::string correlation_tables(Metrics metrics) {
+    std::string out;
+    for (const MetricSamples* metric : metrics) {
+      TextRows rows{{""}};
+      for (const std::string& path : plan_.sampled) rows.push_back({statistics_.label(path, plan_.paths)});
+      const std::vector<SampledEffect> effects = sampled_effects(plan_, summary_.points, *metric);
+      for (std::size_t i = 0; i < effects.size(); i++) {
+        const std::size_t row = i % plan_.sampled.size();
+        if (row == 0) rows.front().push_back(effects[i].group.name);
+        rows[row + 1].push_back(estimate_text(effects[i].correlation, 1, true));
+      }
+      out += fmt::format("\nrank correlation of {} with each sampled parameter\n{}", metric->label, aligned_rows(rows));
+    }
+    return out + "\nSpearman's coefficients with 95% confidence intervals; `report` draws the scatter plots\n";
   }
 
   void place(std::size_t point) {
@@ -173,7 +187,7 @@ class SweepComparison {
       if (std::ranges::count(list, name) == 0 && list.size() < most) list.push_back(name);
       return std::ranges::count(list, name) > 0;
     };
-    if (groups_max_ == 0) groups_max_ = std::max<std::size_t>(1, kComparedRowsMax / combinations({design_}));
+    if (groups_max_ == 0) groups_max_ = std::max<std::size_t>(1, kComparedRowsMax / selection_.combinations({design_}));
     std::string group;
     for (const std::string& path : others_)
       group +=
@@ -193,10 +207,11 @@ class SweepComparison {
       std::string &mean = means.emplace_back(), &difference = differences.emplace_back();
       if (own == cells_.end()) continue;
       const PointEstimate estimate = metric.at(own->second);
-      mean = estimate_text(estimate, factor, false) +
-             marks_.of(statistics_.caveats(own->second), estimate, progress_.of_point(plan_, own->second).complete());
+      mean =
+          estimate_text(estimate, factor, false) + marks_.of(statistics_.caveats(own->second), estimate,
+                                                             summary_.progress.of_point(plan_, own->second).complete());
       present = true;
-      has_intervals_ = has_intervals_ || estimate.half_width;
+      has_intervals_ = has_intervals_ || estimate.interval;
       if (first == cells_.end() || first == own) continue;
       const PointEstimate paired = metric.difference(own->second, first->second);
       difference = estimate_text(paired, factor, true);
@@ -221,10 +236,10 @@ class SweepComparison {
     return fmt::format("\n{}\n{}", metric_heading(metric, unit), aligned_rows(rows));
   }
 
+  const SweepSummary& summary_;
   const SweepPlan& plan_;
-  PointStatistics statistics_;
-  ProgressTally progress_;
-  std::vector<std::size_t> points_;  ///< the selected ones
+  const PointStatistics& statistics_;
+  const PointSelection selection_;
   std::string design_, across_;      ///< the parameters of rows and columns; either may be empty
   std::vector<std::string> others_;  ///< each combination of their values is a group of rows
   std::vector<std::string> groups_, designs_, columns_;
@@ -236,8 +251,29 @@ class SweepComparison {
 
 }  // namespace
 
+// The interval's width has two digits, and the mean the same decimals but at most four digits.
+std::string estimate_text(const PointEstimate& estimate, double factor, bool with_sign) {
+  if (estimate.values == 0) return "–";
+  const auto [low, high] = estimate.interval.value_or(ConfidenceInterval());
+  const double mean = estimate.mean / factor, half = estimate.half_width.value_or((high - low) / 2) / factor;
+  const auto decimals_for = [](double value, int digits) {
+    return value == 0 ? 0 : std::clamp(digits - 1 - static_cast<int>(std::floor(std::log10(std::abs(value)))), 0, 12);
+  };
+  const int decimals = half > 0 ? std::min(decimals_for(half, 2), decimals_for(std::max(std::abs(mean), half), 4))
+                       : std::abs(mean - std::round(mean)) <= 1e-12 * std::abs(mean) ? 0
+                                                                                     : decimals_for(mean, 4);
+  std::string text = fmt::format("{}{:.{}f}", with_sign && mean > 0 ? "+" : "", mean, decimals);
+  if (estimate.half_width)
+    text += fmt::format(" ± {:.{}f}", half, half > 0 ? decimals : 0);
+  else if (estimate.interval)
+    text += fmt::format(" [{:.{}f}, {:.{}f}]", low / factor, decimals, high / factor, decimals);
+  return text;
+}
+
 std::string comparison_text(const Store& store, const SweepPlan& plan, const Where& where) {
-  return SweepComparison(store, plan, where).text();
+  if (!names_its_metrics(plan)) return {};
+  const SweepSummary summary(store, plan, where);
+  return SweepComparison(summary).text();
 }
 
 std::string point_table(const std::vector<MetricSamples>& metrics, const PointCaveats& caveats, bool complete) {

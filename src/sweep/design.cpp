@@ -43,6 +43,7 @@ struct SweepSection {
   std::optional<std::uint64_t> seed;
   std::uint32_t repetitions = 1;
   std::optional<StopRule> until;
+  std::optional<LimitSection> limit;
   Written<Part::metrics> metrics;
   Written<Part::labels> labels;
   std::vector<FigureSection> figures;
@@ -78,7 +79,8 @@ struct ParamType<Written<kPart>> {
       case Part::metrics:
         return R"({"anyOf":[{"type":"array","items":{"type":"string"}},{"type":"object","additionalProperties":)"
                R"({"anyOf":[{"type":"string"},{"type":"object","required":["path"],"additionalProperties":false,)"
-               R"("properties":{"path":{"type":"string"},"unit":{"type":"string"}}}]}}]})";
+               R"("properties":{"path":{"type":"string"},"unit":{"type":"string"},)"
+               R"("summary":{"enum":["mean","median"]}}}]}}]})";
     }
     return {};
   }
@@ -127,9 +129,14 @@ const ParamTable& sweep_params() {
           .add("repetitions", &SweepSection::repetitions, "runs of each point, with the same seeds at every point",
                {.least = 1, .most = kRepetitionsMax})
           .add("until", &SweepSection::until, "repeat each point until the mean of a metric is precise enough")
+          .add("limit", &SweepSection::limit,
+               "search for the highest or lowest value of a parameter that meets a target, instead of running all "
+               "values")
           .add("metrics", &SweepSection::metrics,
-               "results to store for each run, as paths or arithmetic on paths; the default is all numbers, or with "
-               "`designs` or `figures`: latency, throughput, completed and messages")
+               "results to store for each run: paths, arithmetic on paths, `verdict`, `checks.NAME` or `expectations`; "
+               "`{ path: PATH, unit: ms, summary: median }` converts one and takes its median over seeds. The default "
+               "is "
+               "all numbers, or with `designs`, `figures` or `limit`: latency, throughput, completed and messages")
           .add("labels", &SweepSection::labels, "texts for metrics and parameters in tables and figures")
           .add("figures", &SweepSection::figures, "the figures that `conclave report` draws")
           .add("time_limit", &SweepSection::time_limit, "wall-clock limit of each run", {.least = Duration(1)})
@@ -252,6 +259,7 @@ void read_points(const SweepSection& section, Sweep& sweep, Diagnostics& diagnos
   if (set.points.empty() && diagnostics.count() == errors)
     diagnostics.error(section.exclude.value.at, "no points are left");
   sweep.variants = std::move(set.variants);
+  sweep.sampled = std::move(set.sampled);
   sweep.paths = std::move(set.paths);
   sweep.path_places = std::move(set.places);
   sweep.points = std::move(set.points);
@@ -289,8 +297,10 @@ std::optional<Sweep> read_sweep(const Value& document, const std::filesystem::pa
   sweep.scenario = or_shipped(file.parent_path(), first_scenario(document, sweep, diagnostics)).lexically_normal();
   check_variants(sweep, diagnostics);
   sweep.metrics = read_metrics(section.metrics.value, diagnostics);
-  for (const char* key : {"designs", "figures"})
+  for (const char* key : {"designs", "figures", "limit"})
     if (document.find(key) && !document.find("metrics")) sweep.metrics = default_metrics(document.find(key)->at);
+  if (diagnostics.empty() && section.limit)
+    sweep.limit = read_limit(*section.limit, *document.find("limit"), sweep, diagnostics);
   if (diagnostics.empty()) sweep.presentation = read_presentation(document, section.figures, sweep, diagnostics);
   if (diagnostics.empty()) check_until(document, sweep, diagnostics);
   if (!diagnostics.empty()) return std::nullopt;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/params.hpp"
+#include "sweep/limit_rule.hpp"
 #include "sweep/metric_spec.hpp"
 #include "sweep/variant.hpp"
 
@@ -71,11 +72,16 @@ struct Sweep {
   std::vector<std::string> warnings{};
   std::vector<Variant> variants{};
   std::string presentation{};  ///< see sweep/presentation.hpp
+  std::vector<std::string> sampled{};  ///< the paths whose values a sampler has drawn
+  std::optional<LimitRule> limit{};
+  std::size_t searched_points_max = 0;  ///< that the search for `limit` can need; the campaign sets it
 
   /// Repetitions of a point at most.
   std::uint32_t repetitions_max() const { return until ? until->max : repetitions; }
   /// Runs at most.
-  std::uint64_t runs_max() const { return points.size() * std::uint64_t{repetitions_max()}; }
+  std::uint64_t runs_max() const {
+    return (limit ? searched_points_max : points.size()) * std::uint64_t{repetitions_max()};
+  }
 };
 
 struct LoadedSweep {

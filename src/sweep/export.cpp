@@ -4,10 +4,12 @@
 
 #include <map>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "core/csv.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
+#include "sweep/summary.hpp"
 
 namespace conclave {
 
@@ -164,6 +166,28 @@ std::size_t export_wide(const Exporter& exporter, Output& out) {
 std::size_t export_csv(const Store& store, const SweepPlan& plan, const ExportOptions& options, Output& out) {
   const Exporter exporter(store, plan, options);
   return options.wide ? export_wide(exporter, out) : export_long(exporter, out);
+}
+
+std::size_t export_summary(const Store& store, const SweepPlan& plan, const Where& where, bool csv, Output& out) {
+  const nlohmann::ordered_json rows = SweepSummary(store, plan, where).estimates_json(true);
+  bool has_head = false;
+  for (const nlohmann::ordered_json& row : rows) {
+    std::vector<std::string> head, cells;
+    for (const auto& [key, value] : row.items()) {
+      if (value.is_object()) {
+        append(head, plan.paths);
+        for (const std::string& path : plan.paths) cells.push_back(shown_value(value.value(path, "")));
+        continue;
+      }
+      head.push_back(key);
+      cells.push_back(value.is_number() ? number_text(value.get<double>())
+                      : value.is_null() ? ""
+                                        : value.get<std::string>());
+    }
+    if (csv && !std::exchange(has_head, true)) out.write(csv_line(head));
+    out.write(csv ? csv_line(cells) : json_line(row) + "\n");
+  }
+  return rows.size();
 }
 
 std::size_t export_json_lines(const Store& store, const SweepPlan& plan, const ExportOptions& options, Output& out) {

@@ -18,5 +18,7 @@ struct ExportOptions {
 std::size_t export_csv(const Store& store, const SweepPlan& plan, const ExportOptions& options, Output& out);
 /// A line for each run. Returns how many.
 std::size_t export_json_lines(const Store& store, const SweepPlan& plan, const ExportOptions& options, Output& out);
+/// A row or line for each metric at each point, with its interval and its paired difference. Returns how many.
+std::size_t export_summary(const Store& store, const SweepPlan& plan, const Where& where, bool csv, Output& out);
 
 }  // namespace conclave

@@ -292,6 +292,13 @@ Expression Expression::of_results(std::string_view text) {
   return expression;
 }
 
+bool Expression::has_plain_factor() const {
+  return std::ranges::any_of(steps_, [](const Step& step) {
+    return step.kind == Step::Kind::constant && step.text != "0" && step.text != "1" &&
+           step.text.find_first_not_of("0123456789.e") == std::string::npos;
+  });
+}
+
 std::vector<std::string> Expression::operands() const {
   std::vector<std::string> paths;
   for (const Step& step : steps_)

@@ -30,6 +30,8 @@ class Expression {
   static Expression of_results(std::string_view text);
 
   std::vector<std::string> operands() const;
+  /// Whether it has a constant without a unit, other than 0 and 1.
+  bool has_plain_factor() const;
   /// Of an expression of results, such as `ns`, `B/s` or `1`. A time is in `ns` if an operand is, and otherwise in `s`.
   const std::string& unit() const { return unit_; }
   /// Of an expression of results. Nothing if an operand is missing, or the result is undefined.

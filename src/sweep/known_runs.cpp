@@ -1,7 +1,6 @@
 #include "sweep/known_runs.hpp"
 
-#include <numeric>
-
+#include "sweep/point_groups.hpp"
 #include "sweep/store.hpp"
 
 namespace conclave {
@@ -74,9 +73,7 @@ bool mark_done(Schedule& schedule, const Campaign& campaign, const RunRecord& ru
 }
 
 std::set<std::uint32_t> open_parts(const Campaign& campaign, const KnownRuns& known, std::uint32_t count, bool retry) {
-  std::vector<std::size_t> all(campaign.sweep.points.size());
-  std::iota(all.begin(), all.end(), std::size_t{0});
-  Schedule schedule(campaign.sweep, all);
+  Schedule schedule(campaign.sweep, all_points(campaign.sweep.points.size()));
   for (const auto& [place, run] : known.runs()) mark_done(schedule, campaign, run, retry);
   std::set<std::uint32_t> open;
   while (open.size() < count) {

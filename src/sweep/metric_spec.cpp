@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "core/join_text.hpp"
@@ -10,10 +11,14 @@
 #include "core/result_units.hpp"
 #include "scenario/known_results.hpp"
 #include "scenario/scenario.hpp"
+#include "sweep/unit_conversion.hpp"
+#include "sweep/verdict_metrics.hpp"
 
 namespace conclave {
 
 namespace {
+
+constexpr std::array<std::string_view, 5> kMetricShapeNames{"number", "verdict", "list", "steps", "histogram"};
 
 /// Why a path that the catalogue knows gives no number; empty if it may.
 std::string shape_problem(const std::string& path, bool in_arithmetic) {
@@ -29,6 +34,11 @@ std::string shape_problem(const std::string& path, bool in_arithmetic) {
 
 MetricSpec metric_of(const std::string& name, const Value& path) {
   MetricSpec metric{name, path.text, unit_of_path(path.text), path.at};
+  if (is_verdict_metric(path.text) || path.text == "performance.latency_histogram") {
+    metric.shape = is_verdict_metric(path.text) ? MetricShape::verdict : MetricShape::histogram;
+    metric.unit = "1";
+    return metric;
+  }
   try {
     Expression expression = Expression::of_results(path.text);
     if (expression.operands() != std::vector{path.text})
@@ -41,7 +51,40 @@ MetricSpec metric_of(const std::string& name, const Value& path) {
   }
   for (const std::string& each : metric.paths())
     if (metric.problem.empty()) metric.problem = shape_problem(each, metric.arithmetic.has_value());
+  if (!metric.arithmetic && path.text.find("[]") != std::string::npos && !path.text.ends_with(')'))
+    metric.shape = path.text.starts_with("over_time.") ? MetricShape::steps : MetricShape::list;
   return metric;
+}
+
+/// Converts the values if both units are known. That of a user's result without a unit in its name is not, nor that of
+/// arithmetic with a plain factor, which may be a conversion by hand.
+void apply_metric_unit(MetricSpec& metric, const std::string& unit, Diagnostics& diagnostics) {
+  const std::string known = std::exchange(metric.unit, unit);
+  const std::optional<double> factor = unit_factor(known, unit);
+  const auto is_own = [](const std::string& path) {
+    return look_up_result(path).shape == ResultLookup::Shape::unknown;
+  };
+  if (known == unit || factor == 1.0 || (known == "1" && !factor)) return;
+  const bool by_hand = metric.arithmetic && metric.arithmetic->has_plain_factor();
+  const bool unknown =
+      known == "1" && metric.shape != MetricShape::verdict && std::ranges::any_of(metric.paths(), is_own);
+  if (factor && !by_hand && !unknown && metric.shape != MetricShape::histogram) {
+    metric.factor = *factor;
+  } else if (factor || has_dimension(unit) || unit == "%") {
+    diagnostics.warn("renamed_unit",
+                     fmt::format("`unit: {}` only renames the unit of `{}`, because {}", unit, metric.name,
+                                 !factor   ? fmt::format("{} cannot be converted to it", known)
+                                 : by_hand ? "its arithmetic has a factor that may convert it already"
+                                           : "that unit is not known"));
+  }
+}
+
+void apply_metric_summary(MetricSpec& metric, const Value& summary, Diagnostics& diagnostics) {
+  metric.median = summary.text == "median";
+  if (!metric.median && summary.text != "mean")
+    diagnostics.error(summary.at, fmt::format("found {}", summary.describe()), "expected `mean` or `median`");
+  else if (metric.median && (metric.shape == MetricShape::verdict || metric.shape == MetricShape::histogram))
+    diagnostics.error(summary.at, fmt::format("`{}` has no median over seeds", metric.path), "remove `summary`");
 }
 
 std::optional<ResultAbsence> missing_section(const ResultLookup& result, const Scenario& scenario) {
@@ -63,6 +106,16 @@ std::optional<ResultAbsence> missing_section(const ResultLookup& result, const S
 
 }  // namespace
 
+std::string_view name_of(MetricShape shape) {
+  return kMetricShapeNames.at(static_cast<std::size_t>(shape));
+}
+
+MetricShape metric_shape_named(std::string_view name) {
+  const auto* found = std::ranges::find(kMetricShapeNames, name);
+  return found == kMetricShapeNames.end() ? MetricShape::number
+                                          : static_cast<MetricShape>(found - kMetricShapeNames.begin());
+}
+
 std::vector<MetricSpec> read_metrics(const Value& written, Diagnostics& diagnostics) {
   std::vector<MetricSpec> metrics;
   if (!written.is_list() && !written.is_map())
@@ -79,18 +132,18 @@ std::vector<MetricSpec> read_metrics(const Value& written, Diagnostics& diagnost
     const Value* unit = entry.value.is_map() ? entry.value.find("unit") : nullptr;
     if (!path || !path->is_scalar() || (unit && !unit->is_scalar())) {
       diagnostics.error(entry.value.at, fmt::format("found {}", entry.value.describe()),
-                        "expected a path into the results, or `{ path: PATH, unit: UNIT }`");
+                        "expected a path into the results, or `{ path: PATH, unit: UNIT, summary: median }`");
       continue;
     }
     metrics.push_back(metric_of(entry.key, *path));
-    if (!unit) continue;
-    const std::string known = std::exchange(metrics.back().unit, unit->text);
-    if (known != "1" && known != unit->text && parse_quantity("1" + unit->text))
-      diagnostics.warn(
-          "renamed_unit",
-          fmt::format("the values of `{0}` are in {1}, and `unit: {2}` only renames that; to convert them, use `{3} / "
-                      "1{2}`, or the `unit` of an axis",
-                      entry.key, known, unit->text, path->text));
+    if (unit) apply_metric_unit(metrics.back(), unit->text, diagnostics);
+    for (const Value::Entry& option : entry.value.entries) {
+      if (option.key == "summary")
+        apply_metric_summary(metrics.back(), option.value, diagnostics);
+      else if (option.key != "path" && option.key != "unit")
+        diagnostics.warn(kNoEffect, fmt::format("the metric `{}` has the unknown key `{}`; {}", entry.key, option.key,
+                                                suggestion(option.key, {"path", "unit", "summary"})));
+    }
   }
   return metrics;
 }
@@ -107,8 +160,9 @@ void MetricCheck::add(const Scenario& scenario) {
   const std::vector<std::string> kinds = measured_kinds(scenario);
   for (std::size_t i = 0; i < metrics_.size(); i++) {
     const MetricSpec& metric = metrics_[i];
-    std::optional<ResultAbsence> absence;
-    for (const std::string& path : metric.paths()) {
+    const bool is_verdict = metric.shape == MetricShape::verdict;
+    std::optional<ResultAbsence> absence = is_verdict ? absence_of_verdict_metric(metric.path, scenario) : std::nullopt;
+    for (const std::string& path : is_verdict ? std::vector<std::string>() : metric.paths()) {
       const ResultLookup result = look_up_result(path);
       if (!absence) absence = absence_of(result, scenario);
       if (!absence) absence = missing_section(result, scenario);

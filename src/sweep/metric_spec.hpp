@@ -1,9 +1,11 @@
 // The key `metrics` of a sweep file.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/diagnostics.hpp"
@@ -14,6 +16,18 @@ namespace conclave {
 
 struct Scenario;
 
+/// The entries of the last three are stored as `NAME[i]`. In a histogram, i is the end of a bucket in nanoseconds.
+enum class MetricShape : std::uint8_t {
+  number,
+  verdict,  ///< see sweep/verdict_metrics.hpp
+  list,     ///< stored as a number if it has one entry
+  steps,    ///< a time series
+  histogram,
+};
+std::string_view name_of(MetricShape shape);
+/// `number` for an unknown name.
+MetricShape metric_shape_named(std::string_view name);
+
 /// A number that is kept of each run.
 struct MetricSpec {
   std::string name;  ///< in exports
@@ -22,6 +36,9 @@ struct MetricSpec {
   Location at{};
   std::optional<Expression> arithmetic{};
   std::string problem{};  ///< why no run can have it; the sweep's stored results can still be read
+  MetricShape shape = MetricShape::number;
+  double factor = 1;    ///< the size of `unit` in the unit of the results
+  bool median = false;  ///< see MetricSamples
 
   std::vector<std::string> paths() const { return arithmetic ? arithmetic->operands() : std::vector{path}; }
 };

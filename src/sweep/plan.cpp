@@ -3,7 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
+#include "core/json.hpp"
 #include "process/shell_word.hpp"
 #include "scenario/override.hpp"
 #include "scenario/shipped.hpp"
@@ -27,6 +29,13 @@ std::string set_options(const SweepPlan& plan, const Point& point) {
 }
 
 }  // namespace
+
+void SweepPlan::present(std::string text) {
+  presentation = std::move(text);
+  const auto parts = parse_json<nlohmann::ordered_json>(presentation.empty() ? "{}" : presentation);
+  sampled = parts.value("sampled", std::vector<std::string>());
+  limit = parts.contains("limit") ? std::optional(limit_rule_of(parts.at("limit"))) : std::nullopt;
+}
 
 std::string SweepPlan::scenario_of(const Point& point) const {
   for (const Variant& variant : variants)

@@ -32,7 +32,11 @@ struct SweepPlan {
   std::vector<std::string> notes{};  ///< advice about the design as a whole
   std::vector<Variant> variants{};
   std::string presentation{};  ///< see sweep/presentation.hpp; earlier versions stored none
+  std::vector<std::string> sampled{};  ///< as in Sweep; a part of `presentation`
+  std::optional<LimitRule> limit{};    ///< likewise
 
+  /// Sets `presentation`, and the members that are parts of it.
+  void present(std::string text);
   /// The scenario file of a point, as the current folder finds it.
   std::string scenario_of(const Point& point) const;
 

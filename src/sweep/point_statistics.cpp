@@ -6,37 +6,48 @@
 
 #include "core/json.hpp"
 #include "sweep/paths.hpp"
-#include "sweep/stop_rule.hpp"
 
 namespace conclave {
 
 namespace {
 
-PointEstimate point_estimate(const std::vector<double>& values) {
-  constexpr double kConfidence = 0.95;
-  if (values.size() < 2) return {values.size(), values.empty() ? 0 : values.front()};
-  if (std::ranges::min(values) == std::ranges::max(values))
-    return {values.size(), values.front(), 0.0};  // without rounding noise
-  const MeanEstimate estimate = estimate_mean(values, kConfidence);
-  return {values.size(), estimate.mean, estimate.half_width};
+MetricSamples entry_samples(MetricSamples list, const std::string& name) {
+  list.label += name.substr(list.name.size());
+  list.entry_of = std::exchange(list.name, name);
+  return list;
 }
 
 }  // namespace
+
+std::optional<double> MetricSamples::whole() const {
+  if (unit == "%") return 100;
+  return share || (unit == "1" && name.ends_with("_share")) ? std::optional(1.0) : std::nullopt;
+}
 
 PointEstimate MetricSamples::at(std::size_t point) const {
   std::vector<double> values;
   if (const auto own = samples_.find(point); own != samples_.end())
     for (const auto& [seed, value] : own->second) values.push_back(value);
-  return point_estimate(values);
+  if (median) return median_estimate(std::move(values));
+  const std::optional<double> all = whole();
+  return all ? share_estimate(values, *all) : mean_estimate(values);
 }
 
 PointEstimate MetricSamples::difference(std::size_t point, std::size_t baseline) const {
   if (!samples_.contains(point) || !samples_.contains(baseline)) return {};
   const std::map<std::uint64_t, double> others(samples_.at(baseline).begin(), samples_.at(baseline).end());
   std::vector<double> differences;
-  for (const auto& [seed, value] : samples_.at(point))
-    if (const auto other = others.find(seed); other != others.end()) differences.push_back(value - other->second);
-  return point_estimate(differences);
+  const double all = whole().value_or(0);
+  const auto is_extreme = [all](double value) { return all > 0 && (value == 0 || value == all); };
+  bool binary = true;
+  for (const auto& [seed, value] : samples_.at(point)) {
+    const auto other = others.find(seed);
+    if (other == others.end()) continue;
+    differences.push_back(value - other->second);
+    binary = binary && is_extreme(value) && is_extreme(other->second);
+  }
+  if (median) return median_estimate(std::move(differences));
+  return binary ? share_difference_estimate(differences, all) : mean_estimate(differences);
 }
 
 std::pair<std::string, double> MetricSamples::display_unit() const {
@@ -67,6 +78,7 @@ void PointCaveats::add(const RunVerdict& verdict) {
   failed += verdict.status != RunStatus::passed;
   saturated += verdict.has_advisory(AdvisoryLevel::note, "saturated");
   incomplete += verdict.has_advisory(AdvisoryLevel::warning, "incomplete_work");
+  session_limited += verdict.has_advisory(AdvisoryLevel::note, "session_limit");
 }
 
 void PointStatistics::present(const SweepPlan& plan) {
@@ -78,6 +90,8 @@ void PointStatistics::present(const SweepPlan& plan) {
     metric.name = each.at("name");
     metric.label = each.at("label");
     metric.share = each.at("share");
+    metric.median = each.value("median", false);
+    metric.shape = metric_shape_named(each.value("shape", ""));
   }
 }
 
@@ -89,12 +103,23 @@ void PointStatistics::add(const RunRecord& run) {
       samples.name = samples.label = metric.name;
       if (const auto known = std::ranges::find(declared_, metric.name, &MetricSamples::name); known != declared_.end())
         samples = *known;
+      else if (const auto list =
+                   std::ranges::find(declared_, metric.name.substr(0, metric.name.rfind('[')), &MetricSamples::name);
+               list != declared_.end())
+        samples = entry_samples(*list, metric.name);
       samples.unit = metric.unit;
     }
     samples.add(run.point, run.seed, metric.value);
   }
   caveats_.resize(std::max(caveats_.size(), run.point + 1));
   caveats_[run.point].add(stored_verdict(run));
+}
+
+std::vector<std::string> PointStatistics::series_labels() const {
+  std::vector<std::string> labels;
+  for (const MetricSamples& metric : declared_)
+    if (metric.shape == MetricShape::steps || metric.shape == MetricShape::histogram) labels.push_back(metric.label);
+  return labels;
 }
 
 std::vector<const MetricSamples*> PointStatistics::metrics(bool all) const {

@@ -27,6 +27,7 @@ std::string RunProgress::text() const {
 void ProgressTally::add(const SweepPlan& plan, const RunRecord& run) {
   PointRuns& runs = points_[run.point];
   runs.count++;
+  runs.met += plan.limit && plan.limit->is_met_by(run);
   if (!plan.until) return;
   std::optional<double>& value = runs.values[plan.repetition_of(run.point, run.seed).value_or(0)];
   for (const Metric& metric : run.metrics)
@@ -39,6 +40,7 @@ RunProgress ProgressTally::of_point(const SweepPlan& plan, std::size_t point) co
   const PointRuns& runs = found == points_.end() ? none : found->second;
   if (plan.repetitions == 0)
     return {.done = runs.count, .planned = std::max<std::uint64_t>(runs.count, 1), .unknown = true};
+  if (plan.limit && runs.count == 0) return {};  // total() adds the points that a search needs
   if (!plan.until) return {.done = runs.count, .planned = plan.repetitions};
   std::vector<std::optional<double>> first;
   for (const auto& [repetition, value] : runs.values)
@@ -52,7 +54,25 @@ RunProgress ProgressTally::total(const SweepPlan& plan, const Where& where) cons
   RunProgress sum;
   for (std::size_t point = 0; point < plan.points.size(); point++)
     if (where.has(plan.points[point], point)) sum += of_point(plan, point);
+  for (const Limit& limit : limits(plan, where)) {
+    if (limit.finished) continue;
+    const auto begun = std::ranges::count_if(limit.tried, [&](std::size_t point) { return points_.contains(point); });
+    sum += {.planned = (limit.tried_max() - static_cast<std::size_t>(begun)) * plan.repetitions, .at_most = true};
+  }
   return sum;
+}
+
+std::optional<std::size_t> ProgressTally::met_runs(const SweepPlan& plan, std::size_t point) const {
+  const auto runs = points_.find(point);
+  return runs != points_.end() && runs->second.count == plan.repetitions ? std::optional(runs->second.met)
+                                                                         : std::nullopt;
+}
+
+std::vector<Limit> ProgressTally::limits(const SweepPlan& plan, const Where& where) const {
+  std::vector<Limit> found = find_limits(plan, [&](std::size_t point) { return met_runs(plan, point); });
+  const auto is_selected = [&](std::size_t point) { return where.has(plan.points[point], point); };
+  std::erase_if(found, [&](const Limit& limit) { return std::ranges::none_of(limit.group.points, is_selected); });
+  return found;
 }
 
 }  // namespace conclave

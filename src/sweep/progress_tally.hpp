@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "sweep/limit_search.hpp"
 #include "sweep/plan.hpp"
 #include "sweep/where.hpp"
 
@@ -14,7 +15,7 @@ namespace conclave {
 struct RunProgress {
   std::uint64_t done = 0;
   std::uint64_t planned = 0;
-  bool at_most = false;  ///< a stop rule may need fewer than `planned`
+  bool at_most = false;  ///< a stop rule or a search may need fewer than `planned`
   bool unknown = false;  ///< the oldest plans do not have their repetitions; `planned` is then a lower bound
 
   bool complete() const { return done == planned; }
@@ -30,10 +31,15 @@ class ProgressTally {
   RunProgress of_point(const SweepPlan& plan, std::size_t point) const;
   /// Of the points that `where` selects. Its conditions on runs do not count.
   RunProgress total(const SweepPlan& plan, const Where& where = {}) const;
+  /// See MetRuns.
+  std::optional<std::size_t> met_runs(const SweepPlan& plan, std::size_t point) const;
+  /// As far as the runs so far determine them. Those without a point that `where` selects are left out.
+  std::vector<Limit> limits(const SweepPlan& plan, const Where& where = {}) const;
 
  private:
   struct PointRuns {
     std::uint64_t count = 0;
+    std::size_t met = 0;                                    ///< the target of the plan's `limit`
     std::map<std::uint64_t, std::optional<double>> values;  ///< of the stop rule's metric, by repetition
   };
   std::map<std::size_t, PointRuns> points_;

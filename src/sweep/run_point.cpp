@@ -17,6 +17,7 @@
 #include "sweep/named_inputs.hpp"
 #include "sweep/program_files.hpp"
 #include "sweep/run_inputs.hpp"
+#include "sweep/verdict_metrics.hpp"
 #include "trace/result_path.hpp"
 #include "trace/stored_results.hpp"
 
@@ -44,9 +45,17 @@ void keep_arithmetic(const MetricSpec& spec, const Expression& expression, const
     return operand;
   });
   if (value)
-    figures.metrics.push_back({spec.name, spec.unit, *value});
+    figures.metrics.push_back({spec.name, spec.unit, *value / spec.factor});
   else
     figures.missing.emplace_back(spec.name, hint);
+}
+
+void keep_histogram(const MetricSpec& spec, const SortedJson& results, PointFigures& figures) {
+  const SortedJson buckets = find_result(results, spec.path).value_or(SortedJson());
+  for (const SortedJson& bucket : buckets)
+    figures.metrics.push_back({fmt::format("{}[{}]", spec.name, bucket.at("up_to_ns").get<std::uint64_t>()), spec.unit,
+                               bucket.at("count").get<double>()});
+  if (buckets.empty()) figures.missing.emplace_back(spec.name, "no measured work was completed");
 }
 
 /// The metrics that are kept, and hints for those that are not there.
@@ -59,11 +68,14 @@ void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& result
   for (const MetricSpec& spec : specs) {
     if (spec.arithmetic) {
       keep_arithmetic(spec, *spec.arithmetic, results, figures);
-    } else if (const auto value = find_number(results, spec.path)) {
-      metrics.push_back({spec.name, spec.unit, *value});
+    } else if (spec.shape == MetricShape::histogram) {
+      keep_histogram(spec, results, figures);
+    } else if (const auto value = spec.shape == MetricShape::verdict ? verdict_metric(results, spec.path)
+                                                                     : find_number(results, spec.path)) {
+      metrics.push_back({spec.name, spec.unit, *value / spec.factor});
     } else if (const auto series = find_series(results, spec.path); !series.empty()) {
       for (std::size_t i = 0; i < series.size(); i++)
-        if (series[i]) metrics.push_back({fmt::format("{}[{}]", spec.name, i), spec.unit, *series[i]});
+        if (series[i]) metrics.push_back({fmt::format("{}[{}]", spec.name, i), spec.unit, *series[i] / spec.factor});
     } else if (const auto found = find_result(results, spec.path); found && found->is_null()) {
       figures.missing.emplace_back(spec.name,
                                    fmt::format("`{}` exists, but is null: there was nothing to measure", spec.path));

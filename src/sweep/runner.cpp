@@ -4,12 +4,14 @@
 
 #include <chrono>
 #include <set>
+#include <utility>
 
 #include "process/fork_server.hpp"
 #include "process/interrupt.hpp"
 #include "run/trials/pooled_runs.hpp"
 #include "sweep/cluster/submission.hpp"
 #include "sweep/known_runs.hpp"
+#include "sweep/progress_tally.hpp"
 #include "sweep/run_point.hpp"
 #include "sweep/store.hpp"
 
@@ -35,14 +37,16 @@ class SweepRunner {
         options_(options),
         callbacks_(callbacks),
         points_(selected_points(campaign.sweep, options)),
-        schedule_(campaign.sweep, points_, options.shard.value_or(Shard{})),
+        schedule_(campaign.sweep, campaign.sweep.limit ? std::vector<std::size_t>() : points_,
+                  options.shard.value_or(Shard{})),
         inputs_(campaign.plan),
-        workers_(std::min<std::uint64_t>(options.jobs, schedule_.left()),
+        workers_(std::min<std::uint64_t>(
+                     options.jobs, schedule_.left() + campaign.sweep.searched_points_max * campaign.sweep.repetitions),
                  pooled_runs([this](std::size_t number) { return run_point(campaign_, task_of(number)); },
                              campaign.sweep.time_limit, campaign.sweep.memory_limit.value_or(ByteCount{0}).bytes)) {}
 
   SweepRunState run() {
-    state_.points = points_.size();
+    state_.points = campaign_.sweep.limit ? 0 : points_.size();
     options_.shard ? open_journal(*options_.shard) : open_database();
     while (true) {
       keep_busy();
@@ -51,7 +55,7 @@ class SweepRunner {
       if (!has_other_designs_) keep_busy();  // results are read and stored while the next runs are under way
       for (const Workers::Ended& each : ended) take(each);
       if (Clock::now() - stored_at_ >= kStoredEvery || has_other_designs_) store_batch();
-      state_.left = schedule_.left();
+      state_.left = schedule_.left() + unsearched_points_ * campaign_.sweep.repetitions;
       callbacks_.progress(state_);
     }
     store_batch();
@@ -77,7 +81,11 @@ class SweepRunner {
         supersede_journals(submission->journals, campaign_.sweep.name);
       store.supersede_points(points_);
     }
-    store.each_run([&](RunRecord&& run) { count_known(run); }, true);
+    store.each_run(
+        [&](RunRecord&& run) {
+          campaign_.sweep.limit ? unsearched_runs_[run.point].push_back(std::move(run)) : count_known(run);
+        },
+        true);
     has_other_designs_ = !options_.force && store.other_runs() > 0;
   }
 
@@ -98,7 +106,24 @@ class SweepRunner {
     count(run);
   }
 
+  /// Schedules the points that the search for a limit needs next. Returns false if there are none.
+  bool extend_search() {
+    const std::size_t before = searched_.size();
+    unsearched_points_ = 0;
+    for (const Limit& limit : progress_.limits(campaign_.plan, options_.where)) {
+      if (!limit.finished) unsearched_points_ += limit.tried_max() - limit.tried.size();
+      for (const std::size_t point : limit.tried) {
+        if (!searched_.insert(point).second) continue;
+        schedule_.add(point);
+        state_.points++;
+        for (const RunRecord& run : std::exchange(unsearched_runs_[point], {})) count_known(run);
+      }
+    }
+    return searched_.size() > before;
+  }
+
   void count(const RunRecord& run) {
+    if (campaign_.sweep.limit) progress_.add(campaign_.plan, run);
     state_.tally.add(run);
     state_.precision.add(campaign_.plan, run);
     for (const Metric& metric : run.metrics) found_.insert(metric.name);
@@ -153,6 +178,7 @@ class SweepRunner {
   void keep_busy() {
     while (!interrupt_asked && !workers_.full()) {
       const std::optional<SweepTask> task = schedule_.next();
+      if (!task && extend_search()) continue;
       if (!task) return;
       std::optional<RunRecord> run = equivalent_run(*task);
       if (!run) {
@@ -215,6 +241,10 @@ class SweepRunner {
   bool has_other_designs_ = false;
   ForkServerPool workers_;
   SweepRunState state_;
+  ProgressTally progress_;                                         ///< only with a `limit`, as are the next three
+  std::set<std::size_t> searched_;                                 ///< the points in the schedule
+  std::size_t unsearched_points_ = 0;                              ///< that the search can still need
+  std::map<std::size_t, std::vector<RunRecord>> unsearched_runs_;  ///< stored ones of the other points
   std::vector<RunRecord> batch_;
   Clock::time_point stored_at_;
   std::map<std::string, std::string> hints_;  ///< for metrics that some run did not have

@@ -27,7 +27,7 @@ struct SweepRunOptions {
 };
 
 struct SweepRunState {
-  std::size_t points = 0;   ///< selected by `where` and the shard
+  std::size_t points = 0;   ///< selected by `where`, the shard and the search for a limit
   std::uint64_t done = 0;   ///< runs of this call
   std::uint64_t known = 0;  ///< runs that were stored before
   std::uint64_t left = 0;   ///< an upper bound

@@ -8,13 +8,15 @@ namespace conclave {
 
 Schedule::Schedule(const Sweep& sweep, const std::vector<std::size_t>& points, Shard shard)
     : sweep_(sweep), progress_(sweep.points.size()) {
-  for (const std::size_t point : points) {
-    const Shard::Share share = progress_[point].share = shard.share(sweep, point);
-    if (share.count == 0) continue;
-    progress_[point].settled = false;
-    left_ += share.count;
-    allow(point, std::min(sweep.repetitions, share.count));
-  }
+  for (const std::size_t point : points) add(point, shard);
+}
+
+void Schedule::add(std::size_t point, Shard shard) {
+  const Shard::Share share = progress_[point].share = shard.share(sweep_, point);
+  if (share.count == 0) return;
+  progress_[point].settled = false;
+  left_ += share.count;
+  allow(point, std::min(sweep_.repetitions, share.count));
 }
 
 bool Schedule::needs(SweepTask task) const {

@@ -25,6 +25,8 @@ class Schedule {
   /// `points` are those to run: numbers of points of the sweep. Borrows the sweep. Only the shard's runs are scheduled.
   Schedule(const Sweep& sweep, const std::vector<std::size_t>& points, Shard shard = {});
 
+  /// Adds a point that was not among them.
+  void add(std::size_t point, Shard shard = {});
   /// Notes that a run has this result: the value of the stop rule's metric, or none. In any order.
   void done(SweepTask task, std::optional<double> value);
   /// The next run that is needed and not known to be done; nothing when there is none now. It is not given out again.

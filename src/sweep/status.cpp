@@ -4,6 +4,7 @@
 
 #include "process/shell_word.hpp"
 #include "sweep/known_runs.hpp"
+#include "sweep/presentation.hpp"
 #include "sweep/run_inputs.hpp"
 
 namespace conclave {
@@ -46,7 +47,10 @@ SweepPlan matching_plan(const Campaign& campaign, const Store& store, const std:
                     shell_word(campaign.sweep.file.string())));
   stored.repetitions = campaign.plan.repetitions;
   stored.title = campaign.plan.title;
-  stored.presentation = campaign.plan.presentation;
+  if (converts_units(campaign.plan.presentation) && !converts_units(stored.presentation))
+    stored.notes.emplace_back(
+        "an earlier version stored these values without converting them to the `unit` of their metric");
+  stored.present(campaign.plan.presentation);
   return stored;
 }
 

@@ -580,7 +580,7 @@ SweepPlan Store::plan() const {
     }
     if (parts_->meta("presented_campaign") == parts_->meta("campaign")) {  // likewise
       plan.variants = variants_of(parts_->meta("variants"));
-      plan.presentation = parts_->meta("presentation");
+      plan.present(parts_->meta("presentation"));
     }
     if (const std::string repetitions = parts_->meta("repetitions"); !repetitions.empty())
       plan.repetitions = std::stoull(repetitions);

@@ -146,9 +146,17 @@ bool is_confirmed(const Sweep& sweep, std::uint64_t confirmed) {
   fmt::print(stderr,
              "{}: error: this sweep has {} runs ({} points, {} {} repetitions each); more than {} must be confirmed\n"
              "      = add `--confirm {}` if that is intended\n",
-             sweep.file.string(), runs, sweep.points.size(), sweep.until ? "at most" : "of", sweep.repetitions_max(),
-             kRunsUnconfirmed, runs);
+             sweep.file.string(), runs, runs / sweep.repetitions_max(), sweep.until ? "at most" : "of",
+             sweep.repetitions_max(), kRunsUnconfirmed, runs);
   return false;
+}
+
+void require_divisible(const Sweep& sweep) {
+  if (sweep.limit)
+    throw UserError(
+        fmt::format("{} has a `limit`, whose search cannot be divided into shards\n      = use `sweep run --jobs N`, "
+                    "or remove `limit` to run all values",
+                    sweep.file.string()));
 }
 
 void print_sweep_warning(const std::string& text) {

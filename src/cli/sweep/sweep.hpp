@@ -57,6 +57,9 @@ Where points_chosen_by(const std::string& written, const SweepPlan& plan);
 /// printing that.
 bool is_confirmed(const Sweep& sweep, std::uint64_t confirmed);
 
+/// Throws UserError if the sweep searches for a limit, whose runs depend on each other.
+void require_divisible(const Sweep& sweep);
+
 void print_sweep_warning(const std::string& text);
 
 /// Prints the failed checks and the missed expectations, each with an example and the command that reproduces it, and

@@ -18,6 +18,7 @@ struct SweepExportCommand {
   std::string where;
   bool wide = false;
   bool times = false;
+  bool summary = false;
 };
 
 int execute(const SweepExportCommand& command) {
@@ -25,11 +26,14 @@ int execute(const SweepExportCommand& command) {
   const Store store(source.database, Store::Access::read);
   const SweepPlan plan = source.plan(store);
   const ExportOptions options{chosen_by(command.where, plan, &store), command.wide, command.times};
+  if (command.summary && (command.wide || command.times))
+    throw UserError("--summary writes no single runs, so it goes with neither --wide nor --times");
   if (command.wide && command.format != "csv")
     print_sweep_warning("--wide has no effect with --format jsonl, which always has one line per run");
   const auto write = [&](Output& out) {
-    const std::size_t rows =
-        command.format == "csv" ? export_csv(store, plan, options, out) : export_json_lines(store, plan, options, out);
+    const std::size_t rows = command.summary ? export_summary(store, plan, options.where, command.format == "csv", out)
+                             : command.format == "csv" ? export_csv(store, plan, options, out)
+                                                       : export_json_lines(store, plan, options, out);
     out.close();
     return rows;
   };
@@ -63,6 +67,8 @@ void add_sweep_export(const Command& sweep) {
   exported.option("--where", command->where, "select runs, for example 'count >= 7 and status = ok'");
   exported.flag("--wide", command->wide, "write one CSV row per run instead of one per metric");
   exported.flag("--times", command->times, "add the wall-clock time and the host of each run");
+  exported.flag("--summary", command->summary,
+                "write the estimates over seeds, with their intervals and paired differences");
   exported.examples(
       "conclave sweep export loss.yaml --wide -o loss.csv                  one row per run\n"
       "conclave sweep export loss.yaml --where 'failed_check = agreement'  only runs that violate agreement\n"

@@ -8,6 +8,7 @@
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
 #include "core/json.hpp"
+#include "sweep/progress_tally.hpp"
 #include "sweep/where.hpp"
 
 namespace conclave {
@@ -66,6 +67,11 @@ int execute(const SweepPlanCommand& command) {
     own_seeds = own_seeds || sweep.points[i].find(kSeedPath);
   }
   print_plan_notes(campaign->plan);
+  if (sweep.limit) {
+    fmt::print("{} points, of which the search tries some with {} repetitions each: {} runs at most\n", points,
+               sweep.repetitions, ProgressTally().total(campaign->plan, where).planned);
+    return validated();
+  }
   fmt::print("{} points, {} {} repetitions each from {}: {} runs{}\n", points, sweep.until ? "at most" : "of",
              sweep.repetitions_max(),
              own_seeds ? "the point's seed" : fmt::format("seed {}", campaign->plan.provenance.first_seed),

@@ -127,6 +127,7 @@ int execute(const SweepRunCommand& command) {
     if (options.database.empty()) options.database = default_database(campaign->sweep.name);
     check_output(options.database, OutputKind::database, paths_of(*campaign->inputs), "--db");
   } else {
+    require_divisible(campaign->sweep);
     options.shard = read_shard(command.shard);
     if (!options.database.empty() && !std::filesystem::exists(options.database, failed))
       print_sweep_warning(

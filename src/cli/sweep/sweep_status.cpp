@@ -11,6 +11,7 @@
 #include "process/shell_word.hpp"
 #include "sweep/comparison.hpp"
 #include "sweep/status.hpp"
+#include "sweep/summary.hpp"
 
 namespace conclave {
 
@@ -61,7 +62,9 @@ nlohmann::ordered_json topics_json(const VerdictTally::Counts& topics) {
   return list;
 }
 
-void print_status(const SweepStatus& status, const SweepPlan& plan, const SweepStatusCommand& command) {
+/// `store` has the plan's results, or is null.
+void print_status(const SweepStatus& status, const SweepPlan& plan, const Store* store, const Where& where,
+                  const SweepStatusCommand& command) {
   const RunTally& tally = status.tally;
   const auto [least, most] = std::minmax_element(status.runs_of_point.begin(), status.runs_of_point.end());
   const auto touched =
@@ -77,6 +80,7 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const SweepS
     print_precision(status.precision, plan);
     print_plan_notes(plan);
     if (status.parts) print_parts(*status.parts, command);
+    if (store) fmt::print("{}", comparison_text(*store, plan, where));
     return;
   }
   std::map<std::string, std::uint64_t> by_check, by_vacuous_check, by_expectation;
@@ -114,6 +118,7 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const SweepS
                      {"running", parts->running},
                      {"waiting", parts->waiting},
                      {parts->cancelled ? "taken_back" : "lost", parts->lost}};
+  if (store && names_its_metrics(plan)) json.update(SweepSummary(*store, plan, where).json());
   fmt::print("{}\n", json_line(json));
 }
 
@@ -123,20 +128,20 @@ int execute(const SweepStatusCommand& command) {
     const SweepPlan& plan = source.campaign->plan;
     const Where where = chosen_by(command.where, plan);
     if (const auto status = status_of_submission(*source.campaign, source.database, *submission, where)) {
-      print_status(*status, plan, command);
-      if (std::error_code failed; command.json || !std::filesystem::exists(source.database, failed)) return kExitOk;
-      const Store merged(source.database, Store::Access::read);
-      if (merged.has_plan() && merged.plan().provenance.campaign() == plan.provenance.campaign() &&
-          plan_difference(*source.campaign, merged.plan()).empty())
-        fmt::print("{}", comparison_text(merged, plan, where));
+      std::optional<Store> merged;
+      if (std::error_code failed; std::filesystem::exists(source.database, failed))
+        merged.emplace(source.database, Store::Access::read);
+      const bool is_current = merged && merged->has_plan() &&
+                              merged->plan().provenance.campaign() == plan.provenance.campaign() &&
+                              plan_difference(*source.campaign, merged->plan()).empty();
+      print_status(*status, plan, is_current ? &*merged : nullptr, where, command);
       return kExitOk;
     }
   }
   const Store store(source.database, Store::Access::read);
   const SweepPlan plan = source.plan(store);
   const Where where = chosen_by(command.where, plan, &store);
-  print_status(status_of_database(store, plan, where), plan, command);
-  if (!command.json) fmt::print("{}", comparison_text(store, plan, where));
+  print_status(status_of_database(store, plan, where), plan, &store, where, command);
   return kExitOk;
 }
 

@@ -27,6 +27,7 @@ struct SweepCancelCommand {
 int execute(const SweepSubmitCommand& command) {
   const auto campaign = open_campaign(command.file, SweepUse::run);
   if (!campaign || !is_confirmed(campaign->sweep, command.options.confirm)) return kExitUsage;
+  require_divisible(campaign->sweep);
   SubmitOptions options = command.options;
   options.database =
       command.database.empty() ? default_database(campaign->sweep.name) : std::filesystem::path(command.database);

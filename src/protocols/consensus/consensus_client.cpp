@@ -188,8 +188,8 @@ class ConsensusClient final : public Protocol {
                    "shows a backlog and not a loss. By default true under an open loop, unless `retry` is set")
               .add("outstanding", &Options::outstanding,
                    "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
-                   "If not set, 1; but as many as the offered load needs if the workload has `arrivals`, `phase`, "
-                   "`burst`, `profile` or `replay`",
+                   "If not set, 1; but as many as the offered load needs if the workload has `rate`, `arrivals`, "
+                   "`phase`, `burst`, `profile` or `replay`",
                    {.least = 1, .most = kSessionsMax})
               .add("closed_loop", &Options::closed_loop,
                    "whether a request counts as offered only when the client issues it, so that its wait for a free "

@@ -47,6 +47,11 @@ _FAMILIES = ("auction", "consensus", "gateway", "hierarchy", "models")
 _OF_CONCLAVE_RESULTS = ("load_run", "load_sweep", "mean_ci", "number", "series", "short_names", "t95")
 
 
+def __dir__() -> list[str]:
+    """Includes the deferred names, for completion in notebooks."""
+    return sorted({*globals(), *__all__, *_FAMILIES, *_OF_CONCLAVE_RESULTS})
+
+
 def __getattr__(name: str) -> Any:
     for module, names in _DEFERRED.items():
         if name in names:

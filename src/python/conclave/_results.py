@@ -172,6 +172,23 @@ class Sweep(_TrueIfPassed):
         """A row per run, with its parameters, verdict and metrics. conclave.mean_ci() aggregates it."""
         return analysis_module().load_sweep(self.database)
 
+    def summary(self) -> "pandas.DataFrame":
+        """A row per point and metric: the estimate, its interval, and the paired difference to the first design."""
+        text = call(["sweep", "export", "--summary", "--", str(self.database)]).stdout
+        library = _import_pandas()
+        return library.read_csv(io.StringIO(text), keep_default_na=False, na_values=[""]) if text else library.DataFrame()
+
+    def limits(self) -> list[dict[str, Any]]:
+        """The result of the key `limit` for each design, as `conclave sweep status --json` prints it."""
+        return self._answers("limits")
+
+    def correlations(self) -> list[dict[str, Any]]:
+        """The rank correlation of each named metric with each sampled parameter, likewise."""
+        return self._answers("correlations")
+
+    def _answers(self, key: str) -> list[dict[str, Any]]:
+        return list(json.loads(call(["sweep", "status", "--json", "--", str(self.database)]).stdout).get(key, []))
+
     def _failed(self) -> list[dict[str, Any]]:
         return [run for run in self.runs if run.get("verdict") != "pass"]
 

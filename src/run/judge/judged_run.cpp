@@ -28,6 +28,7 @@
 #include "run/judge/settled_end.hpp"
 #include "run/judge/streamed_run.hpp"
 #include "run/results/performance.hpp"
+#include "run/results/session_limit.hpp"
 #include "run/results/stall_traffic.hpp"
 #include "run/results/trace_recorder.hpp"
 #include "run/results/work_ledger.hpp"
@@ -245,6 +246,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   for (const auto& [name, outcome] : outcomes) performance.add_cost(name, *outcome, end);
   performance.conclude(ledger, report);
   add_long_timers(run, ledger, report);
+  add_advisories({.notes = session_limit_notes(ledger, scenario, run.estimate())}, report);
   if (auto note = stall.note(ledger, report.result)) report.notes.push_back(*note);
   if (auto note = idle.note(report.result, settled.last_event())) report.notes.push_back(*note);
   if (scenario.strict) report.checks.push_back(strict_check(report));

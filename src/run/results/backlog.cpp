@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -55,7 +56,8 @@ double steady_rise(std::span<const BacklogStep> steps) {
   return rise > std::sqrt(variance) && 12 * least >= rise ? rise : 0;
 }
 
-/// A backlog also grows while an empty pipeline fills, but then later units take no longer than earlier ones.
+/// While an empty pipeline fills, later units take no longer than earlier ones. This needs few units, but recognises
+/// only a queue that is served roughly in order.
 bool later_units_took_longer(std::span<const BacklogStep> steps) {
   LatencySample all, earlier, later;
   for (const BacklogStep& step : steps) all.add(step.latency);
@@ -65,8 +67,60 @@ bool later_units_took_longer(std::span<const BacklogStep> steps) {
   return later.mean() - earlier.mean() > std::max(0.1 * earlier.mean(), 2 * standard_error);
 }
 
-/// Leaves out the open units that were offered before `lost_before`.
+/// By how much the backlog grew in these steps.
+double backlog_gain(std::span<const BacklogStep> steps) {
+  double gain = 0;
+  for (const BacklogStep& step : steps) gain += step.offered - step.ended;
+  return gain;
+}
+
+/// Whether units ended at a rate that a capacity has set, in whatever order they were served. While a pipeline fills,
+/// that rate rises from zero towards the offered one. If some units merely take long, it falls when the offers stop.
+/// The steps last for `length` and end at `until`, with the offers.
+bool ended_at_capacity(const WorkAccount& account, Time end, std::span<const BacklogStep> steps, Duration length,
+                       Time until) {
+  constexpr double kEndedLeast = 10, kTrendMax = 1, kDrainShareLeast = 0.6, kDrainedLeast = 4;
+  double ended = 0, moment = 0;
+  for (std::size_t i = 0; i < steps.size(); i++) {
+    ended += steps[i].ended;
+    moment += steps[i].ended * ((static_cast<double>(i) + 0.5) / static_cast<double>(steps.size()) - 0.5);
+  }
+  // By least squares, the rise of the rate over the steps. It is twice the mean rate if that rises evenly from zero.
+  const double trend = 12 * moment, shortfall = 2 * backlog_gain(steps.last(steps.size() / 2));
+  if (ended < kEndedLeast || trend > kTrendMax * ended || trend >= shortfall) return false;
+  const double wanted = std::min(steps.back().backlog, ended) / 2;
+  const double drain_s = std::min(wanted / ended * seconds(length), seconds(end - until));
+  const double expected = ended * drain_s / seconds(length);
+  double drained = 0;
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.ended >= until && unit.ended != kNever && seconds(unit.ended - until) <= drain_s)
+      drained += static_cast<double>(unit.count);
+  });
+  return expected < kDrainedLeast || drained >= kDrainShareLeast * expected;
+}
+
+/// The growth of the backlog per second; 0 unless it shows an overload.
+double overload_per_s(const WorkAccount& account, Time end, std::span<const BacklogStep> steps, TimeWindow offers) {
+  const Duration length = offers.until - offers.from;
+  const std::span<const BacklogStep> first = steps.first(kBacklogSteps / 2), second = steps.last(kBacklogSteps / 2);
+  const double whole = steady_rise(steps), second_half = steady_rise(second);
+  if (whole == 0 && second_half == 0) return 0;
+  // The second half alone shows an overload only if that began late. A pipeline fills fastest at the start.
+  const bool began_late = second_half > 0 && backlog_gain(second) > 2 * backlog_gain(first);
+  const bool overloaded = later_units_took_longer(steps) ||
+                          (whole > 0 && ended_at_capacity(account, end, steps, length, offers.until)) ||
+                          (began_late && ended_at_capacity(account, end, second, length / 2, offers.until));
+  // The middles of the first and the last quarter are three quarters of the steps apart.
+  return overloaded ? (whole > 0 ? whole : 2 * second_half) / (0.75 * seconds(length)) : 0;
+}
+
+/// Leaves out the open units that were offered before `lost_before`, unless they wait unstarted while their owner
+/// starts later ones.
 std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, TimeWindow offers, Time lost_before) {
+  std::set<AgentId> active;  // the owners that have started a recent unit
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.started != kNever && unit.offered >= lost_before) active.insert(unit.owner);
+  });
   std::vector<BacklogStep> steps(kBacklogSteps);
   const double per_step = seconds(offers.until - offers.from) / static_cast<double>(kBacklogSteps);
   const auto step_at = [&](Time at) -> BacklogStep& {
@@ -75,7 +129,8 @@ std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, Tim
   };
   account.each(end, [&](const WorkUnit& unit) {
     if (unit.deferred || !offers.contains(unit.offered)) return;
-    if (unit.state == WorkState::open && unit.offered < lost_before) return;
+    const bool is_old = unit.state == WorkState::open && unit.offered < lost_before;
+    if (is_old && (unit.started != kNever || !unit.taken_up || !active.contains(unit.owner))) return;
     const auto count = static_cast<double>(unit.count);
     BacklogStep& first = step_at(unit.offered);
     first.offered += count;
@@ -114,11 +169,8 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end) {
   const bool has_period = offers.until > offers.from && units >= kOfferingStepsLeast;
   const auto steps = has_period ? backlog_steps(account, end, offers, last - usual) : std::vector<BacklogStep>();
   if (has_enough_offers(steps)) {
-    const double whole = steady_rise(steps), second_half = steady_rise(std::span(steps).last(kBacklogSteps / 2));
-    trend.saturated = (whole > 0 || second_half > 0) && later_units_took_longer(steps);
-    // The middles of the first and the last quarter are three quarters of the steps apart.
-    if (*trend.saturated)
-      trend.growth_per_s = (whole > 0 ? whole : 2 * second_half) / (0.75 * seconds(offers.until - offers.from));
+    trend.growth_per_s = overload_per_s(account, end, steps, offers);
+    trend.saturated = trend.growth_per_s > 0;
   }
   if (oldest_open == kNever) return trend;
   // A few events without a workload, such as failures to detect, have no usual number in flight.

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <bit>
+#include <map>
 #include <nlohmann/json.hpp>
 
 #include "core/diagnostics.hpp"
@@ -35,6 +37,21 @@ template <class Amount>
 nlohmann::ordered_json per_unit(Amount amount, std::uint64_t units) {
   if (units == 0) return nullptr;
   return static_cast<double>(amount) / static_cast<double>(units);
+}
+
+/// Each power of two has 32 buckets, so the end of a bucket is at most 3.2% above its latencies.
+nlohmann::ordered_json latency_histogram(const WorkAccount& account, Time end, Time after) {
+  constexpr int kSignificantBits = 6;
+  std::map<std::uint64_t, std::uint64_t> counts;
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.state != WorkState::completed || unit.offered < after) return;
+    const auto latency_ns = static_cast<std::uint64_t>((unit.ended - unit.offered).count());
+    const int dropped = std::max(static_cast<int>(std::bit_width(latency_ns)) - kSignificantBits, 0);
+    counts[latency_ns | ((std::uint64_t{1} << dropped) - 1)] += unit.count;
+  });
+  auto buckets = nlohmann::ordered_json::array();
+  for (const auto& [up_to_ns, count] : counts) buckets.push_back({{"up_to_ns", up_to_ns}, {"count", count}});
+  return buckets;
 }
 
 }  // namespace
@@ -78,6 +95,8 @@ void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const 
                         {"latency_ns", timing.at("latency_ns")},
                         {"saturated", report.work_timing.at(entry->name).at("saturated")},
                         {"cost_per_unit", cost_ ? per_unit(*cost_, entry->count.completed) : Figure()}};
+  if (report.detail.asks_for("latency_histogram"))
+    report.performance["latency_histogram"] = latency_histogram(account, end, after);
   if (!sends_) return;
   TimeWindow active = account.period(end, after);  // a unit that never completes must not extend it to `stop_at`
   account.each(end, [&](const WorkUnit& unit) {

@@ -108,8 +108,20 @@ std::optional<double> requests_per_second(const Value& written) {
   return rate && rate->kind == Quantity::Kind::rate && rate->steps > 0 ? std::optional(rate->number()) : std::nullopt;
 }
 
+/// Whether the group's protocol limits its open requests by an option `outstanding` that the user has not set.
+bool has_default_sessions(const Value& entry, const GroupSection& group) {
+  const ComponentInfo* protocol =
+      group.stack.empty() ? nullptr : find_component(ProtocolKind::kName, group.stack.back());
+  if (!protocol || !contains(protocol->params->names(), "outstanding")) return false;
+  const Value* options = entry.find(group.stack.back());
+  const Value* sessions = options && options->is_map() ? options->find("outstanding") : nullptr;
+  return !sessions || !sessions->is_scalar();
+}
+
 /// Sets `every` from `rate`. An override or an including file may replace one of the two keys by the other.
-void convert_rate(WorkloadSection& workload, const Value& written, std::uint32_t agents, Diagnostics& diagnostics) {
+/// A rate is an offered load, so for a client with `default_sessions` it is an open loop, as if `arrivals` were given.
+void convert_rate(WorkloadSection& workload, const Value& written, std::uint32_t agents, bool default_sessions,
+                  Diagnostics& diagnostics) {
   const Value *rate = written.find("rate"), *every = written.find("every");
   const std::optional<double> per_second = rate ? requests_per_second(*rate) : std::nullopt;
   if (!per_second) return;
@@ -123,6 +135,7 @@ void convert_rate(WorkloadSection& workload, const Value& written, std::uint32_t
     return diagnostics.error(rate->at, fmt::format("the rate `{}` is out of range", rate->text),
                              fmt::format("expected intervals from 1ns to {} for each agent", text(kLongestDuration)));
   workload.every = Duration(static_cast<std::int64_t>(interval_ns));
+  if (default_sessions && !has_listed_times(workload)) workload.arrivals = ArrivalPattern::periodic;
 }
 
 /// Sets `requests` for a workload without a table.
@@ -411,7 +424,7 @@ const ParamTable& WorkloadSection::params() {
                {.least = Duration(1)})
           .add("rate", &WorkloadSection::rate,
                "offered load of the whole group instead of `every`, such as `200/s` or `30/min`; a plain number is per "
-               "second")
+               "second. It is an open loop, unless the client's `outstanding` is set")
           .add("start", &WorkloadSection::start, "time at which the workload begins")
           .add("payload", &WorkloadSection::payload, "payload size of each request; the mean if `sizes` is given",
                {.most = kPayloadMax})
@@ -448,7 +461,7 @@ void complete_workload(const Value& entry, GroupSection& group, Draft& draft) {
     if (workload.replay) complete_replay(group, *written, draft);
     return;
   }
-  convert_rate(workload, *written, group.count, draft.diagnostics);
+  convert_rate(workload, *written, group.count, has_default_sessions(entry, group), draft.diagnostics);
   check_generated(workload, *written, draft.diagnostics);
   if (draft.diagnostics.empty()) count_generated(workload, *written, group.count, draft);
 }

@@ -5,6 +5,7 @@ import statistics
 import sys
 import unittest
 
+import sizes
 from support import CHECK_FAILED, OK
 from workload_support import WorkloadTest, senders
 
@@ -22,6 +23,50 @@ def queue(load, arrivals=4000, **keys):
     scenario = senders(poisson(f"{round(1000 * SERVICE_MS / load)}us", f"{length_ms}ms"), **{"stop_at": f"{length_ms}ms", **keys})
     scenario["agents"][1]["handling"] = f"{SERVICE_MS}ms"
     return scenario
+
+
+# A server that needs 10 ms for each request, in one of four orders. With `backoff`, a request that finds it busy tries again.
+SERVER = """\
+import conclave
+
+SERVICE = 0.01
+
+
+@conclave.protocol("server", traits=conclave.Traits(serves="calls"))
+class Server(conclave.Agent):
+    order: str = conclave.option("first", "the order of service")
+
+    def on_start(self):
+        self.waiting, self.left, self.current, self.tries = [], {}, None, {}
+
+    def on_request(self, number, payload_bytes):
+        if self.order == "backoff" and self.current:
+            self.tries[number] = self.tries.get(number, 0) + 1
+            self.set_timer(number, SERVICE * min(2 ** self.tries[number], 64) * (0.5 + self.random.random()))
+        else:
+            self.waiting.append(number)
+            self.serve()
+
+    def serve(self):
+        if self.current or not self.waiting:
+            return
+        self.current = self.waiting.pop(-1 if self.order == "last" else 0)
+        if self.current not in self.left:
+            self.left[self.current] = 5 if self.order == "shared" else 1
+            self.emit(conclave.WorkUnitStarted(kind="calls", number=self.current, request=self.current))
+        self.set_timer(0, SERVICE / (5 if self.order == "shared" else 1))
+
+    def on_timer(self, key):
+        if key:
+            return self.on_request(key, 0)
+        number, self.current = self.current, None
+        self.left[number] -= 1
+        if self.left[number]:
+            self.waiting.append(number)
+        else:
+            self.emit(conclave.WorkUnitEnded(kind="calls", number=number))
+        self.serve()
+"""
 
 
 class LedgerTest(WorkloadTest):
@@ -106,6 +151,21 @@ class Saturation(LedgerTest):
         self.assertAlmostEqual(110 - 100, statistics.mean(growths), delta=1)
         self.assertAlmostEqual(100, statistics.mean(rates), delta=1)
 
+    @sizes.in_both_sizes
+    def test_the_order_of_service_does_not_matter(self):
+        """The run ends with the offers, or drains its backlog."""
+        self.write("server.py", SERVER)
+        group = {"group": "server", "count": 1, "stack": ["server"], "workload": {"arrivals": "poisson", "duration": "6s"}}
+        self.write("sweep.yaml", json.dumps({
+            "scenario": {"seed": 1, "python": ["server.py"], "platform": {"star": {"hosts": 1}}, "agents": [group], "stop_at": "6s"},
+            "parameters": [{"grid": {"agents.server.server.order": ["first", "last", "backoff", "shared"], "stop_at": ["6s", "1min"],
+                                     "agents.server.workload.rate": sizes.count([70, 150, 300], [70, 80, 130, 150, 200, 300])}}],
+            "repetitions": sizes.count(1, 4), "metrics": ["performance.saturated"]}))
+        self.expect(OK, self.conclave("sweep", "run", "sweep.yaml"))
+        for row in json.loads(self.conclave("sweep", "status", "sweep.yaml", "--json").stdout)["estimates"]:
+            with self.subTest(row["parameters"]):
+                self.assertEqual(int(row["parameters"]["agents.server.workload.rate"]) > 100, row["estimate"])
+
     def test_it_is_a_note_that_names_the_bottleneck(self):
         report = self.result({**queue(1.5, 500, stop_at="1h"), "strict": True})
         timing = report["work_timing"]["messages"]
@@ -124,6 +184,8 @@ class Saturation(LedgerTest):
     def test_other_rises_of_the_backlog_are_no_saturation(self):
         faults = {"loss": {"link": "loss", "probability": "30%"},
                   "a pipeline that fills": {"link": "slow", "by": "20s"},
+                  "a pipeline of random length": {"link": "jitter", "mean": "8s", "distribution": "exponential"},
+                  "some take long": {"link": "slow", "by": "20s", "probability": "30%"},
                   "one jump": {"link": "slow", "by": "300ms", "from": "6s"},
                   "a pause": {"behaviour": "pause", "agents": "sink", "from": "6s", "until": "8s"}}
         for name, fault in faults.items():

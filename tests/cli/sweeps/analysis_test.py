@@ -1,5 +1,6 @@
 """analysis/: the module that reads results into pandas, and the figures of the documentation."""
 
+import contextlib
 import math
 import sqlite3
 import sys
@@ -39,6 +40,18 @@ class Sweep(Sweeps):
         self.assertGreater(deviation, 0)
         self.assertAlmostEqual(mean, means["mean"][0])
         self.assertAlmostEqual(4.303 * deviation / math.sqrt(3), means["ci"][0])  # Student's t of two degrees of freedom
+
+    def test_shares_have_the_intervals_of_the_command_line(self):
+        self.write("sweep.yaml", "scenario: tiny.yaml\nparameters: [grid: { stop_at: [5ms, 215ms, 9s] }]\nrepetitions: 8\n"
+                                 "metrics: { passed: verdict, done: { path: performance.completed_share, unit: '%' } }\n")
+        self.run_sweep()
+        with contextlib.chdir(self.folder):
+            means = conclave.mean_ci(conclave.load_sweep("sweep.yaml"), "stop_at", ["passed", "done"])
+        rows = sorted(self.status()["estimates"], key=lambda row: row["metric"] == "done")
+        for row, own in zip(rows, means.to_dict("records"), strict=True):
+            self.assertEqual(row["metric"], own["metric"])
+            for end in ("low", "high"):
+                self.assertAlmostEqual(row[end], own[end], delta=0.01)
 
     def test_keeps_points_without_a_grouped_parameter_and_has_no_interval_for_one_run(self):
         self.write("sweep.yaml", "scenario: tiny.yaml\nparameters: [grid: { stop_at: [9s] }]\ninclude: [{ heal_at: 1s }]\n")

@@ -66,7 +66,7 @@ class Designs(Comparison):
         said = self.conclave("sweep", "status", "merged.sqlite").stdout
         self.assertIn("conclave run sweep.yaml --seed 0 --set stop_at=2ms", said)
         self.assertIn("--set 'faults[0].mean=1ms'\n", said)
-        self.assertRegex(said, r"near +0 ± 0 FI")
+        self.assertRegex(said, r"near +0 ± 0 F4 I")
         self.assertLessEqual({"noise [ms]", "failed runs"}, set(self.figure(source="merged.sqlite").itertext()))
 
     def test_arithmetic_keeps_units(self) -> None:
@@ -107,7 +107,7 @@ class Designs(Comparison):
         whole = DESIGNS.replace("platform.star.latency: 6ms", "agents.a.workload: { requests: 2, every: 2s }")
         for more, warning in (("set: { agents.a.workload.rate: 4 }", "overrides a value that the design `far"),
                               ("set: { agents.a.workload.start: 1s }", "^$"),
-                              ("metrics: { end: { path: sim_time_s, unit: ms } }", "only renames")):
+                              ("metrics: { end: { path: sim_time_s, unit: kB } }", "only renames")):
             self.write("sweep.yaml", f"{whole}{more}\n")
             self.assertRegex(self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml")).stderr, warning)
 
@@ -193,11 +193,26 @@ class Numbers(Comparison):
         self.assertEqual([], self.victims("a", 1, 0))
         self.assertIn("only 9 agents", self.expect(USAGE, self.conclave("run", "a.yaml", "--set", "faults[0].count=10")).stderr)
 
+    def test_rate_is_an_open_loop_and_a_default_limit_is_noted(self) -> None:
+        said = self.run_text("""scenario: tiny.yaml
+set: { platform.star.latency: 5ms, agents.client.workload.requests: 10 }
+designs:
+  open: { agents.client.workload.rate: 200/s }
+  default: { agents.client.workload.every: 5ms }
+  chosen: { agents.client.workload.rate: 200/s, agents.client.consensus_client.outstanding: 1 }
+  stalled: { faults: [{ link: slow, by: 1s, from: 100ms, until: 101ms }] }
+""" + LATENCY)
+        opened, default, chosen, _ = self.values("latency")
+        self.assertEqual(default, chosen)
+        self.assertLess(opened, default / 4)
+        self.assertEqual(["default"], [row["design"] for row in self.rows() if "spent in the client" in row["notes"]])
+        self.assertRegex(said, r"default +[\d.]+ C\n")
+
     def test_rate_is_that_of_the_group(self) -> None:
         self.write("a.yaml", SMALL.replace("count: 1", "count: 2"))
         self.write("b.yaml", "include: a.yaml\nagents: [{ group: client, workload: { rate: 4/s } }]\n")
-        runs = [self.run_json("a.yaml", "--set", f"agents.client.workload.{load}")
-                for load in ("every=500ms", "rate=4", "rate=240/min")]
+        runs = [self.run_json("a.yaml", *(f"--set=agents.client.workload.{key}" for key in load))
+                for load in (["every=500ms", "arrivals=periodic"], ["rate=4"], ["rate=240/min"])]
         self.assertEqual({self.run_json("b.yaml")["fingerprint"]}, {run["fingerprint"] for run in runs})
         for wrong, problem in (("rate: 5/s, every: 1s", "both give the load"), ("rate: 0", "a rate above 0")):
             self.write("a.yaml", SMALL.replace("every: 100ms", wrong))

@@ -48,18 +48,32 @@ function pointsSection(sweep) {
     points.some((point) => point.precision) && { name: "stop rule", value: (point) => points[point].precision ?? "" },
     ...sweep.metrics.flatMap(metricColumns),
     { name: "reproduce", value: commandOf, show: (point) => commandButton(commandOf(point), command) },
-  ].filter(Boolean), points.map((_, i) => i), "points"));
+  ].filter(Boolean), sweep.all, "points"));
 }
+
+const textColumns = (names) => Object.entries(names).map(([key, name]) => ({ name, value: (row) => row[key] }));
+
+const limitSection = ({ heading, rows, remarks }) => section("Limit", h("p", {}, `The ${heading}:`),
+  table(textColumns({ name: "design", limit: "limit", interval: "95% interval" }), rows, "limits"),
+  remarks.map((remark) => h("p", { class: "quiet" }, remark)));
+
+const correlationSection = (rows) => section("Sampled parameters", table([
+  ...textColumns({ metric: "metric", parameter: "parameter", ...(rows.some((row) => row.group) && { group: "design" }) }),
+  { name: "rank correlation, with its 95% interval", value: (row) => row.value, show: (row) => row.text },
+], rows, "correlations"));
 
 export function sweepReport(about) {
   const sweep = sweepOf(about);
-  const figures = !about.figures.length && sweep.parameters.some((axis) => axis.named) ? [{}] : about.figures;
+  const hasDefault = sweep.parameters.some((axis) => axis.named || axis.sampled) || sweep.series.some(({ shape }) => shape !== "list");
+  const figures = !about.figures.length && hasDefault ? [{}] : about.figures;
   const problems = problemSections(sweep);
   return [
     h('p', {class: 'title'}, about.title),
     h('h1', {}, about.sentence),
+    ...about.limits.map(limitSection),
     ...figures.map((declared) => declaredFigure(sweep, declared)),
     sweep.metrics.length > 0 && sweep.parameters.length > 0 && figureSection(sweep),
+    about.correlations.length > 0 && correlationSection(about.correlations),
     ...about.notes.map((note) => h('p', {class: 'note'}, note)),
     problems.failures,
     problems.warnings,

@@ -14,21 +14,30 @@ const PIXELS_PER_UNIT = 1.35;
 
 const isMetric = (axis) => !axis.isParameter;
 const elementOf = (tree) => (typeof tree === "string" ? tree : svg(tree.name, tree.attributes, tree.children.map(elementOf)));
-const titleOf = ({ x, ys }) => `${ys.map((y) => y.label).join(", ")} against ${x.label}`;
+const labelsOf = (axes) => axes.map(({ label }) => label).join(", ");
+const titleOf = ({ xs, ys, colour }) => (colour ? `${colour.label} against ${labelsOf([...xs, ...ys])}` : `${labelsOf(ys)} against ${labelsOf(xs)}`);
+
+/** A row for each step or bucket of the curves that are drawn. */
+const curveRows = ({ x, panels }) => [["panel", "line", x.title, "quantity", "value", "low", "high", "number of values"],
+  ...panels.flatMap((panel) => panel.lines.flatMap((line) => line.points.filter((point) => !point.isEnd).map((point) =>
+    [panel.title ?? "", line.name, point.x.mean, panel.y.title, point.y.mean, point.y.low, point.y.high, point.y.size])))];
 
 /** The CSV file has a row for each point, line by line, also of the lines that are not drawn. */
-function rowsOf({ parameters, points }, { lines, x, ys }) {
-  const metrics = isMetric(x) && ys.every((y) => y.title !== x.title) ? [x, ...ys] : ys;
+function rowsOf({ parameters, points }, { lines, x, ys, colour }) {
+  const metrics = colour ? [colour] : isMetric(x) && ys.every((y) => y.title !== x.title) ? [x, ...ys] : ys;
   const titles = ({ title }) => [title, `${title}, half-width of the 95% confidence interval`, `${title}, number of values`];
-  return [[...parameters.map(({ name }) => name), ...metrics.flatMap(titles), "saturated runs"],
+  const skewed = metrics.filter(({ estimates }) => estimates.some(({ half, low, high }) => half === null && low < high));
+  return [
+    [...parameters.map(({ name }) => name), ...metrics.flatMap(titles), "saturated runs", ...skewed.flatMap(({ title }) => [`${title}, low`, `${title}, high`])],
     ...lines.flatMap((line) => line.points).map((point) => [
       ...parameters.map(({ texts }) => texts[point]),
       ...metrics.flatMap(({ estimates }) => [estimates[point].mean, estimates[point].half, estimates[point].size]),
-      points[point].saturated_runs])];
+      points[point].saturated_runs,
+      ...skewed.flatMap(({ estimates: { [point]: { mean, low, high } } }) => (mean === null ? [null, null] : [low, high]))])];
 }
 
 const savedFigure = (sweep, view, picture) =>
-  figure(titleOf(view), { drawing: () => `${markup(plot(view, PRINT_COLOURS).tree)}\n`, rows: () => rowsOf(sweep, view) }, picture);
+  figure(titleOf(view), { drawing: () => `${markup(plot(view, PRINT_COLOURS).tree)}\n`, rows: () => (view.isCurves ? curveRows(view) : rowsOf(sweep, view)) }, picture);
 
 /** `zoom` gets the range of x values that the pointer was dragged across, or null after a double click. */
 function zoomablePlot(view, description, zoom) {

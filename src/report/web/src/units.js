@@ -56,5 +56,6 @@ export const quantity = (text) => parseQuantity(text)?.value ?? null;
 
 export const counted = (number, noun) => `${count(number)} ${noun}${number === 1 ? "" : "s"}`;
 
-/** `4.029 ± 0.12` */
-export const estimateText = ({ mean, half }) => (mean === null ? "–" : rounded(mean, 4) + (half ? ` ± ${rounded(half, 3)}` : ""));
+/** `4.029 ± 0.12`, or `96.67 [83.33, 99.41]` if the interval is not symmetric. */
+export const estimateText = ({ mean, half, low, high }) =>
+  (mean === null ? "–" : rounded(mean, 4) + (half ? ` ± ${rounded(half, 3)}` : low < high ? ` [${rounded(low, 4)}, ${rounded(high, 4)}]` : ""));

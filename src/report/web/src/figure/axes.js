@@ -1,4 +1,4 @@
-// The parameters and metrics of a sweep as axes. Each has an estimate { mean, half, size } for every point.
+// The parameters and metrics of a sweep as axes. Each has an estimate { mean, half, low, high, size } for every point.
 import { parseQuantity } from "../units.js";
 
 const UNSET = "not set";
@@ -15,15 +15,24 @@ export function grouped(items, keyOf) {
   return groups;
 }
 
-/** The axis with another `label`, or another `unit` and its `factor`. `stored` has [size, mean, half] in the base unit. */
+/** An estimate without an interval. */
+export const exactly = (mean) => ({ size: 1, mean, half: null, low: mean, high: mean });
+
+/**
+ * The axis with another `label`, or another `unit` and its `factor`. `stored` has [size, mean, half, low, high] in the base
+ * unit, with the last two only if the interval is not symmetric. The intervals of percentages end at 0 and at 100.
+ */
 export function shownAs(axis, changes) {
   const shown = { ...axis, ...changes };
   const scaled = (value) => (value === null ? null : value / shown.factor);
-  return {
-    ...shown,
-    title: shown.unit ? `${shown.label} [${shown.unit}]` : shown.label,
-    estimates: shown.stored.map(([size, mean, half]) => ({ size, mean: scaled(mean), half: scaled(half) })),
+  const isShare = shown.unit === "%" && shown.stored.every(([, mean]) => mean >= 0 && scaled(mean) <= 100);
+  const estimate = ([size, mean, half, low = mean - half, high = mean + half]) => {
+    const ends = [scaled(low), scaled(high)];
+    const cut = isShare && (ends[0] < 0 || ends[1] > 100);
+    return {
+      size, mean: scaled(mean), half: cut ? null : scaled(half), low: cut ? Math.max(ends[0], 0) : ends[0], high: cut ? Math.min(ends[1], 100) : ends[1] };
   };
+  return { ...shown, title: shown.unit ? `${shown.label} [${shown.unit}]` : shown.label, estimates: shown.stored.map(estimate) };
 }
 
 /** Values that are not all quantities are categories, in the order of the sweep. `ranks` has their position by point. */
@@ -48,13 +57,23 @@ function metricAxis(metric) {
   return shownAs({ ...metric, numeric: true, varies: means.some((mean) => mean !== means[0]), stored: metric.estimates });
 }
 
-/** Of the data of report_sweep_data.cpp. */
-export const axesOf = ({ points, parameters, metrics, has_named_metrics: hasNamedMetrics }) => ({
+/** A metric with several values in each run. Its `entries` are metrics in the order of their `index`. */
+function seriesOf(metrics) {
+  const indexOf = ({ name }) => Number(name.slice(name.lastIndexOf("[") + 1, -1));
+  const entries = metrics.map((metric) => ({ ...metric, index: indexOf(metric) })).sort((a, b) => a.index - b.index);
+  const { entry_of: name, label, unit, factor, shape, median, is_time: isTime } = entries[entries.length >> 1];
+  return { name, label: label.slice(0, label.lastIndexOf("[")), unit, factor, shape, median, isTime, entries };
+}
+
+/** Of the data of report_sweep_data.cpp. `all` leaves out the points that the search for a limit has skipped. */
+export const axesOf = ({ points, parameters, metrics, correlations, has_named_metrics: hasNamedMetrics }) => ({
   points,
   hasNamedMetrics,
-  all: points.map((_, point) => point),
+  correlations,
+  all: points.map((_, point) => point).filter((point) => !points[point].skipped),
   parameters: parameters.map((parameter, i) => parameterAxis(parameter, points.map(({ values }) => values[i] ?? UNSET))),
-  metrics: metrics.map(metricAxis),
+  metrics: metrics.filter((metric) => !metric.entry_of || metric.shape === "list").map(metricAxis),
+  series: grouped(metrics.filter((metric) => metric.entry_of), (metric) => metric.entry_of).map(seriesOf),
 });
 
 export function suitsLogarithm({ numeric, estimates, min }, points) {

@@ -1,5 +1,5 @@
 // Turns the points of a sweep into the lines of a plot, and chooses what to plot by default.
-import { grouped } from "./axes.js";
+import { exactly, grouped } from "./axes.js";
 
 const DESIGN_PATHS = ["design", "sweep", "scenario"];
 
@@ -9,14 +9,22 @@ const combinations = (points, axes) => grouped(points, (point) => axes.map((axis
 export const valueName = (axis, point) =>
   ((axis.named && !axis.numeric) || DESIGN_PATHS.includes(axis.path) ? axis.texts[point] : `${axis.label} ${axis.texts[point]}`);
 
+/** An `along` for points in no order: a combination of these parameters. Without any, each point has its own line. */
+export const unordered = (sweep, axes) => ({
+  paths: axes.map(({ path }) => path),
+  ranks: sweep.points.map((_, point) => axes.map((axis) => axis.ranks[point]).join()),
+  estimates: sweep.points.map(() => exactly(0)),
+});
+
 /**
  * A line for each combination of the parameters other than `along` and `panels`, with its points in the order of `along`.
  * Its `style` is the rank of its `series` in the whole sweep, so a design looks the same in every figure. `dash` tells
  * the lines of one series apart. `tied` names the parameters that vary with `along`, as zipped and derived ones do.
  */
-export function linesOf(sweep, { points, along, panels, series: chosen }) {
+export function linesOf(sweep, { points, along: given, panels, series: chosen }) {
+  const along = given.sampled ? unordered(sweep, sweep.parameters.filter((axis) => axis.sampled)) : given;
   const size = (...axes) => combinations(points, axes.filter(Boolean)).length;
-  const free = sweep.parameters.filter(({ path }) => path !== along.path && path !== panels?.path);
+  const free = sweep.parameters.filter(({ path }) => !(along.paths ?? [along.path]).includes(path) && path !== panels?.path);
   const series = chosen ?? DESIGN_PATHS.map((path) => free.find((axis) => axis.path === path)).find(Boolean);
   const [others, tied] = [[], []];
   for (const axis of free) {
@@ -36,7 +44,7 @@ export function linesOf(sweep, { points, along, panels, series: chosen }) {
       points: own.sort((a, b) => along.estimates[a].mean - along.estimates[b].mean || a - b),
     };
   });
-  return { lines, tied: tied.map((axis) => axis.name) };
+  return { lines, tied: along.paths ? [] : tied.map((axis) => axis.name) };
 }
 
 /** The first of the candidates that matches the earliest pattern, or else the first of all. */

@@ -1,5 +1,7 @@
 // Draws means with confidence bars as SVG, for the page and for a paper. The points of a line can be in any order
 // along the x axis, because throughput falls again beyond saturation.
+import { grouped } from "./axes.js";
+import { cellsOf, colourBarOf } from "./heat_map.js";
 import { node } from "./markup.js";
 import { scaleOf, tenths } from "./scale.js";
 
@@ -19,11 +21,13 @@ const DASHES = ["none", "6 2.5", "1.5 2", "7 2 1.5 2", "3.5 3.5", "11 2.5", "6 2
 const SIGNS = [
   ["saturated", "saturated", "m-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0z"],
   ["failed", "failed runs", "m-7-7l14 14m0-14l-14 14"]];
+const HOLLOW = ["incomplete", "hollow: work left undone", MARKERS[0]];
+const TARGET_PEN = { fill: "none", "stroke-width": 1, "stroke-dasharray": "9 3" };
 
 export const PAGE_COLOURS = {
   paper: "var(--paper)", ink: "var(--ink)", grid: "var(--line)", lines: [1, 2, 3, 4, 5, 6, 7].map((i) => `var(--c${i})`) };
 export const PRINT_COLOURS = {
-  paper: "#fff", ink: "#000", grid: "#e2e2e2", lines: ["#0072b2", "#c25400", "#008a65", "#b35c90", "#a87400", "#2a93cc", "#555"] };
+  paper: "#fff", ink: "#000", grid: "#e2e2e2", lines: ["#0072b2", "#c25400", "#008a65", "#b35c90", "#a87400", "#6a3d9a", "#555"] };
 
 const largest = (numbers) => numbers.reduce((a, b) => Math.max(a, b), 0);
 const text = (x, y, words, more) => node("text", { x: tenths(x), y: tenths(y), ...more }, words);
@@ -60,7 +64,7 @@ function spacedMarks(axis, across) {
 
 /** The confidence bars of a point at `px`, `py`. An end that lies outside the plot has no cap. */
 function barsOf({ x, y }, [px, py], across, up) {
-  const ends = ({ mean, half }) => (half > 0 ? [mean - half, mean + half] : []);
+  const ends = ({ low, high }) => (low < high ? [low, high] : []);
   const [xs, ys] = [ends(x), ends(y)];
   return [
     ys.length ? `M${px} ${up.at(ys[0])}V${up.at(ys[1])}` : "",
@@ -90,6 +94,42 @@ function cornersOf(points, across, up) {
   });
 }
 
+/** A curve without markers, over the band of its intervals. It is interrupted where it has no values. */
+function curveOf(line, across, up, colours) {
+  const { stroke, pen } = styleOf(line, colours, true);
+  const pieces = [];
+  for (const point of line.points) {
+    if (point.afterGap || !pieces.length) pieces.push([]);
+    pieces[pieces.length - 1].push(point);
+  }
+  const path = (points, end) => points.map(({ x, y }) => `${across.at(x.mean)} ${up.at(y[end])}`).join(" ");
+  return node("g", { class: "line" }, pieces.map((points) => [
+    points.some(({ y }) => y.low < y.high) &&
+      node("polygon", { class: "band", points: `${path(points, "low")} ${path(points.slice().reverse(), "high")}`, fill: stroke, "fill-opacity": 0.2 }),
+    node("polyline", { points: path(points, "mean"), ...pen }),
+  ]));
+}
+
+/** The targets of both axes, and the faults: a line at the start of each, and a shade while it lasts. */
+function guidesOf({ x, y, faults }, { left, right, top, bottom }, across, up, colours) {
+  const target = (d) => node("path", { class: "target", d, stroke: colours.ink, ...TARGET_PEN });
+  const shown = faults.filter(({ from, until }) => until >= across.ends[0] && from <= across.ends[1]);
+  const starts = grouped(shown, ({ from }) => across.at(from)).sort((a, b) => a[0].from - b[0].from);
+  return [
+    shown.filter(({ from, until }) => until > from).map(({ from, until }) =>
+      node("rect", { x: across.at(from), y: top, width: tenths(across.at(until) - across.at(from)), height: bottom - top, fill: colours.ink, "fill-opacity": 0.07 })),
+    starts.map((together, i) => {
+      const [at, words] = [across.at(together[0].from), grouped(together, ({ name }) => name).map(([{ name }]) => name).join(", ")];
+      const fits = at + 4 + widthOf(words) <= right;
+      return node("g", { class: "fault" }, node("path", { d: `M${at} ${top}V${bottom}`, stroke: colours.ink, "stroke-width": 0.9 }),
+        text(at + (fits ? 4 : -4), top + 13 + (i % 3) * ROW, words, { "text-anchor": fits ? "start" : "end" }));
+    }),
+    x.target !== undefined && across.contains(x.target) && target(`M${across.at(x.target)} ${top}V${bottom}`),
+    y.target !== undefined && up.contains(y.target) && target(`M${left} ${up.at(y.target)}H${right}`),
+  ];
+}
+
+/** `numeric` joins the points. */
 function lineOf(line, { across, up, numeric, shift }, colours) {
   const { stroke, marker, pen } = styleOf(line, colours, numeric);
   const coordinates = ({ x, y }) => [tenths(across.at(x.mean) + shift), up.at(y.mean)];
@@ -109,15 +149,18 @@ function lineOf(line, { across, up, numeric, shift }, colours) {
 }
 
 /** The entries flow in centred rows below `top`. */
-function legendOf({ chosen, drawn, x: { numeric } }, top, width, colours) {
+function legendOf({ kind, isCurves, chosen, drawn, x, xs, ys }, top, width, colours) {
+  const numeric = x.numeric && kind !== "scatter";
   const sign = (shape) => (at) => node("path", { d: `M${at}${shape}`, stroke: colours.ink, "stroke-width": 0.7, fill: "none" });
   const entries = [
-    ...chosen.filter((line) => line.name).map((line) => {
+    ...chosen.filter((line) => line.name && kind !== "heat map").map((line) => {
       const { stroke, marker, pen } = styleOf(line, colours, numeric);
       return [line.name, numeric ? 34 : 14, (at) =>
-        [numeric && node("path", { d: `M${at}m-17 0h34`, ...pen }), node("path", { d: `M${at}${marker}`, stroke, fill: stroke })]];
+        [numeric && node("path", { d: `M${at}m-17 0h34`, ...pen }), !isCurves && node("path", { d: `M${at}${marker}`, stroke, fill: stroke })]];
     }),
-    ...[...SIGNS, ["incomplete", "hollow: work left undone", MARKERS[0]]]
+    ...([...xs, ...ys].some(({ target }) => target !== undefined)
+      ? [["target", 34, (at) => node("path", { d: `M${at}m-17 0h34`, stroke: colours.ink, ...TARGET_PEN })]] : []),
+    ...[...SIGNS, HOLLOW]
       .filter(([property]) => drawn.some((point) => point[property])).map(([, name, shape]) => [name, 14, sign(shape)]),
   ];
   const rows = [];
@@ -139,42 +182,51 @@ function legendOf({ chosen, drawn, x: { numeric } }, top, width, colours) {
   return { element: node("g", { class: "plot-legend" }, elements), bottom };
 }
 
-/** All panels have the same frame and x axis, and those of one metric the same y axis. */
-function layoutOf({ x, ys, panels, drawn }, width, height) {
+/** All panels have the same frame, and those of one parameter or metric the same axis. */
+function layoutOf({ xs, ys, panels }, width, height) {
   const top = 8 + ROW * largest(panels.map(({ title }) => wrapped(title ?? "", width - 70).length));
   const bottom = top + height;
-  const pointsOf = (y) => panels.filter((panel) => panel.y === y).flatMap((panel) => panel.lines).flatMap((line) => line.points);
+  const pointsOf = (axis) => panels.filter(({ x, y }) => x === axis || y === axis).flatMap((panel) => panel.lines).flatMap((line) => line.points);
   const verticals = ys.map((y) => {
     const up = scaleOf(y, pointsOf(y).map((point) => point.y), bottom, top);
     const title = wrapped(y.title, height + 16);
     return { up, title, margin: ROW * title.length + largest(up.marks.map(([, label]) => widthOf(label))) + 14 };
   });
   const [left, right] = [Math.ceil(largest(verticals.map(({ margin }) => margin))), width - 14];
-  const across = scaleOf(x, drawn.map((point) => point.x), left, right);
-  const { marks, upright } = spacedMarks(x, across);
-  const below = bottom + 18 + Math.ceil(largest(marks.map(([, rows]) => (upright ? largest(rows.map(widthOf)) + 4 : ROW * rows.length))));
-  const title = wrapped(x.title, right - left + 24);
-  return { width, top, bottom, left, right, verticals, across, marks, upright, below, title, height: below + ROW * title.length - 6 };
+  const horizontals = xs.map((x) => {
+    const across = scaleOf(x, pointsOf(x).map((point) => point.x), left, right);
+    const { marks, upright } = spacedMarks(x, across);
+    const below = bottom + 18 + Math.ceil(largest(marks.map(([, rows]) => (upright ? largest(rows.map(widthOf)) + 4 : ROW * rows.length))));
+    return { across, marks, upright, below, title: wrapped(x.title, right - left + 24) };
+  });
+  return { width, top, bottom, left, right, verticals, horizontals, height: largest(horizontals.map(({ below, title }) => below + ROW * title.length - 6)) };
 }
 
-function panelOf({ x: { numeric }, ys }, panel, layout, colours) {
-  const { top, bottom, left, right, across } = layout;
-  const { up, title, margin } = layout.verticals[ys.indexOf(panel.y)];
+function panelOf(view, panel, layout, colours) {
+  const { top, bottom, left, right } = layout;
+  const { numeric } = panel.x;
+  const horizontal = layout.horizontals[view.xs.indexOf(panel.x)];
+  const { across } = horizontal;
+  const { up, title, margin } = layout.verticals[view.ys.indexOf(panel.y)];
   const rule = (x1, y1, x2, y2) => node("line", { x1, y1, x2, y2, stroke: colours.grid });
   const turned = (x, y, content) => node("g", { transform: `translate(${tenths(x)} ${tenths(y)}) rotate(-90)` }, content);
   const gap = numeric ? 0 : Math.min(12, (0.8 * across.step) / panel.lines.length);
+  const signsOf = (point) => [...SIGNS, HOLLOW].filter(([property]) => point[property]).map(([, , shape]) => shape);
+  const drawnLine = (line, i) => (view.colour ? cellsOf(view, line.points, across, up, signsOf) : view.isCurves ? curveOf(line, across, up, colours)
+    : lineOf(line, { across, up, numeric: numeric && view.kind !== "scatter", shift: gap * (i - (panel.lines.length - 1) / 2) }, colours));
   return [
     textRows((left + right) / 2, ROW + 1, wrapped(panel.title ?? "", layout.width - 70)),
-    node("g", { class: "x-axis" }, layout.marks.map(([value, rows]) => {
+    node("g", { class: "x-axis" }, horizontal.marks.map(([value, rows]) => {
       const [at, border] = [across.at(value), across.at(numeric ? value : value + 0.5)];
-      return [rule(border, top, border, bottom + 4), !layout.upright ? textRows(at, bottom + 16, rows)
+      return [rule(border, top, border, bottom + 4), !horizontal.upright ? textRows(at, bottom + 16, rows)
         : turned(at + 11 - (ROW * rows.length) / 2, bottom + 6, rows.map((row, i) => text(0, i * ROW, row, { "text-anchor": "end" })))];
     })),
     node("g", { class: "y-axis", "text-anchor": "end" }, up.marks.map(([value, label]) =>
       [rule(left - 4, up.at(value), right, up.at(value)), text(left - 6, up.at(value) + 4, label)])),
     node("rect", { class: "frame", x: left, y: top, width: right - left, height: bottom - top, fill: "none", stroke: colours.ink, "stroke-width": 0.7 }),
-    panel.lines.map((line, i) => lineOf(line, { across, up, numeric, shift: gap * (i - (panel.lines.length - 1) / 2) }, colours)),
-    textRows((left + right) / 2, layout.below, layout.title),
+    guidesOf(panel, layout, across, up, colours),
+    panel.lines.map(drawnLine),
+    textRows((left + right) / 2, horizontal.below, horizontal.title),
     turned(left - margin + 14, (top + bottom) / 2, textRows(0, 0, title)),
   ];
 }
@@ -189,7 +241,9 @@ export function plot(view, colours, size = {}) {
   const layout = layoutOf(view, width / columns, size.height ?? (columns > 2 ? 170 : 200));
   const title = wrapped(view.title ?? "", 0.85 * width);
   const rowTop = (row) => (title.length ? ROW * title.length + 6 : 0) + row * layout.height;
-  const legend = legendOf(view, rowTop(Math.ceil(panels.length / columns)), width, colours);
+  const below = rowTop(Math.ceil(panels.length / columns));
+  const bar = view.colour && colourBarOf(view, below, width, colours);
+  const legend = legendOf(view, bar ? bar.bottom : below, width, colours);
   const height = legend.bottom + 4;
   const tree = node("svg", {
     xmlns: "http://www.w3.org/2000/svg", width: `${tenths(width * POINTS_PER_UNIT)}pt`, height: `${tenths(height * POINTS_PER_UNIT)}pt`,
@@ -200,6 +254,7 @@ export function plot(view, colours, size = {}) {
   title.length > 0 && node("g", { "font-weight": "bold" }, textRows(width / 2, ROW, title)),
   panels.map((panel, i) => node("g", { class: "panel", transform: `translate(${(i % columns) * layout.width} ${rowTop(Math.floor(i / columns))})` },
     panelOf(view, panel, layout, colours))),
+  bar?.element,
   legend.element);
-  return { tree, width, valueAt: (fraction) => layout.across.valueAt(fraction * width) };
+  return { tree, width, valueAt: (fraction) => layout.horizontals[0].across.valueAt(fraction * width) };
 }

@@ -1,20 +1,20 @@
 // The range, the ticks and the coordinates of one axis.
 import { tickLabel, ticks } from "../units.js";
-import { grouped } from "./axes.js";
+import { exactly, grouped } from "./axes.js";
 
 const TICKED_VALUES_MAX = 8; // of a parameter; with more, the ticks are at round numbers
 const TICK_GAP = 26;
 
 export const tenths = (value) => Math.round(10 * value) / 10;
 
-/** All means and bars with a margin. A linear axis of a metric includes zero. If it is `bounded`, bars alone do not take it
+/** All means and bars and the `target`, with a margin. A linear axis of a metric includes zero. If it is `bounded`, bars alone do not take it
  * below 0 or above 100%. */
 function rangeOf(axis, estimates) {
   let [low, high] = axis.log || axis.isParameter ? [Infinity, -Infinity] : [0, 0];
-  for (const { mean, half } of estimates) {
+  for (const { mean, low: from, high: until } of axis.target === undefined ? estimates : [...estimates, exactly(axis.target)]) {
     // On a logarithmic axis a bar that nearly reaches zero would take all the room, so it leaves the plot.
-    low = Math.min(low, axis.log ? Math.max(mean - half, mean / 2) : mean - half);
-    high = Math.max(high, mean + half);
+    low = Math.min(low, axis.log ? Math.max(from, mean / 2) : from);
+    high = Math.max(high, until);
   }
   if (axis.bounded && estimates.every(({ mean }) => mean >= 0)) low = Math.max(low, 0);
   if (axis.bounded && axis.unit === "%" && estimates.every(({ mean }) => mean <= 100)) high = Math.min(high, 100);
@@ -45,7 +45,7 @@ export function scaleOf(axis, estimates, start, end) {
   const [from, span] = [forth(low), forth(high) - forth(low)];
   const unclipped = (value) => start + ((forth(value) - from) / span) * (end - start);
   const at = (value) => tenths(unclipped(Math.min(Math.max(value, low), high)));
-  const own = grouped(estimates.map(({ mean }) => mean), String).map(([mean]) => mean).sort((a, b) => a - b);
+  const own = grouped(axis.numeric && !axis.isParameter ? [] : estimates.map(({ mean }) => mean), String).map(([mean]) => mean).sort((a, b) => a - b);
   const apart = own.every((value, i) => tickLabel(value).length <= 6 && (i === 0 || at(value) - at(own[i - 1]) >= TICK_GAP / 1.5));
   const wanted = Math.min(8, Math.abs(end - start) / TICK_GAP);
   const values = !axis.numeric || (axis.isParameter && own.length <= TICKED_VALUES_MAX && apart) ? own
@@ -54,6 +54,7 @@ export function scaleOf(axis, estimates, start, end) {
     contains: (value) => value >= low && value <= high,
     /** A value outside the range is put on its edge. */
     at,
+    ends: [low, high],
     unclipped,
     valueAt: (place) => back(from + ((place - start) / (end - start)) * span),
     /** The distance between two categories. */

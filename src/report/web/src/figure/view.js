@@ -1,59 +1,91 @@
 // What a figure shows: its panels for plot.js, and the sentences about its values and omissions.
 import { count, counted, estimateText } from "../units.js";
 import { grouped, shownAs, suitsLogarithm } from "./axes.js";
-import { firstPlot, linesOf, valueName } from "./lines.js";
+import { curveChoices, curveOmissions, faultsOf } from "./curves.js";
+import { cellAxis } from "./heat_map.js";
+import { firstPlot, linesOf, unordered, valueName } from "./lines.js";
 
 export const LINES_MAX = 28;
 const DEFAULT_METRICS_MAX = 6;
 const OUTSIDE = "outside an axis";
 const PANEL_VALUES_MAX = 16;
+const MARKS = ["saturated", "failed", "incomplete"];
 
 /** The choices of viewOf() for an entry of `figures`, with defaults for all that it omits; or else { problem }. */
 export function choicesOf(sweep, figure) {
   const parameter = (path) => sweep.parameters.find((axis) => axis.path === path);
   const source = (axis) => parameter(axis.parameter) ?? sweep.metrics.find(({ name }) => name === axis.metric);
-  const absent = [figure.x, ...(figure.y ?? [])].find((axis) => axis && !source(axis));
+  const seriesOf = (axis) => !source(axis) && sweep.series.find(({ name }) => name === axis.metric);
+  const named = [figure.x, ...(figure.y ?? []), figure.colour].filter(Boolean);
+  const points = (figure.points ?? sweep.all).filter((point) => !sweep.points[point].skipped);
+  const [series, panels] = [parameter(figure.series), parameter(figure.panels)];
+  const shared = { points, series, panels, title: figure.title, columns: figure.columns, marks: figure.marks };
+  const numbers = sweep.metrics.filter((metric) => !metric.entry_of);
+  if (named.length ? named.every(seriesOf) : sweep.series.length > 0 && !numbers.length) {
+    const given = (axis) => ({ ...seriesOf(axis), ...axis });
+    const histogram = !named.length && !sweep.series.some(({ isTime }) => isTime) && sweep.series.find(({ shape }) => shape === "histogram");
+    const curves = curveChoices(sweep, figure.x ? given(figure.x) : histogram || undefined, figure.y?.map(given), points);
+    return curves.ys.length ? { ...shared, ...curves, along: unordered(sweep, []) } : { problem: "a timeline needs a second series as its `y`" };
+  }
+  const absent = named.find((axis) => !source(axis));
   if (absent) return { problem: `the figure needs \`${absent.metric ?? absent.parameter}\`, which no run has as a single number` };
   if (!sweep.metrics.length || !sweep.parameters.length) return { problem: "a figure needs a parameter, and a run with a metric" };
-  const [points, series, panels] = [figure.points ?? sweep.all, parameter(figure.series), parameter(figure.panels)];
+  const declared = (axis) => shownAs(source(axis), axis);
+  const scaled = (axis) => ({ ...axis, bounded: true, log: axis.log ?? suitsLogarithm(axis, points) });
+  if (figure.colour) {
+    const [x, y] = [figure.x, figure.y[0]].map((axis) => cellAxis(declared(axis), points));
+    return { ...shared, kind: "heat map", x, ys: [y], colour: scaled(declared(figure.colour)), along: unordered(sweep, sweep.parameters) };
+  }
   const free = sweep.parameters.filter((axis) =>
     axis !== series && axis !== panels && points.some((point) => axis.ranks[point] !== axis.ranks[points[0]]));
   const first = firstPlot(sweep, figure.along ? [parameter(figure.along)] : free.length ? free : sweep.parameters);
-  const declared = (axis) => shownAs(source(axis), axis);
-  const scaled = (axis) => ({ ...axis, bounded: true, log: axis.log ?? suitsLogarithm(axis, points) });
-  const x = figure.x ? declared(figure.x) : figure.y ? first.along : first.x;
+  const sampled = figure.x || figure.along ? [] : free.filter((axis) => axis.sampled);
+  const x = figure.x ? declared(figure.x) : sampled[0] ?? (figure.y ? first.along : first.x);
   const defaults = sweep.hasNamedMetrics && (figure.x || x.isParameter)
-    ? sweep.metrics.filter(({ name }) => x.isParameter || name !== x.name) : [];
+    ? (numbers.length ? numbers : sweep.metrics).filter(({ name }) => x.isParameter || name !== x.name) : [];
   const ys = figure.y?.map(declared) ?? (defaults.length ? defaults.slice(0, DEFAULT_METRICS_MAX) : [first.y]);
   return {
-    points, series, panels, x: scaled(x), ys: ys.map(scaled), along: x.isParameter ? x : first.along,
-    title: figure.title, columns: figure.columns, omittedMetrics: figure.y ? 0 : (sweep.hasNamedMetrics ? defaults : sweep.metrics).length - ys.length,
+    ...shared, x: scaled(x), furtherXs: sampled.slice(1).map(scaled), ys: ys.map(scaled), along: x.isParameter ? x : first.along,
+    omittedMetrics: figure.y ? 0 : (sweep.hasNamedMetrics ? defaults : sweep.metrics).length - ys.length,
   };
 }
 
-function plottedPoint(sweep, point, x, y) {
-  const { saturated, failed, incomplete, planned } = sweep.points[point];
+function plottedPoint(sweep, point, x, y, { colour, marks = MARKS }) {
   const describe = () => [
     sweep.parameters.map((axis) => `${axis.name} ${axis.texts[point]}`).join(", "),
-    ...[x, y].filter((axis) => !axis.isParameter).map(({ title, estimates }) =>
+    ...[x, y, colour].filter((axis) => axis && !axis.isParameter).map(({ title, estimates }) =>
       `${title}: ${estimateText(estimates[point])}, from ${counted(estimates[point].size, "value")}`),
   ].join("\n");
-  return { x: x.estimates[point], y: y.estimates[point], saturated, failed, incomplete, planned, describe };
+  const plotted = { x: x.estimates[point], y: y.estimates[point], value: colour?.estimates[point], describe };
+  for (const mark of marks) plotted[mark] = sweep.points[point][mark];
+  return plotted;
 }
 
-function meansSentence(drawn, x) {
-  const sizes = drawn.flatMap((point) => (x.isParameter ? [point.y.size] : [point.x.size, point.y.size]));
+function meansSentence(drawn, { kind, x, ys, colour }) {
+  const sizes = drawn.flatMap((point) => (point.value ? [point.value.size] : x.isParameter || kind ? [point.y.size] : [point.x.size, point.y.size]));
   const [least, most] = [sizes.reduce((a, b) => Math.min(a, b), Infinity), sizes.reduce((a, b) => Math.max(a, b), 0)];
   const values = most > 0 && `${least < most ? `${count(least)} to ` : ""}${counted(most, "value")}`;
-  return values && `Each point is the mean of ${values}${most > 1 ? ", with its 95% confidence interval" : ""}.`;
+  if (kind === "distribution") return values && `Each curve pools ${values} from all its runs, in buckets of up to 3.2%.`;
+  const summary = grouped((colour ? [colour] : ys).map(({ median }) => (median ? "median" : "mean")), String).map(([word]) => word).join(" or ");
+  const hasInterval = !colour && most > 1 && (summary === "mean" || drawn.some(({ y }) => y.low < y.high));
+  const interval = hasInterval ? `, with its 95% confidence interval${kind === "timeline" ? " as a band" : ""}` : "";
+  return values && `Each ${colour ? "cell" : kind === "timeline" ? "step" : "point"} is the ${summary} of ${values}${interval}.`;
+}
+
+/** The rank correlation, if the panel shows exactly the points that it was computed from. */
+function correlationTitle(sweep, { points, panels }, x, y) {
+  const found = sweep.correlations.filter(({ metric, parameter }) => metric === y.name && parameter === x.path);
+  return found.length === 1 && found[0].value !== null && !panels && points.length === sweep.all.length && `rank correlation ${found[0].value.toFixed(2)}`;
 }
 
 /**
- * A panel for each of the metrics `ys` and each value of the parameter `panels`. The axes have `log`, and may have `min`
- * and `max`. `hidden` lists the numbers of lines.
+ * A panel for each of the metrics `ys`, each value of the parameter `panels`, and each of `x` and `furtherXs`. The axes have
+ * `log`, and may have `min`, `max` and `target`. `hidden` lists the numbers of lines. With `curveOf`, see curves.js, a line
+ * is the curve of one point; with `colour`, it holds the cells of a heat map.
  */
 export function viewOf(sweep, choices) {
-  const { points, x, ys, along, panels, hidden = [], omittedMetrics } = choices;
+  const { points, x, furtherXs = [], ys, along, panels, hidden = [], omittedMetrics, colour, curveOf, marks = MARKS } = choices;
+  const kind = choices.kind ?? (along.sampled ? "scatter" : "lines");
   const { lines, tied } = linesOf(sweep, choices);
   const chosen = lines.filter(({ number }) => number < LINES_MAX && !hidden.includes(number));
   const panelOf = (point) => panels?.ranks[point];
@@ -64,37 +96,41 @@ export function viewOf(sweep, choices) {
     if (mean === null) return "without a value";
     return log && mean <= 0 ? "at or below zero on a logarithmic axis" : (mean < min || mean > max) && OUTSIDE;
   };
-  const isDrawn = (point, y) => {
-    const reason = omission(x, point) || omission(y, point);
+  const isDrawn = (point, across, y) => {
+    const reason = colour ? omission({ ...colour, min: undefined, max: undefined }, point) : omission(across, point) || omission(y, point);
     if (reason) omitted.push(reason);
-    return !reason || (reason === OUTSIDE && !omission(x, point)); // its line runs up to the frame
+    return !reason || (reason === OUTSIDE && kind === "lines" && !omission(across, point)); // its line runs up to the frame
   };
-  const plots = ys.flatMap((y) => parts.slice(0, PANEL_VALUES_MAX).map(([first]) => ({
+  const pointsIn = (own, across, y) => (curveOf
+    ? own.slice(0, 1).flatMap((point) => curveOf(across, y, point))
+    : own.filter((point) => isDrawn(point, across, y)).map((point) => plottedPoint(sweep, point, across, y, choices)));
+  const plots = ys.flatMap((y) => parts.slice(0, PANEL_VALUES_MAX).flatMap((part) => [x, ...furtherXs].map((across) => ({
+    x: across,
     y,
-    title: panels && valueName(panels, first),
-    lines: chosen.map((line) => ({
-      ...line,
-      points: line.points.filter((point) => panelOf(point) === panelOf(first) && isDrawn(point, y))
-        .map((point) => plottedPoint(sweep, point, x, y)),
-    })),
-  })));
+    title: panels ? valueName(panels, part[0]) : (kind === "scatter" && correlationTitle(sweep, choices, across, y)) || undefined,
+    faults: faultsOf(sweep, part, across),
+    lines: chosen.map((line) => ({ ...line, points: pointsIn(line.points.filter((point) => panelOf(point) === panelOf(part[0])), across, y) })),
+  }))));
   const drawn = plots.flatMap((plot) => plot.lines).flatMap((line) => line.points);
   const omissions = [
     ...grouped(omitted, String).map((alike) => `Not drawn: ${counted(alike.length, "point")} ${alike[0]}.`),
     chosen.length < lines.length && `The plot shows ${chosen.length} of ${count(lines.length)} lines.`,
     parts.length > PANEL_VALUES_MAX && `The panels show ${PANEL_VALUES_MAX} of ${count(parts.length)} values of ${panels.label}.`,
     omittedMetrics > 0 && `Not drawn: ${counted(omittedMetrics, "further metric")}.`,
-    drawn.some((point) => point.planned) && "Some runs of these points are not done yet.",
+    points.some((point) => sweep.points[point].planned) && "Some runs of these points are not done yet.",
+    ...(curveOf ? curveOmissions(sweep, points, x) : []),
   ].filter(Boolean);
   const caption = [
-    meansSentence(drawn, x),
+    meansSentence(drawn, choices),
     "Failed runs count if they have the metric.",
     drawn.some((point) => point.saturated) &&
       "At a saturated point the backlog kept growing in at least half of the runs, so its latency depends on their length.",
+    ...MARKS.filter((mark) => !curveOf && !marks.includes(mark) && points.some((point) => sweep.points[point][mark]))
+      .map((mark) => `Points with ${mark} runs are not marked.`),
     tied.length > 0 && `Along with ${along.name}, the points differ in ${tied.join(", ")}.`,
     ...omissions,
   ].filter(Boolean).join(" ");
-  const inRow = parts.length > 1 ? parts.length : plots.length;
+  const inRow = furtherXs.length ? furtherXs.length + 1 : parts.length > 1 ? parts.length : plots.length;
   const columns = Math.min(choices.columns ?? (inRow === 4 ? 2 : Math.min(inRow, 3)), plots.length);
-  return { title: choices.title, x, ys, panels: plots, columns, lines, chosen, drawn, omissions, caption };
+  return { kind, isCurves: Boolean(curveOf), title: choices.title, x, xs: [x, ...furtherXs], ys, colour, panels: plots, columns, lines, chosen, drawn, omissions, caption };
 }

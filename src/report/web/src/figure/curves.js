@@ -1,0 +1,75 @@
+// Figures in which each point of the sweep is a whole curve: a timeline, or a distribution.
+import { counted } from "../units.js";
+import { exactly, grouped, shownAs } from "./axes.js";
+
+const TIME_UNITS = [["s", 1e9], ["ms", 1e6], ["µs", 1e3], ["ns", 1]];
+
+/** The series as an axis whose estimates are its entries at one point. */
+const entriesAt = (series, point) => shownAs({ ...series, numeric: true, stored: series.entries.map(({ estimates }) => estimates[point]) });
+
+/** Each value of a time series holds for its step. Without an `x`, the entries are counted from 0. */
+function timelineCurve(x, y, point) {
+  const places = {};
+  if (x.entries) entriesAt(x, point).estimates.forEach(({ mean }, i) => (places[x.entries[i].index] = mean));
+  const placeOf = (index) => (x.entries ? places[index] ?? null : index);
+  const corners = [];
+  entriesAt(y, point).estimates.forEach((estimate, i) => {
+    const { index } = y.entries[i];
+    if (estimate.mean === null || placeOf(index) === null || (y.log && estimate.mean <= 0)) return;
+    const end = placeOf(index + 1) ?? 2 * placeOf(index) - (placeOf(index - 1) ?? placeOf(index));
+    const afterGap = corners.length === 0 || corners[corners.length - 1].index !== index - 1;
+    corners.push({ x: exactly(placeOf(index)), y: estimate, index, afterGap });
+    if (x.isTime) corners.push({ x: exactly(end), y: estimate, index, isEnd: true });
+  });
+  return corners.filter((corner) => !x.log || corner.x.mean > 0);
+}
+
+/** The buckets of all runs of a point, as [end in ns, count]. */
+const pooled = (histogram, point) =>
+  histogram.entries.map(({ index, estimates }) => [index, Math.round(estimates[point][0] * estimates[point][1])]).filter(([, count]) => count > 0);
+
+/** The share of the units that took longer than each latency. It ends at the last bucket, where it falls to zero. */
+function distributionCurve(x, _, point) {
+  const buckets = pooled(x, point);
+  const size = buckets.reduce((sum, [, count]) => sum + count, 0);
+  let left = size;
+  return buckets.flatMap(([end, count]) => {
+    const corner = (units, isEnd) => ({ x: exactly(end / x.factor), y: { ...exactly((100 * units) / size), size }, isEnd });
+    const corners = [corner(left, false), corner((left -= count), true)];
+    return corners.filter(({ x: { mean }, y }) => y.mean > 0 && (mean > 0 || !x.log));
+  });
+}
+
+/** The choices of viewOf() for a figure whose axes are series. `x` may be missing. */
+export function curveChoices(sweep, x, ys, points) {
+  const axis = (given) => ({ numeric: true, bounded: true, ...given, title: given.unit ? `${given.label} [${given.unit}]` : given.label });
+  if (x?.shape !== "histogram") {
+    const across = x ?? sweep.series.find((series) => series.isTime) ?? { label: "entry" };
+    const others = sweep.series.filter(({ name, shape }) => name !== across.name && shape === (across.shape ?? shape) && shape !== "histogram");
+    return { kind: "timeline", curveOf: timelineCurve, x: axis({ ...across, isParameter: true }), ys: (ys ?? others).map(axis) };
+  }
+  const ends = points.flatMap((point) => pooled(x, point)).map(([end]) => end).sort((a, b) => a - b);
+  const [unit, factor] = TIME_UNITS.find(([, size]) => size <= ends[ends.length >> 1]) ?? TIME_UNITS[0];
+  const log = x.log ?? (x.min !== 0 && ends[ends.length - 1] >= 50 * ends[0]);
+  return {
+    kind: "distribution", curveOf: distributionCurve, x: axis({ ...x, log, ...(!x.unit && { unit, factor }) }),
+    ys: [axis({ label: "share that took longer", unit: "%", log: true })],
+  };
+}
+
+/** The distinct faults of these points that have a time, in the unit of `x`. */
+export function faultsOf(sweep, points, x) {
+  const faults = x.isTime ? points.flatMap((point) => sweep.points[point].faults ?? []).filter((fault) => "from_s" in fault) : [];
+  return grouped(faults, JSON.stringify).map(([fault]) => ({ name: fault.name, from: fault.from_s / x.factor, until: (fault.until_s ?? fault.from_s) / x.factor }));
+}
+
+/** A curve has no markers, so the sentences carry the caveats of its point. */
+export function curveOmissions(sweep, points, x) {
+  const having = (test) => points.filter((point) => test(sweep.points[point])).length;
+  return [
+    [having((point) => point.failed), "failed runs"],
+    [having((point) => point.saturated), "a growing backlog"],
+    [having((point) => point.incomplete), "work left undone, which latencies omit"],
+    [x.isTime && having(({ faults }) => !faults || faults.some((fault) => !("from_s" in fault))), "faults that are not marked, because their times are not known"],
+  ].filter(([count]) => count).map(([count, what]) => `${counted(count, "curve")} ${count === 1 ? "has" : "have"} ${what}.`);
+}

@@ -1,0 +1,40 @@
+// Estimates from independent runs, each with its 95% confidence interval.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+namespace conclave {
+
+struct ConfidenceInterval {
+  double low = 0;
+  double high = 0;
+};
+
+struct PointEstimate {
+  std::size_t values = 0;
+  double mean = 0;                               ///< or the median, or the coefficient
+  std::optional<double> half_width{};            ///< if the interval is symmetric
+  std::optional<ConfidenceInterval> interval{};  ///< nothing if there are too few values
+};
+
+/// Student's t.
+PointEstimate mean_estimate(const std::vector<double>& values);
+/// The mean of shares, of which all is `whole`. If each is 0 or all, it has Wilson's score interval, and otherwise
+/// Student's t, cut off at 0 and at `whole`.
+PointEstimate share_estimate(const std::vector<double>& values, double whole);
+/// The mean of paired differences between shares that are 0 or `whole`, with the interval of Agresti and Min, which
+/// adds half a pair to each of the four combinations.
+PointEstimate share_difference_estimate(const std::vector<double>& differences, double whole);
+/// The interval lies between two of the values, and needs 6 of them.
+PointEstimate median_estimate(std::vector<double> values);
+/// Spearman's coefficient, with an interval by Fisher's transformation. It has no values if either list is constant.
+/// Requires lists of equal length.
+PointEstimate rank_correlation(const std::vector<double>& first, const std::vector<double>& second);
+
+/// The fewest successes that show a probability above `share`, by the exact binomial test at 2.5%. Nothing if not even
+/// all trials would.
+std::optional<std::size_t> convincing_successes(std::size_t trials, double share);
+
+}  // namespace conclave

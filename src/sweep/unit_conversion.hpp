@@ -1,0 +1,18 @@
+// Conversion between the units of metrics, parameters and axes.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "core/quantity.hpp"
+
+namespace conclave {
+
+/// True for a unit such as `ms` or `tasks/min`, and false for `1`, `%` or a word such as `messages`.
+bool has_dimension(const std::string& unit);
+/// The size of the unit `to` in the unit `from`; nothing if they measure different things.
+std::optional<double> unit_factor(const std::string& from, const std::string& to);
+/// The unit of Quantity::number().
+std::string base_unit(Quantity::Kind kind);
+
+}  // namespace conclave
