@@ -10,3 +10,4 @@ metrics:
 labels: { within: radio range, connected_pairs: connected pairs }
 figures:
   - y: [{ of: coverage, unit: "%" }, { of: connected_pairs, unit: "%" }]
+    marks: []  # every run misses some peer

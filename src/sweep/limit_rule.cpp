@@ -28,9 +28,9 @@ const ParamTable& LimitSection::params() {
       Params<LimitSection>()
           .add("highest", &LimitSection::highest, "the parameter whose highest value that meets the target is sought")
           .add("lowest", &LimitSection::lowest, "the parameter whose lowest such value is sought, instead of `highest`")
-          .add(
-              "target", &LimitSection::target,
-              R"(bounds for metrics, as in `{ p99: "< 100ms" }`; by default the scenario's `expect`. A run must also pass its checks)")
+          .add("target", &LimitSection::target,
+               R"(bounds for metrics, as in `{ p99: "< 100ms" }`; by default the scenario's `expect`. )"
+               "A run must also pass its checks")
           .add("share", &LimitSection::share, "the share of the runs at a value that must meet the target");
   return table;
 }

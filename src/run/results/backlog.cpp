@@ -74,20 +74,28 @@ double backlog_gain(std::span<const BacklogStep> steps) {
   return gain;
 }
 
+/// By least squares, how much the rate of endings rose over the steps, in units per their whole time. That is twice the
+/// number of endings if the rate rose evenly from zero.
+double rise_of_endings(std::span<const BacklogStep> steps) {
+  double moment = 0;
+  for (std::size_t i = 0; i < steps.size(); i++)
+    moment += steps[i].ended * ((static_cast<double>(i) + 0.5) / static_cast<double>(steps.size()) - 0.5);
+  return 12 * moment;
+}
+
 /// Whether units ended at a rate that a capacity has set, in whatever order they were served. While a pipeline fills,
 /// that rate rises from zero towards the offered one. If some units merely take long, it falls when the offers stop.
 /// The steps last for `length` and end at `until`, with the offers.
 bool ended_at_capacity(const WorkAccount& account, Time end, std::span<const BacklogStep> steps, Duration length,
                        Time until) {
-  constexpr double kEndedLeast = 10, kTrendMax = 1, kDrainShareLeast = 0.6, kDrainedLeast = 4;
-  double ended = 0, moment = 0;
-  for (std::size_t i = 0; i < steps.size(); i++) {
-    ended += steps[i].ended;
-    moment += steps[i].ended * ((static_cast<double>(i) + 0.5) / static_cast<double>(steps.size()) - 0.5);
-  }
-  // By least squares, the rise of the rate over the steps. It is twice the mean rate if that rises evenly from zero.
-  const double trend = 12 * moment, shortfall = 2 * backlog_gain(steps.last(steps.size() / 2));
-  if (ended < kEndedLeast || trend > kTrendMax * ended || trend >= shortfall) return false;
+  constexpr double kEndedLeast = 10, kDrainShareLeast = 0.6, kDrainedLeast = 4;
+  double ended = 0;
+  for (const BacklogStep& step : steps) ended += step.ended;
+  if (ended < kEndedLeast || rise_of_endings(steps) > ended) return false;
+  // At its pace since the first ending, the rate must not reach the offered one within as long again.
+  const std::span flowing(std::ranges::find_if(steps, [](const BacklogStep& step) { return step.ended > 0; }),
+                          steps.end());
+  if (rise_of_endings(flowing) >= 2 * backlog_gain(flowing.last(flowing.size() / 2))) return false;
   const double wanted = std::min(steps.back().backlog, ended) / 2;
   const double drain_s = std::min(wanted / ended * seconds(length), seconds(end - until));
   const double expected = ended * drain_s / seconds(length);

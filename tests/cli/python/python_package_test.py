@@ -60,6 +60,8 @@ class Commands(PythonTest):
         sweep.assert_passed()
         fewer, enough = conclave.mean_ci(sweep.frame(), ["count"], "certified")["mean"]
         self.assertLess(fewer, enough)
+        self.assertEqual(([fewer, enough], []), (list(sweep.summary()["estimate"]), sweep.limits()))
+        self.assertLessEqual({"run", "sweep", "mean_ci"}, set(dir(conclave)))
         self.assertEqual(sweep.runs, conclave.sweep(design, jobs=1).runs)
 
     def test_explore(self):

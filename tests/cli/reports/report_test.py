@@ -216,8 +216,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
                           for row in self.rows("points")])
         for text in ("far: the points are not paired", "ruled: 0 of 1 points reached ±5%"):
             self.assertIn(text, self.text("body"))
-        self.assertIn("mac", self.rows("notes")[0]["note"])
-        self.assertEqual("no_effect", self.rows("notes")[0]["kind"])
+        self.assertIn("mac", {row["kind"]: row["note"] for row in self.rows("notes")}["no_effect"])
 
     def test_names_the_failed_checks_and_warnings_of_each_run(self):
         self.write("rtt.csv", ";a;b\na;1;1,280\n")
@@ -299,7 +298,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
                          [tuple(map(float, re.fullmatch(r"M(\S+) ([\d.]+)m[^M]*", ring).groups())) for ring in rings])
         self.assertLessEqual({"throughput [1/s]", "count 3", "count 5", "saturated"}, set(drawing.itertext()))
         self.assertNotIn("var(", self.saved("figure button"))
-        self.assertEqual([("saturated", "4")], [(row["kind"], row["runs"]) for row in self.rows("notes")])
+        self.assertEqual([("saturated", "4"), ("session_limit", "4")], [(row["kind"], row["runs"]) for row in self.rows("notes")])
         self.check_controls()
 
     def check_controls(self):
@@ -339,6 +338,24 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.assertEqual([("0 of 20", "0 of 0"), ("20", f"{values} of 20")],
                          [(row["runs"], row["runs with latency"]) for row in self.rows("points")])
         self.assertRegex(self.text("figure + p"), f"mean of {values} values.*1 point without a value")
+
+    def test_shows_a_limit_and_series(self):
+        self.open_sweep("""scenario: a.yaml
+set: { over_time: { every: 100ms } }
+parameters: [grid: { platform.star.latency: { range: 1ms..40ms, step: 1ms } }]
+limit: { highest: latency, target: { worst: "< 20.5ms" } }
+metrics:
+  worst: metrics.latency_ns.min
+  time: over_time.requests.steps[].at_s
+  open: over_time.requests.steps[].open
+  all: performance.latency_histogram
+figures: [{ y: open }, { x: all }]
+""")
+        self.assertEqual(["10ms"], [row["limit"] for row in self.rows("limits")])
+        self.assertLess(len(self.rows("points")), 12)
+        self.assertEqual(3, self.browser.run("document.querySelectorAll('figure').length"))
+        self.assertIn("time [", self.saved("figure button + button"))
+        self.assertEqual([], self.browser.complaints)
 
     def test_a_declared_figure_is_the_one_of_the_command_line(self):
         self.open_sweep(self.LATENCY + "designs: { <b>ü</b>: {}, other: { agents.replica.count: 5 } }\n"

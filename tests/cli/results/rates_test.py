@@ -157,8 +157,10 @@ class Saturation(LedgerTest):
         self.write("server.py", SERVER)
         group = {"group": "server", "count": 1, "stack": ["server"], "workload": {"arrivals": "poisson", "duration": "6s"}}
         self.write("sweep.yaml", json.dumps({
-            "scenario": {"seed": 1, "python": ["server.py"], "platform": {"star": {"hosts": 1}}, "agents": [group], "stop_at": "6s"},
-            "parameters": [{"grid": {"agents.server.server.order": ["first", "last", "backoff", "shared"], "stop_at": ["6s", "1min"],
+            "scenario": {"seed": 1, "python": ["server.py"], "platform": {"star": {"hosts": 1}}, "agents": [group],
+                         "stop_at": "6s"},
+            "parameters": [{"grid": {"agents.server.server.order": ["first", "last", "backoff", "shared"],
+                                     "stop_at": ["6s", "1min"],
                                      "agents.server.workload.rate": sizes.count([70, 150, 300], [70, 80, 130, 150, 200, 300])}}],
             "repetitions": sizes.count(1, 4), "metrics": ["performance.saturated"]}))
         self.expect(OK, self.conclave("sweep", "run", "sweep.yaml"))

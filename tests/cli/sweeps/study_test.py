@@ -66,9 +66,9 @@ class Study(Sweeps):
 class Shares(Study):
     def test_verdicts_have_wilsons_interval(self) -> None:
         expect = {"values": {"work.messages.completed": 1}}
-        metrics = {"passed": "verdict", "check": "checks.strict", "all": "expectations",
+        metrics = {"passed": "verdict", "check": "checks.delivery_integrity", "all": "expectations",
                    "one": "expectations.values.work.messages.completed", "completed": "performance.completed_share"}
-        said = self.study(scenario={**MESSAGE, "strict": True, "expect": expect}, metrics=metrics, repetitions=30,
+        said = self.study(scenario={**MESSAGE, "expect": expect}, metrics=metrics, repetitions=30,
                           designs={"whole": {}, "lossy": {LOSS: "20%"}})
         passed = sum(row["verdict"] == "pass" for row in self.rows("--wide", "--where", "design = lossy"))
         self.assertTrue(15 < passed < 30, passed)
@@ -154,7 +154,8 @@ class Limits(Study):
         self.study(set={"agents.b.handling": "10ms", "stop_at": "1h", "faults": [],
                         "agents.a.workload": {"arrivals": "poisson", "requests": sizes.count(2000, 10000)}},
                    parameters=grid({"agents.a.workload.rate": {"range": "20/s..90/s", "step": "0.5/s"}}), repetitions=12,
-                   metrics={"wait": "metrics.waited_ns.to_be_handled"}, limit={"highest": "rate", "target": {"wait": "<= 5ms"}})
+                   metrics={"wait": "performance.latency_ns.mean - performance.latency_ns.min"},
+                   limit={"highest": "rate", "target": {"wait": "<= 5ms"}})
         [found] = self.status()["limits"]
         low, limit, high = (float(found[key][:-2]) for key in ("low", "limit", "high"))
         self.assertTrue(46 <= low <= 50 <= high <= 54 and low <= limit < high and found["monotonic"], found)
@@ -220,7 +221,8 @@ class Figures(Study):
         said = self.study(set={"faults": [{"link": "slow", "by": "1ms"}]}, metrics=DELAY, parameters=[
             {"sobol": {"points": 32, "over": {"stop_at": "1s..2s", LATENCY: "1ms..20ms", "faults[0].by": "1ms..10ms"}}}])
         rows = self.rows()
-        columns = ([float(re.sub("[a-z]", "", row[key])) for row in rows] for key in (LATENCY, "value"))
+        scale = {"ns": "", "us": "e3", "ms": "e6"}
+        columns = ([float(row[LATENCY][:-2] + scale[row[LATENCY][-2:]]) for row in rows], [float(row["value"]) for row in rows])
         ranks = [[sum(other < value for other in column) + column.count(value) / 2 for value in column] for column in columns]
         idle, strong, _ = self.status()["correlations"]
         self.assertAlmostEqual(statistics.correlation(*ranks), strong["correlation"])
@@ -247,6 +249,16 @@ class Figures(Study):
                                 ({"marks": ["faild"]}, "did you mean `failed`?")):
             self.assert_rejected(problem, set=FLOW, metrics=metrics, parameters=parameters, figures=[figure])
         self.assert_rejected("a single number", set=FLOW, metrics=SERIES, parameters=parameters, figures=[{"x": "latency"}])
+
+
+class Commands(Study):
+    def test_help_and_completion(self) -> None:
+        usual = self.conclave("sweep", "run", "--help").stdout
+        self.assertEqual(usual, self.expect(OK, self.conclave("help", "sweep", "run")).stdout)
+        self.assertIn("auction\t", self.conclave("complete", "--", "new", "protocol", "a", "--family", "").stdout)
+        self.assertIn("scenarios/consensus/pbft_4.yaml\t", self.conclave("complete", "--", "run", "scenarios/cons").stdout)
+        self.write("scenario.yaml", "")
+        self.assertEqual("", self.conclave("complete", "--", "run", "scen").stdout)
 
 
 if __name__ == "__main__":

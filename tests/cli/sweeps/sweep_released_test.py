@@ -112,7 +112,7 @@ class ReleasedWithStopRule(Sweeps):
 
 class ReleasedHalfDone(Sweeps):
     """`released_sweeps_COMMIT/`: the database has the second point, and the journal the first. `exported.csv` is its export."""
-    commit, marks = "0fb810b1", "FI"
+    commit, marks = "0fb810b1", "F2 I"
 
     def setUp(self):
         super().setUp()
@@ -137,7 +137,7 @@ class ReleasedHalfDone(Sweeps):
 
 
 class HalfDoneByC6498d4c(ReleasedHalfDone):
-    commit, marks = "c6498d4c", "F"  # it stored no kinds of warnings, which the mark I needs
+    commit, marks = "c6498d4c", "F2"  # it stored no kinds of warnings, which the mark I needs
 
 
 class HalfDoneBy3be71d5d(ReleasedHalfDone):

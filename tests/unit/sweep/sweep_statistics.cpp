@@ -71,10 +71,12 @@ TEST_CASE("the intervals of shares, medians, correlations and limits cover about
       correlations += covers(rank_correlation(first, second), 0.7);
       // Each seed bears a load between 10.5 and 90.5.
       const Limit limit = find_limits(plan, [&](std::size_t load) -> std::size_t {
-        return std::ranges::count_if(first, [&](double draw) { return static_cast<double>(load) < 10.5 + 80 * draw; });
-      }).front();
+                            return std::ranges::count_if(
+                                first, [&](double draw) { return static_cast<double>(load) < 10.5 + 80 * draw; });
+                          }).front();
       const double truth = 10.5 + 80 * (1 - plan.limit->share);
-      limits += static_cast<double>(limit.safe.value_or(100)) < truth && truth < static_cast<double>(limit.beyond.value_or(0));
+      limits += static_cast<double>(limit.safe.value_or(100)) < truth &&
+                truth < static_cast<double>(limit.beyond.value_or(0));
     }
     MESSAGE(runs, " runs: ", shares, " ", differences, " ", medians, " ", correlations, " ", limits);
     for (const int covered : {shares, differences, medians, correlations, limits}) {

@@ -28,7 +28,8 @@ function rowsOf({ parameters, points }, { lines, x, ys, colour }) {
   const titles = ({ title }) => [title, `${title}, half-width of the 95% confidence interval`, `${title}, number of values`];
   const skewed = metrics.filter(({ estimates }) => estimates.some(({ half, low, high }) => half === null && low < high));
   return [
-    [...parameters.map(({ name }) => name), ...metrics.flatMap(titles), "saturated runs", ...skewed.flatMap(({ title }) => [`${title}, low`, `${title}, high`])],
+    [...parameters.map(({ name }) => name), ...metrics.flatMap(titles), "saturated runs",
+      ...skewed.flatMap(({ title }) => [`${title}, low`, `${title}, high`])],
     ...lines.flatMap((line) => line.points).map((point) => [
       ...parameters.map(({ texts }) => texts[point]),
       ...metrics.flatMap(({ estimates }) => [estimates[point].mean, estimates[point].half, estimates[point].size]),

@@ -52,6 +52,14 @@ export function parseQuantity(text) {
   return typeof UNITS[unit] === "number" ? { value: Number(number) * UNITS[unit], unit, factor: UNITS[unit] } : null;
 }
 
+const UNIT_SCALES = [["ns", "us", "ms", "s"], ["B", "kB", "MB", "GB"], ["bps", "kbps", "Mbps", "Gbps"], ["f", "kf", "Mf", "Gf"]];
+
+/** The quantity in the largest unit of its kind that it reaches. */
+export function inSuitableUnit(given) {
+  const unit = UNIT_SCALES.find((scale) => scale.includes(given.unit))?.filter((each) => UNITS[each] <= given.value).pop();
+  return unit ? { ...given, unit, factor: UNITS[unit] } : given;
+}
+
 export const quantity = (text) => parseQuantity(text)?.value ?? null;
 
 export const counted = (number, noun) => `${count(number)} ${noun}${number === 1 ? "" : "s"}`;

@@ -1,5 +1,5 @@
 // The parameters and metrics of a sweep as axes. Each has an estimate { mean, half, low, high, size } for every point.
-import { parseQuantity } from "../units.js";
+import { inSuitableUnit, parseQuantity } from "../units.js";
 
 const UNSET = "not set";
 const LOGARITHMIC_RATIO_LEAST = 50; // of the largest value to the smallest
@@ -30,7 +30,8 @@ export function shownAs(axis, changes) {
     const ends = [scaled(low), scaled(high)];
     const cut = isShare && (ends[0] < 0 || ends[1] > 100);
     return {
-      size, mean: scaled(mean), half: cut ? null : scaled(half), low: cut ? Math.max(ends[0], 0) : ends[0], high: cut ? Math.min(ends[1], 100) : ends[1] };
+      size, mean: scaled(mean), half: cut ? null : scaled(half),
+      low: cut ? Math.max(ends[0], 0) : ends[0], high: cut ? Math.min(ends[1], 100) : ends[1] };
   };
   return { ...shown, title: shown.unit ? `${shown.label} [${shown.unit}]` : shown.label, estimates: shown.stored.map(estimate) };
 }
@@ -44,7 +45,8 @@ function parameterAxis(parameter, texts) {
   const quantities = values.map(parseQuantity);
   const has = (wanted) => quantities.some((each) => each.unit === wanted && each.value > 0);
   const numeric = quantities.every(Boolean) && !(has("%") && has("")); // counts and shares have no common scale
-  const { unit, factor } = numeric ? quantities[quantities.length >> 1] : { unit: "", factor: 1 };
+  const middle = quantities[quantities.length >> 1];
+  const { unit, factor } = !numeric ? { unit: "", factor: 1 } : parameter.sampled ? inSuitableUnit(middle) : middle;
   return shownAs({
     ...parameter, isParameter: true, named: parameter.names.length > 0, numeric, varies: values.length > 1, texts, values, ranks, factor,
     unit: (unit || (/workload\.rate$/.test(parameter.path) ? "/s" : "")).replace(/^\//, "1/").replace(/^us$/, "µs"),

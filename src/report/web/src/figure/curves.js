@@ -1,25 +1,27 @@
 // Figures in which each point of the sweep is a whole curve: a timeline, or a distribution.
-import { counted } from "../units.js";
+import { counted, inSuitableUnit } from "../units.js";
 import { exactly, grouped, shownAs } from "./axes.js";
-
-const TIME_UNITS = [["s", 1e9], ["ms", 1e6], ["µs", 1e3], ["ns", 1]];
 
 /** The series as an axis whose estimates are its entries at one point. */
 const entriesAt = (series, point) => shownAs({ ...series, numeric: true, stored: series.entries.map(({ estimates }) => estimates[point]) });
 
-/** Each value of a time series holds for its step. Without an `x`, the entries are counted from 0. */
+/**
+ * Each value of a time series holds for its step. The last step of a run can be too short for a rate, so the curve ends
+ * before that of the shortest run. Without an `x`, the entries are counted from 0.
+ */
 function timelineCurve(x, y, point) {
   const places = {};
   if (x.entries) entriesAt(x, point).estimates.forEach(({ mean }, i) => (places[x.entries[i].index] = mean));
   const placeOf = (index) => (x.entries ? places[index] ?? null : index);
+  const runsOf = ({ estimates }) => estimates[point][0];
+  const steps = x.isTime ? x.entries.filter((entry) => runsOf(entry) === runsOf(x.entries[0])).length - 1 : Infinity;
   const corners = [];
   entriesAt(y, point).estimates.forEach((estimate, i) => {
     const { index } = y.entries[i];
-    if (estimate.mean === null || placeOf(index) === null || (y.log && estimate.mean <= 0)) return;
-    const end = placeOf(index + 1) ?? 2 * placeOf(index) - (placeOf(index - 1) ?? placeOf(index));
+    if (index >= steps || estimate.mean === null || placeOf(index) === null || (y.log && estimate.mean <= 0)) return;
     const afterGap = corners.length === 0 || corners[corners.length - 1].index !== index - 1;
     corners.push({ x: exactly(placeOf(index)), y: estimate, index, afterGap });
-    if (x.isTime) corners.push({ x: exactly(end), y: estimate, index, isEnd: true });
+    if (x.isTime) corners.push({ x: exactly(placeOf(index + 1)), y: estimate, index, isEnd: true });
   });
   return corners.filter((corner) => !x.log || corner.x.mean > 0);
 }
@@ -49,10 +51,10 @@ export function curveChoices(sweep, x, ys, points) {
     return { kind: "timeline", curveOf: timelineCurve, x: axis({ ...across, isParameter: true }), ys: (ys ?? others).map(axis) };
   }
   const ends = points.flatMap((point) => pooled(x, point)).map(([end]) => end).sort((a, b) => a - b);
-  const [unit, factor] = TIME_UNITS.find(([, size]) => size <= ends[ends.length >> 1]) ?? TIME_UNITS[0];
+  const { unit, factor } = inSuitableUnit({ value: ends[ends.length >> 1], unit: "ns", factor: 1 });
   const log = x.log ?? (x.min !== 0 && ends[ends.length - 1] >= 50 * ends[0]);
   return {
-    kind: "distribution", curveOf: distributionCurve, x: axis({ ...x, log, ...(!x.unit && { unit, factor }) }),
+    kind: "distribution", curveOf: distributionCurve, x: axis({ ...x, log, ...(!x.unit && { unit: unit.replace("us", "µs"), factor }) }),
     ys: [axis({ label: "share that took longer", unit: "%", log: true })],
   };
 }
@@ -60,7 +62,8 @@ export function curveChoices(sweep, x, ys, points) {
 /** The distinct faults of these points that have a time, in the unit of `x`. */
 export function faultsOf(sweep, points, x) {
   const faults = x.isTime ? points.flatMap((point) => sweep.points[point].faults ?? []).filter((fault) => "from_s" in fault) : [];
-  return grouped(faults, JSON.stringify).map(([fault]) => ({ name: fault.name, from: fault.from_s / x.factor, until: (fault.until_s ?? fault.from_s) / x.factor }));
+  return grouped(faults, JSON.stringify)
+    .map(([fault]) => ({ name: fault.name, from: fault.from_s / x.factor, until: (fault.until_s ?? fault.from_s) / x.factor }));
 }
 
 /** A curve has no markers, so the sentences carry the caveats of its point. */
@@ -70,6 +73,7 @@ export function curveOmissions(sweep, points, x) {
     [having((point) => point.failed), "failed runs"],
     [having((point) => point.saturated), "a growing backlog"],
     [having((point) => point.incomplete), "work left undone, which latencies omit"],
-    [x.isTime && having(({ faults }) => !faults || faults.some((fault) => !("from_s" in fault))), "faults that are not marked, because their times are not known"],
+    [x.isTime && having(({ faults }) => !faults || faults.some((fault) => !("from_s" in fault))),
+      "faults that are not marked, because their times are not known"],
   ].filter(([count]) => count).map(([count, what]) => `${counted(count, "curve")} ${count === 1 ? "has" : "have"} ${what}.`);
 }

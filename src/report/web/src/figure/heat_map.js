@@ -11,7 +11,8 @@ const RAMP = [[255, 250, 205], [160, 215, 170], [60, 165, 190], [40, 90, 165], [
 
 /** The values that a parameter has at these points, as categories in ascending order. */
 export function cellAxis(axis, points) {
-  const firsts = grouped(points, (point) => axis.ranks[point]).map(([point]) => point).sort((a, b) => axis.estimates[a].mean - axis.estimates[b].mean);
+  const firsts = grouped(points, (point) => axis.ranks[point]).map(([point]) => point)
+    .sort((a, b) => axis.estimates[a].mean - axis.estimates[b].mean);
   const ranks = firsts.map((point) => axis.ranks[point]);
   const label = (point) => (axis.numeric ? tickLabel(Number(axis.estimates[point].mean.toPrecision(4))) : axis.texts[point]);
   return {
@@ -33,7 +34,8 @@ const colourScale = ({ colour, drawn }, start, end) => scaleOf(colour, drawn.map
 export function cellsOf(view, points, across, up, signsOf) {
   const scale = colourScale(view, 0, 1);
   return node("g", { class: "cells" }, points.map((point) => {
-    const [left, right, top, bottom] = [across.at(point.x.mean - 0.5), across.at(point.x.mean + 0.5), up.at(point.y.mean + 0.5), up.at(point.y.mean - 0.5)];
+    const [left, right, top, bottom] =
+      [across.at(point.x.mean - 0.5), across.at(point.x.mean + 0.5), up.at(point.y.mean + 0.5), up.at(point.y.mean - 0.5)];
     const fraction = scale.unclipped(point.value.mean);
     const [words, ink] = [rounded(point.value.mean, 3), fraction > 0.58 ? "#fff" : "#000"];
     const size = Math.min(0.6, (bottom - top) / 32, (right - left) / 32);
@@ -43,8 +45,9 @@ export function cellsOf(view, points, across, up, signsOf) {
       7 * words.length <= right - left && bottom - top >= 14 &&
         node("text", { x: tenths((left + right) / 2), y: tenths((top + bottom) / 2 + 4), "text-anchor": "middle", fill: ink }, words),
       signsOf(point).map((shape) => node("path", {
-        d: `M0 0${shape}`, transform: `translate(${tenths(right - 9 * size)} ${tenths(top + 9 * size)}) scale(${size.toFixed(2)})`, fill: "none", stroke: ink,
-        "stroke-width": 1.4 })),
+        d: `M0 0${shape}`,
+        transform: `translate(${tenths(right - 9 * size)} ${tenths(top + 9 * size)}) scale(${size.toFixed(2)})`,
+        fill: "none", stroke: ink, "stroke-width": 1.4 })),
     ];
   }));
 }

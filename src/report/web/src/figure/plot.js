@@ -105,7 +105,8 @@ function curveOf(line, across, up, colours) {
   const path = (points, end) => points.map(({ x, y }) => `${across.at(x.mean)} ${up.at(y[end])}`).join(" ");
   return node("g", { class: "line" }, pieces.map((points) => [
     points.some(({ y }) => y.low < y.high) &&
-      node("polygon", { class: "band", points: `${path(points, "low")} ${path(points.slice().reverse(), "high")}`, fill: stroke, "fill-opacity": 0.2 }),
+      node("polygon", { class: "band", points: `${path(points, "low")} ${path(points.slice().reverse(), "high")}`,
+        fill: stroke, "fill-opacity": 0.2 }),
     node("polyline", { points: path(points, "mean"), ...pen }),
   ]));
 }
@@ -117,7 +118,8 @@ function guidesOf({ x, y, faults }, { left, right, top, bottom }, across, up, co
   const starts = grouped(shown, ({ from }) => across.at(from)).sort((a, b) => a[0].from - b[0].from);
   return [
     shown.filter(({ from, until }) => until > from).map(({ from, until }) =>
-      node("rect", { x: across.at(from), y: top, width: tenths(across.at(until) - across.at(from)), height: bottom - top, fill: colours.ink, "fill-opacity": 0.07 })),
+      node("rect", { x: across.at(from), y: top, width: tenths(across.at(until) - across.at(from)), height: bottom - top,
+        fill: colours.ink, "fill-opacity": 0.07 })),
     starts.map((together, i) => {
       const [at, words] = [across.at(together[0].from), grouped(together, ({ name }) => name).map(([{ name }]) => name).join(", ")];
       const fits = at + 4 + widthOf(words) <= right;
@@ -199,7 +201,8 @@ function layoutOf({ xs, ys, panels }, width, height) {
     const below = bottom + 18 + Math.ceil(largest(marks.map(([, rows]) => (upright ? largest(rows.map(widthOf)) + 4 : ROW * rows.length))));
     return { across, marks, upright, below, title: wrapped(x.title, right - left + 24) };
   });
-  return { width, top, bottom, left, right, verticals, horizontals, height: largest(horizontals.map(({ below, title }) => below + ROW * title.length - 6)) };
+  return { width, top, bottom, left, right, verticals, horizontals,
+    height: largest(horizontals.map(({ below, title }) => below + ROW * title.length - 6)) };
 }
 
 function panelOf(view, panel, layout, colours) {
@@ -212,7 +215,8 @@ function panelOf(view, panel, layout, colours) {
   const turned = (x, y, content) => node("g", { transform: `translate(${tenths(x)} ${tenths(y)}) rotate(-90)` }, content);
   const gap = numeric ? 0 : Math.min(12, (0.8 * across.step) / panel.lines.length);
   const signsOf = (point) => [...SIGNS, HOLLOW].filter(([property]) => point[property]).map(([, , shape]) => shape);
-  const drawnLine = (line, i) => (view.colour ? cellsOf(view, line.points, across, up, signsOf) : view.isCurves ? curveOf(line, across, up, colours)
+  const drawnLine = (line, i) => (view.colour ? cellsOf(view, line.points, across, up, signsOf)
+    : view.isCurves ? curveOf(line, across, up, colours)
     : lineOf(line, { across, up, numeric: numeric && view.kind !== "scatter", shift: gap * (i - (panel.lines.length - 1) / 2) }, colours));
   return [
     textRows((left + right) / 2, ROW + 1, wrapped(panel.title ?? "", layout.width - 70)),

@@ -75,7 +75,8 @@ function meansSentence(drawn, { kind, x, ys, colour }) {
 /** The rank correlation, if the panel shows exactly the points that it was computed from. */
 function correlationTitle(sweep, { points, panels }, x, y) {
   const found = sweep.correlations.filter(({ metric, parameter }) => metric === y.name && parameter === x.path);
-  return found.length === 1 && found[0].value !== null && !panels && points.length === sweep.all.length && `rank correlation ${found[0].value.toFixed(2)}`;
+  return found.length === 1 && found[0].value !== null && !panels && points.length === sweep.all.length &&
+    `rank correlation ${found[0].value.toFixed(2)}`;
 }
 
 /**
@@ -123,6 +124,7 @@ export function viewOf(sweep, choices) {
   const caption = [
     meansSentence(drawn, choices),
     "Failed runs count if they have the metric.",
+    x.isTime && "A curve ends before the last step of its shortest run, which may be incomplete.",
     drawn.some((point) => point.saturated) &&
       "At a saturated point the backlog kept growing in at least half of the runs, so its latency depends on their length.",
     ...MARKS.filter((mark) => !curveOf && !marks.includes(mark) && points.some((point) => sweep.points[point][mark]))
@@ -132,5 +134,6 @@ export function viewOf(sweep, choices) {
   ].filter(Boolean).join(" ");
   const inRow = furtherXs.length ? furtherXs.length + 1 : parts.length > 1 ? parts.length : plots.length;
   const columns = Math.min(choices.columns ?? (inRow === 4 ? 2 : Math.min(inRow, 3)), plots.length);
-  return { kind, isCurves: Boolean(curveOf), title: choices.title, x, xs: [x, ...furtherXs], ys, colour, panels: plots, columns, lines, chosen, drawn, omissions, caption };
+  return { kind, isCurves: Boolean(curveOf), title: choices.title, x, xs: [x, ...furtherXs], ys, colour,
+    panels: plots, columns, lines, chosen, drawn, omissions, caption };
 }
