@@ -1,5 +1,5 @@
 # How much load does each consensus protocol carry while 99% of the requests take less than a second? Narrow links and large
-# requests keep that cheap to simulate. The search tries about 10 of the 99 rates for each protocol.
+# requests keep that cheap to simulate. The search tries about 13 of the 99 rates for each protocol.
 title: the highest load of consensus under a target for the 99th percentile
 scenario:
   edition: 2
