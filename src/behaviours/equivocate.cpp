@@ -6,14 +6,15 @@
 //   broadcast ──┤
 //               └─ told the lie ────► prepare digest=¬d  signed by the liar
 //
-// It changes fields without knowing what they mean: digests, or where there are none texts, or else numbers. A proposal
-// whose digest no longer fits its content is refused by any sound protocol; to propose two *sound* values, use `twins`.
-// A proposal that travels in another message beside its requests is changed there.
+// It changes fields without knowing what they mean: digests, or where there are none texts, or else numbers, or else
+// flags. A proposal whose digest no longer fits its content is refused by any sound protocol; to propose two *sound*
+// values, use `twins`. A proposal that travels in another message beside its requests is changed there, and so is the
+// body of an envelope.
 
 #include <algorithm>
 
 #include "behaviours/field_names.hpp"
-#include "core/own_statement.hpp"
+#include "core/message_parts.hpp"
 
 namespace conclave {
 namespace {
@@ -29,7 +30,7 @@ class Equivocate final : public Behaviour {
               .add("share", &Options::share,
                    "probability that a receiver gets the altered version, sampled once per receiver")
               .add("fields", &Options::fields,
-                   "names of the fields to alter; by default digests, or else strings, or else numbers");
+                   "names of the fields to alter; by default digests, or else strings, numbers or flags");
       return table;
     }
   };
@@ -37,6 +38,7 @@ class Equivocate final : public Behaviour {
       : Behaviour("equivocate", deployment, options),
         share_(options.share),
         fields_(options.fields),
+        named_kinds_(options.kinds.types),
         camps_(deployment.seed, "equivocate camps") {}
 
   static void check(const Options& options, const Deployment& deployment, const Value&, Diagnostics& diagnostics) {
@@ -49,10 +51,10 @@ class Equivocate final : public Behaviour {
     if (!message || !strikes(view, *message->body)) return out.put(wanted);
     std::vector<AgentId> told_truth, told_lie;
     each_receiver(view, wanted, [&](AgentId to) { (believes(to) ? told_lie : told_truth).push_back(to); });
-    RecordPtr lie = told_lie.empty() ? nullptr : lie_about(view, *message->body);
+    auto [lie, altered] = told_lie.empty() ? AlteredMessage() : altered_message(view, *message->body);
     if (!lie) return out.put(wanted);
     const AgentId peer = told_lie.size() == 1 ? told_lie.front() : kNobody;
-    inject(out, "equivocated", message->body->type->name, peer, told_lie.size());
+    inject(out, "equivocated", altered->type->name, peer, told_lie.size());
     if (told_truth.empty()) return out.put(with_body(wanted, std::move(lie)));
     out.multicast(std::move(told_truth), message->body);
     out.multicast(std::move(told_lie), std::move(lie));
@@ -60,7 +62,7 @@ class Equivocate final : public Behaviour {
 
  private:
   /// What may be changed, the most telling first.
-  enum class Leaf { digest, text, number, nothing };
+  enum class Leaf { digest, text, number, flag, nothing };
 
   /// Changes the leaves of one type, or only sees which there are.
   struct Lie final : StatementEditor {
@@ -76,6 +78,9 @@ class Equivocate final : public Behaviour {
     }
     void real(std::string_view name, double& value) override {
       if (takes(Leaf::number, name)) value = 2 * value + (value < 0 ? -1 : 1);
+    }
+    void flag(std::string_view name, bool& value) override {
+      if (takes(Leaf::flag, name)) value = !value;
     }
 
     bool takes(Leaf leaf, std::string_view name) {
@@ -94,6 +99,24 @@ class Equivocate final : public Behaviour {
 
   bool believes(AgentId receiver) const { return share_.hits(camps_.child(index(receiver)).at(0)); }
 
+  /// The whole message, and the part of the original that differs in it.
+  using AlteredMessage = std::pair<RecordPtr, const Record*>;
+
+  /// Alters the innermost part that allows it. An envelope's own fields say nothing to the protocol, so they are
+  /// altered only if `fields` names them, or if the envelope has a role.
+  AlteredMessage altered_message(const View& view, const Record& message) const {
+    std::vector<const Record*> parts = parts_of(message);
+    const Record* content = parts.front();
+    if (!fields_.empty()) prefer_kinds(parts, named_kinds_);
+    for (const Record* part : parts) {
+      if (part != content && fields_.empty() && part->meaning().role == MessageRole::none) continue;
+      const RecordPtr lie = lie_about(view, *part);
+      if (lie && lie->encode().bytes != part->encode().bytes)
+        return {with_part(message, *part, lie, view.crypto, view.self), part};
+    }
+    return {};
+  }
+
   /// Null when there is nothing to change, or when the message is another agent's, which nobody can sign again.
   RecordPtr lie_about(const View& view, const Record& message) const {
     Lie look;
@@ -109,6 +132,7 @@ class Equivocate final : public Behaviour {
 
   const Probability share_;
   const std::vector<std::string> fields_;
+  const std::vector<const RecordType*> named_kinds_;
   const Stream camps_;  ///< the same for all liars of a run
 };
 
@@ -119,8 +143,8 @@ const bool registered = BehaviourCatalog::add<Equivocate>(
      .about = "Each receiver belongs to one of two sets for the whole run. One set gets the original message, and "
               "the other an altered one with a new signature. All equivocating agents of a run use the same sets "
               "and make the same alteration, so they collude. The named `fields` are altered; by default the "
-              "digests, or else the strings, or else the numbers. This is the Byzantine fault that quorums are "
-              "designed for.",
+              "digests, or else the strings, the numbers or the flags. In an envelope, such as that of `ask` or of a "
+              "layer, the body is altered. This is the Byzantine fault that quorums are designed for.",
      .example = "- { behaviour: equivocate, agents: \"replica[3]\", kinds: [prepare, commit], share: 50% }",
      .traits = {.fault = {.alters_fields = true}, .idle_when_silent = true}});
 

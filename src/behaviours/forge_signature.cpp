@@ -3,7 +3,7 @@
 // made with: whoever verifies must find out. A proposal that travels in another message is forged there.
 
 #include "core/behaviour.hpp"
-#include "core/own_statement.hpp"
+#include "core/message_parts.hpp"
 
 namespace conclave {
 namespace {
@@ -24,7 +24,9 @@ class ForgeSignature final : public Behaviour {
     const std::optional<Outgoing> message = outgoing(view, wanted);
     if (!message || !strikes(view, *message->body)) return out.put(wanted);
     const AgentId victim = draw_other(view);
-    RecordPtr forged = forge(view, *message->body, victim);
+    RecordPtr forged;
+    for (const Record* part : parts_of(*message->body))
+      if (!forged) forged = with_part(*message->body, *part, forge(view, *part, victim), view.crypto, view.self);
     if (victim == view.self || !forged) return out.put(wanted);
     inject(out, "forged", message->body->type->name, victim, message->count);
     out.put(with_body(wanted, std::move(forged)));

@@ -16,7 +16,7 @@
 #include "behaviours/named_agents.hpp"
 #include "behaviours/two_instances.hpp"
 #include "core/field_transplant.hpp"
-#include "core/own_statement.hpp"
+#include "core/message_parts.hpp"
 
 namespace conclave {
 
@@ -103,8 +103,7 @@ class SecondSelf final : public TwoInstances {
       static const auto table =
           window_params<Options>()
               .add("wraps", &Options::wraps,
-                   "`stack`: each instance has its own layers; `protocol`: both share the layers, and `alters` can "
-                   "change messages that travel in envelopes")
+                   "`stack`: each instance has its own layers; `protocol`: both share the layers")
               .add("misses", &Options::misses, "messages that the second instance does not receive")
               .add("tells", &Options::tells, "messages that come from the second instance instead of the first")
               .add("alters", &Options::alters, "messages in which one field is altered")
@@ -199,26 +198,50 @@ class SecondSelf final : public TwoInstances {
         agents.size() == 1 ? out.send(agents.front(), body) : out.multicast(std::move(agents), body);
       }
     }
-    remember(message->body);
-    if (const Record* statement = own_statement(*message->body, view.self))
-      remember(RecordPtr(message->body, statement));  // lives as long as the message
+    for (const Record* part : parts_of(*message->body)) {
+      remember(RecordPtr(message->body, part));  // lives as long as the message
+      if (const Record* statement = own_statement(*part, view.self)) remember(RecordPtr(message->body, statement));
+    }
   }
 
   void remember(const RecordPtr& record) { earlier_[record->type->tag] = record; }
 
   /// The message as it is told; itself if there is no such field, or the agent cannot sign it.
   RecordPtr version(const View& view, const RecordPtr& message, const Alteration& alteration) {
+    const RecordPtr part(message, &part_to_alter(view, *message, alteration));
+    const RecordPtr changed = version_of_part(view, part, alteration);
+    const RecordPtr whole = changed == part ? nullptr : with_part(*message, *part, changed, view.crypto, view.self);
+    return whole ? whole : message;
+  }
+
+  static bool has_field(const Record& record, std::string_view name) {
+    return std::ranges::count(field_names(*record.type), name) > 0;
+  }
+
+  /// The innermost part that has the field. A path, such as `body.value`, begins at the outermost one instead.
+  static const Record& part_to_alter(const View& view, const Record& message, const Alteration& alteration) {
+    std::vector<const Record*> parts = parts_of(message);
+    const Record& content = *parts.front();
+    if (parts.size() == 1) return content;
+    const std::string name = alteration.field.substr(0, alteration.field.find('.'));
+    if (name != alteration.field) std::ranges::reverse(parts);
+    prefer_kinds(parts, alteration.kinds.types);
+    for (const Record* part : parts) {
+      const Record* statement = own_statement(*part, view.self);
+      if (has_field(*part, name) || (statement && statement != part->enclosed() && has_field(*statement, name)))
+        return *part;
+    }
+    return content;
+  }
+
+  RecordPtr version_of_part(const View& view, const RecordPtr& message, const Alteration& alteration) {
     if (alteration.field.find('.') != std::string::npos) {
       const RecordPtr changed = altered_along(view, *message, alteration.field, alteration.says);
       return changed ? changed : message;
     }
     const Record* statement = own_statement(*message, view.self);
     const bool inside = statement && statement != message.get();
-    const auto has_field = [&](const Record& record) {
-      const std::vector<std::string_view> names = field_names(*record.type);
-      return std::find(names.begin(), names.end(), alteration.field) != names.end();
-    };
-    if (!inside || !has_field(*statement)) {
+    if (!inside || !has_field(*statement, alteration.field)) {
       const RecordPtr changed = altered(*message, alteration.field, alteration.says);
       if (!changed) return message;
       return statement == message.get() ? view.crypto.sign_again(*changed) : changed;

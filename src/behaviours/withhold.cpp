@@ -53,7 +53,7 @@ class Withhold final : public Behaviour {
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
     const auto* send = std::get_if<Send>(&wanted);
-    const bool shows = send && shown_ && shown_->covers(send->body->meaning());
+    const bool shows = send && shown_ && shown_->matches(*send->body);
     if (!send || shows || !strikes(view, *send->body)) {
       out.put(wanted);
     } else {
