@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/user_error.hpp"
+#include "python/call_counts.hpp"
 #include "python/context.hpp"
 #include "python/loop/event_loop.hpp"
 #include "python/native.hpp"
@@ -89,6 +90,8 @@ Object take_question(Py handlers, Py fallback, Py responder, Py sender, Py envel
   own_questions().add(asker, ask.body, ask.number);
   if (UntimedAsk* untimed = find_untimed(asker, current_step().self, ask.number)) untimed->unanswered = true;
   if (ask.body.is_none()) return none();
+  const DeclaredKind* kind = kind_of_class(ask.body.get()->type);
+  count_input(*current_step().component, kind ? kind->name : known_record(ask.body.get())->type->name);
   Py own = api.PyDict_GetItem(handlers, ask.body.attribute<"_kind">().get());
   const Object handler = Object::borrow(own ? own : fallback);
   const Object result = handler.is_none() ? none() : handler(responder, sender, ask.body);
@@ -124,10 +127,6 @@ std::vector<std::string> ask_warnings() {
 }
 
 const bool registered =
-    add_native<3>("envelope",
-                  [](Arguments given) {
-                    return in_envelope(Object::borrow(given[0]), as<std::uint64_t>(given[1]), Object::borrow(given[2]));
-                  }) &&
     add_native<5>("take_question",
                   [](Arguments given) { return take_question(given[0], given[1], given[2], given[3], given[4]); }) &&
     add_native<3>("take_answer",

@@ -92,6 +92,13 @@ class PythonWarnings final : public WarningSource, public CodeAdvisories {
   EventKinds interests() const override { return kInterests; }
   void observe(const Event& event) override { note_event(event); }
   Advisories advisories(const RunFacts& facts) const override { return collect(facts); }
+  std::vector<ReachedCode> reached() const override {
+    std::vector<ReachedCode> all;
+    if (!is_python_execution()) return all;
+    for (const Object& each : elements_of(runtime("reached_code")().get()))
+      all.push_back({each["name"].as<std::string>(), each["calls"].as<std::uint64_t>(), each["is_counter"].as<bool>()});
+    return all;
+  }
 };
 
 class PythonWarningCheck final : public Checker, public CodeAdvisories {

@@ -25,6 +25,8 @@ class LayerPassage {
   virtual void deliver(AgentId from, const RecordPtr& body) = 0;
   /// To the receivers of the message that is being sent.
   virtual void forward(RecordPtr body) = 0;
+  /// Whether the option `kinds` lists this kind.
+  virtual bool names_kind(std::string_view kind) const = 0;
 
  protected:
   ~LayerPassage() = default;

@@ -1,5 +1,7 @@
 #include "python/declared_value.hpp"
 
+#include <set>
+
 namespace conclave::python {
 
 namespace {
@@ -23,6 +25,16 @@ std::size_t decode_count(DeclaredItems& value, codec::Decoder& decoder) {
   decoder.get(length);
   if (length > kSequenceLengthMax) decoder.fail();
   return std::size_t{length} * (value.type->form == Form::map ? 2 : 1);
+}
+
+std::set<std::string> encoded_elements(const std::vector<DeclaredValue>& items) {
+  std::set<std::string> all;
+  for (const DeclaredValue& item : items) {
+    Encoding encoding;
+    codec::Encoder(encoding, false).put(item);
+    all.insert(std::move(encoding.bytes));
+  }
+  return all;
 }
 
 }  // namespace
@@ -78,7 +90,10 @@ void DeclaredItems::print(codec::Printer& printer) const {
 
 void DeclaredItems::edit(codec::Editing& editing, std::string_view name) {
   const std::size_t stride = type->form == Form::map ? 2 : 1;  // keys stay
+  std::vector<DeclaredValue> elements = type->form == Form::set ? items : std::vector<DeclaredValue>();
   for (std::size_t i = stride - 1; i < items.size(); i += stride) items[i].edit(editing, name);
+  // A set whose elements have only changed places is the same set, so it must keep its bytes.
+  if (!elements.empty() && encoded_elements(elements) == encoded_elements(items)) items = std::move(elements);
 }
 
 DeclaredValue DeclaredValue::blank(const DeclaredType& type) {

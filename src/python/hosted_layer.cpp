@@ -2,8 +2,12 @@
 // reports each one that it does not pass on unchanged as an injected fault.
 
 #include "core/behaviour.hpp"
+#include "core/message_parts.hpp"
 #include "core/user_error.hpp"
+#include "python/call_counts.hpp"
 #include "python/instance.hpp"
+#include "python/native.hpp"
+#include "python/native_effects.hpp"
 #include "python/progress_guard.hpp"
 
 namespace conclave::python {
@@ -21,13 +25,15 @@ class HostedLayer final : public Behaviour {
   void on_input(const View& view, const Input& input, Outbox& out) override {
     const Entry& entry = instance_.entry();
     if (const auto* message = std::get_if<Message>(&input)) {
-      const Object& handler = entry.handler(*message->body->type);
+      const Object& handler = handler_for(*message->body);
+      if (!faulty_) count_input(instance_.configuration().component, message->body->type->name);
       if (!handler || !strikes(view, *message->body)) return forward(view, input, out);
       Interception call(*this, view, out, message->body, nullptr);
       call.run([&](const Object& self) { handler(self, message->from, call.message()); });
       if (faulty_ && !call.unchanged()) inject(out, "intercepted", message->body->type->name, message->from);
       return;
     }
+    if (!faulty_) count_hook(instance_.configuration().component, input);
     if (std::holds_alternative<Start>(input)) call_hook(view, out, entry.start);
     if (std::holds_alternative<Restarted>(input)) call_hook(view, out, entry.restart);
     forward(view, input, out);
@@ -49,11 +55,19 @@ class HostedLayer final : public Behaviour {
   void on_timer(const View& view, TimerKey key, Outbox& out) override {
     Interception(*this, view, out, nullptr, nullptr).run([&](const Object& self) {
       progress_.note_step(view);
+      if (!faulty_) count_input(instance_.configuration().component, kTimerHook);
       instance_.entry().timer(self, key.name, key.id);
     });
   }
 
  private:
+  /// A behaviour's handler also takes the envelopes around its kind.
+  const Object& handler_for(const Record& message) const {
+    const Entry& entry = instance_.entry();
+    const Object& own = entry.handler(*message.type);
+    return own || !faulty_ || !message.enclosed() ? own : handler_for(*message.enclosed());
+  }
+
   /// One call of the Python object. Calls nest: a delivered message can make the protocol send one.
   class Interception final : public LayerPassage {
    public:
@@ -88,6 +102,10 @@ class HostedLayer final : public Behaviour {
       note(body);
       context_.out->put(with_body(*effect_, std::move(body)));
     }
+    bool names_kind(std::string_view kind) const override {
+      const MessageKinds& kinds = layer_.instance_.configuration().options.selection.kinds;
+      return std::ranges::count(kinds.types, kind, &RecordType::name) > 0;
+    }
 
    private:
     void note(const RecordPtr& body) {
@@ -111,7 +129,30 @@ class HostedLayer final : public Behaviour {
   const bool faulty_;
 };
 
-const bool registered = add_binding<LayerKind, HostedLayer>() && add_binding<BehaviourKind, HostedLayer>();
+/// Replaces what is `depth` envelopes deep. An envelope that another agent has signed keeps that signature.
+RecordPtr with_body_at(const Record& envelope, std::uint32_t depth, const RecordPtr& body) {
+  if (depth == 0) return body;
+  if (!body_field(envelope).type) throw UserError("the message is no envelope");
+  const RecordPtr changed = with_enclosed(envelope, with_body_at(*envelope.enclosed(), depth - 1, body));
+  const Context& step = current_step();
+  return signature_of(envelope).signer == step.self ? step.view->crypto.sign_again(*changed) : changed;
+}
+
+/// Takes the envelope, the depth, the body, and whether that is being sent and so may need a signature.
+RecordPtr replace_body(Arguments given) {
+  const RecordPtr body = as<bool>(given[3]) ? outgoing_record(given[2]) : known_record(given[2]);
+  return with_body_at(*known_record(given[0]), as<std::uint32_t>(given[1]), body);
+}
+
+bool is_selected_kind(const std::string& kind) {
+  const LayerPassage* passage = current_step().passage;
+  return passage && passage->names_kind(kind);
+}
+
+const bool registered =
+    add_binding<LayerKind, HostedLayer>() && add_binding<BehaviourKind, HostedLayer>() &&
+    add_native<4>("with_body", [](Arguments given) { return replace_body(given); }) &&
+    add_native<1>("is_selected_kind", [](Arguments given) { return is_selected_kind(as<std::string>(given[0])); });
 
 }  // namespace
 

@@ -6,7 +6,10 @@
 #include <utility>
 
 #include "core/catalog.hpp"
+#include "core/join_text.hpp"
 #include "core/json.hpp"
+#include "core/reporting.hpp"
+#include "python/call_counts.hpp"
 #include "python/instance.hpp"
 
 namespace conclave::python {
@@ -31,6 +34,7 @@ class HostedObserver : public Base {
     const Object& handler = instance_.entry().handler(*event.type);
     if (!handler) return;
     handled_++;
+    count_input(instance_.configuration().component, event.type->name);
     call(event.time, &event, [&](const Object& self) { handler(self, event.agent, event.record); });
   }
 
@@ -45,9 +49,9 @@ class HostedObserver : public Base {
 
   mutable Instance instance_;
   std::uint64_t handled_ = 0;
+  const Roster& roster_;
 
  private:
-  const Roster& roster_;
   FaultTimeline faults_;
   mutable Random random_;
   const bool sees_byzantine_;
@@ -71,12 +75,12 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
     };
     for (auto change = changes_.lower_bound({event.agent, kStartOfRun}); due(change); change = changes_.erase(change)) {
       handled_++;
-      call(event.time, &event,
-           [&](const Object& self) { self["_conclave_states"]["apply_change"](event.agent, sees(event.agent)); });
+      call(event.time, &event, [&](const Object&) { states_.call<"apply_change">(event.agent, sees(event.agent)); });
     }
   }
 
   Verdict conclude(const RunEnd& end) override {
+    count_input(instance_.configuration().component, kConcludeHook);
     Verdict verdict;
     const bool concluded = call(end.at, nullptr, [&](const Object& self) {
       const Object result = instance_.entry().described["conclude"](self, handled_, end.interrupted);
@@ -85,6 +89,7 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
       verdict.values = values_in(result["values"].as<std::string>());
       for (const Object& place : elements_of(result["events"].get())) add_event(place, verdict.subject);
     });
+    has_failed_ = !concluded || !verdict.holds;
     return concluded ? verdict
                      : Verdict{.holds = false,
                                .detail = instance_.failure()->detail,
@@ -93,11 +98,30 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
                                .values = {{"exception", instance_.failure()->type}}};
   }
 
+  /// The instance may have been stopped by an assertion, so the states are asked directly.
+  Advisories advisories() const override {
+    if (!has_failed_ || !states_) return {};
+    Random random(Stream(0, "python close"));
+    Context context{.random = &random, .roster = &roster_};
+    const ContextScope scope(context);
+    Advisories found;
+    try {
+      const auto changes = states_.call<"last_changes">().as<std::vector<std::string>>();
+      if (!changes.empty())
+        found.note(kStateChanges, "the last changes of its attributes: " + join_text(changes, " "),
+                   {{"changes", changes}});
+    } catch (const Raised&) {  // a user's class can fail to compare
+      api.PyErr_Clear();
+    }
+    return found;
+  }
+
  private:
   void after_step(const Object& object, const View& view) override {
     const Time now = true_time(view);
     call(now, nullptr, [&](const Object& self) {
-      if (self["_conclave_states"]["copy_change"](object).as<bool>()) changes_.emplace(view.self, now);
+      if (!states_) states_ = self["_conclave_states"];
+      if (states_.call<"copy_change">(object).as<bool>()) changes_.emplace(view.self, now);
     });
   }
 
@@ -130,6 +154,8 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
   }
 
   const bool has_invariants_;
+  bool has_failed_ = false;
+  Object states_;                                    ///< a `WatchedStates`, from the first step of an agent on
   std::multiset<std::pair<AgentId, Time>> changes_;  ///< of states, which the invariants have not seen yet
 };
 

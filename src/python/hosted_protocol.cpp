@@ -3,6 +3,7 @@
 #include "core/catalog.hpp"
 #include "core/host_sockets.hpp"
 #include "python/asks.hpp"
+#include "python/call_counts.hpp"
 #include "python/families/model_calls.hpp"
 #include "python/instance.hpp"
 #include "python/loop/event_loop.hpp"
@@ -117,6 +118,8 @@ class HostedProtocol final : public Protocol, public HostSockets {
   /// Returns the handler's result, or null if there is no handler.
   Object dispatch(const Object& self, const Input& input, Context& context) {
     const Entry& entry = instance_.entry();
+    const Component& component = instance_.configuration().component;
+    count_hook(component, input);
     Object result;
     const auto call = [&](const Object& hook, const auto&... arguments) {
       if (hook) result = hook(self, arguments...);
@@ -124,6 +127,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
     match(
         input,
         [&](const Message& message) {
+          count_input(component, message.body->type->name);
           const Object& handler = entry.handler(*message.body->type);
           if (!handler) return;
           context.input = {to_python(message.body), message.body};
@@ -131,11 +135,15 @@ class HostedProtocol final : public Protocol, public HostSockets {
         },
         [&](const TimerFired& timer) {
           if (loop_ && timer.key.name == kAwaited) return loop_->fire_timer(timer.key.id);
+          if (timer.key.name < kAwaited) count_input(component, kTimerHook);
           call(entry.timer, timer.key.name, timer.key.id);
         },
         [&](const Start&) { call(entry.start); }, [&](const Restarted&) { call(entry.restart); },
         [&](const Request& request) { call(entry.request, request.number, request.payload_bytes); },
-        [&](const WorkFinished& work) { call(entry.work, work.key.name, work.key.id, work.completed); });
+        [&](const WorkFinished& work) {
+          if (work.key.name < kAwaited) count_input(component, kWorkHook);
+          call(entry.work, work.key.name, work.key.id, work.completed);
+        });
     return result;
   }
 

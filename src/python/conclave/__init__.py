@@ -8,6 +8,7 @@ import importlib
 from typing import TYPE_CHECKING, Any
 
 from ._components._agent import Agent, InvalidSignature, protocol
+from ._components._counters import Counter
 from ._components._disk import Disk
 from ._components._invariants import invariant
 from ._components._layer import Behaviour, Layer, behaviour, layer
@@ -33,7 +34,7 @@ __all__ = [
     "Unsigned", "behaviour", "built_in", "checker", "digest", "event", "explore", "kind_of", "layer", "message", "on", "option",
     "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits", "WorkUnitEnded", "WorkUnitStarted", "Json", "plain",
     "AgentMoved", "Expectation",
-    "History", "Operation", "invariant",
+    "History", "Operation", "invariant", "Counter",
 ]
 
 # Imported at their first use, so that a simulation does not pay for them.

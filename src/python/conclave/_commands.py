@@ -5,6 +5,7 @@ import hashlib
 import json
 import os
 import pathlib
+import pickle
 import re
 import shlex
 import shutil
@@ -13,6 +14,7 @@ import tempfile
 import weakref
 from typing import Any, Iterator, Mapping
 
+from ._native import STATE_FILE_VARIABLE
 from ._program import ScenarioError, call
 from ._results import Exploration, Run, Sweep
 
@@ -25,7 +27,8 @@ _found_by: dict[pathlib.Path, str] = {}
 
 
 def run(scenario: Path | Settings, *, seed: int | None = None, set: Settings | None = None, trace: bool = True,
-        out: Path | None = None, strict: bool = False, swarm: bool = False, twice: bool = False, tables: bool = False) -> Run:
+        out: Path | None = None, strict: bool = False, swarm: bool = False, twice: bool = False, tables: bool = False,
+        state: bool = False) -> Run:
     """Runs a scenario, which is a file or a dict. Paths in a dict are relative to the current folder.
 
     set: values to override, such as `{"agents.replica.count": 7}`.
@@ -33,6 +36,7 @@ def run(scenario: Path | Settings, *, seed: int | None = None, set: Settings | N
     out: the run folder; by default a temporary one, which is removed with the result.
     twice: check determinism by running it again in a new process.
     tables: make Run.work() available without a trace, and keep long lists whole for Run.table().
+    state: keep the final attributes of the agents in Python, for Run.state().
     """
     given = "-" if isinstance(scenario, Mapping) else os.fspath(scenario)
     arguments = ["run", *_options(seed=seed, strict=strict, swarm=swarm, twice=twice), *_overrides(set), "--", given]
@@ -40,8 +44,10 @@ def run(scenario: Path | Settings, *, seed: int | None = None, set: Settings | N
     folder = pathlib.Path(out or os.path.join(temporary or "", "run")).absolute()
     try:
         options = _options(json=True, out=folder, trace=trace, no_trace=not trace, tables=tables)
-        done = call([arguments[0], *options, *arguments[1:]], _yaml(scenario) if given == "-" else "")
+        with _final_states(state) as (variables, states):
+            done = call([arguments[0], *options, *arguments[1:]], _yaml(scenario) if given == "-" else "", variables)
         result = Run(json.loads(done.stdout), folder, shlex.join(["conclave", *arguments]), done.returncode == 0, done.stderr)
+        result._states = states if state else None
     except BaseException:
         if temporary:
             shutil.rmtree(temporary, ignore_errors=True)
@@ -50,6 +56,19 @@ def run(scenario: Path | Settings, *, seed: int | None = None, set: Settings | N
     if temporary:
         weakref.finalize(result, shutil.rmtree, temporary, ignore_errors=True)
     return result
+
+
+@contextlib.contextmanager
+def _final_states(wanted: bool) -> Iterator[tuple[dict[str, str], dict[str, Any]]]:
+    """The variables for the run, and a dict that has the states once the block has ended."""
+    states: dict[str, Any] = {}
+    if not wanted:
+        yield {}, states
+        return
+    with tempfile.TemporaryDirectory(prefix="conclave-") as folder:
+        file = pathlib.Path(folder, "states")
+        yield {STATE_FILE_VARIABLE: str(file)}, states
+        states.update(pickle.loads(file.read_bytes()) if file.exists() else {})
 
 
 def sweep(design: Path | Settings, *, db: Path | None = None, jobs: int | None = None, where: str | None = None,

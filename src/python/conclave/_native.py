@@ -14,5 +14,6 @@ class _Absent:
 
 PACKAGE = "conclave"
 PACKAGE_FOLDER = os.path.dirname(__file__)
+STATE_FILE_VARIABLE = "CONCLAVE_STATE_FILE"  # by which run(state=True) asks for the final attributes of the agents
 IN_SIMULATOR = "_conclave" in sys.modules
 native: Any = sys.modules["_conclave"] if IN_SIMULATOR else _Absent()

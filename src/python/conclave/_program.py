@@ -6,7 +6,7 @@ import shutil
 import signal
 import subprocess
 import sys
-from typing import NoReturn, Sequence
+from typing import Mapping, NoReturn, Sequence
 
 from ._native import IN_SIMULATOR
 
@@ -49,13 +49,14 @@ def _environment() -> dict[str, str]:
     return {**os.environ, "CONCLAVE_PYTHON": os.environ.get("CONCLAVE_PYTHON") or sys.executable}
 
 
-def call(arguments: Sequence[str], standard_input: str = "") -> "subprocess.CompletedProcess[str]":
+def call(arguments: Sequence[str], standard_input: str = "",
+         variables: Mapping[str, str] | None = None) -> "subprocess.CompletedProcess[str]":
     """A failed check is a result and not an error. Warnings, and what components print, go to sys.stderr."""
     if IN_SIMULATOR:
         raise ConclaveError("a file under `python:` cannot start a simulation: put the call under `if __name__ == '__main__':`")
     command = [find_program(), *arguments]
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=_environment(),
-                          encoding="utf-8", errors="replace") as process:
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
+                          env={**_environment(), **(variables or {})}, encoding="utf-8", errors="replace") as process:
         try:
             output, errors = process.communicate(standard_input)
         except KeyboardInterrupt:  # a notebook interrupts only its kernel

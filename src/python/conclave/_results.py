@@ -81,6 +81,7 @@ class Run(_TrueIfPassed):
         self.metrics: dict[str, Any] = printed["metrics"]
         self.outcome: dict[str, Any] = printed["outcome"]
         self._messages = messages
+        self._states: dict[str, Any] | None = None
 
     def __repr__(self) -> str:
         return f"<Run {self.json['title']!r}, seed {self.json['seed']}: {'pass' if self.passed else 'fail'}>"
@@ -90,6 +91,14 @@ class Run(_TrueIfPassed):
             if check.name == name:
                 return check
         raise KeyError(f"no check `{name}`; the run has {', '.join(check.name for check in self.checks)}")
+
+    def state(self, agent: str) -> Any:
+        """The final attributes of an agent such as `node[0]`. Objects and messages within them are namespaces."""
+        if self._states is None:
+            raise ConclaveError("this run has kept no state: run it with state=True")
+        if agent not in self._states:
+            raise KeyError(f"no agent `{agent}` in Python; the run has {', '.join(list(self._states)[:8]) or 'none'}")
+        return self._states[agent]
 
     def assert_passed(self) -> None:
         """Raises AssertionError with the failed checks and the command that reproduces the run."""
@@ -185,7 +194,7 @@ class Counterexample:
     explanation: list[list[str]] = dataclasses.field(default_factory=list, repr=False)  # the sentences about each fault
 
     def keep(self, file: str | os.PathLike[str]) -> pathlib.Path:
-        """Saves it as a regression test, which run() and `conclave test` fail until the bug is fixed."""
+        """Saves it as a regression test, which fails until the bug is fixed. `conclave test` also varies its faults."""
         kept = pathlib.Path(file)
         kept.parent.mkdir(parents=True, exist_ok=True)
         done = call(["shrink", "--regression", f"--check={self.check}", f"--out={kept}", "--", str(self.scenario)])
@@ -202,6 +211,8 @@ class Exploration(_TrueIfPassed):
         self.schedules: int = printed["schedules"]
         self.warnings: list[str] = printed["warnings"]
         self.advisories: list[dict[str, Any]] = printed["advisories"]  # of the executions, by kind
+        # By handler, invariant and counter, the number of executions that have reached it.
+        self.reached: dict[str, int] = {name: each["executions"] for name, each in printed["reached"].items()}
         found = printed.get("found")
         self.counterexample: Counterexample | None = found and Counterexample(
             found["check"], found["detail"], found["faults"], pathlib.Path(found["scenario"]).absolute(),

@@ -9,27 +9,28 @@ import os
 import sys
 from typing import Any, Iterable, Mapping, NamedTuple
 
+from ._components import _reached, _state_values
+from ._components._component import spend_watchers
+from ._components._reached import reached_code
 from ._declarations._read_only import JsonArray, ReadOnlyDict
 from ._declarations._records import wrap_built_in
 from ._declarations._types import Record
-from ._interpreter import _carried_files, _cleanup, _guards, _imports, _open_files, _shared_variables, _waits, _warnings
-from ._interpreter._cleanup import begin as begin_cleanup, end_run
-from ._interpreter._library import Library
+from ._interpreter import _carried_files, _cleanup, _debugging, _guards, _imports, _open_files, _shared_variables, _waits, _warnings
+from ._interpreter._cleanup import begin as begin_cleanup
+from ._interpreter._library import Library, active_counters
 from ._interpreter._shared_variables import after_step as after_inspected_step, before_step as before_inspected_step
-from ._interpreter._warnings import run_warnings
 from ._native import PACKAGE_FOLDER
 from ._net import _origins
 from ._stdlib import _blocking, _determinism, _http_clients
 
 __all__ = ["JsonArray", "Library", "ReadOnlyDict", "Record", "after_inspected_step", "before_inspected_step", "begin_cleanup",
-           "end_run", "run_warnings", "wrap_built_in"]
+           "reached_code", "wrap_built_in"]
 _frozen_imports = -1
 
 
 def start() -> None:
     sys.path.remove(os.path.dirname(PACKAGE_FOLDER))
-    sys.stdout = sys.stderr  # standard output belongs to the results
-    getattr(sys.stderr, "reconfigure")(write_through=True, line_buffering=True)
+    _debugging.install()
     sys.meta_path.insert(0, _imports.finder)
     _determinism.install()
     _guards.install()
@@ -52,16 +53,25 @@ def begin_execution() -> None:
         _frozen_imports = _imports.finder.installed_imports
     unobserved_exceptions()
     _warnings.begin_execution()
+    _reached.begin_execution(active_counters())
+    _state_values.begin_execution()
+    spend_watchers.clear()
     _origins.begin_execution()
     _cleanup.begin_execution()
     _shared_variables.begin_execution(_imports.finder.known)
     _guards.start_watchdog()
 
 
+def end_run(down: tuple[int, ...]) -> None:
+    _state_values.save_final_states()
+    _cleanup.end_run(down)
+
+
 def end_execution() -> None:
     _cleanup.end_execution()
     _open_files.save()
     _carried_files.end_execution()
+    _debugging.save_coverage()
 
 
 def leave_process() -> None:
@@ -69,8 +79,14 @@ def leave_process() -> None:
         process.leave()
 
 
-def run_notes() -> list[list[str]]:
+def run_warnings() -> list[list[str]]:
+    """Call it before run_notes()."""
     _shared_variables.report()
+    _reached.report()
+    return _warnings.run_warnings()
+
+
+def run_notes() -> list[list[str]]:
     _carried_files.report()
     return _warnings.run_notes()
 

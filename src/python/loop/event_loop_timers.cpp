@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "python/context.hpp"
+#include "python/library.hpp"
 #include "python/loop/event_loop.hpp"
 #include "python/native_effects.hpp"
 
@@ -100,20 +101,29 @@ void EventLoop::make_ready(const LoopTimer& timer) {
 }
 
 /// Each timer has its own step while it concerns only the task that has set it. Before any task can see the effects of
-/// only some timers, the others catch up: asyncio would have run them in the same iterations.
+/// only some timers, the others catch up: asyncio would have run them in the same iterations. That still differs from
+/// asyncio if the task waits and continues within its step, which a note says. `joint_timers` lets all catch up at
+/// once.
 void EventLoop::run_before_due_timers(Py owner) {
+  if (current_step().component->has_flag("joint_timers")) return catch_up(timers_.take_due(), 0);
+  bool has_owner_run = false, cancels = false;
   for (std::uint32_t iterations = 0; !ready_.empty() && !error_;) {
-    bool wakes_owner = false, wakes_other = false;
+    bool wakes_owner = false, wakes_other = false, runs_owner = false;
     for (const Object& handle : std::vector(ready_.begin(), ready_.end())) {
+      runs_owner |= asyncio_.helpers.call<"continued_task">(handle).get() == owner && owner != api.none;
       const Object task = asyncio_.helpers.call<"woken_task">(handle);
       if (task.is_none()) continue;
       wakes_owner |= task.get() == owner;
-      wakes_other |= task.get() != owner && !asyncio_.helpers.call<"is_being_cancelled">(task).as<bool>();
+      const bool is_cancelled = asyncio_.helpers.call<"is_being_cancelled">(task).as<bool>();
+      cancels |= is_cancelled;
+      wakes_other |= task.get() != owner && !is_cancelled;
     }
     if (wakes_other || iterations == kPrivateIterationsMax) return catch_up(timers_.take_due(), iterations);
     if (auto own = wakes_owner ? timers_.take_due_of(owner) : std::vector<LoopTimer>(); !own.empty()) {
       catch_up(std::move(own), iterations);
     } else {
+      if (runs_owner && std::exchange(has_owner_run, true) && !cancels && timers_.any_due())
+        asyncio_.helpers.call<"overtakes_due_timers">(owner);
       iterate();
       iterations++;
     }

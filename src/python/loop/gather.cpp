@@ -108,7 +108,11 @@ void Gathering::finish(const Object& last) const {
   for (const Object& child : elements_of(children_.get())) {
     Object result =
         child.call<"cancelled">().as<bool>() ? helpers.call<"cancellation_of">(child) : child.call<"exception">();
-    if (result.is_none()) result = child.call<"result">();
+    if (result.is_none()) {
+      result = child.call<"result">();
+    } else {
+      helpers.call<"returned_by_gather">(result);
+    }
     check_status(api.PyList_Append(results.get(), result.get()));
   }
   outer_.call<"set_result">(results);

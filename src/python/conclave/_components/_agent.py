@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, Callable, Coroutine, Hashable, Mapping, T
 from .._declarations import _registry
 from .._interpreter import _shared_variables, _warnings
 from .._loop import _threads
+from . import _reached, _state_values
 from ._asks import Answer, Ask
 from ._component import (AWAITED, NAMED, NUMBERED, SYNCED, Component, Entry, Hook, Participant, coroutine_methods, hook, is_async,
                          overrides, place_of)
@@ -35,7 +36,7 @@ class InvalidSignature(Exception):
 
 
 def protocol(name: str, *, family: str = "any", uses_host: bool = False, crash_faults_only: bool = False, persists: bool = False,
-             blocking: bool = False, traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
+             blocking: bool = False, joint_timers: bool = False, traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
     """Registers a subclass of Agent for use in `stack`. Its docstring is what `conclave explain` prints.
 
     family: enables that family's results and checks.
@@ -43,10 +44,11 @@ def protocol(name: str, *, family: str = "any", uses_host: bool = False, crash_f
     crash_faults_only: a consensus protocol that assumes no Byzantine replica.
     persists: it stores its state in `self.disk`, and recovers from there.
     blocking: its handlers may wait in time.sleep(), sockets and locks. A main() without `async` or a gateway implies it.
+    joint_timers: timers of coroutines that are due at one instant share a step, so that their tasks take turns as in asyncio.
     traits: its quorum, its leader timeout and the settings that it reads.
     """
     return _registry.component("protocol", Agent, name, family, traits, uses_host=uses_host, crash_faults_only=crash_faults_only,
-                               persists=persists, blocking=blocking)
+                               persists=persists, blocking=blocking, joint_timers=joint_timers)
 
 
 class Agent(Participant):
@@ -188,6 +190,7 @@ def _warn_of_no_handler(agent: Agent) -> None:
 def _verifying(handler: Hook | None) -> Hook:
     def verified(agent: Agent, sender: int, received: Any) -> Any:
         if not native.verify(received, sender):
+            _reached.invalid_messages[type(agent), received._kind] += 1
             return agent.on_invalid(sender, received)
         return handler(agent, sender, received) if handler else None
     return verified
@@ -227,6 +230,7 @@ class _AgentEntry(Entry):
         instance = super()._configured(options, agent, peers)
         if agent is not None:
             _shared_variables.add_life(agent, self.cls)
+            _state_values.note_instance(agent, instance)
         if records := native.recovered():  # the simulator has them only during the first step
             setattr(instance, "_conclave_recovered_records", tuple(records))
         return instance

@@ -18,6 +18,9 @@ Hook = Callable[..., Any]
 # The name in a timer's or a computation's key tells what its number means.
 NUMBERED, NAMED, AWAITED, SYNCED = range(4)
 
+# Of the current execution. Each is called with the protocol or layer that calls spend().
+spend_watchers: list[Callable[[Any], None]] = []
+
 
 class NoOverlay(ValueError, AttributeError):
     """Libraries that list the members of an object skip those that raise AttributeError."""
@@ -191,12 +194,15 @@ class Participant(Component, Mobile):
 
         def verify(self, message: object, signer: int, /) -> bool:
             """True if that agent has signed exactly this message."""
-
-        def spend(self, seconds: float, /) -> None:
-            """Makes this step take longer, which delays its effects."""
     else:
         send, broadcast, multicast = staticmethod(native.send), staticmethod(native.broadcast), staticmethod(native.multicast)
-        emit, sign, verify, spend = map(staticmethod, (native.emit, native.sign, native.verify, native.spend))
+        emit, sign, verify = map(staticmethod, (native.emit, native.sign, native.verify))
+
+    def spend(self, seconds: float, /) -> None:
+        """Makes this step take longer, which delays its effects."""
+        native.spend(seconds)
+        for watcher in spend_watchers:
+            watcher(self)
 
     @functools.cached_property
     def neighbours(self) -> tuple[int, ...]:

@@ -1,84 +1,170 @@
 """Invariants over the attributes of agents. A checker sees copies, so it cannot change a run."""
 
 import collections
-import copy
+import contextlib
+import operator
 import types
-from typing import Any, Callable
+from typing import Any, Callable, Mapping, NamedTuple
 
 from .._declarations._registry import FunctionT
-from ._component import Hook, Participant, is_async, reject_generators
+from .._interpreter._warnings import note, remark
+from .._native import native
+from ._component import Hook, Participant, is_async, place_of, reject_generators, spend_watchers
+from ._snapshots import Snapshots
+from ._state_values import change_text, short_text
+
+CHANGES_SHOWN = 3  # before a violation
+Selectors = Mapping[str, Callable[[Any], Any]]
 
 
-def invariant(component: type, *attributes: str) -> Callable[[FunctionT], FunctionT]:
+def invariant(component: type, /, *attributes: str, **selectors: Callable[[Any], Any]) -> Callable[[FunctionT], FunctionT]:
     """Calls a method of a checker after each step that changes one of these attributes of a protocol or layer.
 
+    A name can have dots, as in "core.term". A keyword names a function that selects a value from the agent.
     The method gets a dict from each agent that has started to an object with the attributes. The dict stays up to date, so the
     checker can keep it for conclude().
     """
-    if not (isinstance(component, type) and issubclass(component, Participant)
-            and attributes and all(isinstance(each, str) for each in attributes)):
+    if not (isinstance(component, type) and issubclass(component, Participant) and (attributes or selectors)
+            and all(isinstance(each, str) for each in attributes) and all(map(callable, selectors.values()))):
         raise TypeError('@invariant takes the class of a protocol and names of its attributes, as in @invariant(Node, "term")')
+    watched = {**{name: operator.attrgetter(name) for name in attributes}, **selectors}
+    if within := next((name for name in watched for outer in watched if name.startswith(f"{outer}.")), None):
+        raise TypeError(f"`{within}` is part of another attribute of this @invariant: remove one of them")
 
     def mark(method: FunctionT) -> FunctionT:
         if hasattr(method, "_watches") or is_async(method):
             raise TypeError(f"{method.__name__}() can have only one @invariant, and cannot be `async`")
         reject_generators(object, [method])
-        setattr(method, "_watches", (component, attributes))
+        setattr(method, "_watches", (component, watched))
         return method
     return mark
 
 
-def invariants_of(cls: type) -> dict[str, tuple[type, tuple[str, ...]]]:
+def invariants_of(cls: type) -> dict[str, tuple[type, Selectors]]:
     """What each method watches, by its name. A method that overrides an invariant is one too."""
     return {name: getattr(member, "_watches") for base in reversed(getattr(cls, "__mro__", ()))
             for name, member in vars(base).items() if hasattr(member, "_watches")}
 
 
+class _Watch:
+    """One agent, as one invariant sees it after that agent's latest step."""
+
+    def __init__(self) -> None:
+        self.snapshots = Snapshots()
+        self.values: list[Any] | None = None
+        self.while_spending: list[list[Any]] = []  # within the current step
+
+
 class _Invariant:
-    def __init__(self, method: Hook, component: type, attributes: tuple[str, ...]) -> None:
-        self.method, self.component, self.attributes = method, component, attributes
-        self.copied: dict[int, dict[str, Any]] = {}  # after each agent's latest step
+    def __init__(self, method: Hook, wrapped: Hook, component: type, selectors: Selectors) -> None:
+        self.method, self.wrapped, self.component = method, wrapped, component
+        self.names, self.selectors = list(selectors), list(selectors.values())
+        self.is_flat = not any("." in name for name in selectors)
+        self.watches: dict[int, _Watch] = collections.defaultdict(_Watch)
         self.states: dict[int, Any] = {}  # at the checker's time
+        self.calls = 0
+
+    def take(self, participant: Any, watch: _Watch) -> list[Any]:
+        return watch.snapshots.take([select(participant) for select in self.selectors], participant)
+
+    def state_of(self, values: list[Any]) -> types.SimpleNamespace:
+        if self.is_flat:
+            return types.SimpleNamespace(**dict(zip(self.names, values)))
+        state = types.SimpleNamespace()
+        for name, value in zip(self.names, values):
+            *outer, last = name.split(".")
+            holder = state
+            for part in outer:
+                holder = vars(holder).setdefault(part, types.SimpleNamespace())
+            setattr(holder, last, value)
+        return state
+
+    def report_unseen(self, watch: _Watch, values: list[Any]) -> None:
+        """A step is instantaneous, so a value that it holds only during spend() exists at no time."""
+        for during in watch.while_spending:
+            for name, before, held, after in zip(self.names, watch.values or values, during, values):
+                if _differs(held, after) and _differs(held, before):
+                    (remark if _differs(before, after) else note)(
+                        "unseen_state", f"{place_of(self.method)} never sees the value that `{name}` has during spend(), because "
+                        "an invariant sees only the ends of steps: wait with a timer or with asyncio.sleep() instead")
+        watch.while_spending.clear()
+
+
+class _Change(NamedTuple):
+    invariant: _Invariant
+    before: list[Any] | None
+    after: list[Any]
 
 
 class WatchedStates:
     """The simulator calls copy_change() after a step, and apply_change() when the checker has reached the time of that step."""
 
-    def __init__(self, checker: object, wrap: Callable[[Hook], Hook]) -> None:
+    def __init__(self, checker: Any, wrap: Callable[[Hook], Hook]) -> None:
         cls = type(checker)
         self._checker = checker
-        self._invariants = [_Invariant(wrap(getattr(cls, name)), *watched) for name, watched in invariants_of(cls).items()]
-        self._changes: dict[int, collections.deque[list[tuple[_Invariant, Any]]]] = collections.defaultdict(collections.deque)
+        self.invariants = [_Invariant(getattr(cls, name), wrap(getattr(cls, name)), *watched)
+                           for name, watched in invariants_of(cls).items()]
+        self._changes: dict[int, collections.deque[list[_Change]]] = collections.defaultdict(collections.deque)
+        self._latest: collections.deque[tuple[int, int, list[_Change]]] = collections.deque(maxlen=CHANGES_SHOWN)
+        if self.invariants:
+            spend_watchers.append(self._note_spending)
 
     def copy_change(self, participant: Any) -> bool:
-        changes, agent = [], getattr(participant, "id", -1)
-        for each in self._invariants:
+        changes = []
+        for each in self.invariants:
             if isinstance(participant, each.component):
-                values = {name: getattr(participant, name) for name in each.attributes}
-                if _differ(values, each.copied.get(agent)):
-                    each.copied[agent] = copy.deepcopy(values)
-                    changes.append((each, types.SimpleNamespace(**each.copied[agent])))
+                watch = each.watches[participant.id]
+                values = each.take(participant, watch)
+                if watch.while_spending:
+                    each.report_unseen(watch, values)
+                if values is not watch.values and (watch.values is None or any(map(_differs, values, watch.values))):
+                    changes.append(_Change(each, watch.values, values))
+                watch.values = values
         if changes:
-            self._changes[agent].append(changes)
+            self._changes[participant.id].append(changes)
         return bool(changes)
 
     def apply_change(self, agent: int, visible: bool) -> None:
         changes = self._changes[agent].popleft()
-        for each, state in changes:
+        for each, _, values in changes:
             if visible:
-                each.states[agent] = state
+                each.states[agent] = each.state_of(values)
             else:
                 each.states.pop(agent, None)
-        for each, _ in changes if visible else ():
-            each.method(self._checker, each.states)
+        if not visible:
+            return
+        if self._checker._conclave_violation is None:
+            self._latest.append((agent, native.true_ns(), changes))
+        for each, _, _ in changes:
+            each.calls += 1
+            each.wrapped(self._checker, each.states)
 
     def unused(self) -> list[type]:
         """The watched classes of which no agent has taken a step."""
-        return [each.component for each in self._invariants if not each.copied]
+        return [each.component for each in self.invariants if not each.watches]
+
+    def last_changes(self) -> list[str]:
+        """A sentence for each of the last steps that changed an attribute, up to the violation."""
+        sentences = []
+        for agent, time_ns, changes in self._latest:
+            parts = {f"`{name}` {change_text(old, new)}" if before else f"`{name}` to {short_text(new)}": None
+                     for each, before, after in changes for name, old, new in zip(each.names, before or after, after)
+                     if not before or _differs(new, old)}
+            verb = "changes" if changes[0].before else "sets"
+            if parts:
+                sentences.append(f"At {time_ns / 1e9:.4g} s, {native.name(agent)} {verb} {', and '.join(parts)}.")
+        return sentences
+
+    def _note_spending(self, participant: Any) -> None:
+        for each in self.invariants:
+            if isinstance(participant, each.component):
+                watch = each.watches[participant.id]
+                with contextlib.suppress(Exception):  # the state need not be complete in the middle of a step
+                    watch.while_spending.append(each.take(participant, watch))
 
 
-def _differ(values: object, earlier: object) -> bool:
+def _differs(value: object, earlier: object) -> bool:
     try:
-        return values != earlier or repr(values) != repr(earlier)  # equality can ignore orders and fields
+        return value is not earlier and bool(value != earlier or repr(value) != repr(earlier))  # equality can ignore orders
     except ValueError:  # arrays of NumPy compare by element
         return True

@@ -7,9 +7,8 @@ from .._declarations import _registry
 from .._declarations._registry import ClassT
 from .._declarations._traits import Traits
 from .._native import native
-from ._ask_envelopes import Envelopes
-from ._asks import Answer, Ask
 from ._component import Entry, Hook, Participant, hook
+from ._envelopes import Envelopes, Opener
 
 
 def layer(name: str, *, family: str = "delivery", traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
@@ -20,7 +19,7 @@ def layer(name: str, *, family: str = "delivery", traits: Traits | None = None) 
 def behaviour(name: str, *, family: str = "any", traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
     """Registers a subclass of Behaviour for use in `faults`.
 
-    With a family, it wraps that family's protocol directly. Otherwise it wraps the whole stack, and sees the layers' envelopes.
+    With a family, it wraps that family's protocol directly. Otherwise it wraps the whole stack.
     """
     return _registry.component("behaviour", Behaviour, name, family, traits)
 
@@ -55,7 +54,7 @@ class Layer(Participant):
 class Behaviour(Layer):
     """A layer that makes its agent Byzantine. The options `from`, `until`, `kinds`, `when` and `probability` select messages.
 
-    It sees the questions and answers of ask() as ordinary messages, which it can alter, drop, or keep and send later.
+    It sees messages without the envelopes of ask() and of layers, and can alter them, drop them, or keep them and send them later.
     """
 
     @functools.cached_property
@@ -88,18 +87,15 @@ class Behaviour(Layer):
     def _entry(cls) -> Entry:
         entry = super()._entry()
         on_send, on_message, handlers = entry.send, entry.message, entry.handlers
+        opener = Opener(cls)
 
         def send(self: Behaviour, receivers: tuple[int, ...], message: Any) -> None:
-            self._conclave_outgoing.intercept(cls.on_send, self, receivers, message, _is_enveloped(message))
+            self._conclave_outgoing.intercept(cls.on_send, self, receivers, opener.open(message))
 
         def receive(self: Behaviour, sender: int, message: Any) -> None:
-            enveloped = _is_enveloped(message)
-            handler: Hook = handlers.get((message.body if enveloped else message)._kind, cls.on_message)
-            self._conclave_incoming.intercept(handler, self, sender, message, enveloped)
+            opened = opener.open(message)
+            handler: Hook = handlers.get(opened.body._kind, cls.on_message)
+            self._conclave_incoming.intercept(handler, self, sender, opened)
         entry.send, entry.message = on_send and send, on_message and receive
         entry.handlers = dict.fromkeys([*handlers, "python_ask", "python_answer"] if handlers else [], receive)
         return entry
-
-
-def _is_enveloped(message: object) -> bool:
-    return isinstance(message, (Ask, Answer)) and message.body is not None

@@ -7,8 +7,10 @@ from typing import Any, Callable, Mapping, NamedTuple
 from .._declarations import _registry
 from .._declarations._registry import ClassT
 from .._declarations._traits import Traits
+from .._interpreter._source_facts import has_assertion, is_of_package
 from .._interpreter._warnings import note, remark
 from .._native import native
+from . import _reached
 from ._component import Component, Entry, Hook, place_of, require_method
 from ._invariants import WatchedStates, invariants_of
 
@@ -95,6 +97,8 @@ class Checker(Observer):
         if not interrupted:
             _noting_false(type(self).conclude)(self)
         _report_ignored_code(self, handled)
+        for each in self._conclave_states.invariants:
+            _reached.invariant_calls[_reached.name_of(each.method)] += each.calls
         judged = max(handled, self._conclave_required)
         if self._conclave_violation:
             return self._conclave_violation._replace(judged=judged)
@@ -143,11 +147,14 @@ def _report_ignored_code(instance: Checker, handled: int) -> None:
         remark("ignored_check", f"an invariant of {cls.__name__} watches {unused.__name__}, which no agent runs")
     # It is a warning if the checker has certainly checked nothing. Code can also reach a method through getattr() or a table,
     # which an execution without events cannot show.
+    own = [each for each in methods if not is_of_package(each)]
     may_require = any(_names_in(each.__code__) & {"require", "getattr"} for each in methods if each.__name__ in used)
-    report = remark if instance._conclave_required or may_require or not handled else note
-    for each in methods:
-        if each.__name__ not in used and "require" in each.__code__.co_names:
-            report("ignored_check", f"{place_of(each)} calls require(), but it has no @on, is not named conclude(), and no "
+    may_assert = any(has_assertion(each.__code__) for each in own if each.__name__ in used)
+    report = remark if instance._conclave_required or may_require or may_assert or not handled else note
+    for each in own:
+        if each.__name__ not in used and ("require" in each.__code__.co_names or has_assertion(each.__code__)):
+            checks = "calls require()" if "require" in each.__code__.co_names else "has an `assert`"
+            report("ignored_check", f"{place_of(each)} {checks}, but it has no @on, is not named conclude(), and no "
                                     "other method calls it")
 
 

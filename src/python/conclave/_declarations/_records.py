@@ -28,6 +28,7 @@ class Declared(Record):
     """An immutable tuple of the fields, which all receivers of a message share."""
     __slots__ = ()
     __hash__ = tuple.__hash__
+    _body_field = "body"  # if it holds a message, the kind is an envelope
 
     def __eq__(self, other: Any) -> bool:
         return type(self) is type(other) and tuple.__eq__(other, self)
@@ -64,6 +65,7 @@ def _conversions_of(kind: Any) -> list[Conversion]:
 
 class BuiltIn(Record):
     """A message or event of a compiled kind. Its fields are attributes, and keywords of the constructor."""
+    _body_field = "body"
 
     def __init__(self, **fields: Any) -> None:
         vars(self).update({"_handle": native.make(self._kind, None, fields)} if IN_SIMULATOR else fields)
@@ -120,12 +122,13 @@ def message(cls: type[T], /) -> type[T]: ...
 
 @overload
 def message(*, name: str | None = None, signed: bool = False, role: str | None = None, phase: str = "", view: str | int = "view",
-            slot: str | int = "slot", datagram: bool = False) -> Callable[[type[T]], type[T]]: ...
+            slot: str | int = "slot", datagram: bool = False, envelope: str = "") -> Callable[[type[T]], type[T]]: ...
 
 
 @dataclass_transform()
 def message(cls: type[T] | None = None, /, *, name: str | None = None, signed: bool = False, role: str | None = None,
-            phase: str = "", view: str | int = "view", slot: str | int = "slot", datagram: bool = False) -> Any:
+            phase: str = "", view: str | int = "view", slot: str | int = "slot", datagram: bool = False,
+            envelope: str = "") -> Any:
     """Declares a kind of message. The annotated attributes of the class are its fields.
 
     name: in scenarios and traces; by default `FILE_CLASS` in lower case, such as `ballot_vote`.
@@ -133,12 +136,18 @@ def message(cls: type[T] | None = None, /, *, name: str | None = None, signed: b
     role, phase, view, slot: the protocol step, by which faults and the explorer select messages. `view` and `slot` are names of
     fields, or constants.
     datagram: with `network.transport: tcp`, it bypasses the connection and can be lost.
+    envelope: the field that holds another message, by default `body`. Faults select and alter that message.
     """
     if role is not None and role not in ROLES:
         raise ValueError(f"unknown role {role!r}: expected one of {', '.join(ROLES)}")
 
     def declare(written: type[T]) -> type:
-        return _declare(written, name, signed, role or "", phase, view, slot, False, "", datagram)
+        made = _declare(written, name, signed, role or "", phase, view, slot, False, "", datagram)
+        if envelope:
+            if envelope not in getattr(made, "_fields"):
+                raise ValueError(f"envelope={envelope!r} names no field: expected one of {', '.join(getattr(made, '_fields'))}")
+            setattr(made, "_body_field", envelope)
+        return made
     return declare if cls is None else declare(cls)
 
 

@@ -53,6 +53,8 @@ class Kind(NamedTuple):
             found = FieldType(Form.SIGNATURE) if name == "signature" and self.signed else field_type(annotation)
             if found.form is Form.SIGNATURE and name != "signature":  # another agent's, which does not cover this message
                 return FieldType(Form.OPTIONAL, (found,))
+            if name != "body" and name == getattr(self.python_class, "_body_field") and found.form is not Form.RECORD:
+                raise TypeError("the body of an envelope must be a message")
             if position in (self.view.field, self.slot.field) and found.form not in (Form.INTEGER, Form.UNSIGNED):
                 raise TypeError("the view and the slot of a message with a role must be ints")
         except TypeError as error:

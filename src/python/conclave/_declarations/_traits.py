@@ -50,6 +50,7 @@ class Traits(NamedTuple):
     suspects_after: str = ""
     changes_members: bool = False
     change_delay: int = 0
+    loses_memory: bool = False
 
     def _check(self) -> None:
         for name, value in self._asdict().items():

@@ -8,12 +8,13 @@ import types
 from importlib.machinery import ModuleSpec
 from typing import Any
 
+from .._components import _counters
 from .._components._component import Entry, coroutine_methods, entry_of, reject_generators
 from .._declarations import _registry
 from .._declarations._registry import Component, Kind
 from .._native import PACKAGE, PACKAGE_FOLDER, native
 from .._stdlib import _seeding
-from . import _cleanup, _open_files, _outside, _versions
+from . import _cleanup, _debugging, _open_files, _outside, _versions
 from ._imports import finder, is_installed
 
 _active: "Library | None" = None
@@ -23,7 +24,8 @@ class _UserModule:
     """The loader of one module of the user. Its source is read once, as an input of the scenario."""
 
     def __init__(self, path: str, shown: str) -> None:
-        source = native.read_source(path, shown)
+        source = self.source = native.read_source(path, shown)
+        _debugging.real_paths[shown] = path
         lines = source.decode(errors="replace").splitlines(keepends=True)
         self.cached_lines = len(source), None, lines, shown
         linecache.cache[shown] = self.cached_lines
@@ -47,6 +49,7 @@ class Library:
         self.kinds: list[Kind] = []
         self.components: list[Component] = []
         self.entries: list[Entry] = []
+        self.counters: tuple[str, ...] = ()
 
     def activate(self) -> None:
         """Makes `import` find this library's modules, and those of no other."""
@@ -72,6 +75,7 @@ class Library:
         self._unload()
         # Installed modules are executed only once, so their declarations stay.
         _registry.declared[:] = self._shared if self._shared is not None else _shared_declarations()
+        _counters.declared.clear()
         with _seeding.ImportScope():
             for file in self._files:
                 importlib.import_module(_own_module_name(file) or self._module_name(file))
@@ -84,6 +88,7 @@ class Library:
         if self._shared is not None and _outline(kinds, components) != _outline(self.kinds, self.components):
             raise RuntimeError("the files have declared other messages or components than when they were first executed")
         self._shared, self.kinds, self.components = shared, kinds, components
+        self.counters = tuple(_counters.declared)
         self.entries = [_entry_of(component) for component in components]
 
     def seed_installed_generators(self, seed: int) -> bool:
@@ -124,6 +129,10 @@ class Library:
         spec = self._specs[name] = ModuleSpec(name, loader, origin=file)
         spec.submodule_search_locations, spec.has_location = package_folders, True
         return spec
+
+
+def active_counters() -> tuple[str, ...]:
+    return _active.counters if _active else ()
 
 
 _all_shared: dict[int, Kind | Component] = {id(each): each for each in _registry.declared}

@@ -15,7 +15,8 @@ import types
 from typing import Any, Iterable, NamedTuple
 
 from .._native import PACKAGE, native
-from ._warnings import remark
+from ._source_facts import facts
+from ._warnings import note, remark
 
 DEPTH_MAX = 4  # of the containers and objects within a variable
 ELEMENTS_MAX = 64  # that are compared at each end of a container, beside its length
@@ -162,7 +163,11 @@ def report() -> None:
         before_step()
     if not _is_inspecting:
         _latest = None  # a further call has nothing to compare
-    if names := [name for name, authors in _authors.items() if _is_shared(authors)]:
+    mistaken = [name for name, authors in _authors.items() if _is_meant_for_instances(name, authors)]
+    if mistaken:
+        note("shared_variable", f"several agents have changed {_listed(mistaken)} through `self`, but a container in the body of a "
+             "class is one object for all agents: create it in `__init__`")
+    if names := [name for name, authors in _authors.items() if _is_shared(authors) and name not in mistaken]:
         remark("shared_variable", f"agents have changed {_listed(names)}, which all agents share and which no restart resets, "
                "unlike the memory of a process: keep such state in the agent, or run the code as a `python_application`")
     changed: dict[str, list[str]] = collections.defaultdict(list)
@@ -173,6 +178,14 @@ def report() -> None:
         if names:
             remark("shared_library", f"all applications share the installed package `{package}`, and have changed "
                    f"{_listed(names)}: if that is more than a cache, add `fresh: [{package}]`")
+
+
+def _is_meant_for_instances(name: str, authors: set[_Life | None]) -> bool:
+    """Code that shares an attribute of its protocol's class on purpose reaches it through the class."""
+    owner, _, attribute = name.rpartition(".")
+    agents = {author.agent for author in authors
+              if author and any(f"{base.__module__}.{base.__name__}" == owner for base in author.protocol.__mro__)}
+    return len(agents) > 1 and attribute not in facts().foreign
 
 
 def _is_shared(authors: set[_Life | None]) -> bool:

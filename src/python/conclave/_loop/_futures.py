@@ -7,7 +7,7 @@ import gc
 import sys
 from typing import Any
 
-from .._interpreter._warnings import Unobserved, remark
+from .._interpreter._warnings import Unobserved, note, remark
 from .._native import native
 
 GATHERS_EAGERLY = sys.version_info >= (3, 12)  # it takes the result of a finished future without a callback
@@ -70,6 +70,18 @@ def woken_task(handle: Any) -> Any:
     if isinstance(task, asyncio.Task) and handle._args and isinstance(handle._args[0], asyncio.Future):
         return task
     return None
+
+
+def continued_task(handle: Any) -> Any:
+    """Also after asyncio.sleep(0)."""
+    task = getattr(handle._callback, "__self__", None)
+    return task if isinstance(task, asyncio.Task) else None
+
+
+def overtakes_due_timers(task: Any) -> None:
+    name = getattr(task.get_coro(), "__qualname__", "a task")
+    remark("same_deadline", f"{name}() passed an `await` while the timers of other tasks were due, which asyncio would have run "
+           "in between: declare the protocol with `joint_timers=True` to get that order")
 
 
 def is_being_cancelled(task: Any) -> bool:
@@ -188,6 +200,16 @@ def cancellation_of(child: Any) -> asyncio.CancelledError:
     return asyncio.CancelledError("" if child._cancel_message is None else child._cancel_message)
 
 
+def returned_by_gather(error: BaseException) -> None:
+    """The caller gets the exception as a result, and seldom looks for an assertion among those."""
+    if _has_assertion(error):
+        innermost, place = error.__traceback__, ""
+        while innermost:
+            innermost, place = innermost.tb_next, f"{innermost.tb_frame.f_code.co_filename}:{innermost.tb_lineno}: "
+        note("swallowed_assertion", f"{place}an assertion failed, but gather(return_exceptions=True) returned it as a result, "
+             "which fails no check")
+
+
 def held_by_gather(child: Any) -> None:
     """Its exception is a result, which the caller gets only if the other children end before the run does."""
     _note_unless_taken(child, "gather(return_exceptions=True) has not returned the {} of a failed task, because another task "
@@ -204,11 +226,11 @@ def ended_after_gather(child: Any, outer: Any) -> None:
         child.exception()
 
 
-def _note_unless_taken(future: Any, note: str) -> None:
+def _note_unless_taken(future: Any, text: str) -> None:
     if future not in _failed_tasks:
         _watch_failure(future)
     if future in _failed_tasks:
-        future._conclave_note = note
+        future._conclave_note = text
     else:
         future.exception()
 
