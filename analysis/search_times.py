@@ -57,6 +57,8 @@ SERVICES = {
     "mail_drop": "stores_again",
     "ballots": "old_report vote_is_no_promise",
     "election": "old_vote heartbeat_clears_vote",
+    "outbox": "dual_write",
+    "status_feed": "sequence_reset --lost-state=node",
 }
 
 

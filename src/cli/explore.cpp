@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <bit>
 #include <chrono>
@@ -121,6 +122,9 @@ Json exploration_json(const ExploreCommand& command, const ExplorationResult& re
   json["longest_outage_s"] = seconds(state.longest_outage);
   json["not_outlasted"] = not_outlasted(result.adversary, state);
   json["missed_expectations"] = expectations_json(result.missed_expectations);
+  json["reached"] = Json::object();
+  for (const ReachedTally::Entry& entry : state.reached.all)
+    json["reached"][entry.name] = {{"executions", entry.executions}, {"count", entry.count}};
   json["advisories"] = Json::array();
   for (const SeenAdvisory& seen : result.advisories.all)
     json["advisories"].push_back({{"level", name_of(seen.example.level)},
@@ -144,6 +148,9 @@ std::string model_text(const Adversary& model) {
   for (const CrashBudget& budget : model.crashes)
     text += fmt::format("; up to {} in `{}`", counted(budget.members, "permanent crash", "permanent crashes"),
                         budget.group.name);
+  if (model.loses_memory != 0)
+    text += fmt::format("; restarts of {} lose the memory",
+                        counted(static_cast<std::uint64_t>(std::popcount(model.loses_memory)), "agent"));
   if (model.with_disk != 0) text += fmt::format("; power failures of up to {}", std::popcount(model.with_disk));
   if (model.links == LinkAssumption::lossy) return text;
   return fmt::format("{}; {} links", text, kLinkAssumptions[static_cast<int>(model.links)]);
@@ -182,6 +189,20 @@ std::string first_durations(std::vector<std::string> durations) {
   return join_text(durations, ", ");
 }
 
+/// Each counter, and the few other things that the fewest executions have reached. A note names those that none has.
+void print_reached(const SearchState& state) {
+  constexpr std::size_t kRarestShown = 4;
+  std::vector<ReachedTally::Entry> entries = state.reached.all;
+  std::ranges::stable_sort(entries, {}, &ReachedTally::Entry::executions);
+  std::vector<std::string> parts;
+  std::size_t others = 0;
+  for (const ReachedTally::Entry& entry : entries)
+    if (entry.is_counter || (entry.executions > 0 && others++ < kRarestShown))
+      parts.push_back(fmt::format("{} in {}", entry.name, entry.executions));
+  if (others > kRarestShown) parts.push_back(fmt::format("and {} more, which --json lists", others - kRarestShown));
+  if (!parts.empty()) fmt::print("reached, by executions: {}\n", join_text(parts, ", "));
+}
+
 void print_search(const ExplorationResult& result) {
   const auto& [adversary, state, relaxed, changed, search_s, warnings, found, advisories, missed] = result;
   fmt::print("{} schedules in {:.1f} s: {}{} with one deviation, the others random with up to {}\n", state.schedules,
@@ -193,6 +214,8 @@ void print_search(const ExplorationResult& result) {
     fmt::print("no fault outlasted: {}\n", first_durations(durations));
   if (!found && !relaxed.empty()) fmt::print("not enforced: {}\n", join_text(relaxed, ", "));
   if (!changed.empty()) fmt::print("changed: {}\n", join_text(changed, "; "));
+  const bool has_counters = std::ranges::any_of(state.reached.all, &ReachedTally::Entry::is_counter);
+  if (!found && (!adversary.f || has_counters)) print_reached(state);
   if (adversary.f)  // the situations are those of consensus
     for (std::size_t i = 0; i < kSituations; i++) fmt::print("  {:>10}  {}\n", state.situations[i], kGoalLabels.at(i));
 }
@@ -288,6 +311,10 @@ void add_explore(const Command& app) {
       .changes("--crashes", command->faults.crashes,
                "let a group lose up to N members for good (default: f if its protocol declares a quorum, else 0)")
       .of("GROUP=N");
+  explore
+      .changes("--lost-state", command->faults.lost_state,
+               "let the restarts of a group lose their memory (default: if its protocol declares `loses_memory`)")
+      .of("GROUP");
   explore.option("--seed", command->seed, "seed of the search (default: 1)").between(0, std::uint64_t{1} << 62);
   explore.jobs(command->jobs);
   explore.option("--method", command->method, "use a single search method (default: all)").one_of(kSearchMethods);

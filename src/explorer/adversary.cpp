@@ -223,6 +223,18 @@ std::vector<CrashBudget> crash_budgets(const Scenario& scenario, const Adversary
   return budgets;
 }
 
+/// By the trait or by `--lost-state`.
+AgentSet agents_without_memory(const Scenario& scenario, const AdversaryOptions& options) {
+  if (!options.lost_state.empty() && options.leaves_out(SearchedFault::lost_state))
+    throw UserError("--lost-state and --without lost_state exclude each other");
+  AgentSet agents = 0;
+  for (const std::string& name : options.lost_state)
+    agents |= set_of(scenario.roster.find(named_group(scenario, name, "--lost-state").name)->agents);
+  for (const GroupSection& group : scenario.groups)
+    if (protocol_info(group).traits.loses_memory) agents |= set_of(scenario.roster.find(group.name)->agents);
+  return agents;
+}
+
 /// Shortens a link fault, with its delay, to the time that is left, and subtracts it from that.
 bool fit_link_fault(Deviation& fault, Time heal_at, Duration& left) {
   if (fault.act == Deviation::Act::duplicate) return true;
@@ -260,6 +272,11 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
   if (!adversary.allows(permanent_crashes)) adversary.crashes.clear();
   exclude({duplicates}, scenario.network.tcp(), "TCP discards them");
   exclude({restarts, pauses, process_kills}, adversary.restartable == 0, "every agent has a behaviour");
+  const AgentSet without_memory = agents_without_memory(scenario, options);
+  exclude({lost_state}, without_memory == 0, "ask for restarts that lose the memory with --lost-state GROUP");
+  exclude({lost_state}, (without_memory & adversary.restartable) == 0, "every such agent has a behaviour");
+  if (adversary.allows(lost_state)) adversary.loses_memory = without_memory;
+  exclude({restarts}, (adversary.restartable & ~adversary.loses_memory) == 0, "every restart loses the memory");
   exclude({byzantine}, adversary.byzantine == 0,
           adversary.stake && !options.byzantine ? "no member is within the tolerated stake" : "--byzantine is 0");
   if (!adversary.allows(byzantine)) adversary.byzantine = 0;
@@ -411,6 +428,8 @@ void Adversary::confine(Schedule& schedule, Duration hop) const {
   std::optional<Duration> link_time = link_faults_most;
   Schedule kept;
   for (Deviation deviation : schedule) {
+    if (deviation.act == Deviation::Act::restart && (loses_memory & only(deviation.agent)) != 0)
+      deviation.act = Deviation::Act::amnesia;
     if (deviation.byzantine()) {
       const AgentSet with = chosen | only(deviation.agent);
       if (!is_candidate(deviation.agent) || !admits(with)) continue;

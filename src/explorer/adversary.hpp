@@ -22,7 +22,8 @@ struct AdversaryOptions {
   std::vector<std::string> without;  ///< names of kSearchedFaults
   std::vector<std::string> without_generators;
 
-  std::vector<std::string> crashes;  ///< each is `GROUP=N`
+  std::vector<std::string> crashes;       ///< each is `GROUP=N`
+  std::vector<std::string> lost_state{};  ///< groups whose restarts lose their memory
   bool leaves_out(SearchedFault fault) const;
 };
 
@@ -80,6 +81,7 @@ struct Adversary {
   RelayGraph relays{};
   /// For all link faults of a schedule together, if a protocol must not suspect a running peer.
   std::optional<Duration> link_faults_most;
+  AgentSet loses_memory = 0;  ///< the agents of which confine() makes each restart one without memory
 
   bool allows(SearchedFault fault) const { return excluded[index(fault)].empty(); }
   /// Sets `with_streams`. Without any, kills and resets are not searched.

@@ -55,6 +55,14 @@ Time end_of_own_faults(const Scenario& scenario) {
   return end;
 }
 
+std::vector<std::string> state_changes_of(const Checker& checker) {
+  const Advisories advisories = checker.advisories();
+  const auto note = std::ranges::find(advisories.notes, kStateChanges, &Advisory::kind);
+  if (note == advisories.notes.end() || note->values.empty()) return {};
+  const auto* changes = std::get_if<std::vector<std::string>>(&note->values.front().content);
+  return changes ? *changes : std::vector<std::string>();
+}
+
 }  // namespace
 
 bool Failure::same_as(const Failure& other) const {
@@ -109,6 +117,7 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
     sources->advise(facts, warnings, notes);
     add_checker_advisories(checkers, results, warnings, notes);
     judgement.advisories = listed_advisories(warnings, notes);
+    judgement.reached = sources->reached();
   }
   for (std::uint32_t i = 0; i < results.size(); i++) {
     // Faults can leave a history from which nothing follows.
@@ -118,7 +127,7 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
     // An exception in a user's module is the cause of whatever else fails.
     if (!undecided && results[i].violated() &&
         (wanted ? i == *wanted : !judgement.failure || results[i].name == kExceptionCheck))
-      judgement.failure = Failure{i, std::move(results[i].verdict)};
+      judgement.failure = Failure{i, std::move(results[i].verdict), state_changes_of(checkers[i])};
   }
   return judgement;
 }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/checker.hpp"
+#include "core/reporting.hpp"
 #include "engine/run.hpp"
 #include "explorer/search_scenario.hpp"
 #include "run/results/run_verdict.hpp"
@@ -27,6 +28,7 @@ struct ExecutionStopped : std::exception {};
 struct Failure {
   std::uint32_t check = 0;  ///< index into the scenario's checks
   Verdict verdict;
+  std::vector<std::string> state_changes{};  ///< the last ones that the checker has seen; see kStateChanges
   /// The same checker has failed on the same things and agents.
   bool same_as(const Failure& other) const;
 };
@@ -38,6 +40,7 @@ struct Judgement {
   std::optional<Time> cut_at;           ///< it had kExecutionEventsMax events by then, and was stopped
   std::uint64_t events = 0;             ///< rounded down to a multiple of kEventsPerPoll
   std::vector<RunAdvisory> advisories;  ///< only after CheckedExecution::collect_advisories()
+  std::vector<ReachedCode> reached;     ///< likewise
 };
 
 class CheckedExecution {

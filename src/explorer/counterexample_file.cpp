@@ -20,6 +20,9 @@ namespace fs = std::filesystem;
 
 namespace {
 
+/// Of the faults of a regression test.
+constexpr int kKeptVariations = 24;
+
 void rename_file(Value& value, const std::string& name, const std::string& path) {
   if (value.is_scalar() && value.text == name) value = Value::scalar(path, true);
   for (Value& item : value.items) rename_file(item, name, path);
@@ -102,6 +105,7 @@ Value expect_pass(Value document) {
                 [](const Value::Entry& entry) { return entry.key != "verdict" && entry.key != "causes"; });
   expect.set("verdict", Value::scalar("pass"));
   if (!may_be_vacuous.entries.empty()) expect.set("checks", std::move(may_be_vacuous));
+  if (!faults_in(document).empty()) expect.set("variations", Value::scalar(std::to_string(kKeptVariations)));
   return document;
 }
 

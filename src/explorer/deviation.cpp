@@ -8,6 +8,7 @@
 #include <string>
 
 #include "core/units.hpp"
+#include "explorer/adversary.hpp"
 #include "explorer/named_faults.hpp"
 #include "scenario/scenario.hpp"
 
@@ -69,7 +70,8 @@ const char* timed_behaviour(Deviation::Act act) {
   }
 }
 
-Value timed_fault(const Deviation& deviation, const Roster& roster) {
+Value timed_fault(const Deviation& deviation, const Scenario& scenario) {
+  const Roster& roster = scenario.roster;
   Value entry = Value::map();
   entry.set("behaviour", Value::scalar(timed_behaviour(deviation.act)));
   entry.set("agents", selection_of(deviation.of_disk() ? deviation.others : only(deviation.agent), roster));
@@ -77,6 +79,8 @@ Value timed_fault(const Deviation& deviation, const Roster& roster) {
   if (deviation.act == Deviation::Act::crash) return entry;
   entry.set("until", Value::scalar(text(deviation.at + deviation.by - kStartOfRun)));
   if (deviation.act == Deviation::Act::restart) entry.set("state", Value::scalar("kept"));
+  if (deviation.act == Deviation::Act::amnesia)
+    entry.set("state", Value::scalar((agents_with_disks(scenario) & only(deviation.agent)) != 0 ? "disk" : "lost"));
   if (deviation.act == Deviation::Act::power_failure)
     entry.set("keeps", Value::scalar(deviation.nth.any() ? "all" : std::to_string(deviation.nth.number)));
   return entry;
@@ -215,7 +219,7 @@ Value as_faults(const Schedule& schedule, const Scenario& scenario, bool layered
       continue;
     }
     if (!deviation.byzantine()) {
-      faults.items.push_back(deviation.timed() ? timed_fault(deviation, roster) : link_fault(deviation, roster));
+      faults.items.push_back(deviation.timed() ? timed_fault(deviation, scenario) : link_fault(deviation, roster));
       continue;
     }
     const auto [twin, fresh] = twins.try_emplace(deviation.agent, Value::map());

@@ -83,6 +83,7 @@ struct Deviation {
     crash,  ///< the agent stops for good
     kill,   ///< its process is killed, which closes its streams; it restarts from its disk, or without state
     reset,  ///< its connections are reset at `at`
+    amnesia,  ///< a `restart` in which the agent keeps only its disk, if it has one
   };
   Act act{};
   AgentId agent = kNobody;           ///< the sender, or kNobody for all; for `part` see far_side()
@@ -107,7 +108,8 @@ struct Deviation {
   bool of_link() const { return act <= Act::part || act == Act::duplicate || act == Act::reorder; }
   /// It affects agents from `at` on for the time `by`, and does not select messages.
   bool timed() const {
-    return act == Act::restart || act == Act::pause || act == Act::crash || act == Act::kill || of_disk();
+    return act == Act::restart || act == Act::amnesia || act == Act::pause || act == Act::crash || act == Act::kill ||
+           of_disk();
   }
   bool operator==(const Deviation&) const = default;
 };

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/reporting.hpp"
+
 namespace conclave {
 
 namespace {
@@ -20,6 +22,8 @@ void SeenAdvisories::add_execution(const std::vector<RunAdvisory>& advisories, c
 }
 
 void SeenAdvisories::merge(const SeenAdvisory& seen) {
+  // Another execution may reach that code, and a failure that the search does not confirm needs no explanation.
+  if (seen.example.kind == kUnreachedCode || seen.example.kind == kStateChanges) return;
   const auto known =
       std::ranges::find_if(all, [&](const SeenAdvisory& each) { return is_same_kind(each.example, seen.example); });
   if (known == all.end()) return all.push_back(seen);

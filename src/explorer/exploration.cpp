@@ -37,7 +37,9 @@ SearchName name_of_search(const ExplorationOptions& request, const Scenario& sce
       "{} {} {} {} {} {}", write_yaml(scenario.resolved), static_cast<int>(adversary.links), request.method,
       adversary.group.name, join_text(adversary.excluded, ","), join_text(adversary.without_generators, ","));
   return {CONCLAVE_VERSION, adversary.byzantine, request.seed,
-          hash128(settings + join_text(request.faults.crashes, ",") + scenario.python_hash).text()};
+          hash128(settings + join_text(request.faults.crashes, ",") + join_text(request.faults.lost_state, ",") +
+                  scenario.python_hash)
+              .text()};
 }
 
 /// A state of another version is copied first, because the search will replace it.
@@ -100,6 +102,15 @@ ExplorationOptions with_strict_checks(ExplorationOptions request) {
   checks.items.push_back(Value::scalar(std::string(kPythonWarningCheck)));
   request.set.push_back("checks=" + flow_text(checks));
   return request;
+}
+
+void add_unreached_note(const ReachedTally& reached, SeenAdvisories& advisories) {
+  std::vector<std::string> names;
+  for (const ReachedTally::Entry& entry : reached.all)
+    if (entry.count == 0) names.push_back(entry.is_counter ? fmt::format("the counter `{}`", entry.name) : entry.name);
+  if (names.empty()) return;
+  const std::string kind(kUnreachedCode);
+  advisories.all.push_back({{AdvisoryLevel::note, kind, "no execution reached " + join_text(names, ", "), kind}});
 }
 
 /// Its stages return nothing after an interrupt.
@@ -266,6 +277,7 @@ class Exploration {
     if (result.found) publish(*result.found, result.warnings);
     result.missed_expectations = written.verdict.missed_expectations();
     result.advisories = with_commands(std::move(outcome.advisories), context, written);
+    if (!result.found) add_unreached_note(result.state.reached, result.advisories);
     return result;
   }
 

@@ -17,6 +17,7 @@
 #include "explorer/schedule_runner.hpp"
 #include "report/phrases.hpp"
 #include "run/causes/fault_list.hpp"
+#include "scenario/python_application.hpp"
 
 namespace conclave {
 
@@ -55,17 +56,38 @@ std::string_view noun_of_fault(const std::string& behaviour) {
   }
 }
 
-std::string_view words_before_length(const std::string& behaviour) {
-  const FaultTraits& traits = traits_of(BehaviourKind::kName, behaviour).fault;
+/// Says what a restart keeps. `protocol` is that of the fault's agents, or null if only the run determines them.
+std::string_view words_before_length(const Value& fault, const ComponentInfo* protocol) {
+  const FaultTraits& traits = traits_of(BehaviourKind::kName, fault.find("behaviour")->text).fault;
   if (traits.kind != BenignFault::restart) return ", for";
-  const bool kills = traits.controls_disk && traits.kept_writes.empty();
-  return kills ? "; its connections close, and a new process starts after" : "; it restarts without its timers after";
+  if (traits.controls_disk && traits.kept_writes.empty())
+    return "; its connections close, and a new process starts after";
+  const Value* state = traits.state_option.empty() ? nullptr : fault.find(traits.state_option);
+  if (traits.controls_disk || (state && state->text == "disk"))
+    return "; it loses its memory, and restarts from its disk after";
+  if (state && state->text == "lost") return "; it loses its memory, and restarts after";
+  if (protocol && protocol->name == kPythonApplication)
+    return "; it loses its memory, keeps its files, and restarts after";
+  if (protocol && !protocol->source.empty())
+    return "; it keeps its memory and any waiting coroutines, loses the timers of set_timer(), and restarts after";
+  return "; it keeps its memory, loses its timers, and restarts after";
+}
+
+/// The latest of the events that show a final failure; nullptr if there is none.
+const EventPlace* violating_event(const FaultTrials& trials) {
+  const std::optional<Failure>& failure = trials.judgement().failure;
+  if (!failure || !trials.is_final() || failure->verdict.subject.events.empty()) return nullptr;
+  return &*std::ranges::max_element(failure->verdict.subject.events, {}, &EventPlace::time);
 }
 
 class FaultExplainer {
  public:
   FaultExplainer(FaultTrials& trials, const FaultCase& failing)
-      : trials_(trials), failing_(failing), roster_(trials.scenario().roster), log_(trials.log(failing)) {}
+      : trials_(trials),
+        failing_(failing),
+        roster_(trials.scenario().roster),
+        log_(trials.log(failing)),
+        violation_(violating_event(trials)) {}
 
   FaultStory explain(std::size_t entry) {
     const Time begins = first_effect(failing_.faults, entry, *log_, roster_);
@@ -84,7 +106,32 @@ class FaultExplainer {
     return story;
   }
 
+  /// The last changes of the state that the checker watches, and the step in which it fails.
+  void add_ending(FaultStory& story) const {
+    const std::optional<Failure>& failure = trials_.judgement().failure;
+    if (!failure) return;
+    story.insert(story.end(), failure->state_changes.begin(), failure->state_changes.end());
+    if (!violation_ || trials_.scenario().python.empty()) return;  // a built-in verdict describes its events
+    const std::vector<Event>& events = log_->events();
+    const auto shown = std::ranges::find_if(events, [this](const Event& event) {
+      return event.agent == violation_->agent && event.number == violation_->number;
+    });
+    if (shown == events.end()) return;
+    const Event& input = events[log_->step_of(static_cast<std::size_t>(shown - events.begin()))];
+    const auto sending = input.kind == EventKind::delivered
+                             ? log_->sending(Envelope::identify(input.peer, input.message))
+                             : std::nullopt;
+    std::string step = "in a step of " + roster_.name(input.agent);
+    if (sending && !is_stream_packet(*events[*sending].record))
+      step = fmt::format("when {} handles {} from {}", roster_.name(input.agent),
+                         message_text(*events[*sending].record), roster_.name(input.peer));
+    story.push_back(fmt::format("The check fails at {}, {}.", rounded(shown->time - kStartOfRun), step));
+  }
+
  private:
+  /// Such an event cannot have led to the violation.
+  bool is_too_late(const Event& event) const { return violation_ && event.time > violation_->time; }
+
   static std::string message_text(const Record& sent) {
     return fmt::format("`{}`", cut_off(protocol_message(sent).text(), kRecordTextMax));
   }
@@ -112,7 +159,7 @@ class FaultExplainer {
     std::map<std::string, std::set<std::uint32_t>> agents;
     std::vector<const Event*> chosen;
     for (const Event& event : log.events()) {
-      if (!is_action(event)) continue;
+      if (!is_action(event) || is_too_late(event)) continue;
       const std::string done = action(event);
       if (--left[{event.agent, done}] >= 0 || told_.contains({with_fault, event.agent, done})) continue;
       if (event.kind == EventKind::sent && chosen.empty()) chosen.push_back(&event);
@@ -142,7 +189,8 @@ class FaultExplainer {
     for (std::size_t i = copy.sending; i < events.size() && story.size() <= kClauseItemsMax; i++) {
       const Event& input = events[log_->step_of(i)];
       if (input.kind != EventKind::delivered || input.agent != copy.to || input.peer != sent.agent ||
-          input.message != sent.message || (copy.fate.copies > 0 && input.copy == 0) || !is_action(events[i]))
+          input.message != sent.message || (copy.fate.copies > 0 && input.copy == 0) || !is_action(events[i]) ||
+          is_too_late(events[i]))
         continue;
       told_.emplace(true, copy.to, action(events[i]));
       add_distinct(story, fmt::format("On its arrival at {}, {} {}.", rounded(input.time - kStartOfRun),
@@ -195,7 +243,11 @@ class FaultExplainer {
     if (const auto trigger = trigger_of(fault, *log_, roster_))
       text += ", after it " + action(log_->events()[*trigger]);
     const std::optional<Time> end = end_of_fault(fault, begins);
-    if (end && *end > begins) text += fmt::format("{} {}", words_before_length(name), rounded(*end - begins));
+    const ComponentInfo* protocol =
+        agents.empty() ? nullptr
+                       : find_component(ProtocolKind::kName, roster_.group_of(agent(*agents.begin())).protocol);
+    if (end && *end > begins)
+      text += fmt::format("{} {}", words_before_length(fault, protocol), rounded(*end - begins));
     if (!end && benign_fault(name) == BenignFault::stop) return text + "; it never returns.";
     if (fault_class_of(name) == FaultClass::benign && (end || fault.find("after"))) return text + ".";
     std::vector<std::string> actions;
@@ -216,6 +268,7 @@ class FaultExplainer {
   const FaultCase& failing_;
   const Roster& roster_;
   const std::unique_ptr<ExecutionLog> log_;
+  const EventPlace* const violation_;
   std::set<std::tuple<bool, AgentId, std::string>> told_;  ///< with the fault or not, the agent, and its action
 };
 
@@ -226,6 +279,7 @@ std::vector<FaultStory> explain_faults(FaultTrials& trials, const FaultCase& fai
   std::vector<FaultStory> causes;
   causes.reserve(failing.faults.size());
   for (std::size_t entry = 0; entry < failing.faults.size(); entry++) causes.push_back(explainer.explain(entry));
+  if (!causes.empty()) explainer.add_ending(causes.back());
   return causes;
 }
 

@@ -9,6 +9,7 @@ std::optional<SearchedFault> fault_of(const Deviation& deviation) {
   if (deviation.byzantine()) return SearchedFault::byzantine;
   if (deviation.of_disk()) return SearchedFault::disk_faults;
   if (deviation.act == Act::restart) return SearchedFault::restarts;
+  if (deviation.act == Act::amnesia) return SearchedFault::lost_state;
   if (deviation.act == Act::crash) return SearchedFault::permanent_crashes;
   if (deviation.act == Act::kill) return SearchedFault::process_kills;
   if (deviation.act == Act::reset) return SearchedFault::connection_resets;

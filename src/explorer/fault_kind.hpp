@@ -27,11 +27,12 @@ enum class SearchedFault : std::uint8_t {
   long_outages,   ///< see LongDuration
   process_kills,  ///< of agents with streams
   connection_resets,
+  lost_state,  ///< restarts without memory
 };
-inline constexpr std::array<std::string_view, 15> kSearchedFaults{
-    "losses",       "delays",        "duplicates",       "partitions",    "one_way_partitions", "restarts",
-    "pauses",       "disk_faults",   "byzantine",        "late_requests", "clock_faults",       "permanent_crashes",
-    "long_outages", "process_kills", "connection_resets"};
+inline constexpr std::array<std::string_view, 16> kSearchedFaults{
+    "losses",       "delays",        "duplicates",        "partitions",    "one_way_partitions", "restarts",
+    "pauses",       "disk_faults",   "byzantine",         "late_requests", "clock_faults",       "permanent_crashes",
+    "long_outages", "process_kills", "connection_resets", "lost_state"};
 
 /// Indexed by SearchedFault.
 template <class T>

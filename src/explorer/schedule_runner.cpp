@@ -4,6 +4,7 @@
 #include <bit>
 #include <map>
 
+#include "core/fault_events.hpp"
 #include "core/hash.hpp"
 #include "core/own_statement.hpp"
 #include "run/judge/checker_set.hpp"
@@ -43,6 +44,7 @@ class CoverageObserver final : public Observer {
     if (moments_.empty() || moments_.back() != event.time) moments_.push_back(event.time);
     if (event.kind == EventKind::sent) return hear(event);
     crash_points_.note_emitted(event);
+    count_kind(emitted_, event.record->type);
     if (roster_.truthful(event.agent)) {
       if (const auto* voted = event.record->as<Voted>()) compare(voted->sequence, voted->digest, false);
       if (const auto* certified = event.record->as<Certified>()) compare(certified->sequence, certified->digest, true);
@@ -66,6 +68,12 @@ class CoverageObserver final : public Observer {
     execution.crash_points = crash_points_.take();
     execution.situations = situations_;
     execution.moments = std::move(moments_);
+    if (execution.reached.empty()) {  // no source counts the calls of this protocol's code
+      for (const auto& [kind, count] : sent_) execution.reached.push_back({"sent " + std::string(kind->name), count});
+      for (const auto& [kind, count] : emitted_)
+        if (kind->tag != kRecordTag<FaultInjected>)
+          execution.reached.push_back({"emitted " + std::string(kind->name), count});
+    }
     for (std::uint32_t i = 0; i < said_.size(); i++) {
       const Group& group = roster_.group_of(agent(i));
       execution.coverage_hash +=
@@ -74,8 +82,16 @@ class CoverageObserver final : public Observer {
   }
 
  private:
+  using KindCounts = std::vector<std::pair<const RecordType*, std::uint64_t>>;
+
+  static void count_kind(KindCounts& counts, const RecordType* kind) {
+    const auto known = std::ranges::find(counts, kind, &KindCounts::value_type::first);
+    (known == counts.end() ? counts.emplace_back(kind, 0) : *known).second++;
+  }
+
   void hear(const Event& event) {
     const Record& message = protocol_message(*event.record);
+    count_kind(sent_, message.type);
     const Meaning meaning = message.meaning();
     const InjectionPoint injection_point{event.agent,
                                          message.type,
@@ -151,6 +167,7 @@ class CoverageObserver final : public Observer {
   const Roster& roster_;
   const AgentSet layered_;  ///< agents whose stacks have layers
   CrashPoints crash_points_;
+  KindCounts sent_, emitted_;
   std::vector<InjectionPoint> injection_points_;
   std::vector<std::uint64_t> said_;  ///< by agent: a sum over what is different in it
   std::vector<std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t>> firsts_;  ///< proposals, by agent

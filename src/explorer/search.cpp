@@ -279,6 +279,7 @@ class Search {
     for (std::size_t i = 0; i < seen.tried.size(); i++) state_.tried[i] += seen.tried[i];
     state_.longest_outage = std::max(state_.longest_outage, seen.longest_outage);
     result_.cut += seen.cut;
+    for (const ReachedTally::Entry& entry : seen.reached.all) state_.reached.merge(entry);
     for (const SeenAdvisory& advisory : seen.advisories.all) result_.advisories.merge(advisory);
     result_.examined.insert(seen.examined.begin(), seen.examined.end());
     result_.found = std::move(seen.failing);

@@ -147,6 +147,7 @@ class JobRun {
     for (std::size_t i = 0; i < tried.size(); i++) result_.tried[i] += tried[i];
     for (std::uint32_t check = 0; check < variant_.quick.checks.size(); check++)
       if (std::ranges::find(execution.vacuous, check) == execution.vacuous.end()) examined_.insert(check);
+    result_.reached.add_execution(execution.reached);
     result_.advisories.add_execution(execution.advisories, schedule, job_.workload);
     if (const auto& failure = execution.failure) {
       result_.failing = {std::move(schedule), failure->check, failure->verdict.detail, execution.cut_at,

@@ -13,6 +13,7 @@
 #include "explorer/adversary.hpp"
 #include "explorer/corpus.hpp"
 #include "explorer/execution_advisories.hpp"
+#include "explorer/reached_tally.hpp"
 #include "explorer/search_control.hpp"
 #include "explorer/search_scenario.hpp"
 
@@ -61,9 +62,10 @@ struct SearchJobResult {
   std::vector<SearchState::Entry> novel;
   std::vector<std::pair<StateFeature, std::uint64_t>> hits;
   SeenAdvisories advisories;
+  ReachedTally reached;
   auto members() {
     return std::tie(executions, cut, singles, situations, tried, longest_outage, stopped, examined, failing, novel,
-                    hits, advisories);
+                    hits, advisories, reached);
   }
 };
 

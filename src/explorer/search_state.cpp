@@ -59,7 +59,7 @@ Deviation read_deviation(const StateJson& json) {
     deviation.until = Time(Duration(json.at(12).get<Duration::rep>()));
     deviation.percent = json.at(13);
   }
-  if (deviation.act > Deviation::Act::reset || deviation.percent > 100) throw std::runtime_error("unknown deviation");
+  if (deviation.act > Deviation::Act::amnesia || deviation.percent > 100) throw std::runtime_error("unknown deviation");
   return deviation;
 }
 
@@ -93,6 +93,9 @@ std::string write_state(const SearchState& state, const SearchName& search) {
     entries.push_back({entry.kind, entry.fitness, entry.chosen, std::move(schedule), index(entry.workload),
                        entry.conflict, entry.features});
   }
+  StateJson reached = StateJson::array();
+  for (const auto& [name, executions, count, is_counter] : state.reached.all)
+    reached.push_back(StateJson::array({name, executions, count, is_counter}));
   return json_line(StateJson{{"conclave_search", kStateFormat},
                              {"search", full_name(search)},
                              {"schedules", state.schedules},
@@ -101,6 +104,7 @@ std::string write_state(const SearchState& state, const SearchName& search) {
                              {"all_single", state.all_single},
                              {"tried", state.tried},
                              {"hits", state.hits},
+                             {"reached", std::move(reached)},
                              {"longest_outage_ns", state.longest_outage.count()},
                              {"generation", state.generation},
                              {"situations", state.situations},
@@ -131,6 +135,9 @@ SavedSearch read_state(const std::string& text, const SearchName& search, std::u
     json.at("hits").get_to(state.hits);
   }
   state.longest_outage = Duration(json.value("longest_outage_ns", Duration::rep{0}));
+  for (const StateJson& entry : json.value("reached", StateJson::array()))
+    state.reached.merge({entry.at(0).get<std::string>(), entry.at(1).get<std::uint64_t>(),
+                         entry.at(2).get<std::uint64_t>(), entry.at(3).get<bool>()});
   return {std::move(state), version, comparable};
 } catch (const StateJson::exception&) {
   throw std::runtime_error("it is not what `conclave explore --state` writes");

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "explorer/fault_kind.hpp"
+#include "explorer/reached_tally.hpp"
 #include "explorer/schedule_runner.hpp"
 
 namespace conclave {
@@ -36,6 +37,7 @@ struct SearchState {
   BySearchedFault<std::uint64_t> tried{};               ///< schedules with each kind of fault
   std::map<StateFeature, std::uint64_t> hits{};         ///< executions that reached each feature
   Duration longest_outage{};  ///< of the long outages whose executions were checked to their end
+  ReachedTally reached{};
 };
 
 /// Identifies the search that a saved state belongs to.

@@ -166,11 +166,11 @@ std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversar
   for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
     if (state.tried[i] == 0 && could_apply(i))
       all.emplace_back(kSearchedFaults[i], adversary.excluded[i].empty() ? "too few schedules" : adversary.excluded[i]);
-  std::stable_partition(all.begin(), all.end(), [](const auto& each) {
-    return each.first == kSearchedFaults[index(SearchedFault::permanent_crashes)];
-  });
-  for (const char* fault : {"lost_state", "corrupted_messages"})
-    all.emplace_back(fault, "only from `faults` or `swarm`");
+  // These come first, because they find many bugs and need an option.
+  for (const SearchedFault first : {SearchedFault::permanent_crashes, SearchedFault::lost_state})
+    std::stable_partition(all.begin(), all.end(),
+                          [first](const auto& each) { return each.first == kSearchedFaults[index(first)]; });
+  all.emplace_back("corrupted_messages", "only from `faults` or `swarm`");
   return all;
 }
 

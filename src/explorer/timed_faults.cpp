@@ -142,6 +142,7 @@ TimedFaults::TimedFaults(const GeneratorInput& input)
                                              {Shape::hold, SearchedFault::delays, 4u},
                                              {Shape::duplicate, SearchedFault::duplicates, 2u},
                                              {Shape::restart, SearchedFault::restarts, 2u},
+                                             {Shape::restart, SearchedFault::lost_state, 3u},
                                              {Shape::pause, SearchedFault::pauses, 1u},
                                              {Shape::power, SearchedFault::disk_faults, 4u},
                                              {Shape::kill, SearchedFault::process_kills, 3u},

@@ -9,6 +9,7 @@
 #include "process/shell_word.hpp"
 #include "regression/test_difference.hpp"
 #include "regression/test_trials.hpp"
+#include "regression/variation_search.hpp"
 #include "regression/verdict_change.hpp"
 #include "scenario/expect.hpp"
 
@@ -112,6 +113,17 @@ TrialJudgement judge(const fs::path& scenario, const Trial& trial, const Expecta
                       change.is_regression() ? change.how_to_accept() : hint, repeat)};
 }
 
+/// Only a test that has passed so far needs them.
+void add_variations(const fs::path& scenario, const SuiteOptions& options, SuiteCase& each) {
+  if (!each.test.failure.empty() || !each.verdict) return;
+  const VariationResult varied = search_variations(scenario, options);
+  each.test.failure = varied.failure;
+  if (varied.without_result > 0)
+    add_advisory(each.verdict->advisories, AdvisoryLevel::note,
+                 {"variations_without_result", fmt::format("{} of {} variations of the faults gave no result",
+                                                           varied.without_result, varied.tried)});
+}
+
 /// Expectations of scenarios that are not there, which --update forgets.
 std::vector<TestCase> stale(const std::map<fs::path, Folder>& folders, const ScenarioSelection& selection) {
   std::vector<TestCase> cases;
@@ -172,6 +184,7 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
     each.seeds.add(trial.verdict, {.seed = trial.verdict.seed});
     for (const RunVerdict& verdict : trial.further_seeds)
       each.seeds.add(verdict, {.seed = trial.verdict.seed + each.seeds.runs});
+    add_variations(scenario, options, each);
     if (each.found && judged.recordable) folder.found[scenario.filename()] = *each.found;
     add(std::move(each));
   };

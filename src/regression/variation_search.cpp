@@ -1,0 +1,106 @@
+#include "regression/variation_search.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+#include "process/shell_word.hpp"
+#include "regression/fault_variations.hpp"
+#include "run/trials/trial.hpp"
+#include "scenario/expect.hpp"
+#include "scenario/include.hpp"
+#include "scenario/input_files.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A violation stands only if a run that is this many times longer has it too, because timeouts back off.
+constexpr std::int64_t kConfirmingExtension = 10;
+
+/// Runs in a child process, because loading can start Python.
+bool tolerates_longer_faults(const std::filesystem::path& file) {
+  const Loaded loaded = load_scenario(file);
+  if (!loaded.scenario) return false;
+  const auto is_timely = [](std::string_view kind, const auto& chosen) {
+    const Traits& traits = traits_of(kind, chosen.name);
+    return traits.links == LinkAssumption::timely || !traits.stack.suspects_after.empty();
+  };
+  return std::ranges::none_of(
+             loaded.scenario->groups,
+             [&](const GroupSection& group) { return is_timely(ProtocolKind::kName, group.protocol); }) &&
+         std::ranges::none_of(loaded.scenario->checks,
+                              [&](const auto& check) { return is_timely(CheckerKind::kName, check); });
+}
+
+/// Empty unless the run has crashed or has violated a check.
+std::string problem_of(const RunVerdict& verdict) {
+  if (verdict.status == RunStatus::crashed) return "the run crashed: " + indented(verdict.reason, 2);
+  for (const CheckVerdict& check : verdict.checks)
+    if (verdict.has_result() && check.state == CheckState::violated && check.kind != "undecided")
+      return fmt::format("{}: {}", check.name, indented(check.shown(), 2));
+  return {};
+}
+
+class VariationSearch {
+ public:
+  VariationSearch(const std::filesystem::path& file, const TrialPlan& plan)
+      : file_(file), jobs_{plan.jobs, plan.time_limit} {
+    Diagnostics none;
+    document_ = read_document(*read_input(file).text, file, none).value_or(Value::map());
+    const auto answer = run_job([&] { return std::string(tolerates_longer_faults(file) ? "yes" : "no"); }, jobs_);
+    may_lengthen_ = answer && answer->output == "yes";
+  }
+
+  VariationResult run(std::uint32_t count) const {
+    std::vector<RunVerdict> verdicts(count);
+    const auto job = [&](std::size_t number) { return output_of(overrides(static_cast<std::uint32_t>(number), 1)); };
+    run_jobs(count, jobs_, job, [&](JobResult&& ended) { verdicts[ended.tag] = read_trial(ended).verdict; });
+    VariationResult result{.tried = count};
+    for (std::uint32_t number = 0; number < count && result.failure.empty(); number++) {
+      result.without_result += verdicts[number].has_result() ? 0U : 1U;
+      const std::string problem = problem_of(verdicts[number]);
+      if (problem.empty() || passes_with_more_time(number)) continue;
+      result.failure =
+          fmt::format("its own faults pass, but their variation {} of {} fails\n  {}\nreproduce: {} run {}", number + 1,
+                      count, problem, program_name(), shell_word(file_.native()));
+      for (const std::string& change : overrides(number, 1)) result.failure += " --set " + shell_word(change);
+    }
+    return result;
+  }
+
+ private:
+  std::vector<std::string> overrides(std::uint32_t number, std::int64_t extension) const {
+    return fault_variation(document_, number, {may_lengthen_, extension});
+  }
+
+  /// Runs in the child process.
+  std::string output_of(const std::vector<std::string>& set) const {
+    Loaded loaded = load_scenario(file_, {.set = set, .seed = std::nullopt});
+    if (loaded.scenario) loaded.scenario->crypto.signatures = SignatureScheme::modelled;
+    return trial_output(run_trial(loaded));
+  }
+
+  bool passes_with_more_time(std::uint32_t number) const {
+    const auto ended = run_job([&] { return output_of(overrides(number, kConfirmingExtension)); }, jobs_);
+    const RunVerdict verdict = ended ? read_trial(*ended).verdict : RunVerdict();
+    return verdict.has_result() && problem_of(verdict).empty();
+  }
+
+  const std::filesystem::path file_;
+  const JobOptions jobs_;
+  Value document_;
+  bool may_lengthen_ = false;
+};
+
+}  // namespace
+
+VariationResult search_variations(const std::filesystem::path& scenario, const TrialPlan& plan) {
+  const std::optional<Expect> expect = load_expect(scenario);
+  if (!expect || expect->variations == 0) return {};
+  return VariationSearch(scenario, plan).run(expect->variations);
+}
+
+}  // namespace conclave
