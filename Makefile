@@ -29,7 +29,7 @@ PYTHON_VERSION = $(shell /usr/bin/python3 -c 'import sysconfig; print(sysconfig.
 
 # What the tests of the Python package need on top.
 PYTHON_TESTS = python3-pip python3-venv python3-wheel git python3-scipy python3-networkx python3-anyio libpython$(PYTHON_VERSION)-testsuite \
-               python3-aiohttp python3-httpx python3-requests python3-pytest jq python3-fastapi python3-uvicorn \
+               python3-aiohttp python3-httpx python3-requests python3-pytest python3-pytest-cov jq python3-fastapi python3-uvicorn \
                python3-uvloop python3-flask python3-tornado python3-zmq python3-pysyncobj
 
 # What only `make wheel` needs on top.

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
 #include "regression/fault_variations.hpp"
 #include "run/trials/trial.hpp"
@@ -19,8 +20,9 @@ namespace {
 
 /// A violation stands only if a run that is this many times longer has it too, because timeouts back off.
 constexpr std::int64_t kConfirmingExtension = 10;
+/// The search looks for a failure after each job has had this many variations.
+constexpr std::uint32_t kRunsPerJob = 2;
 
-/// Runs in a child process, because loading can start Python.
 bool tolerates_longer_faults(const std::filesystem::path& file) {
   const Loaded loaded = load_scenario(file);
   if (!loaded.scenario) return false;
@@ -46,20 +48,19 @@ std::string problem_of(const RunVerdict& verdict) {
 
 class VariationSearch {
  public:
+  /// Loads the scenario, so that all variations share the start of Python.
   VariationSearch(const std::filesystem::path& file, const TrialPlan& plan)
-      : file_(file), jobs_{plan.jobs, plan.time_limit} {
+      : file_(file), jobs_{plan.jobs, plan.time_limit}, may_lengthen_(tolerates_longer_faults(file)) {
     Diagnostics none;
     document_ = read_document(*read_input(file).text, file, none).value_or(Value::map());
-    const auto answer = run_job([&] { return std::string(tolerates_longer_faults(file) ? "yes" : "no"); }, jobs_);
-    may_lengthen_ = answer && answer->output == "yes";
   }
 
   VariationResult run(std::uint32_t count) const {
-    std::vector<RunVerdict> verdicts(count);
-    const auto job = [&](std::size_t number) { return output_of(overrides(static_cast<std::uint32_t>(number), 1)); };
-    run_jobs(count, jobs_, job, [&](JobResult&& ended) { verdicts[ended.tag] = read_trial(ended).verdict; });
-    VariationResult result{.tried = count};
-    for (std::uint32_t number = 0; number < count && result.failure.empty(); number++) {
+    std::vector<RunVerdict> verdicts;
+    VariationResult result;
+    for (std::uint32_t number = 0; number < count && result.failure.empty() && !interrupt_asked; number++) {
+      if (number == verdicts.size()) run_more(verdicts, std::min(count - number, kRunsPerJob * jobs_.parallel));
+      result.tried++;
       result.without_result += verdicts[number].has_result() ? 0U : 1U;
       const std::string problem = problem_of(verdicts[number]);
       if (problem.empty() || passes_with_more_time(number)) continue;
@@ -72,6 +73,13 @@ class VariationSearch {
   }
 
  private:
+  void run_more(std::vector<RunVerdict>& verdicts, std::uint32_t count) const {
+    const std::size_t first = verdicts.size();
+    verdicts.resize(first + count);
+    const auto job = [&](std::size_t at) { return output_of(overrides(static_cast<std::uint32_t>(first + at), 1)); };
+    run_jobs(count, jobs_, job, [&](JobResult&& ended) { verdicts[first + ended.tag] = read_trial(ended).verdict; });
+  }
+
   std::vector<std::string> overrides(std::uint32_t number, std::int64_t extension) const {
     return fault_variation(document_, number, {may_lengthen_, extension});
   }
@@ -91,8 +99,8 @@ class VariationSearch {
 
   const std::filesystem::path file_;
   const JobOptions jobs_;
+  const bool may_lengthen_;
   Value document_;
-  bool may_lengthen_ = false;
 };
 
 }  // namespace
@@ -100,7 +108,15 @@ class VariationSearch {
 VariationResult search_variations(const std::filesystem::path& scenario, const TrialPlan& plan) {
   const std::optional<Expect> expect = load_expect(scenario);
   if (!expect || expect->variations == 0) return {};
-  return VariationSearch(scenario, plan).run(expect->variations);
+  const auto search = [&] {
+    hear_interrupts();
+    return to_transferred(VariationSearch(scenario, plan).run(expect->variations));
+  };
+  const std::optional<JobResult> ended = run_job(search, {.on_interrupt = OnInterrupt::forward});
+  VariationResult result;
+  if (!ended || interrupt_asked) return {.failure = "the variations of its faults were interrupted"};
+  if (read_transferred(ended->output, result)) return result;
+  return {.failure = "the variations of its faults gave no result: " + indented(missing_verdict(*ended).reason, 2)};
 }
 
 }  // namespace conclave

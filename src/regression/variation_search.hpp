@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <string>
+#include <tuple>
 
 #include "regression/test_trials.hpp"
 
@@ -13,6 +14,7 @@ struct VariationResult {
   std::uint32_t tried = 0;
   std::uint32_t without_result = 0;  ///< of those, because they were invalid or reached a limit
   std::string failure{};             ///< of the first that violates a check or crashes, with the command for it
+  auto members() { return std::tie(tried, without_result, failure); }
 };
 
 /// Requires a valid scenario. Runs nothing unless it has `expect.variations`.

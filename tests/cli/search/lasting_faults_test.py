@@ -45,7 +45,7 @@ class Crashes(ServiceTest):
         self.assertGreater(report["tried"]["permanent_crashes"], 0)
 
     def test_another_group_loses_them_on_request(self):
-        kind, reason = next(iter(self.explore("work_queue.yaml", 1)["not_tried"].items()))
+        kind, reason = list(self.explore("work_queue.yaml", 1)["not_tried"].items())[1]
         self.assertEqual(("permanent_crashes", True), (kind, "--crashes GROUP=N" in reason))
         self.assertEqual(1, len(self.find("work_queue", "no_timeout", "--crashes=worker=1", "--method=crashes")["faults"]))
 

@@ -128,6 +128,7 @@ class WatchedStates:
         changes = self._changes[agent].popleft()
         for each, _, values in changes:
             if visible:
+                each.watches[agent].snapshots.restore()
                 each.states[agent] = each.state_of(values)
             else:
                 each.states.pop(agent, None)
@@ -147,6 +148,8 @@ class WatchedStates:
         """A sentence for each of the last steps that changed an attribute, up to the violation."""
         sentences = []
         for agent, time_ns, changes in self._latest:
+            if not changes[0].before and changes is not self._latest[-1][2]:  # an initial state explains little
+                continue
             parts = {f"`{name}` {change_text(old, new)}" if before else f"`{name}` to {short_text(new)}": None
                      for each, before, after in changes for name, old, new in zip(each.names, before or after, after)
                      if not before or _differs(new, old)}

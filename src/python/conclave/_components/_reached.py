@@ -97,10 +97,6 @@ def report() -> None:
             _report_misplaced_invariants(used.component.python_class)
         if used.component.kind == "protocol":
             _report_unhandled(used.component.python_class, sorted(kinds.keys() & _other_kinds(used).keys()))
-    unused = [each.name for each in _registry.declared
-              if isinstance(each, Component) and each.kind == "checker" and not is_of_package(each.python_class)]
-    if unused and components and not any(used.component.kind == "checker" for used in components):
-        remark("unlisted_checker", f"`checks` lists none of the checkers that the Python files define: {', '.join(unused)}")
     names = [f"the counter `{each.name}`" if each.is_counter else each.name for each in reached_code()
              if not each.calls and not each.name.endswith(_NEED_FAULTS)]
     if names:

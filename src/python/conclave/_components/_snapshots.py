@@ -73,7 +73,7 @@ class Snapshots:
     def __init__(self) -> None:
         self._root = _Node([], [])
         self._nodes: dict[int, _Node] = {}  # by the id of the value
-        # Both hold pairs of a container and its shadow. A checker may change its copy, which must then be made again.
+        # Both hold pairs of a container and its shadow.
         self._originals: dict[_Node, tuple[Any, list[Any]]] = {self._root: (self._root.content, self._root.shadow)}
         self._copies: dict[_Node, tuple[Any, list[Any]]] = {}
         self._immutables: dict[int, object] = {}
@@ -90,11 +90,19 @@ class Snapshots:
         loop = getattr(owner, "_conclave_loop", None) or owner
         return copy.deepcopy(values, {id(owner): OMITTED, id(loop): OMITTED})
 
+    def restore(self) -> None:
+        """Undoes what a checker has done to the latest copies, because later ones share their parts."""
+        for node in native.changed_containers(self._copies):
+            shown, parts = self._copies[node]
+            shown.clear()
+            if isinstance(shown, dict):
+                dict.update(shown, zip(parts[::2], parts[1::2]))
+            else:
+                (shown.update if isinstance(shown, set) else shown.extend)(parts)
+
     def _take_shared(self, values: list[Any]) -> list[Any]:
         root = self._root
         root.content[:] = values
-        for node in native.changed_containers(self._copies):
-            self._invalidate(node)
         for node in native.changed_containers(self._originals):
             if node in self._originals:
                 self._read(node)
