@@ -51,10 +51,10 @@ class Equivocate final : public Behaviour {
     if (!message || !strikes(view, *message->body)) return out.put(wanted);
     std::vector<AgentId> told_truth, told_lie;
     each_receiver(view, wanted, [&](AgentId to) { (believes(to) ? told_lie : told_truth).push_back(to); });
-    auto [lie, altered] = told_lie.empty() ? AlteredMessage() : altered_message(view, *message->body);
+    RecordPtr lie = told_lie.empty() ? nullptr : altered_message(view, *message->body);
     if (!lie) return out.put(wanted);
     const AgentId peer = told_lie.size() == 1 ? told_lie.front() : kNobody;
-    inject(out, "equivocated", altered->type->name, peer, told_lie.size());
+    inject(out, "equivocated", message->body->type->name, peer, told_lie.size());
     if (told_truth.empty()) return out.put(with_body(wanted, std::move(lie)));
     out.multicast(std::move(told_truth), message->body);
     out.multicast(std::move(told_lie), std::move(lie));
@@ -99,12 +99,9 @@ class Equivocate final : public Behaviour {
 
   bool believes(AgentId receiver) const { return share_.hits(camps_.child(index(receiver)).at(0)); }
 
-  /// The whole message, and the part of the original that differs in it.
-  using AlteredMessage = std::pair<RecordPtr, const Record*>;
-
   /// Alters the innermost part that allows it. An envelope's own fields say nothing to the protocol, so they are
   /// altered only if `fields` names them, or if the envelope has a role.
-  AlteredMessage altered_message(const View& view, const Record& message) const {
+  RecordPtr altered_message(const View& view, const Record& message) const {
     std::vector<const Record*> parts = parts_of(message);
     const Record* content = parts.front();
     if (!fields_.empty()) prefer_kinds(parts, named_kinds_);
@@ -112,9 +109,9 @@ class Equivocate final : public Behaviour {
       if (part != content && fields_.empty() && part->meaning().role == MessageRole::none) continue;
       const RecordPtr lie = lie_about(view, *part);
       if (lie && lie->encode().bytes != part->encode().bytes)
-        return {with_part(message, *part, lie, view.crypto, view.self), part};
+        return with_part(message, *part, lie, view.crypto, view.self);
     }
-    return {};
+    return nullptr;
   }
 
   /// Null when there is nothing to change, or when the message is another agent's, which nobody can sign again.

@@ -92,6 +92,15 @@ class Invariants(PythonTest):
         self.define_log("self.require(not self.last or log[0] is self.last[0], 'copied again')")
         self.simulate("--no-trace")
 
+    def test_a_long_copy_is_reused_only_if_the_checker_has_dropped_it(self):
+        check = ("vars(self).setdefault('kept', {}).update({len(log): log} if len(log) % 9 == 0 else {}); "
+                 "self.require(all(each == list(range(n)) for n, each in [*self.kept.items(), (len(log), log)]), 'changed')")
+        self.define_log(check, 150, "number")
+        self.simulate("--no-trace")
+        self.define_log("self.require(len(log) < 100 or log[70] == 'x', 'old entry'); self.require(len(log) < 120, 'seen')", 150,
+                        "number if number != 99 else self.log.__setitem__(70, 'x')")
+        self.assertRegex(self.failure("--no-trace", check="watch"), "seen$")
+
     def test_a_checker_that_changes_its_copy_gets_a_new_one(self):
         self.define_log("self.require(log[0].pop() == 0, 'changed')")
         self.simulate("--no-trace")

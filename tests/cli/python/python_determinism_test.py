@@ -125,7 +125,7 @@ class Errors(PythonTest):
                 process = subprocess.Popen([PROGRAM, "run", "mine.yaml"], cwd=self.folder, text=True, stdout=subprocess.PIPE,
                                            stderr=subprocess.PIPE)
                 self.addCleanup(end, process)
-                self.assertEqual("looping\n", process.stderr.readline())
+                self.assertEqual("peer[0] 0.000 s | looping\n", process.stderr.readline())
                 process.send_signal(signal.SIGINT)
                 self.assertEqual(INTERRUPTED, process.wait(TIME_LIMIT_S))
                 if "except" not in loop:

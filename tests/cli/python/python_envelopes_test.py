@@ -96,7 +96,7 @@ class Envelopes(PythonTest):
                 self.members(value_type=value_type, value=value)
                 adopted = self.adopted("equivocate, share: 100%", ASK)
                 kinds = [line["record"]["message"] for line in self.emitted("fault_injected")]
-                self.assertEqual(["propose"] * 2 if lie else [], kinds)
+                self.assertEqual(["python_ask"] * 2 if lie else [], kinds)
                 if lie:
                     self.assertEqual([f"(0, {lie})"] * 2, adopted)
 

@@ -10,7 +10,7 @@ from .._declarations._registry import FunctionT
 from .._interpreter._warnings import note, remark
 from .._native import native
 from ._component import Hook, Participant, is_async, place_of, reject_generators, spend_watchers
-from ._snapshots import Snapshots
+from ._snapshots import LogVersion, Snapshots, resolved
 from ._state_values import change_text, short_text
 
 CHANGES_SHOWN = 3  # before a violation
@@ -69,14 +69,14 @@ class _Invariant:
 
     def state_of(self, values: list[Any]) -> types.SimpleNamespace:
         if self.is_flat:
-            return types.SimpleNamespace(**dict(zip(self.names, values)))
+            return types.SimpleNamespace(**dict(zip(self.names, map(resolved, values))))
         state = types.SimpleNamespace()
         for name, value in zip(self.names, values):
             *outer, last = name.split(".")
             holder = state
             for part in outer:
                 holder = vars(holder).setdefault(part, types.SimpleNamespace())
-            setattr(holder, last, value)
+            setattr(holder, last, resolved(value))
         return state
 
     def report_unseen(self, watch: _Watch, values: list[Any]) -> None:
@@ -151,7 +151,8 @@ class WatchedStates:
             if not changes[0].before and changes is not self._latest[-1][2]:  # an initial state explains little
                 continue
             parts = {f"`{name}` {change_text(old, new)}" if before else f"`{name}` to {short_text(new)}": None
-                     for each, before, after in changes for name, old, new in zip(each.names, before or after, after)
+                     for each, before, after in changes
+                     for name, old, new in zip(each.names, map(resolved, before or after), map(resolved, after))
                      if not before or _differs(new, old)}
             verb = "changes" if changes[0].before else "sets"
             if parts:
@@ -167,7 +168,12 @@ class WatchedStates:
 
 
 def _differs(value: object, earlier: object) -> bool:
+    if value is earlier:
+        return False
+    if isinstance(value, LogVersion) and isinstance(earlier, LogVersion) and value.length != earlier.length:
+        return True
+    value, earlier = resolved(value), resolved(earlier)
     try:
-        return value is not earlier and bool(value != earlier or repr(value) != repr(earlier))  # equality can ignore orders
+        return bool(value != earlier or repr(value) != repr(earlier))  # equality can ignore orders and fields
     except ValueError:  # arrays of NumPy compare by element
         return True

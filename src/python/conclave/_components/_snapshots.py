@@ -8,6 +8,7 @@ copied again. A value that this cannot describe, such as one with a cycle or an 
 import collections
 import copy
 import enum
+import sys
 import types
 from typing import Any
 
@@ -19,6 +20,8 @@ from ._component import Component
 
 IMMUTABLES_MAX = 1 << 20  # that are remembered
 REMEMBERED_LENGTH_MAX = 16  # of a tuple; a long one may be a growing log, of which each version would stay in memory
+LOG_LENGTH_MIN = 64  # from which a list of immutable entries is kept as a _Log
+SHOWN_LISTS_MAX = 4  # of one log, that may be used again
 _ATOMS = frozenset({int, float, complex, str, bytes, bool, type(None), range, types.FunctionType, types.BuiltinFunctionType})
 _CONTAINERS = (list, dict, set, collections.deque, collections.defaultdict, collections.Counter)
 IMMUTABLE_MODULES = ("datetime", "decimal", "fractions", "uuid", "ipaddress", "pathlib")
@@ -44,7 +47,7 @@ class _Unsupported(Exception):
 
 
 class _Node:
-    __slots__ = ("value", "content", "shadow", "children", "parents", "copy")
+    __slots__ = ("value", "content", "shadow", "children", "parents", "copy", "log")
 
     def __init__(self, value: Any, content: Any) -> None:
         self.value, self.content = value, content  # the content of an object is its dict
@@ -52,6 +55,46 @@ class _Node:
         self.children: dict[int, _Node] = {}  # by ascending position in the shadow
         self.parents: dict[_Node, int] = {}  # with the number of their references
         self.copy: Any = _STALE
+        self.log: _Log | None = None
+
+
+class _Log:
+    """The entries of a list for as long as it only grows. Each of its versions is then known by its length."""
+
+    def __init__(self, entries: list[Any]) -> None:
+        self.entries = list(entries)
+        self._shown: list[list[Any]] = []
+
+    def first(self, length: int) -> list[Any]:
+        """A new list would touch every entry, so this brings an earlier one up to date if nobody holds that any more."""
+        shown = self._shown
+        for position in range(len(shown)):
+            if _references(shown, position) == _UNSHARED:
+                start, parts = native.changed_parts(self.entries, shown[position])
+                shown[position][min(start, length):] = parts[:max(length - start, 0)]
+                return shown[position]
+        self._shown = [*shown[1 - SHOWN_LISTS_MAX:], self.entries[:length]]
+        return self._shown[-1]
+
+
+class LogVersion:
+    """Stands for the copy of a long list. Agents run ahead of checkers, so many copies would exist at once."""
+    __slots__ = ("log", "length")
+
+    def __init__(self, log: _Log) -> None:
+        self.log, self.length = log, len(log.entries)
+
+
+def resolved(taken: Any) -> Any:
+    """The copy that one of the results of Snapshots.take() stands for."""
+    return taken.log.first(taken.length) if type(taken) is LogVersion else taken
+
+
+def _references(holder: list[list[Any]], position: int) -> int:
+    return sys.getrefcount(holder[position])
+
+
+_UNSHARED = _references([[]], 0)
 
 
 def _is_plain_class(cls: type) -> bool:
@@ -80,7 +123,7 @@ class Snapshots:
         self._is_supported = True
 
     def take(self, values: list[Any], owner: Any) -> list[Any]:
-        """Copies of the values. A copy is the same object as before if nothing in it has changed. `owner` is the agent."""
+        """Copies of the values, for resolved(). Each is the same object as before if nothing has changed. `owner` is the agent."""
         if self._is_supported:
             try:
                 return self._take_shared(values)
@@ -122,6 +165,10 @@ class Snapshots:
         children, dropped = node.children, []
         while children and next(reversed(children)) >= start:
             dropped.append(children.popitem()[1])
+        if node.log and start == len(node.shadow):
+            node.log.entries += parts
+        else:
+            node.log = None
         node.shadow[start:] = parts
         if not _ATOMS.issuperset(map(type, parts)):
             for position, part in enumerate(parts, start):
@@ -183,12 +230,18 @@ class Snapshots:
 
     def _copy(self, node: _Node) -> Any:
         content, node.copy = node.content, _COPYING
+        if type(content) is list and len(content) >= LOG_LENGTH_MIN and not node.children and self._root in node.parents:
+            node.log = node.log or _Log(content)
+            node.copy = LogVersion(node.log)
+            self._copies.pop(node, None)
+            return node.copy
         made = list(content) if isinstance(content, tuple) else content.copy()
         is_map = isinstance(content, dict)
         for position, child in node.children.items():
             if child.copy is _COPYING:
                 raise _Unsupported
-            made[node.shadow[position - 1] if is_map else position] = self._copy(child) if child.copy is _STALE else child.copy
+            part = self._copy(child) if child.copy is _STALE else child.copy
+            made[node.shadow[position - 1] if is_map else position] = part if node is self._root else resolved(part)
         if isinstance(content, tuple):
             made = tuple.__new__(type(content), made)
         elif node is not self._root:
