@@ -27,7 +27,8 @@ def invariant(component: type, /, *attributes: str, **selectors: Callable[[Any],
     if not (isinstance(component, type) and issubclass(component, Participant) and (attributes or selectors)
             and all(isinstance(each, str) for each in attributes) and all(map(callable, selectors.values()))):
         raise TypeError('@invariant takes the class of a protocol and names of its attributes, as in @invariant(Node, "term")')
-    watched = {**{name: operator.attrgetter(name) for name in attributes}, **selectors}
+    watched: dict[str, Callable[[Any], Any]] = {name: operator.attrgetter(name) for name in attributes}
+    watched.update(selectors)
     if within := next((name for name in watched for outer in watched if name.startswith(f"{outer}.")), None):
         raise TypeError(f"`{within}` is part of another attribute of this @invariant: remove one of them")
 
@@ -56,7 +57,7 @@ class _Watch:
 
 
 class _Invariant:
-    def __init__(self, method: Hook, wrapped: Hook, component: type, selectors: Selectors) -> None:
+    def __init__(self, method: Hook, wrapped: Hook, component: Any, selectors: Selectors) -> None:
         self.method, self.wrapped, self.component = method, wrapped, component
         self.names, self.selectors = list(selectors), list(selectors.values())
         self.is_flat = not any("." in name for name in selectors)

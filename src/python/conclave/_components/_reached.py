@@ -39,8 +39,9 @@ class _Used(NamedTuple):
 
 def begin_execution(counters: tuple[str, ...]) -> None:
     native.forget_inputs()
-    for holder in (invalid_messages, invariant_calls, _counters.counts):
-        holder.clear()
+    invalid_messages.clear()
+    invariant_calls.clear()
+    _counters.counts.clear()
     _counters.counts.update(dict.fromkeys(counters, 0))
 
 

@@ -205,7 +205,8 @@ def returned_by_gather(error: BaseException) -> None:
     if _has_assertion(error):
         innermost, place = error.__traceback__, ""
         while innermost:
-            innermost, place = innermost.tb_next, f"{innermost.tb_frame.f_code.co_filename}:{innermost.tb_lineno}: "
+            place = f"{innermost.tb_frame.f_code.co_filename}:{innermost.tb_lineno}: "
+            innermost = innermost.tb_next
         note("swallowed_assertion", f"{place}an assertion failed, but gather(return_exceptions=True) returned it as a result, "
              "which fails no check")
 
