@@ -3,6 +3,7 @@
 import unittest
 
 from python_support import SCENARIO, PythonTest
+from sizes import count, in_both_sizes
 from support import CHECK_FAILED, OK
 
 # The first member proposes once, and all others must adopt exactly that.
@@ -68,6 +69,7 @@ class Envelopes(PythonTest):
         changes = [f"--set={each}" for each in (f"faults=[{{agents: 'peer[0]', behaviour: {fault}}}]", *settings)]
         return self.notes(*changes)[-2:]  # of the receivers
 
+    @in_both_sizes
     def test_each_behaviour_does_the_same_in_each_form(self):
         plan, selected = "(0, 'plan')", "kinds: [propose]"
         for fault, expected in (("equivocate, share: 100%", ["(0, 'plan!')"] * 2),
@@ -77,10 +79,10 @@ class Envelopes(PythonTest):
                                 (f"omit, sends: 100%, {selected}", ["None"] * 2),
                                 (f"withhold, to: ['peer[2]'], {selected}", [plan, "None"]),
                                 (f"delay, by: 5s, {selected}", ["None"] * 2)):
-            for form, settings in FORMS.items():
+            for form in count(["all"], FORMS):
                 with self.subTest(fault=fault, form=form):
                     self.members(signed=form in ("signed", "all"))
-                    self.assertEqual(expected, self.adopted(fault, *settings))
+                    self.assertEqual(expected, self.adopted(fault, *FORMS[form]))
 
     def test_a_forged_name_reaches_the_protocol(self):
         for signed in (False, True):
