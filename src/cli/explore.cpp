@@ -69,6 +69,10 @@ Json fault_model_json(const Adversary& adversary) {
                       {"tolerated", adversary.stake->tolerated},
                       {"faulty", adversary.stake->faulty},
                       {"byzantine", adversary.stake->byzantine}};
+  if (!adversary.others.empty())
+    for (const Adversary& target : adversary.by_instance())
+      model["instances"][target.group.name] = {
+          {"f", target.f ? Json(*target.f) : Json()}, {"faulty", target.faulty}, {"byzantine", target.byzantine}};
   model["crashes"] = Json::object();
   for (const CrashBudget& budget : adversary.crashes) model["crashes"][budget.group.name] = budget.members;
   if (adversary.link_faults_most) model["link_faults_most_s"] = seconds(*adversary.link_faults_most);
@@ -133,7 +137,7 @@ Json exploration_json(const ExploreCommand& command, const ExplorationResult& re
 }
 
 /// "up to 1 Byzantine in `replica` (f = 2, 1 faulty in the scenario)"
-std::string model_text(const Adversary& model) {
+std::string byzantine_text(const Adversary& model) {
   std::string text = fmt::format("up to {} Byzantine in `{}`", model.byzantine, model.group.name);
   const std::uint64_t faulty = model.stake ? model.stake->faulty : model.faulty;
   const std::string own = faulty == 0 ? "" : fmt::format(", {} faulty in the scenario", faulty);
@@ -141,6 +145,12 @@ std::string model_text(const Adversary& model) {
     text += fmt::format(" (stake up to {} of {}{})", model.stake->byzantine, model.group.stake->total(), own);
   if (model.plan) text += fmt::format(" (within the bound of every configuration{})", own);
   if (!model.stake && !model.group.plan && model.f) text += fmt::format(" (f = {}{})", *model.f, own);
+  return text;
+}
+
+std::string model_text(const Adversary& model) {
+  std::string text = byzantine_text(model);
+  for (const Adversary& other : model.others) text += ", or " + byzantine_text(other);
   for (const CrashBudget& budget : model.crashes)
     text += fmt::format("; up to {} in `{}`", counted(budget.members, "permanent crash", "permanent crashes"),
                         budget.group.name);

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "cli/instance_summary.hpp"
 #include "cli/style.hpp"
 #include "core/join_text.hpp"
 #include "core/units.hpp"
@@ -367,6 +368,7 @@ class RunSummary {
     for (const WorkCount& work : report_.work)
       out += row(!full_ ? kind_in_words(work.kind) : out.empty() ? "work" : "", work_figures(report_, work));
     for (const OutcomeResult& outcome : report_.outcomes) out += row(outcome.family, outcome.summary);
+    for (const InstanceLine& line : instance_lines(report_.instances, full_)) out += row(line.name, line.text);
     std::string series_lines;
     for (const auto& [work, series] : report_.over_time.items())
       if (full_ && !series.contains("same_as"))

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "core/diagnostics.hpp"
@@ -14,6 +15,10 @@ namespace conclave {
 namespace {
 
 constexpr std::string_view kAnyKeys = "...", kListEntry = "[]";
+
+/// The members of the results that each instance has too.
+constexpr std::array<std::string_view, 3> kInstanceFigures{"work", "work_timing", "outcome"};
+constexpr std::string_view kInstancePath = "instances.GROUP.";
 
 std::vector<OutcomeKeys>& outcome_key_registry() {
   static std::vector<OutcomeKeys> all;
@@ -62,7 +67,12 @@ struct ResultNode {
 
   void list(const std::string& path, std::vector<MetricInfo>& all) const {
     if (children.empty() || find(kAnyKeys)) return all.push_back({path, meaning, text || !children.empty()});
-    for (const ResultNode& each : children) each.list(each.path_from(path), all);
+    for (const ResultNode& each : children) {
+      if (name == "GROUP" && std::ranges::count(kInstanceFigures, each.name) > 0)
+        all.push_back({each.path_from(path), "the same keys as for the whole run"});
+      else
+        each.list(each.path_from(path), all);
+    }
   }
 };
 
@@ -74,6 +84,11 @@ const ResultNode& result_tree() {
     for (const OutcomeKeys& each : declared_outcomes())
       for (const auto& [keys, meaning] : each.keys()) outcomes.child(each.outcome).add(keys, meaning);
     outcomes.add("NAME{...}", "the results of your own outcome");
+    ResultNode instance{"GROUP"};
+    instance.add("groups{FAMILY[]$}", "the groups of an instance, if its family has several");
+    instance.add("checks{NAME{state$ detail$ judged}}", "the verdicts for that instance");
+    for (const std::string_view key : kInstanceFigures) instance.children.push_back(*root.find(key));
+    root.child("instances").children.push_back(std::move(instance));
     return root;
   }();
   return tree;
@@ -95,7 +110,7 @@ class ResultWalk {
         found.hint = fmt::format("expected such as `{}`", node.children.front().path_from(std::string(path_)));
       return found;
     }
-    if (found.pattern == "outcome") found.outcome = key;
+    if (found.pattern == "outcome" || found.pattern == std::string(kInstancePath) + "outcome") found.outcome = key;
     const bool position =
         key.starts_with('[') && key.ends_with(']') && key.find_first_not_of("0123456789", 1) == key.size() - 1;
     const ResultNode* next = node.find(position ? kListEntry : key);
@@ -121,6 +136,11 @@ class ResultWalk {
       if (node.name == "KIND") found.kind = path_.substr(at, end - at);
       return into(node, end, found);
     };
+    if (node.name == "GROUP" && found.pattern == "instances") {
+      found.instance = path_.substr(at, end_of_key(at) - at);
+      if (found.instance == kListEntry) found.instance.clear();
+      return until(end_of_key(at));
+    }
     if (node.children.empty()) return until(path_.size());
     // The name ends before the first key that can follow it.
     for (std::size_t end = end_of_key(at); end < path_.size(); end = end_of_key(end))
@@ -167,7 +187,10 @@ std::vector<MetricInfo> all_metrics() {
 }
 
 bool ResultLookup::is_below(std::string_view prefix) const {
-  return (pattern + ".").starts_with(std::string(prefix) + ".");
+  const std::string_view own =
+      std::string_view(pattern).substr(pattern.starts_with(kInstancePath) ? kInstancePath.size() : 0);
+  return (pattern + ".").starts_with(std::string(prefix) + ".") ||
+         (std::string(own) + ".").starts_with(std::string(prefix) + ".");
 }
 
 ResultLookup look_up_result(std::string_view path) {

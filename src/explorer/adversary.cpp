@@ -15,6 +15,7 @@
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
 #include "core/wording.hpp"
+#include "scenario/instances.hpp"
 #include "scenario/python_application.hpp"
 
 namespace conclave {
@@ -31,6 +32,11 @@ bool declares_quorum(const GroupSection& group) {
 
 bool is_consensus(const GroupSection& group) {
   return protocol_info(group).family == "consensus";
+}
+
+auto attack_precedence(const GroupSection& group) {
+  const bool serves = !protocol_info(group).traits.client;
+  return std::tuple(serves, !group.workload && is_consensus(group), !group.workload, group.count);
 }
 
 std::uint32_t tolerated_by(const GroupSection& group) {
@@ -233,6 +239,37 @@ bool fit_link_fault(Deviation& fault, Time heal_at, Duration& left) {
   return true;
 }
 
+/// The attacked group, and without a name also the leading group of every other instance of its family.
+std::vector<const GroupSection*> attacked_groups(const Scenario& scenario, const std::string& name) {
+  const GroupSection& first = attacked_group(scenario, name);
+  std::vector<const GroupSection*> all{&first};
+  if (!name.empty()) return all;
+  const auto is_first = [&](std::size_t group) { return &scenario.groups[group] == &first; };
+  const auto precedence = [&](std::size_t group) { return attack_precedence(scenario.groups[group]); };
+  const FamilyInstances instances = InstanceFinder(scenario).of(protocol_info(first).family);
+  for (const FamilyInstance& instance : instances.all)
+    if (instances.has_several() && std::ranges::none_of(instance.groups, is_first))
+      all.push_back(&scenario.groups[std::ranges::max(instance.groups, {}, precedence)]);
+  return all;
+}
+
+/// Sets the members that describe one group.
+Adversary bounds_of(const Scenario& scenario, const GroupSection& group, const AdversaryOptions& options,
+                    AgentSet hosts_down) {
+  Adversary adversary;
+  adversary.group = *scenario.roster.find(group.name);
+  if (is_consensus(group)) adversary.f = tolerated_by(group);
+  adversary.heal_at = Time(scenario.heal_at);
+  adversary.layered = !group.layers.empty();
+  count_faulty(scenario, hosts_down, adversary);
+  const std::uint32_t tolerated = protocol_info(group).crash_faults_only ? 0 : adversary.f.value_or(0);
+  adversary.byzantine = std::min(options.byzantine.value_or(tolerated - std::min(tolerated, adversary.faulty)),
+                                 static_cast<std::uint32_t>(adversary.candidates.size()));
+  if (adversary.stake) limit_stake(options, adversary);
+  if (adversary.plan) limit_to_plan(options, adversary);
+  return adversary;
+}
+
 /// Sets `excluded`, except for the workload.
 void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, Adversary& adversary) {
   using enum SearchedFault;
@@ -262,8 +299,12 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
   exclude({restarts, pauses, process_kills}, adversary.restartable == 0, "every agent has a behaviour");
   exclude({byzantine}, adversary.byzantine == 0,
           adversary.stake && !options.byzantine ? "no member is within the tolerated stake" : "--byzantine is 0");
-  if (!adversary.allows(byzantine)) adversary.byzantine = 0;
-  if (adversary.stake && adversary.byzantine == 0) adversary.stake->byzantine = 0;
+  const auto apply_exclusion = [&](Adversary& target) {
+    if (!adversary.allows(byzantine)) target.byzantine = 0;
+    if (target.stake && target.byzantine == 0) target.stake->byzantine = 0;
+  };
+  apply_exclusion(adversary);
+  std::ranges::for_each(adversary.others, apply_exclusion);
   adversary.with_disk = adversary.allows(disk_faults) ? agents_with_disks(scenario) : 0;
 }
 
@@ -367,6 +408,18 @@ bool Adversary::disconnects(AgentSet down) const {
   return false;
 }
 
+std::vector<Adversary> Adversary::by_instance() const {
+  Adversary alone = *this;
+  alone.others.clear();
+  std::vector<Adversary> all{alone};
+  for (const Adversary& other : others) {
+    Adversary& aimed = all.emplace_back(alone);
+    std::tie(aimed.group, aimed.f, aimed.faulty, aimed.byzantine, aimed.candidates, aimed.stake, aimed.plan) =
+        std::tie(other.group, other.f, other.faulty, other.byzantine, other.candidates, other.stake, other.plan);
+  }
+  return all;
+}
+
 Adversary Adversary::in(const Scenario& variant) const {
   Adversary same = *this;
   same.heal_at = Time(variant.heal_at);
@@ -441,12 +494,7 @@ void Adversary::confine(Schedule& schedule, Duration hop) const {
 }
 
 const GroupSection& attacked_group(const Scenario& scenario, const std::string& name) {
-  if (name.empty()) {
-    return *std::ranges::max_element(scenario.groups, {}, [](const GroupSection& group) {
-      const bool serves = !protocol_info(group).traits.client;
-      return std::tuple(serves, !group.workload && is_consensus(group), !group.workload, group.count);
-    });
-  }
+  if (name.empty()) return *std::ranges::max_element(scenario.groups, {}, attack_precedence);
   return named_group(scenario, name, "--group");
 }
 
@@ -457,7 +505,8 @@ std::optional<std::string> plan_may_stall(const Scenario& scenario, const Advers
     if (!group.plan) continue;
     const PlanBudget budget = plan_budget(scenario, group, hosts_down);
     const bool attacked =
-        group.name == attacked_group(scenario, options.group).name && !options.leaves_out(SearchedFault::byzantine);
+        std::ranges::count(attacked_groups(scenario, options.group), group.name, &GroupSection::name) > 0 &&
+        !options.leaves_out(SearchedFault::byzantine);
     const std::uint32_t stated = std::max(crashes[group.name], attacked ? options.byzantine.value_or(0) : 0);
     if (!budget.tolerates(0, stated))
       return fmt::format("the lasting faults can exceed the bound of a configuration of `{}`", group.name);
@@ -468,12 +517,14 @@ std::optional<std::string> plan_may_stall(const Scenario& scenario, const Advers
 }
 
 Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options, AgentSet hosts_down) {
-  const GroupSection& group = attacked_group(scenario, options.group);
-  Adversary adversary;
-  adversary.group = *scenario.roster.find(group.name);
-  if (is_consensus(group)) adversary.f = tolerated_by(group);
-  adversary.heal_at = Time(scenario.heal_at);
-  adversary.layered = !group.layers.empty();
+  std::vector<Adversary> targets;
+  for (const GroupSection* group : attacked_groups(scenario, options.group))
+    targets.push_back(bounds_of(scenario, *group, options, hosts_down));
+  // The search is planned for the first, so that must admit Byzantine agents if any does.
+  std::ranges::stable_partition(targets, [](const Adversary& target) { return target.byzantine > 0; });
+  Adversary adversary = targets.front();
+  adversary.others.assign(targets.begin() + 1, targets.end());
+  adversary.layered = std::ranges::any_of(targets, &Adversary::layered);
   adversary.links = options.links.value_or(assumed_links(scenario));
   adversary.restartable = without_behaviours(scenario);
   adversary.without_generators = options.without_generators;
@@ -482,12 +533,6 @@ Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options
     return each.overlay || (each.workload && each.workload->sizes);
   };
   adversary.reseeds = adversary.links != LinkAssumption::timely && std::ranges::none_of(scenario.groups, sampled_once);
-  count_faulty(scenario, hosts_down, adversary);
-  const std::uint32_t tolerated = protocol_info(group).crash_faults_only ? 0 : adversary.f.value_or(0);
-  adversary.byzantine = std::min(options.byzantine.value_or(tolerated - std::min(tolerated, adversary.faulty)),
-                                 static_cast<std::uint32_t>(adversary.candidates.size()));
-  if (adversary.stake) limit_stake(options, adversary);
-  if (adversary.plan) limit_to_plan(options, adversary);
   adversary.crashes = crash_budgets(scenario, options, hosts_down);
   exclude_faults(scenario, options, adversary);
   return adversary;

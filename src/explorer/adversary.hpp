@@ -81,6 +81,11 @@ struct Adversary {
   /// For all link faults of a schedule together, if a protocol must not suspect a running peer.
   std::optional<Duration> link_faults_most;
 
+  /// The leading groups of the family's other instances. Only their members from `group` to `plan` are set.
+  std::vector<Adversary> others;
+
+  /// The same faults, aimed at each instance in turn and within its own bounds. The first is aimed at `group`.
+  std::vector<Adversary> by_instance() const;
   bool allows(SearchedFault fault) const { return excluded[index(fault)].empty(); }
   /// Sets `with_streams`. Without any, kills and resets are not searched.
   void set_streams(AgentSet agents);

@@ -33,9 +33,11 @@ namespace {
 constexpr std::int64_t kSuspicionMargin = 4;
 
 SearchName name_of_search(const ExplorationOptions& request, const Scenario& scenario, const Adversary& adversary) {
-  const std::string settings = fmt::format(
-      "{} {} {} {} {} {}", write_yaml(scenario.resolved), static_cast<int>(adversary.links), request.method,
-      adversary.group.name, join_text(adversary.excluded, ","), join_text(adversary.without_generators, ","));
+  std::string groups = adversary.group.name;
+  for (const Adversary& other : adversary.others) groups += "," + other.group.name;
+  const std::string settings =
+      fmt::format("{} {} {} {} {} {}", write_yaml(scenario.resolved), static_cast<int>(adversary.links), request.method,
+                  groups, join_text(adversary.excluded, ","), join_text(adversary.without_generators, ","));
   return {CONCLAVE_VERSION, adversary.byzantine, request.seed,
           hash128(settings + join_text(request.faults.crashes, ",") + scenario.python_hash).text()};
 }

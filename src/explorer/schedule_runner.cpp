@@ -34,8 +34,14 @@ LinkCatalog::Chosen rule(std::string_view name, const Value& options) {
 /// Sees what is said and decided.
 class CoverageObserver final : public Observer {
  public:
-  CoverageObserver(const Roster& roster, AgentSet layered, AgentSet with_disk)
-      : roster_(roster), layered_(layered), crash_points_(with_disk), said_(roster.size()), firsts_(roster.size()) {}
+  CoverageObserver(const Roster& roster, std::span<const std::uint32_t> instances, AgentSet layered, AgentSet with_disk)
+      : roster_(roster),
+        instances_(instances),
+        layered_(layered),
+        crash_points_(with_disk),
+        said_(roster.size()),
+        firsts_(roster.size()),
+        logs_(roster.groups().size()) {}
 
   EventKinds interests() const override { return {EventKind::sent, EventKind::emitted}; }
 
@@ -43,21 +49,24 @@ class CoverageObserver final : public Observer {
     if (moments_.empty() || moments_.back() != event.time) moments_.push_back(event.time);
     if (event.kind == EventKind::sent) return hear(event);
     crash_points_.note_emitted(event);
+    Log& log = log_of(event.agent);
     if (roster_.truthful(event.agent)) {
-      if (const auto* voted = event.record->as<Voted>()) compare(voted->sequence, voted->digest, false);
-      if (const auto* certified = event.record->as<Certified>()) compare(certified->sequence, certified->digest, true);
-      if (const auto* executed = event.record->as<Executed>()) compare(executed->sequence, executed->digest, false);
+      if (const auto* voted = event.record->as<Voted>()) compare(log, voted->sequence, voted->digest, false);
+      if (const auto* certified = event.record->as<Certified>())
+        compare(log, certified->sequence, certified->digest, true);
+      if (const auto* executed = event.record->as<Executed>())
+        compare(log, executed->sequence, executed->digest, false);
       if (const auto* decided = event.record->as<Decided>()) {
-        compare(decided->sequence, decided->digest, true);
-        decided_ |= only(event.agent);
+        compare(log, decided->sequence, decided->digest, true);
+        log.decided |= only(event.agent);
       }
     }
     if (!event.type->decision) return;
-    if (roster_.truthful(event.agent)) decided_ |= only(event.agent);
+    if (roster_.truthful(event.agent)) log.decided |= only(event.agent);
     const std::uint64_t content = hash64(event.record->encode().bytes);
-    const auto known = std::find(decisions_.begin(), decisions_.end(), content);
-    const auto rank = static_cast<std::uint64_t>(known - decisions_.begin());
-    if (known == decisions_.end()) decisions_.push_back(content);
+    const auto known = std::find(log.decisions.begin(), log.decisions.end(), content);
+    const auto rank = static_cast<std::uint64_t>(known - log.decisions.begin());
+    if (known == log.decisions.end()) log.decisions.push_back(content);
     said_[index(event.agent)] += mix(rank + 1);
   }
 
@@ -74,6 +83,22 @@ class CoverageObserver final : public Observer {
   }
 
  private:
+  struct Value {
+    std::uint64_t slot;
+    Digest digest;
+    bool quorum;  ///< an honest agent has seen one for it
+  };
+  /// Of one instance.
+  struct Log {
+    std::vector<std::uint64_t> decisions;
+    std::vector<Value> values;                  ///< that honest agents voted for
+    std::optional<std::uint64_t> first_of_all;  ///< view that anybody spoke of
+    std::optional<std::uint64_t> first_view;    ///< with a proposal
+    AgentSet decided = 0;                       ///< honest ones
+  };
+
+  Log& log_of(AgentId id) { return logs_[instances_[index(id)]]; }
+
   void hear(const Event& event) {
     const Record& message = protocol_message(*event.record);
     const Meaning meaning = message.meaning();
@@ -96,8 +121,9 @@ class CoverageObserver final : public Observer {
       injection_points_.back().of_layer = (layered_ & only(event.agent)) != 0 && plain && !event.record->enclosed();
       if (const Record* statement = own_statement(message, event.agent); statement && statement != &message)
         injection_points_.back().statement = statement->type;
-      if (!first_of_all_ && !injection_point.view.any()) first_of_all_ = injection_point.view.number;
-      if (injection_point.view.any() || injection_point.view.number < *first_of_all_ + kViewsOfInterest)
+      Log& log = log_of(event.agent);
+      if (!log.first_of_all && !injection_point.view.any()) log.first_of_all = injection_point.view.number;
+      if (injection_point.view.any() || injection_point.view.number < *log.first_of_all + kViewsOfInterest)
         said_[index(event.agent)] +=
             mix(message.type->tag + mix(injection_point.view.number + mix(injection_point.slot.number)));
     } else {
@@ -107,19 +133,20 @@ class CoverageObserver final : public Observer {
   }
 
   void note(const Meaning& meaning, AgentId sender, const Record& message) {
+    Log& log = log_of(sender);
     // A protocol that elects its leaders has no view to leave before the first proposal.
-    const bool first_election = !first_view_ && (meaning.phase == "election" || meaning.phase == "pre-vote");
+    const bool first_election = !log.first_view && (meaning.phase == "election" || meaning.phase == "pre-vote");
     if (meaning.role == MessageRole::view_change && !first_election) mark(CoverageGoal::view_change);
     if (meaning.role == MessageRole::new_view) {  // in HotStuff it carries the sender's timeout
       const Record* statement = own_statement(message, sender);
       if (statement && statement->meaning().role == MessageRole::view_change) mark(CoverageGoal::view_change);
     }
     if (meaning.role != MessageRole::proposal || !meaning.view) return;
-    if (!first_view_) first_view_ = meaning.view;
-    if (*meaning.view > *first_view_) {
+    if (!log.first_view) log.first_view = meaning.view;
+    if (*meaning.view > *log.first_view) {
       mark(CoverageGoal::later_view);
-      if (decided_ != 0) mark(CoverageGoal::decided_earlier);
-      if (std::has_single_bit(decided_)) mark(CoverageGoal::lonely_decision);
+      if (log.decided != 0) mark(CoverageGoal::decided_earlier);
+      if (std::has_single_bit(log.decided)) mark(CoverageGoal::lonely_decision);
     }
     if (roster_.truthful(sender)) return;
     const std::uint64_t content = hash64(message.encode().bytes);
@@ -128,10 +155,10 @@ class CoverageObserver final : public Observer {
     if (!fresh && first->second != content) mark(CoverageGoal::double_proposal);
   }
 
-  void compare(std::uint64_t slot, const Digest& digest, bool quorum) {
+  void compare(Log& log, std::uint64_t slot, const Digest& digest, bool quorum) {
     if (digest == Digest() || slot == 0) return;  // a vote for no value, or for a leader
     bool known = false;
-    for (Value& value : values_) {
+    for (Value& value : log.values) {
       if (value.slot != slot) continue;
       if (value.digest == digest) {
         known = true;
@@ -141,7 +168,7 @@ class CoverageObserver final : public Observer {
       mark(CoverageGoal::rival_votes);
       if (value.quorum) mark(quorum ? CoverageGoal::rival_quorums : CoverageGoal::vote_against);
     }
-    if (!known) values_.push_back({slot, digest, quorum});
+    if (!known) log.values.push_back({slot, digest, quorum});
   }
 
   void mark(CoverageGoal situation) {
@@ -149,23 +176,15 @@ class CoverageObserver final : public Observer {
   }
 
   const Roster& roster_;
+  const std::span<const std::uint32_t> instances_;
   const AgentSet layered_;  ///< agents whose stacks have layers
   CrashPoints crash_points_;
   std::vector<InjectionPoint> injection_points_;
   std::vector<std::uint64_t> said_;  ///< by agent: a sum over what is different in it
   std::vector<std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t>> firsts_;  ///< proposals, by agent
-  std::vector<std::uint64_t> decisions_;
-  struct Value {
-    std::uint64_t slot;
-    Digest digest;
-    bool quorum;  ///< an honest agent has seen one for it
-  };
-  std::vector<Value> values_;  ///< that honest agents voted for
+  std::vector<Log> logs_;
   std::vector<Time> moments_;
-  std::optional<std::uint64_t> first_of_all_;  ///< view that anybody spoke of
-  std::optional<std::uint64_t> first_view_;    ///< with a proposal
   std::uint8_t situations_ = 0;
-  AgentSet decided_ = 0;  ///< honest ones
 };
 
 LinkSide side(AgentSet agents, std::uint32_t count) {
@@ -340,8 +359,8 @@ Execution ScheduleRunner::execute(Observer* observer, std::optional<Duration> qu
   checked.limit_events(events_most_);
   checked.collect_advisories();
   if (quiet) checked.end_when_quiet(*quiet);
-  CoverageObserver coverage(checked.roster(), agents_with_layers(scenario_), agents_with_disks(scenario_));
-  StateCoverage states(checked.roster());
+  CoverageObserver coverage(checked.roster(), instances_, agents_with_layers(scenario_), agents_with_disks(scenario_));
+  StateCoverage states(checked.roster(), instances_);
   std::vector<Observer*> observers{&coverage, &states};
   if (observer) observers.push_back(observer);
   Execution execution;

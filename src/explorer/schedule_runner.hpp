@@ -125,6 +125,7 @@ class ScheduleRunner {
   StopCondition stop_ = [] { return false; };
   Scenario variant_;
   Duration hop_{};  ///< the longest latency between two agents
+  std::vector<std::uint32_t> instances_ = instances_by_agent(scenario_);
   std::optional<Duration> quiet_;
   std::uint64_t events_most_ = kExecutionEventsMax;
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "explorer/generators.hpp"
@@ -29,9 +30,11 @@ class JobRun {
         running_(running),
         variant_(context.scenario.of(job.workload)),
         adversary_(context.adversary.in(variant_.quick)),
+        targets_(adversary_.by_instance()),
         run_(variant_.quick),
         runner_(variant_, run_, context.adversary.layered),
-        clock_draws_(job.draws.child(kClockDraws)) {
+        clock_draws_(job.draws.child(kClockDraws)),
+        target_draws_(job.draws.child(kClockDraws + 1)) {
     runner_.end_when_quiet(context.adversary.timeouts);
     runner_.limit_events(job.execution_events);
     runner_.stop_when([&control = context.control] { return control.should_stop(); });
@@ -60,9 +63,32 @@ class JobRun {
     return result_.failing || result_.executions == job_.schedules || (job_.events && events_ >= *job_.events);
   }
 
+  /// The instance in which the schedule has Byzantine agents; null if it has none.
+  const Adversary* target_of(const Schedule& schedule) const {
+    const AgentSet byzantine = byzantine_agents(schedule);
+    for (const Adversary& target : targets_)
+      if ((byzantine & set_of(target.group.agents)) != 0) return &target;
+    return nullptr;
+  }
+
+  /// A schedule goes on against the instance of its Byzantine agents, and otherwise against any.
+  const Adversary& choose_target(const Schedule& parent) {
+    const Adversary* begun = target_of(parent);
+    return begun ? *begun : targets_[target_draws_.below(targets_.size())];
+  }
+
+  std::vector<Deviation> singles_of(const Execution& baseline) const {
+    const Roster& roster = variant_.quick.roster;
+    std::vector<Deviation> all = single_deviations(baseline, roster, adversary_, runner_.hop());
+    for (const Adversary& target : std::span(targets_).subspan(1))
+      for (const Deviation& deviation : single_deviations(baseline, roster, target, runner_.hop()))
+        if (deviation.byzantine()) all.push_back(deviation);
+    return all;
+  }
+
   void try_singles() {
     const Execution baseline = runner_.run_with_timers({});
-    const std::vector<Deviation> all = single_deviations(baseline, variant_.quick.roster, adversary_, runner_.hop());
+    const std::vector<Deviation> all = singles_of(baseline);
     result_.singles = all.size();
     if (job_.schedules == 0) return note({}, baseline.failure ? runner_.run({}) : baseline, {});
     for (std::uint64_t i = job_.first_single; i < all.size() && !done(); i++) {
@@ -77,15 +103,16 @@ class JobRun {
       const Schedule& parent = job_.parents.empty() ? empty : state_.entries[job_.parents[i]].schedule;
       const Execution execution = runner_.run_with_timers(parent);
       Random random(job_.draws.child(i));
-      const GeneratorInput input{parent, execution, variant_.quick.roster, adversary_, runner_.hop(), random};
       for (std::size_t child = 0; (child < kChildren || job_.parents.empty()) && !done(); child++) {
-        Generated generated = with_clocks(generate(mix(), input));
+        const Adversary& target = choose_target(parent);
+        const GeneratorInput input{parent, execution, variant_.quick.roster, target, runner_.hop(), random};
+        Generated generated = with_clocks(generate(mix(target), input));
         try_out(generated);
       }
     }
   }
 
-  Mix mix() const {
+  Mix mix(const Adversary& target) const {
     switch (job_.method) {
       case SearchMethod::varied: return Mix::varied;
       case SearchMethod::by_view: return Mix::by_view;
@@ -93,13 +120,14 @@ class JobRun {
       case SearchMethod::outages: return Mix::outages;
       case SearchMethod::twins: return Mix::twins;
       case SearchMethod::random: return Mix::random;
-      case SearchMethod::timed: return adversary_.byzantine > 0 ? Mix::timed_byzantine : Mix::timed;
+      case SearchMethod::timed: return target.byzantine > 0 ? Mix::timed_byzantine : Mix::timed;
       default: return Mix::varied_or_by_view;
     }
   }
 
   void try_walks() {
-    Walks walks(runner_.run_with_timers({}), state_, variant_.quick.roster, adversary_, runner_.hop(), job_.draws);
+    Walks walks(runner_.run_with_timers({}), state_, variant_.quick.roster, choose_target({}), runner_.hop(),
+                job_.draws);
     while (!done()) {
       Generated next = with_clocks(walks.next());
       Execution execution = try_out(next);
@@ -120,7 +148,8 @@ class JobRun {
   /// Confines the schedule to the fault model first.
   Execution try_out(Generated& generated) {
     Schedule& schedule = generated.schedule;
-    adversary_.confine(schedule, runner_.hop());
+    const Adversary* target = target_of(schedule);
+    (target ? *target : adversary_).confine(schedule, runner_.hop());
     running_.set(schedule);
     Execution execution = runner_.run(schedule);
     running_.reset();
@@ -171,9 +200,11 @@ class JobRun {
   RunningSchedule& running_;
   const SearchVariant& variant_;
   const Adversary adversary_;
+  const std::vector<Adversary> targets_;
   const Run run_;
   ScheduleRunner runner_;
   Random clock_draws_;
+  Random target_draws_;
   std::uint64_t events_ = 0;
   std::set<std::uint64_t> kinds_;  ///< that this job has found
   std::set<std::uint32_t> examined_;

@@ -7,6 +7,7 @@
 #include "core/hash.hpp"
 #include "core/random.hpp"
 #include "explorer/schedule_runner.hpp"
+#include "scenario/instances.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -34,8 +35,30 @@ StateFeature sending_feature(std::uint32_t tag) {
   return static_cast<StateFeature>(mix(tag) % kStateFeatures);
 }
 
-StateCoverage::StateCoverage(const Roster& roster)
-    : roster_(roster), agents_(roster.size()), next_numbers_(std::size_t{roster.size()} * roster.size()) {}
+std::vector<std::uint32_t> instances_by_agent(const Scenario& scenario) {
+  const InstanceFinder finder(scenario);
+  const std::vector<Group>& groups = scenario.roster.groups();
+  std::vector<std::uint32_t> numbers;
+  for (std::size_t position = 0; position < groups.size(); position++) {
+    const std::vector<FamilyInstance> all =
+        finder.of(find_component(ProtocolKind::kName, groups[position].protocol)->family).all;
+    const auto own = std::ranges::find_if(
+        all, [&](const FamilyInstance& instance) { return std::ranges::binary_search(instance.groups, position); });
+    std::size_t first = own == all.end() || own == all.begin() ? 0 : own->groups.front();
+    // Replicas have a log of their own, even if a user's protocol makes their instances one.
+    if (own != all.end() && own->name != groups[position].name &&
+        traits_of(ProtocolKind::kName, groups[position].protocol).replica.quorum != QuorumRule::undeclared)
+      first = position;
+    numbers.insert(numbers.end(), groups[position].agents.count, static_cast<std::uint32_t>(first));
+  }
+  return numbers;
+}
+
+StateCoverage::StateCoverage(const Roster& roster, std::span<const std::uint32_t> instances)
+    : roster_(roster),
+      instances_(instances),
+      agents_(roster.size()),
+      next_numbers_(std::size_t{roster.size()} * roster.size()) {}
 
 EventKinds StateCoverage::interests() const {
   return {EventKind::started, EventKind::restarted, EventKind::requested, EventKind::delivered,
@@ -126,12 +149,13 @@ void StateCoverage::note_emitted(const Event& event) {
     return;
   const std::uint64_t hash = hash64(record.encode().bytes);
   note_output(event, *record.type, hash);
-  std::vector<EventContent>& contents = contents_[record.type->tag];
+  const std::uint32_t instance = instances_[index(event.agent)];
+  std::vector<EventContent>& contents = contents_[{instance, record.type->tag}];
   auto known = std::ranges::find(contents, hash, &EventContent::hash);
   if (known == contents.end() && contents.size() == kContentsMax) return;
   if (known == contents.end()) known = contents.insert(known, {hash, 0});
   known->agents |= only(event.agent);
-  std::uint64_t feature = record.type->tag;
+  std::uint64_t feature = std::uint64_t{instance} << 32 | record.type->tag;
   for (const EventContent& content : contents) feature = combine(feature, counted(content.agents));
   reach(feature);
 }
@@ -139,7 +163,8 @@ void StateCoverage::note_emitted(const Event& event) {
 void StateCoverage::note_support(const Event& event, std::uint64_t slot, std::uint64_t view, const Digest& digest,
                                  Support support) {
   if (digest == Digest() || slot == 0) return;  // a vote for no value, or for a leader
-  std::vector<Rival>& rivals = slots_[slot];
+  const std::uint32_t instance = instances_[index(event.agent)];
+  std::vector<Rival>& rivals = slots_[{instance, slot}];
   auto own = std::ranges::find(rivals, digest, &Rival::digest);
   if (own == rivals.end() && rivals.size() == kRivalsMax) return;
   if (own == rivals.end()) own = rivals.insert(own, {.digest = digest, .first_view = view});
@@ -150,7 +175,7 @@ void StateCoverage::note_support(const Event& event, std::uint64_t slot, std::ui
     own->holders |= only(event.agent);
     own->view = std::max(own->view, view);
   }
-  std::uint64_t feature = std::min(slot, kSlotsMax);
+  std::uint64_t feature = std::uint64_t{instance} << 32 | std::min(slot, kSlotsMax);
   std::uint32_t conflict = rivals.size() > 1 ? 1 : 0;
   for (const Rival& rival : rivals) {
     const std::uint64_t standing = rival.decided ? 2 : rival.certified ? 1 : 0;

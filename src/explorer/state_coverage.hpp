@@ -13,12 +13,16 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
+#include <utility>
 #include <vector>
 
 #include "core/event.hpp"
 #include "explorer/deviation.hpp"
 
 namespace conclave {
+
+struct Scenario;
 
 using StateFeature = std::uint32_t;
 /// Features are hashes below this number.
@@ -48,10 +52,14 @@ struct ReachedStates {
   Time conflict_at{};  ///< when it reached that degree
 };
 
+/// For each agent, a number that it shares with those whose slots and events may be compared with its own. It is 0 for
+/// the first instance of each family, and less than the number of groups.
+std::vector<std::uint32_t> instances_by_agent(const Scenario& scenario);
+
 class StateCoverage final : public Observer {
  public:
-  /// Borrows the roster.
-  explicit StateCoverage(const Roster& roster);
+  /// Borrows both. `instances` are those of instances_by_agent().
+  StateCoverage(const Roster& roster, std::span<const std::uint32_t> instances);
 
   EventKinds interests() const override;
   void observe(const Event& event) override;
@@ -100,10 +108,12 @@ class StateCoverage final : public Observer {
   void reach(std::uint64_t hash);
 
   const Roster& roster_;
+  const std::span<const std::uint32_t> instances_;
   std::vector<AgentState> agents_;
   std::vector<std::uint64_t> next_numbers_;  ///< by receiver and sender: one more than the highest message delivered
-  std::map<std::uint32_t, std::vector<EventContent>> contents_;  ///< by the tag of the event
-  std::map<std::uint64_t, std::vector<Rival>> slots_;
+  /// By the instance and the tag of the event.
+  std::map<std::pair<std::uint32_t, std::uint32_t>, std::vector<EventContent>> contents_;
+  std::map<std::pair<std::uint32_t, std::uint64_t>, std::vector<Rival>> slots_;  ///< by the instance and the slot
   std::map<std::uint32_t, Senders> senders_;  ///< by the tag of the message
   ReachedStates reached_;
 };

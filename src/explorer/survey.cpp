@@ -186,13 +186,15 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
                                          const SearchResult& result) {
   std::vector<std::string> warnings = survey.warnings;
   const bool byzantine = !result.found || byzantine_agents(result.found->schedule) != 0;
-  if (const auto& stake = adversary.stake;
-      stake && stake->faulty + (byzantine ? stake->byzantine : 0) > stake->tolerated)
-    warnings.push_back(fmt::format("a stake of up to {} of `{}` is faulty, and its protocol tolerates only {}",
-                                   stake->faulty + stake->byzantine, adversary.group.name, stake->tolerated));
-  if (!adversary.stake && adversary.f && adversary.faulty + (byzantine ? adversary.byzantine : 0) > *adversary.f)
-    warnings.push_back(fmt::format("up to {} agents of `{}` are faulty, and its protocol tolerates only f = {}",
-                                   adversary.faulty + adversary.byzantine, adversary.group.name, *adversary.f));
+  for (const Adversary& target : adversary.by_instance()) {
+    if (const auto& stake = target.stake;
+        stake && stake->faulty + (byzantine ? stake->byzantine : 0) > stake->tolerated)
+      warnings.push_back(fmt::format("a stake of up to {} of `{}` is faulty, and its protocol tolerates only {}",
+                                     stake->faulty + stake->byzantine, target.group.name, stake->tolerated));
+    if (!target.stake && target.f && target.faulty + (byzantine ? target.byzantine : 0) > *target.f)
+      warnings.push_back(fmt::format("up to {} agents of `{}` are faulty, and its protocol tolerates only f = {}",
+                                     target.faulty + target.byzantine, target.group.name, *target.f));
+  }
   const std::vector<CrashBudget> tolerated = adversary_of(scenario, {}, survey.hosts_down).crashes;
   for (const CrashBudget& budget : adversary.crashes) {
     const auto allows = [&](const CrashBudget& each) {

@@ -23,12 +23,10 @@ bool bundles_its_work(const Group& group) {
   return traits.replica.quorum != QuorumRule::undeclared && is_marked_by_work_events(traits.serves);
 }
 
-ServingAgents::ServingAgents(const Roster& roster, std::string_view kind) {
-  for (const Group& group : roster.groups()) {
-    const bool serves = served_by(group) == kind;
-    serves_.insert(serves_.end(), group.agents.count, serves);
-    if (serves) all_.insert(all_.end(), group.agents.begin(), group.agents.end());
-  }
+ServingAgents::ServingAgents(const Roster& roster, std::string_view kind) : serves_(roster.size()) {
+  for (const Group& group : roster.groups())
+    if (served_by(group) == kind) all_.insert(all_.end(), group.agents.begin(), group.agents.end());
+  for (const AgentId id : all_) serves_[index(id)] = true;
 }
 
 std::optional<TimeWindow> declared_period(const RunFacts& facts, const Group& group) {

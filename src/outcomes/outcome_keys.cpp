@@ -124,6 +124,22 @@ std::vector<ResultKeys> hierarchy_result_keys() {
   };
 }
 
+/// The outcome follows one organisation, so it would take the members of another for unplaced.
+std::vector<std::string> summed_hierarchy_keys() {
+  return {"jobs",
+          "assigned",
+          "assignments",
+          "unassigned_roles",
+          "unassigned_agents",
+          "profiles",
+          "places_shared_ns",
+          "reorganisations",
+          "hand_over.messages",
+          "hand_over.bytes",
+          "hand_over.downtime_ns",
+          "waste.unplaced_members"};
+}
+
 std::vector<ResultKeys> delivery_result_keys() {
   const std::string moments = "{count mean variance}";
   return {
@@ -272,7 +288,7 @@ const bool registered = declare_outcome_keys({
     {"broadcast", {"broadcasts"}, &broadcast_result_keys},
     {"auction", {"auctioned_tasks"}, &auction_result_keys},
     {"bundles", {"bundle_tasks"}, &bundles_result_keys, {"bundles"}},
-    {"hierarchy", {"jobs", "job_tasks"}, &hierarchy_result_keys, {"tasks"}},
+    {"hierarchy", {"jobs", "job_tasks"}, &hierarchy_result_keys, {"tasks"}, {}, summed_hierarchy_keys()},
     {"delivery", {"messages"}, &delivery_result_keys},
     {"gossip", {"gossip_messages"}, &gossip_result_keys, {"gossip_receipts"}},
     {"coded", {}, &coded_result_keys},

@@ -14,6 +14,7 @@
 namespace conclave::python {
 
 struct Component;
+class ConsensusClients;
 class EventLoop;
 class ModelCalls;
 class OpenQuestions;
@@ -51,6 +52,7 @@ struct Context {
   LayerPassage* passage = nullptr;
   std::shared_ptr<void>* family_state = nullptr;  ///< what a family's helpers keep for this agent
   ModelCalls* model_calls = nullptr;
+  ConsensusClients* clients = nullptr;
   OpenQuestions* questions = nullptr;
   EventLoop* loop = nullptr;
   KnownRecord input{};

@@ -60,6 +60,9 @@ DeclaredTraits::DeclaredTraits(const Object& declared, const ParamTable& options
                          .searched = flag("searched"),
                          .search_options = kept("search_options")}};
   if (!declared["idle_when_silent"].is_none()) traits_.idle_when_silent = flag("idle_when_silent");
+  traits_.instance = {.joins = declared["joins"].as<std::string>() == "nothing" ? kept("joins") : option("joins"),
+                      .addresses_groups = flag("addresses_groups"),
+                      .part = flag("per_instance") ? JudgedPart::instance : JudgedPart::run};
   reads_text(traits_.reads);  // throws if it is malformed
 }
 

@@ -3,6 +3,7 @@
 #include "core/catalog.hpp"
 #include "core/host_sockets.hpp"
 #include "python/asks.hpp"
+#include "python/families/consensus_clients.hpp"
 #include "python/families/model_calls.hpp"
 #include "python/instance.hpp"
 #include "python/loop/event_loop.hpp"
@@ -20,6 +21,8 @@ class HostedProtocol final : public Protocol, public HostSockets {
       : instance_(std::move(configuration), deployment.self, deployment.group.agents) {
     if (const auto& options = instance_.configuration().options.models)
       model_calls_ = std::make_unique<ModelCalls>(*options, deployment);
+    if (const auto& options = instance_.configuration().options.client)
+      clients_ = std::make_unique<ConsensusClients>(*options, deployment);
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
@@ -34,8 +37,11 @@ class HostedProtocol final : public Protocol, public HostSockets {
     context.out = &out;
     context.family_state = &family_state_;
     context.model_calls = model_calls_.get();
+    context.clients = clients_.get();
     context.questions = &questions_;
-    if (!model_calls_ || !model_calls_->handle(view, input, out))
+    if (clients_ && clients_->handle(view, input, out))
+      deliver_results(context);
+    else if (!model_calls_ || !model_calls_->handle(view, input, out))
       instance_.run(context, [&](const Object& self) { handle(self, input, context); });
     if (!model_calls_) return;
     if (const std::optional<PartialReply> partial = model_calls_->caller().take_partial())
@@ -68,6 +74,15 @@ class HostedProtocol final : public Protocol, public HostSockets {
 
  private:
   static bool is_packet(const Record& body) { return body.meaning().phase == "stream"; }
+
+  void deliver_results(Context& context) {
+    context.loop = loop_;
+    while (const std::optional<RequestCompleted> completed = clients_->take_result())
+      instance_.run(context, [&](const Object& self) {
+        progress_.note_step(*context.view);
+        self["_conclave_request_completed"](completed->request, completed->result);
+      });
+  }
 
   void answer(const char* function, const View& view, const Message& message, Outbox& out) {
     if (!is_packet(*message.body)) return;
@@ -146,6 +161,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
   ProgressGuard progress_;
   std::shared_ptr<void> family_state_;
   std::unique_ptr<ModelCalls> model_calls_;
+  std::unique_ptr<ConsensusClients> clients_;
   OpenQuestions questions_;
 };
 

@@ -160,7 +160,7 @@ Component::Component(Library& owner, const Object& declared)
       flags(declared["flags"].as<std::vector<std::string>>()),
       uses_host(has_flag("uses_host")),
       options(elements_of(declared["options"].get()), kind == BehaviourKind::kName, has_flag("calls_models"),
-              has_flag("relays_calls")),
+              has_flag("relays_calls"), has_flag("submits")),
       traits(declared["traits"], options) {}
 
 ComponentInfo Component::info() const {

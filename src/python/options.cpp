@@ -9,6 +9,7 @@
 #include "core/join_text.hpp"
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
+#include "python/families/consensus_clients.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave::python {
@@ -111,9 +112,11 @@ std::optional<double> declared_limit(const Object& declaration, const char* whic
 
 }  // namespace
 
-OptionTable::OptionTable(const std::vector<Object>& declarations, bool behaviour, bool calls_models, bool relays_calls)
+OptionTable::OptionTable(const std::vector<Object>& declarations, bool behaviour, bool calls_models, bool relays_calls,
+                         bool submits)
     : ParamTable(behaviour ? static_cast<const ParamTable&>(message_params<MessageOptions>()) : ParamTable()),
-      calls_models_(calls_models) {
+      calls_models_(calls_models),
+      submits_(submits) {
   if (declarations.size() > kOptionsMax)
     throw UserError(fmt::format("a component has at most {} options", kOptionsMax));
   if (relays_calls) defaults_.models.caller.retries = 0;
@@ -122,6 +125,11 @@ OptionTable::OptionTable(const std::vector<Object>& declarations, bool behaviour
         &defaults_, &defaults_.models.caller);
     put("calls", "defaults for the arguments of the agent's calls", ParamKindOf<CallPlan>::get(), &defaults_,
         &defaults_.models.calls);
+  }
+  if (submits) {
+    put(std::string(kEmbeddedClient), "options of the clients behind submit(), such as `retry` and `outstanding`",
+        kWrittenValue, &defaults_, &defaults_.client);
+    params_.back().type = fmt::format("options of `{}`", kEmbeddedClient);
   }
   for (const Object& declaration : declarations) add(declaration);
 }
@@ -135,7 +143,10 @@ void OptionTable::add(const Object& declaration) {
   const std::vector<std::string> taken = names();
   if (std::count(taken.begin(), taken.end(), option.name) > 0)
     throw UserError(fmt::format("every {} has an option `{}`: choose another name",
-                                calls_models_ ? "ModelAgent" : "behaviour", option.name));
+                                calls_models_ ? "ModelAgent"
+                                : submits_    ? "Client"
+                                              : "behaviour",
+                                option.name));
   if (const auto written = declaration["default_yaml"].as<std::optional<std::string>>()) {
     Diagnostics found;
     fallback = parse_yaml(*written, found).value_or(Value());
@@ -168,7 +179,9 @@ OptionValues OptionTable::values(const Value& written, Diagnostics& diagnostics)
     const Object converted = absent ? none() : read_option(options_[i], value, diagnostics);
     if (api.PyDict_SetItem(declared.get(), to_python(options_[i].name).get(), converted.get()) != 0) throw Raised();
   }
-  return {storage.selection, declared, write(&storage), calls_models_ ? std::optional(storage.models) : std::nullopt};
+  if (submits_) check_client_options(storage.client, diagnostics);
+  return {storage.selection, declared, write(&storage), calls_models_ ? std::optional(storage.models) : std::nullopt,
+          submits_ ? std::optional(storage.client) : std::nullopt};
 }
 
 }  // namespace conclave::python

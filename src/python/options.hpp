@@ -30,13 +30,16 @@ struct OptionValues {
   Object declared;           ///< a dict of immutable values
   Value resolved;            ///< all options, defaults included
   std::optional<ModelAgentOptions> models{};
+  std::optional<Value> client{};  ///< of a protocol that submits requests, as written
 };
 
 class OptionTable : public ParamTable {
  public:
   /// A behaviour also has the options of MessageOptions, and an agent that calls models those of ModelAgentOptions.
-  /// One that `relays_calls` leaves retries to its clients by default. Throws UserError.
-  OptionTable(const std::vector<Object>& declarations, bool behaviour, bool calls_models, bool relays_calls);
+  /// One that `relays_calls` leaves retries to its clients by default. One that `submits` has the option
+  /// `consensus_client`. Throws UserError.
+  OptionTable(const std::vector<Object>& declarations, bool behaviour, bool calls_models, bool relays_calls,
+              bool submits);
 
   OptionValues values(const Value& written, Diagnostics& diagnostics) const;
 
@@ -46,6 +49,7 @@ class OptionTable : public ParamTable {
     MessageOptions selection;  ///< first, so that the offsets of message_params() apply
     std::array<Value, kOptionsMax> declared;
     ModelAgentOptions models;
+    Value client;
   };
 
   void add(const Object& declaration);
@@ -53,6 +57,7 @@ class OptionTable : public ParamTable {
   std::vector<PythonOption> options_;
   Storage defaults_;
   bool calls_models_;
+  bool submits_;
 };
 
 }  // namespace conclave::python

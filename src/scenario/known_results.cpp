@@ -3,8 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "scenario/draft.hpp"
+#include "scenario/instances.hpp"
 
 namespace conclave {
 
@@ -49,6 +51,22 @@ std::optional<ResultAbsence> absence_of_kind(const std::string& kind, bool auxil
                        !contains(others, kind)};
 }
 
+std::optional<ResultAbsence> absence_of_instance(const std::string& name, const Scenario& scenario) {
+  const InstanceFinder finder(scenario);
+  std::set<std::string_view> families;
+  std::vector<std::string> names;
+  for (const ComponentInfo* component : stacked_components(scenario)) {
+    if (!families.insert(component->family).second) continue;
+    const FamilyInstances instances = finder.of(component->family);
+    for (const FamilyInstance& instance : instances.all)
+      if (instances.has_several() && !contains(names, instance.name)) names.push_back(instance.name);
+  }
+  if (names.empty())
+    return ResultAbsence{"no family of the scenario has several instances", "use the path without `instances.GROUP`"};
+  if (name.empty() || contains(names, name)) return std::nullopt;
+  return ResultAbsence{fmt::format("the scenario has no instance `{}`", name), suggestion(name, names)};
+}
+
 }  // namespace
 
 std::vector<std::string> measured_kinds(const Scenario& scenario) {
@@ -67,6 +85,8 @@ std::optional<ResultAbsence> absence_of(const ResultLookup& result, const Scenar
     return ResultAbsence{fmt::format("unknown outcome `{}`", result.outcome),
                          suggestion(result.outcome, OutcomeCatalog::names()), true};
   if (result.function == "count") return std::nullopt;  // it is 0
+  if (result.is_below("instances"))
+    if (auto absence = absence_of_instance(result.instance, scenario)) return absence;
   if (!result.outcome.empty() && !reports_outcome(scenario, result.outcome))
     return ResultAbsence{fmt::format("no agent runs a protocol with the outcome `{}`", result.outcome),
                          "the results under `performance` serve all families"};

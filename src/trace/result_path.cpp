@@ -25,18 +25,18 @@ struct PathMatches : std::vector<const Json*> {
   bool partial = false;  ///< the path runs through all entries of a shortened list
 };
 
-/// Collects what `path` leads to from `from`; `[]` stands for every entry of a list.
+/// Collects what `path` leads to from `from`; `[]` stands for every entry of a list, or every member of an object.
 void follow(const Json& from, std::string_view path, PathMatches& found) {
   if (path.starts_with('.')) path.remove_prefix(1);
   if (path.empty()) return found.push_back(&from);
   if (path.starts_with('[')) {
     const std::size_t end = path.find(']');
-    if (end == std::string_view::npos || !from.is_array()) return;
+    if (end == std::string_view::npos || !from.is_structured()) return;
     const std::string_view inside = path.substr(1, end - 1);
     const std::string_view rest = path.substr(end + 1);
     if (inside.empty()) {
       for (const Json& item : from) follow(item, rest, found);
-    } else if (const auto position = read_number(inside); position && *position < from.size()) {
+    } else if (const auto position = read_number(inside); position && from.is_array() && *position < from.size()) {
       follow(from[*position], rest, found);
     }
     return;
@@ -126,7 +126,7 @@ std::vector<std::optional<double>> find_series(const Json& results, std::string_
 
 std::vector<std::string> number_paths(const Json& results) {
   std::vector<std::string> paths;
-  for (const char* part : {"metrics", "outcome", "over_time", "sim_time_s", "work", "work_timing"})
+  for (const char* part : {"metrics", "outcome", "over_time", "sim_time_s", "work", "work_timing", "instances"})
     if (const auto entry = results.find(part); entry != results.end()) collect(*entry, part, paths);
   std::sort(paths.begin(), paths.end());
   return paths;

@@ -14,4 +14,5 @@ endforeach()
 set_tests_properties("cli: shipped_scenarios" PROPERTIES FIXTURES_SETUP baseline)
 set_tests_properties("cli: resolved_scenarios" "cli: late_crash" "cli: shipped_kinds" "cli: shipped_summaries" "cli: editions"
                      "cli: expectations" "cli: catalogue" "cli: resolved_scenarios, in full" "cli: late_crash, in full"
-                     "cli: editions, in full" PROPERTIES FIXTURES_REQUIRED baseline)
+                     "cli: editions, in full" "cli: copy_law" "cli: copy_law, in full"
+                     PROPERTIES FIXTURES_REQUIRED baseline)

@@ -47,8 +47,7 @@ class CbbaBundles final : public Checker, public TcpStalls {
       const auto reason = static_cast<DropReason>(event.amount);
       if (is_cut(reason)) {
         if (roster_.group_of(event.agent).agents.contains(event.peer)) cut_off_.try_emplace(event.agent, event.time);
-        for (const AgentId id : {event.agent, event.peer})
-          if (id != kNobody) last_cut_[roster_.group_of(id).agents.first] = event.time;
+        last_cut_ = event.time;
       }
       return;
     }
@@ -56,14 +55,14 @@ class CbbaBundles final : public Checker, public TcpStalls {
     if (!roster_.truthful(event.agent)) {
       // What a liar takes is its own affair, but nobody else need want it.
       if (const auto* agreed = event.record->as<BundleAgreed>())
-        elsewhere_[roster_.group_of(event.agent).agents.first].insert(agreed->tasks.begin(), agreed->tasks.end());
+        elsewhere_.insert(agreed->tasks.begin(), agreed->tasks.end());
     } else if (event.record->as<BundlesBegun>()) {
-      Member& member = groups_[roster_.group_of(event.agent).agents.first][event.agent];
+      Member& member = members_[event.agent];
       member.begun = std::static_pointer_cast<const BundlesBegun>(event.record);
       member.agreed = nullptr;  // it may have restarted without its state
       member.said = event;
     } else if (event.record->as<BundleAgreed>()) {
-      Member& member = groups_[roster_.group_of(event.agent).agents.first][event.agent];
+      Member& member = members_[event.agent];
       member.agreed = std::static_pointer_cast<const BundleAgreed>(event.record);
       member.said = event;
     }
@@ -71,12 +70,11 @@ class CbbaBundles final : public Checker, public TcpStalls {
 
   Verdict conclude(const RunEnd& end) override {
     end_ = end.at;
-    std::string story;
-    for (const auto& [first, members] : groups_) story += (story.empty() ? "" : "; ") + judge(members);
+    std::string story = judge(members_);
     for (const auto& [first, group] : streams_.groups())
       story += (story.empty() ? "" : "; ") +
                judge_bundle_stream(group, roster_, faults_, {end.at, cut_until(group.agents)}, violation_);
-    const std::size_t judged = groups_.size() + streams_.groups().size();
+    const std::size_t judged = (members_.empty() ? 0 : 1) + streams_.groups().size();
     if (violation_) return violation_.verdict(judged);
     if (judged == 0) return {false, "no agent has begun", 0};
     return {true, story, judged};
@@ -147,8 +145,7 @@ class CbbaBundles final : public Checker, public TcpStalls {
   }
 
   Time cut_until(AgentRange group) const {
-    const auto last = last_cut_.find(group.first);
-    Time until = last == last_cut_.end() ? kStartOfRun : last->second;
+    Time until = last_cut_;
     if (!stalling_cuts()) return until;
     for (const AgentId one : group)
       for (const AgentId other : group)
@@ -182,15 +179,10 @@ class CbbaBundles final : public Checker, public TcpStalls {
     for (const auto& [id, member] : members) {
       if (!member.begun || !member.agreed || member.agreed->tasks.size() >= member.begun->capacity) continue;
       for (std::size_t task = 0; task < member.begun->worth.scores.size(); task++)
-        if (member.begun->worth.scores[task] > 0 && !holders.contains(task + 1) && !taken_elsewhere(id, task + 1))
+        if (member.begun->worth.scores[task] > 0 && !holders.contains(task + 1) && !elsewhere_.contains(task + 1))
           fail(fmt::format("nobody has task {}, which {} wants and has room for", task + 1, roster_.name(id)),
                {{id}, {{"task", task + 1}}, {member.said}});
     }
-  }
-
-  bool taken_elsewhere(AgentId id, std::uint64_t task) const {
-    const auto group = elsewhere_.find(roster_.group_of(id).agents.first);
-    return group != elsewhere_.end() && group->second.contains(task);
   }
 
   void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
@@ -198,12 +190,12 @@ class CbbaBundles final : public Checker, public TcpStalls {
   const Roster& roster_;
   FaultTimeline faults_;
   std::map<AgentId, Time> cut_off_;  ///< when a partition first kept a message from each agent
-  std::map<AgentId, Time> last_cut_;  ///< by the first agent of the group
+  Time last_cut_ = kStartOfRun;
   const LinkCuts* range_cuts_ = nullptr;
   Time end_;
   BundleStreamLog streams_;
-  std::map<AgentId, Members> groups_;                     ///< by the first agent of the group
-  std::map<AgentId, std::set<std::uint64_t>> elsewhere_;  ///< tasks that liars have taken, likewise
+  Members members_;
+  std::set<std::uint64_t> elsewhere_;  ///< tasks that liars have taken
   Violation violation_;
 };
 
@@ -211,7 +203,9 @@ const bool registered = CheckerCatalog::add<CbbaBundles>(
     {.name = "cbba_bundles",
      .family = "auction",
      .summary = "no task taken twice or forgotten, a promised share of the optimum, within N D rounds",
-     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
+     .traits = {.checker = {.property = PropertyKind::safety},
+                .idle_when_silent = true,
+                .instance = {.part = JudgedPart::group}}});
 
 }  // namespace
 }  // namespace conclave

@@ -2,14 +2,12 @@
 
 #include <fmt/format.h>
 
-#include <map>
-#include <vector>
-
 #include "checkers/consensus/safety_scope.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/packed_table.hpp"
+#include "observe/agent_table.hpp"
 #include "observe/consensus/short_digest.hpp"
 #include "observe/number_set.hpp"
 #include "observe/packed_place.hpp"
@@ -21,7 +19,7 @@ namespace {
 
 class Agreement final : public Checker {
  public:
-  Agreement(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster.size()) {}
+  Agreement(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster) {}
 
   void observe(const Event& event) override {
     if (!violation_ && scope_.covers(event.agent)) judge(event);
@@ -44,12 +42,12 @@ class Agreement final : public Checker {
   };
 
   void judge(const Event& event) {
-    Replica& replica = replicas_[index(event.agent)];
+    Replica& replica = replicas_[event.agent];
     const auto* decided = event.record->as<Decided>();
     if (!decided) return void(replica.recovered = replica.recovered || recovers_from_disk(event));
     const std::uint64_t slot = decided->sequence;
     const Decision decision{ShortDigest(decided->digest), PackedPlace(event)};
-    const auto [first, fresh] = first_[roster_.group_of(event.agent).agents.first].insert(slot, decision);
+    const auto [first, fresh] = first_.insert(slot, decision);
     slots_ += fresh;
     decisions_ += replica.decided.insert(slot) || !replica.recovered;
     if (first->digest == decision.digest) return;
@@ -62,18 +60,20 @@ class Agreement final : public Checker {
 
   const Roster& roster_;
   const SafetyScope scope_{roster_};
-  std::map<AgentId, PackedTable<Decision>> first_;  ///< by group and slot
-  std::vector<Replica> replicas_;                   ///< by agent
+  PackedTable<Decision> first_;   ///< by slot
+  AgentTable<Replica> replicas_;  ///< by agent
   std::uint64_t slots_ = 0;
   std::uint64_t decisions_ = 0;
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<Agreement>(
-    {.name = "agreement",
-     .family = "consensus",
-     .summary = "no two honest replicas decide different values for one slot",
-     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
+const bool registered =
+    CheckerCatalog::add<Agreement>({.name = "agreement",
+                                    .family = "consensus",
+                                    .summary = "no two honest replicas decide different values for one slot",
+                                    .traits = {.checker = {.property = PropertyKind::safety},
+                                               .idle_when_silent = true,
+                                               .instance = {.part = JudgedPart::group}}});
 
 }  // namespace
 }  // namespace conclave

@@ -11,12 +11,12 @@
 #include <optional>
 #include <set>
 #include <utility>
-#include <vector>
 
 #include "checkers/consensus/replica_group.hpp"
 #include "checkers/consensus/safety_scope.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "observe/agent_table.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/recovery.hpp"
@@ -26,7 +26,7 @@ namespace {
 
 class Belief final : public Checker {
  public:
-  Belief(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), last_executed_(facts.roster.size()) {
+  Belief(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), last_executed_(facts.roster) {
     for (const Group& group : roster_.groups())
       if (const Group* replicas = replica_group_of(group, facts))
         for (const AgentId client : group.agents) served_by_.emplace(client, replicas->agents.first);
@@ -34,7 +34,7 @@ class Belief final : public Checker {
 
   void observe(const Event& event) override {
     if (!scope_.covers(event.agent)) return;
-    if (FaultTimeline::loses_state(event) || recovers_from_disk(event)) last_executed_[index(event.agent)] = {};
+    if (FaultTimeline::loses_state(event) || recovers_from_disk(event)) last_executed_[event.agent] = {};
     if (const auto* executed = event.record->as<Executed>()) {
       note_state(event, *executed);
     } else if (const auto* issued = event.record->as<RequestIssued>()) {
@@ -103,7 +103,7 @@ class Belief final : public Checker {
   };
 
   void note_state(const Event& event, const Executed& executed) {
-    auto& [slot, count] = last_executed_[index(event.agent)];
+    auto& [slot, count] = last_executed_[event.agent];
     count = slot == executed.sequence ? count + 1 : 0;
     slot = executed.sequence;
     if (!results_[{executed.client, executed.request}].emplace(executed.result, event.agent).second) return;
@@ -193,7 +193,7 @@ class Belief final : public Checker {
   std::map<RequestName, std::map<Digest, AgentId>> results_;  ///< of honest executions
   std::map<AgentId, Service> services_;                       ///< by the first replica of the group
   std::map<AgentId, AgentId> served_by_;                      ///< clients, and the group that serves them
-  std::vector<std::pair<std::uint64_t, std::uint32_t>> last_executed_;  ///< by agent: the slot, and which request of it
+  AgentTable<std::pair<std::uint64_t, std::uint32_t>> last_executed_;  ///< by agent: the slot, and which request of it
   std::map<RequestName, Asked> asked_;
   std::map<RequestName, EventPlace> served_;  ///< reads that a leader has answered
   std::map<RequestName, Believed> beliefs_;

@@ -16,8 +16,9 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
-#include <tuple>
+#include <utility>
 #include <vector>
 
 #include "checkers/consensus/safety_scope.hpp"
@@ -53,14 +54,14 @@ class ConfigurationOrder final : public Checker {
   ConfigurationOrder(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster), perfect_clocks_(facts.estimate.perfect_clocks()), changes_(facts) {
     for (const Group& group : roster_.groups())
-      if (group.plan) traits_.emplace(group.agents.first, replica_traits(group));
+      if (group.plan) traits_ = replica_traits(group);
   }
 
   void observe(const Event& event) override {
     changes_.observe(event);
     const Group& group = roster_.group_of(event.agent);
     if (!group.plan || !scope_.covers(event.agent) || violation_) return;
-    const ReplicaTraits& traits = traits_.at(group.agents.first);
+    const ReplicaTraits& traits = *traits_;
     const StageInLog used = changes_->used_by(event.agent);
     dispatch<Decided, Checkpointed, StageConfigured, ChangeDecided, Proposed>(
         *event.record, Overload{
@@ -79,8 +80,7 @@ class ConfigurationOrder final : public Checker {
                              consider({Act::reaches, event, used, change.sequence});
                            },
                            [&](const Proposed& proposed) {
-                             if (traits.rotates_leader && !traits.every_replica_proposes)
-                               on_proposed(event, group, proposed);
+      if (traits.rotates_leader && !traits.every_replica_proposes) on_proposed(event, proposed);
                            },
                        });
   }
@@ -93,7 +93,9 @@ class ConfigurationOrder final : public Checker {
                 judged_,
                 {{claim.at.agent}, {{"slot", claim.slot}, {"stage", claim.stage.stage}}, {claim.at}}};
     if (violation_) return violation_.verdict(judged_);
-    if (traits_.empty()) return {true, "nothing was judged: no group has `members` or `changes`", judged_};
+    if (!traits_ && std::ranges::any_of(roster_.whole().groups(), [](const Group& group) { return bool(group.plan); }))
+      return {.detail = "its members are fixed", .judged = 0, .holds_without_cases = true};
+    if (!traits_) return {true, "nothing was judged: no group has `members` or `changes`", judged_};
     if (judged_ == 0) return {true, "nothing was judged: no honest replica has decided anything", judged_};
     return {true,
             fmt::format("{} in order, {} of honest replicas",
@@ -169,8 +171,7 @@ class ConfigurationOrder final : public Checker {
 
   std::string fault_of_slot(const Group& group, StageInLog used, std::uint64_t slot) const {
     const StageInLog expected = changes_->stage_for(group, slot);
-    const bool ahead =
-        traits_.at(group.agents.first).change_delay == 0 && used.slot > slot && used.stage > expected.stage;
+    const bool ahead = traits_->change_delay == 0 && used.slot > slot && used.stage > expected.stage;
     if (used == expected || ahead) return {};
     return fmt::format("used {} at slot {}, where {} applies", described(used), slot, described(expected));
   }
@@ -179,9 +180,8 @@ class ConfigurationOrder final : public Checker {
     return stage_text(held.stage) + (held.slot == 0 ? "" : fmt::format(" (of slot {})", held.slot));
   }
 
-  void on_proposed(const Event& event, const Group& group, const Proposed& proposed) {
-    const EventPlace first =
-        proposals_.try_emplace({group.agents.first, proposed.sequence, proposed.view}, event).first->second;
+  void on_proposed(const Event& event, const Proposed& proposed) {
+    const EventPlace first = proposals_.try_emplace({proposed.sequence, proposed.view}, event).first->second;
     if (first.agent == event.agent) return;
     violation_.note(roster_, event,
                     fmt::format("and {} disagree on the leader: both proposed for slot {} in view {}",
@@ -193,9 +193,9 @@ class ConfigurationOrder final : public Checker {
   const SafetyScope scope_{roster_};
   const bool perfect_clocks_;
   WorkView<MemberChanges> changes_;
-  std::map<AgentId, ReplicaTraits> traits_;  ///< by the first agent of each group with a plan
+  std::optional<ReplicaTraits> traits_;  ///< of the group, if it has a plan
   std::vector<Claim> suspects_;
-  std::map<std::tuple<AgentId, std::uint64_t, std::uint64_t>, EventPlace> proposals_;  ///< by group, slot and view
+  std::map<std::pair<std::uint64_t, std::uint64_t>, EventPlace> proposals_;  ///< by slot and view
   std::uint64_t judged_ = 0;
   Violation violation_;
 };
@@ -207,7 +207,9 @@ const bool registered = CheckerCatalog::add<ConfigurationOrder>(
      .about = "For a group with `members` or `changes`. Fails if an honest replica uses a configuration before the "
               "previous one is decided, or decides a slot with another configuration than the log gives. Where leaders "
               "rotate, it also fails if two honest replicas propose in the same view of a slot.",
-     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
+     .traits = {.checker = {.property = PropertyKind::safety},
+                .idle_when_silent = true,
+                .instance = {.part = JudgedPart::group}}});
 
 }  // namespace
 }  // namespace conclave

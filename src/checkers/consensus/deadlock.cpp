@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <map>
-#include <memory>
 #include <optional>
 #include <set>
 #include <vector>
@@ -41,35 +40,33 @@ class Deadlock final : public Checker {
     }
   };
 
-  /// Checks the requests to `replicas`. Null selects the clients that name no group, for which any activity counts.
-  Deadlock(const Options& options, const RunFacts& facts, const Group* replicas)
+  Deadlock(const Options& options, const RunFacts& facts)
       : roster_(facts.roster),
         heal_at_(facts.heal_at),
         stop_at_(facts.stop_at),
-        quiet_(options.quiet.value_or(default_quiet(facts, replicas))),
+        quiet_(options.quiet.value_or(default_quiet(facts))),
         timeline_(facts),
-        layered_(facts.roster.size()) {
+        plain_replica_(facts.roster.size()) {
+    std::set<const Group*> serving;
     for (const Group& group : roster_.groups())
-      if (!stack_layers(facts.estimate, group).empty())
-        for (const AgentId id : group.agents) layered_[index(id)] = true;
+      if (const Group* replicas = replica_group_of(group, facts)) serving.insert({&group, replicas});
     for (const Group& group : roster_.groups()) {
-      const bool client = replica_group_of(group, facts) == replicas;
-      client_.insert(client_.end(), group.agents.count, client);
-      involved_.insert(involved_.end(), group.agents.count, client || !replicas || &group == replicas);
+      const bool involved =
+          serving.contains(&group) || replica_traits(group).quorum != QuorumRule::undeclared ||
+          (serving.empty() && !traits_of(ProtocolKind::kName, group.protocol).instance.addresses_groups);
+      if (involved && stack_layers(facts.estimate, group).empty())
+        for (const AgentId id : group.agents) plain_replica_[index(id)] = true;
     }
   }
-
-  Duration longest_silence() const { return longest_; }
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
 
   void observe(const Event& event) override {
     if (timeline_.observe(event)) return on_fault(event);
     if (event.record->as<RunEndRequested>()) ended_by_agent_ = true;
-    if (!roster_.truthful(event.agent) || !involved_[index(event.agent)]) return;
+    if (!roster_.truthful(event.agent)) return;
     if (!suspended_.empty()) resume(event);
     if (const auto* issued = event.record->as<RequestIssued>()) {
-      if (!client_[index(event.agent)]) return;
       asked_++;
       add_open({{event.agent, issued->request}, event}, event.time);
     } else if (const auto* completed = event.record->as<RequestCompleted>()) {
@@ -77,7 +74,7 @@ class Deadlock final : public Checker {
     } else if (event.record->as<PhaseTimedOut>()) {
       note(event.time, false);
       backs_off_ = true;
-    } else if (!layered_[index(event.agent)] || is_consensus_step(*event.record)) {
+    } else if (plain_replica_[index(event.agent)] || is_consensus_step(*event.record)) {
       note(event.time);
       if (event.record->as<Decided>()) restart_backoff(event.time);
     }
@@ -106,10 +103,9 @@ class Deadlock final : public Checker {
  private:
   using Open = std::map<std::pair<AgentId, std::uint64_t>, EventPlace>;
 
-  static Duration default_quiet(const RunFacts& facts, const Group* replicas) {
+  static Duration default_quiet(const RunFacts& facts) {
     Duration quiet = std::chrono::seconds(10);
     for (const Group& group : facts.roster.groups()) {
-      if (replicas && &group != replicas) continue;
       const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
       if (protocol && protocol->family == "consensus")
         quiet = std::max(quiet, repeated(leader_timeout(facts.estimate, group), 2));
@@ -117,7 +113,7 @@ class Deadlock final : public Checker {
     return quiet;
   }
 
-  /// The events of a layer, such as its retransmissions, are no sign that the replicas are active.
+  /// The events of a layer, such as its retransmissions, or of a bystander are no sign that the replicas are active.
   static bool is_consensus_step(const Record& event) {
     return event.as<Voted>() || event.as<Certified>() || event.as<Decided>() || event.as<Executed>() ||
            event.as<Proposed>() || event.as<ProposalRefused>() || event.as<ViewEntered>() || event.as<Checkpointed>() ||
@@ -191,9 +187,7 @@ class Deadlock final : public Checker {
   bool ended_by_agent_ = false;
   const Duration quiet_;
   FaultTimeline timeline_;
-  std::vector<bool> layered_;  ///< by agent: its stack has a layer
-  std::vector<bool> client_;   ///< by agent: its requests are checked
-  std::vector<bool> involved_;  ///< by agent: its events count as activity
+  std::vector<bool> plain_replica_;  ///< by agent: all its events count as activity
   Open open_;
   Open suspended_;          ///< of clients that are down
   bool backs_off_ = false;  ///< a view has timed out since the last decision
@@ -205,44 +199,7 @@ class Deadlock final : public Checker {
   Time silent_since_ = kStartOfRun;
 };
 
-/// Checks each group of replicas separately, so that the activity of one hides no silence of another.
-class DeadlockByGroup final : public Checker {
- public:
-  using Options = Deadlock::Options;
-
-  DeadlockByGroup(const Options& options, const RunFacts& facts) {
-    std::set<const Group*> known;
-    for (const Group& group : facts.roster.groups())
-      if (const Group* replicas = replica_group_of(group, facts); known.insert(replicas).second)
-        groups_.push_back(std::make_unique<Deadlock>(options, facts, replicas));
-  }
-
-  EventKinds interests() const override { return FaultTimeline::kInterests; }
-
-  void observe(const Event& event) override {
-    for (const auto& group : groups_) group->observe(event);
-  }
-
-  /// The first failure, or else the verdict with the longest silence.
-  Verdict conclude(const RunEnd& end) override {
-    Verdict worst{true, ""};
-    Duration longest{};
-    std::uint64_t judged = 0;
-    for (const auto& group : groups_) {
-      Verdict verdict = group->conclude(end);
-      judged += verdict.judged.value_or(0);
-      if (worst.holds && (!verdict.holds || group->longest_silence() >= longest)) worst = std::move(verdict);
-      longest = std::max(longest, group->longest_silence());
-    }
-    worst.judged = judged;
-    return worst;
-  }
-
- private:
-  std::vector<std::unique_ptr<Deadlock>> groups_;
-};
-
-const bool registered = CheckerCatalog::add<DeadlockByGroup>(
+const bool registered = CheckerCatalog::add<Deadlock>(
     {.name = "deadlock",
      .family = "consensus",
      .summary = "replicas stay active while requests are open",

@@ -43,8 +43,7 @@ class Forensics final : public Checker {
         changes_(facts) {
     for (const Group& group : roster_.groups()) {
       std::unique_ptr<Investigation> case_of_group = investigation(group.protocol, court_, group.agents);
-      if (case_of_group)
-        groups_.emplace(group.agents.first, Case{&group, innocent_in(group), std::move(case_of_group)});
+      if (case_of_group) case_.emplace(Case{&group, innocent_in(group), std::move(case_of_group)});
     }
   }
 
@@ -54,9 +53,8 @@ class Forensics final : public Checker {
 
   void observe(const Event& event) override {
     changes_.observe(event);
-    const auto found = groups_.find(roster_.group_of(event.agent).agents.first);
-    if (found == groups_.end()) return;
-    Case& group = found->second;
+    if (!case_ || !case_->replicas().contains(event.agent)) return;
+    Case& group = *case_;
     if (event.kind == EventKind::sent) {
       if (event.peer == kNobody || group.replicas().contains(event.peer))
         group.under_way.emplace(std::pair(event.agent, event.message),
@@ -75,17 +73,13 @@ class Forensics final : public Checker {
   }
 
   Verdict conclude(const RunEnd&) override {
-    std::uint64_t decisions = 0;
-    Verdict broken;
-    for (auto& [first, group] : groups_) {
-      decisions += group.decisions;
-      if (!group.dispute || !broken.holds) continue;
-      if (Verdict verdict = judge(group); broken.detail.empty() || !verdict.holds) broken = std::move(verdict);
+    if (!case_) return {true, "nothing was judged: of no protocol here is it known what proves a lie", 0};
+    const std::uint64_t decisions = case_->decisions;
+    if (case_->dispute) {
+      Verdict broken = judge(*case_);
+      broken.judged = decisions;
+      return broken;
     }
-    broken.judged = decisions;
-    if (!broken.detail.empty()) return broken;
-    if (groups_.empty())
-      return {true, "nothing was judged: of no protocol here is it known what proves a lie", decisions};
     if (decisions == 0) return {true, "nothing was judged: no honest replica has decided anything", decisions};
     return {true, fmt::format("{} decisions agree, so there is nobody to convict", decisions), decisions};
   }
@@ -200,15 +194,17 @@ class Forensics final : public Checker {
   Court court_;
   WorkView<MemberChanges> changes_;
   std::set<AgentId> lost_state_;
-  std::map<AgentId, Case> groups_;  ///< by the first replica
+  std::optional<Case> case_;
 };
 
-const bool registered = CheckerCatalog::add<Forensics>(
-    {.name = "forensics",
-     .family = "consensus",
-     .summary = "after a violation of agreement, the messages of honest replicas "
-                "convict only Byzantine ones, and enough of them",
-     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
+const bool registered =
+    CheckerCatalog::add<Forensics>({.name = "forensics",
+                                    .family = "consensus",
+                                    .summary = "after a violation of agreement, the messages of honest replicas "
+                                               "convict only Byzantine ones, and enough of them",
+                                    .traits = {.checker = {.property = PropertyKind::safety},
+                                               .idle_when_silent = true,
+                                               .instance = {.part = JudgedPart::group}}});
 
 }  // namespace
 }  // namespace conclave

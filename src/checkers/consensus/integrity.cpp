@@ -14,6 +14,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/packed_table.hpp"
+#include "observe/agent_table.hpp"
 #include "observe/consensus/short_digest.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
@@ -24,7 +25,7 @@ namespace {
 
 class Integrity final : public Checker {
  public:
-  Integrity(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster.size()) {}
+  Integrity(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster) {}
 
   void observe(const Event& event) override {
     if (!violation_ && scope_.covers(event.agent)) judge(event);
@@ -66,14 +67,14 @@ class Integrity final : public Checker {
     if (const auto* decided = event.record->as<Decided>()) on_decided(event, *decided);
     if (const auto* executed = event.record->as<Executed>()) on_executed(event, *executed);
     if (recovers_from_disk(event)) {
-      Replica& replica = replicas_[index(event.agent)];
+      Replica& replica = replicas_[event.agent];
       add_missing(std::exchange(replica.decided, {}), replica.forgotten);
       for (const auto& [client, slots] : std::exchange(replica.requests, {}))
         add_missing(slots, replica.replayable[client]);
       replica.last_executed = 0;
       replica.from_disk = true;
     } else if (FaultTimeline::loses_state(event)) {
-      Replica& replica = replicas_[index(event.agent)];
+      Replica& replica = replicas_[event.agent];
       Decisions before = std::move(replica.forgotten);
       add_missing(replica.decided, before);
       replica = {};
@@ -82,7 +83,7 @@ class Integrity final : public Checker {
   }
 
   void on_decided(const Event& event, const Decided& decided) {
-    Replica& replica = replicas_[index(event.agent)];
+    Replica& replica = replicas_[event.agent];
     const ShortDigest digest(decided.digest);
     if (!replica.decided.insert(decided.sequence, digest).second)
       return fail(event, decided.sequence, fmt::format("decided slot {} twice", decided.sequence));
@@ -104,7 +105,7 @@ class Integrity final : public Checker {
 
   void on_executed(const Event& event, const Executed& executed) {
     const std::uint64_t request = key_of(executed);
-    Replica& replica = replicas_[index(event.agent)];
+    Replica& replica = replicas_[event.agent];
     const std::optional<std::uint64_t> before = replica.slot_before_restart(executed.client, request);
     executions_ += !before;
     const std::optional<ShortDigest> decided = replica.decision(executed.sequence);
@@ -131,7 +132,7 @@ class Integrity final : public Checker {
 
   const Roster& roster_;
   const SafetyScope scope_{roster_};
-  std::vector<Replica> replicas_;
+  AgentTable<Replica> replicas_;
   std::map<std::pair<std::uint64_t, Digest>, std::uint64_t> byzantine_keys_;
   std::uint64_t executions_ = 0;
   Violation violation_;

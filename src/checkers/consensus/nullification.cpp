@@ -31,7 +31,7 @@ class NullifiedViews final : public Checker {
   void observe(const Event& event) override {
     if (violation_ || !roster_.truthful(event.agent)) return;
     if (const auto* skipped = event.record->as<ViewsSkipped>()) {
-      views_of(event).parents.try_emplace({skipped->view, skipped->digest}, skipped->parent_view);
+      views_.parents.try_emplace({skipped->view, skipped->digest}, skipped->parent_view);
     } else if (const auto* certified = event.record->as<Certified>()) {
       if (certified->phase == kNotarizePhase) on_notarized(event, *certified);
       if (certified->phase == kFinalizePhase) on_ended(event, certified->view, true);
@@ -52,24 +52,20 @@ class NullifiedViews final : public Checker {
     std::map<std::pair<std::uint64_t, Digest>, std::uint64_t> parents;  ///< of skipping blocks, until notarized
   };
 
-  GroupViews& views_of(const Event& event) { return groups_[roster_.group_of(event.agent).agents.first]; }
-
   /// An honest voter has seen the nullifications before it voted, so their events precede this one.
   void on_notarized(const Event& event, const Certified& certified) {
-    GroupViews& views = views_of(event);
-    const auto parent = views.parents.extract({certified.view, certified.digest});
+    const auto parent = views_.parents.extract({certified.view, certified.digest});
     if (!parent) return;
     for (std::uint64_t view = parent.mapped() + 1; view < certified.view; view++)
-      if (!views.nullified.contains(view))
+      if (!views_.nullified.contains(view))
         return fail(event, view,
                     fmt::format("saw a block of view {} notarized that skips view {} without its nullification",
                                 certified.view, view));
   }
 
   void on_ended(const Event& event, std::uint64_t view, bool finalized) {
-    GroupViews& views = views_of(event);
-    (finalized ? finalized_ : nullified_) += (finalized ? views.finalized : views.nullified).insert(view);
-    if (!(finalized ? views.nullified : views.finalized).contains(view)) return;
+    (finalized ? finalized_ : nullified_) += (finalized ? views_.finalized : views_.nullified).insert(view);
+    if (!(finalized ? views_.nullified : views_.finalized).contains(view)) return;
     fail(event, view,
          fmt::format("saw a {} of the {} view {}", finalized ? "finalization" : "nullification",
                      finalized ? "nullified" : "finalized", view));
@@ -80,7 +76,7 @@ class NullifiedViews final : public Checker {
   }
 
   const Roster& roster_;
-  std::map<AgentId, GroupViews> groups_;  ///< by the first replica
+  GroupViews views_;
   std::uint64_t finalized_ = 0, nullified_ = 0;
   Violation violation_;
 };
@@ -91,7 +87,9 @@ const bool registered =
         {.name = "nullification",
          .family = "consensus",
          .summary = "no view is both finalized and nullified, and notarized blocks skip only nullified views",
-         .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
+         .traits = {.checker = {.property = PropertyKind::safety},
+                    .idle_when_silent = true,
+                    .instance = {.part = JudgedPart::group}}});
 
 }  // namespace
 }  // namespace conclave

@@ -56,10 +56,11 @@ class Progress final : public Checker {
         delta_(options.delta),
         within_(options.deltas > 0 ? options.delta * std::int64_t{options.deltas} : options.within),
         requests_(facts),
-        changes_(facts) {
+        changes_(facts),
+        bundling_(facts.roster.size()) {
     for (const Group& group : roster_.groups()) {
       const bool bundles = bundles_its_work(group) && offered_load(facts.estimate, group.agents);
-      bundling_.insert(bundling_.end(), group.agents.count, bundles);
+      for (const AgentId id : group.agents) bundling_[index(id)] = bundles;
       if (bundles) bundled_kinds_.insert(served_by(group));
     }
     if (!bundled_kinds_.empty()) bundled_.emplace(facts);

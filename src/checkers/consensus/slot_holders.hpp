@@ -6,11 +6,11 @@
 #include <map>
 #include <optional>
 #include <tuple>
-#include <vector>
 
 #include "core/event.hpp"
 #include "core/quorum.hpp"
 #include "core/roster.hpp"
+#include "observe/agent_table.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/recovery.hpp"
 
@@ -21,16 +21,16 @@ class SlotHolders {
   enum class Holding : std::uint8_t { never, shown, unknown };
 
   /// Borrows the roster.
-  explicit SlotHolders(const Roster& roster) : roster_(roster), replicas_(roster.size()) {}
+  explicit SlotHolders(const Roster& roster) : roster_(roster), replicas_(roster) {}
 
   void note_delivery(const Event& event) {
     sees_deliveries_ = true;
     if (event.peer != event.agent && roster_.group_of(event.agent).agents.contains(event.peer))
-      replicas_[index(event.agent)].last_heard = event.time;
+      replicas_[event.agent].last_heard = event.time;
   }
 
   void note_emitted(const Event& event) {
-    std::uint64_t& reached = replicas_[index(event.agent)].reached;
+    std::uint64_t& reached = replicas_[event.agent].reached;
     const auto add = [&](const auto& record) {
       const AgentRange group = roster_.group_of(event.agent).agents;
       supporters_[{group.first, record.sequence, record.digest}].add(group.rank(event.agent), group.count);
@@ -43,7 +43,7 @@ class SlotHolders {
 
   /// `issued` is the time of the request that the value holds.
   Holding of(AgentId replica, std::uint64_t slot, const Digest& value, Time issued) const {
-    const Replica& known = replicas_[index(replica)];
+    const Replica& known = replicas_[replica];
     const AgentRange group = roster_.group_of(replica).agents;
     const auto votes = supporters_.find({group.first, slot, value});
     const bool supported = votes != supporters_.end();
@@ -60,7 +60,7 @@ class SlotHolders {
   };
 
   const Roster& roster_;
-  std::vector<Replica> replicas_;
+  AgentTable<Replica> replicas_;
   /// The proposers and voters, by the first replica of the group, the slot and the value.
   std::map<std::tuple<AgentId, std::uint64_t, Digest>, VoteSet> supporters_;
   bool sees_deliveries_ = false;  ///< some drivers show only emitted events

@@ -7,15 +7,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <map>
 #include <set>
-#include <vector>
 
 #include "checkers/consensus/safety_scope.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/packed_table.hpp"
+#include "observe/agent_table.hpp"
 #include "observe/consensus/short_digest.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/packed_place.hpp"
@@ -27,7 +26,7 @@ namespace {
 
 class TotalOrder final : public Checker {
  public:
-  TotalOrder(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster.size()) {}
+  TotalOrder(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster) {}
 
   void observe(const Event& event) override {
     if (!violation_ && scope_.covers(event.agent)) judge(event);
@@ -36,17 +35,14 @@ class TotalOrder final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(executions_);
     if (executions_ == 0) return {true, "nothing was judged: no honest replica has executed anything", executions_};
-    std::size_t requests = 0;
-    for (const auto& [group, log] : logs_) requests += log.entries.size();
-    std::string detail = fmt::format("{} requests in one order, {} executions", requests, executions_);
-    if (logs_.size() > 1) detail += fmt::format(" of {} groups, each with its own", logs_.size());
+    std::string detail = fmt::format("{} requests in one order, {} executions", log_.entries.size(), executions_);
     if (transfers_ > 0) detail += fmt::format("; {} times a replica took over a state", transfers_);
     return {true, std::move(detail), executions_};
   }
 
  private:
   void judge(const Event& event) {
-    Replica& replica = replicas_[index(event.agent)];
+    Replica& replica = replicas_[event.agent];
     if (const auto* decided = event.record->as<Decided>()) {
       replica.decided.insert(decided->sequence);
     } else if (const auto* checkpointed = event.record->as<Checkpointed>()) {
@@ -99,7 +95,7 @@ class TotalOrder final : public Checker {
   }
 
   void on_executed(const Event& event, const Executed& executed, Replica& replica) {
-    Entries& log = logs_[group_of(event)].entries;
+    Entries& log = log_.entries;
     if (replica.may_rewind) rewind(replica, executed, log);
     executions_ += replica.position >= replica.position_reached;
     for (std::uint64_t slot = std::max(replica.last, replica.slot_reached) + 1; slot < executed.sequence; slot++)
@@ -123,7 +119,7 @@ class TotalOrder final : public Checker {
   }
 
   void on_checkpointed(const Event& event, const Checkpointed& checkpointed, Replica& replica) {
-    auto& [log, states] = logs_[group_of(event)];
+    auto& [log, states] = log_;
     const State state{digest_hash(checkpointed.state), PackedPlace(event)};
     if (const State& first = *states.insert(checkpointed.sequence, state).first; first.digest != state.digest)
       return fail(event, checkpointed.sequence,
@@ -154,22 +150,23 @@ class TotalOrder final : public Checker {
     Entries entries;
     PackedTable<State> states;  ///< of checkpoints, by slot
   };
-  AgentId group_of(const Event& event) const { return roster_.group_of(event.agent).agents.first; }
 
   const Roster& roster_;
   const SafetyScope scope_{roster_};
-  std::vector<Replica> replicas_;
-  std::map<AgentId, Log> logs_;  ///< by the first replica of the group
+  AgentTable<Replica> replicas_;
+  Log log_;
   std::uint64_t executions_ = 0;
   std::uint64_t transfers_ = 0;
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<TotalOrder>(
-    {.name = "total_order",
-     .family = "consensus",
-     .summary = "honest replicas execute the same requests in one order, without gaps",
-     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
+const bool registered =
+    CheckerCatalog::add<TotalOrder>({.name = "total_order",
+                                     .family = "consensus",
+                                     .summary = "honest replicas execute the same requests in one order, without gaps",
+                                     .traits = {.checker = {.property = PropertyKind::safety},
+                                                .idle_when_silent = true,
+                                                .instance = {.part = JudgedPart::group}}});
 
 }  // namespace
 }  // namespace conclave

@@ -8,12 +8,11 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <vector>
 
-#include "checkers/consensus/replica_group.hpp"
 #include "checkers/consensus/safety_scope.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "observe/agent_table.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/recovery.hpp"
 
@@ -22,14 +21,12 @@ namespace {
 
 class Validity final : public Checker {
  public:
-  Validity(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster.size()) {
-    for (const Group& group : roster_.groups()) served_by_[&group] = replica_group_of(group, facts);
-  }
+  Validity(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), replicas_(facts.roster) {}
 
   void observe(const Event& event) override {
     if (const auto* issued = event.record->as<RequestIssued>()) {
       issued_.insert(issued->digest);
-      if (SafetyScope::may_forge(roster_, event.agent)) exposed_.insert(served_by_.at(&roster_.group_of(event.agent)));
+      exposed_ = exposed_ || SafetyScope::may_forge(roster_, event.agent);
     }
     if (scope_.covers(event.agent)) note(event);
   }
@@ -39,8 +36,7 @@ class Validity final : public Checker {
     for (const auto& [digest, first] : executed_) {
       if (issued_.contains(digest)) continue;
       unknown++;
-      const bool exposed = exposed_.contains(nullptr) || exposed_.contains(&roster_.group_of(first.at.agent));
-      if (exposed || first.of_byzantine_client) continue;
+      if (exposed_ || first.of_byzantine_client) continue;
       return {false,
               fmt::format("{} executed {} at slot {} at {:.6f} s, which no client had asked for",
                           roster_.name(first.at.agent), digest.text(), first.sequence, seconds(first.at.time)),
@@ -66,7 +62,7 @@ class Validity final : public Checker {
 
   /// Judged at the end: where messages take no time, an execution can stand before its request in the same instant.
   void note(const Event& event) {
-    Replica& replica = replicas_[index(event.agent)];
+    Replica& replica = replicas_[event.agent];
     if (recovers_from_disk(event)) replica.replays = replica.executed;
     const auto* executed = event.record->as<Executed>();
     if (!executed) return;
@@ -79,12 +75,11 @@ class Validity final : public Checker {
 
   const Roster& roster_;
   const SafetyScope scope_{roster_};
-  std::vector<Replica> replicas_;
+  AgentTable<Replica> replicas_;
   std::set<Digest> issued_;
   std::map<Digest, First> executed_;  ///< before any client had issued them
   std::uint64_t executions_ = 0;
-  std::map<const Group*, const Group*> served_by_;  ///< by group of clients; null if unknown
-  std::set<const Group*> exposed_;                  ///< to a client that may forge requests; null stands for all
+  bool exposed_ = false;  ///< to a client that may forge requests
 };
 
 const bool registered = CheckerCatalog::add<Validity>(

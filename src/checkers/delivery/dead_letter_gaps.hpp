@@ -23,7 +23,7 @@ namespace conclave {
 class DeliveryPolicies {
  public:
   explicit DeliveryPolicies(const RunFacts& facts) {
-    for (const Group& group : facts.roster.groups())
+    for (const Group& group : facts.roster.whole().groups())
       policies_.insert(policies_.end(), group.agents.count, DeliveryPolicy::of(facts.estimate, group));
   }
   const DeliveryPolicy& of(AgentId id) const { return policies_[index(id)]; }

@@ -38,8 +38,7 @@ class Capacity final : public Checker {
     if (const auto* certified = event.record->as<AssignmentCertified>()) on_certified(event, *certified);
     dispatch<RoleAssigned, RoleUnassigned>(*event.record, [&](const auto& record) { roles_.insert(record.role); });
     if (const auto* given = event.record->as<RoleAssigned>()) on_assigned(event, *given);
-    if (const auto* left = event.record->as<RoleUnassigned>())
-      hierarchy_of(event).left_empty.insert({left->epoch, left->role});
+    if (const auto* left = event.record->as<RoleUnassigned>()) hierarchy_.left_empty.insert({left->epoch, left->role});
   }
 
   Verdict conclude(const RunEnd&) override {
@@ -85,15 +84,13 @@ class Capacity final : public Checker {
     std::set<std::pair<Epoch, std::string>> left_empty;  ///< roles of which it was said
   };
 
-  Hierarchy& hierarchy_of(const Event& event) { return hierarchies_[roster_.group_of(event.agent).agents.first]; }
-
   void on_certified(const Event& event, const AssignmentCertified& certified) {
     for (std::size_t role = 0; role < certified.roles.size() && role < certified.holders.size(); role++) {
       const std::size_t holders = certified.holders[role].size();
       const std::string& name = certified.roles[role];
       if (holders > certified.counts[role])
         fail(event, fmt::format("gives `{}` to {} agents, where {} are wanted", name, holders, certified.counts[role]));
-      if (holders < certified.leasts[role] && !hierarchy_of(event).left_empty.contains({certified.epoch, name}))
+      if (holders < certified.leasts[role] && !hierarchy_.left_empty.contains({certified.epoch, name}))
         fail(event, fmt::format("gives `{}` to {} agents, says nothing of it, and {} are the least", name, holders,
                                 certified.leasts[role]));
     }
@@ -107,12 +104,11 @@ class Capacity final : public Checker {
   }
 
   void on_assigned(const Event& event, const RoleAssigned& given) {
-    Hierarchy& hierarchy = hierarchy_of(event);
-    if (hierarchy.epoch != given.epoch) hierarchy.loads.clear();
-    hierarchy.epoch = given.epoch;
+    if (hierarchy_.epoch != given.epoch) hierarchy_.loads.clear();
+    hierarchy_.epoch = given.epoch;
     given_++;
     const Limits& limits = profiles_[given.holder];
-    Load& load = hierarchy.loads[given.holder];
+    Load& load = hierarchy_.loads[given.holder];
     const bool manages = given.role == "root" || given.role.starts_with("manager");
     const std::string holder = roster_.name(given.holder);
     if (!load.roles.insert(given.role).second)
@@ -138,18 +134,20 @@ class Capacity final : public Checker {
   const Roster& roster_;
   const std::vector<std::vector<std::string>> exclusive_;
   std::map<AgentId, Limits> profiles_;
-  std::map<AgentId, Hierarchy> hierarchies_;  ///< by the first agent of the group
+  Hierarchy hierarchy_;
   std::uint64_t given_ = 0;
   std::uint64_t several_ = 0;
   std::set<std::string> roles_;  ///< that were assigned or left empty
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<Capacity>(
-    {.name = "capacity",
-     .family = "hierarchy",
-     .summary = "no member holds more roles or resources than it declared",
-     .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
+const bool registered =
+    CheckerCatalog::add<Capacity>({.name = "capacity",
+                                   .family = "hierarchy",
+                                   .summary = "no member holds more roles or resources than it declared",
+                                   .traits = {.checker = {.property = PropertyKind::safety},
+                                              .idle_when_silent = true,
+                                              .instance = {.part = JudgedPart::group}}});
 
 }  // namespace
 }  // namespace conclave

@@ -36,8 +36,9 @@ class BroadcastOffers final : public Observer {
     return offers_.has(origin, number) ? offers_.offered(origin, number) : started;
   }
   void each_unstarted(Time end, const WorkAccount::Visit& visit) const {
-    for (const AgentId id : AgentRange{agent(0), roster_.size()})
-      if (is_origin(id)) offers_.each_unserved(id, served_, 1, end, visit);
+    for (const Group& group : roster_.groups())
+      for (const AgentId id : group.agents)
+        if (is_origin(id)) offers_.each_unserved(id, served_, 1, end, visit);
   }
 
  private:

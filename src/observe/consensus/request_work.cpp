@@ -52,8 +52,9 @@ void RequestWork::each(Time end, const WorkAccount::Visit& visit) const {
            .started = request.issued.value_or(kNever),
            .taken_up = request.issued || offers_.taken_up(name.first, name.second),
            .event = request.event});
-  for (const AgentId id : AgentRange{agent(0), roster_.size()})
-    if (roster_.truthful(id) && clients_.open_loop(id)) offers_.each_unserved(id, served_, 1, end, visit);
+  for (const Group& group : roster_.groups())
+    for (const AgentId id : group.agents)
+      if (roster_.truthful(id) && clients_.open_loop(id)) offers_.each_unserved(id, served_, 1, end, visit);
 }
 
 bool RequestWork::is_in_running_loop(const WorkUnit& unit, Time end) const {

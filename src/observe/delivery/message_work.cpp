@@ -17,7 +17,7 @@ MessageWork::MessageWork(const RunFacts& facts)
                 .declared = declared_period(facts, kMessagesWork),
                 .limits = "the windows of the layers or of TCP"},
                timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
-  for (const Group& group : roster_.groups())
+  for (const Group& group : roster_.whole().groups())
     carries_.insert(carries_.end(), group.agents.count, has_layer_serving(facts.estimate, group, kMessagesWork));
 }
 

@@ -18,7 +18,7 @@ bool was_crashed(const FaultTimeline& faults, AgentId id, Time at) {
 
 PublicationWork::PublicationWork(const RunFacts& facts)
     : roster_(facts.roster), estimate_(facts.estimate), receipts_(facts), offers_(facts, receipts_.timeline()) {
-  for (const Group& group : roster_.groups()) {
+  for (const Group& group : roster_.whole().groups()) {
     const auto plan = PublishingPlan::of(group, estimate_);
     has_plan_.insert(has_plan_.end(), group.agents.count, plan && plan->messages > 0);
   }

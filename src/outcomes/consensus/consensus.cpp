@@ -380,11 +380,12 @@ class ConsensusOutcome final : public StreamedOutcome {
   /// Null where nobody is faulty.
   OrderedJson recall() const {
     double faulty = 0, caught = 0;
-    for (std::uint32_t i = 0; i < roster_.size(); i++) {
-      if (roster_.honest(agent(i))) continue;
-      faulty++;
-      caught += caught_.contains(agent(i));
-    }
+    for (const Group& group : roster_.groups())
+      for (const AgentId id : group.agents) {
+        if (roster_.honest(id)) continue;
+        faulty++;
+        caught += caught_.contains(id);
+      }
     return faulty == 0 ? OrderedJson() : OrderedJson(caught / faulty);
   }
 

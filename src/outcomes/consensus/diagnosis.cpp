@@ -17,18 +17,14 @@ namespace conclave {
 
 ConsensusDiagnosis::ConsensusDiagnosis(const RunFacts& facts, const FaultTimeline& timeline,
                                        const MemberChanges& changes)
-    : roster_(facts.roster),
-      estimate_(facts.estimate),
-      timeline_(timeline),
-      changes_(changes),
-      reached_(facts.roster.size()) {
+    : roster_(facts.roster), estimate_(facts.estimate), timeline_(timeline), changes_(changes), reached_(facts.roster) {
   for (const Group& group : roster_.groups())
     if (replica_traits(group).quorum != QuorumRule::undeclared && group.agents.count > 0)
       groups_.try_emplace(group.agents.first);
 }
 
 void ConsensusDiagnosis::observe(const Event& event) {
-  std::uint64_t& reached = reached_[index(event.agent)];
+  std::uint64_t& reached = reached_[event.agent];
   if (event.record->as<DiskRecovered>()) disk_recoveries_.emplace(event.agent, event.time);
   const auto note_leader = [&](Replicas& replicas) { replicas.led_from = std::min(replicas.led_from, event.time); };
   dispatch<Voted, Certified, Executed, Checkpointed, PhaseTimedOut, ViewEntered>(
@@ -208,15 +204,15 @@ void ConsensusDiagnosis::add_laggards(const Group& group, const Replicas& replic
   AgentId last = kNobody;
   for (const AgentId id : group.agents) {
     if (group.plan && stake.weight(group.agents.rank(id)) == 0) continue;
-    const auto had = [&](const Execution& execution) { return execution.slot <= reached_[index(id)]; };
+    const auto had = [&](const Execution& execution) { return execution.slot <= reached_[id]; };
     const std::optional<Execution> lacked = slots.get(slots.partition_point(0, slots.size(), had));
     if (!lacked || !timeline_.live(id, end)) continue;
     if (end - std::max(lacked->at, timeline_.up_since(id, end)) < grace) continue;
-    if (behind++ == 0 || reached_[index(id)] < reached_[index(last)]) last = id;
+    if (behind++ == 0 || reached_[id] < reached_[last]) last = id;
   }
   if (behind == 0) return;
   causes.push_back(fmt::format("{} is up but has executed only up to slot {} of {}{}", roster_.name(last),
-                               reached_[index(last)], replicas.highest_executed,
+                               reached_[last], replicas.highest_executed,
                                behind > 1 ? fmt::format(", and {} more replicas are behind", behind - 1) : ""));
 }
 

@@ -11,6 +11,7 @@
 #include "core/checker.hpp"
 #include "core/digest.hpp"
 #include "core/packed_table.hpp"
+#include "observe/agent_table.hpp"
 #include "observe/consensus/member_changes.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/work_account.hpp"
@@ -63,7 +64,7 @@ class ConsensusDiagnosis {
   const FaultTimeline& timeline_;
   const MemberChanges& changes_;
   std::map<AgentId, Replicas> groups_;  ///< by their first agents
-  std::vector<std::uint64_t> reached_;  ///< by agent: the last slot that its state includes
+  AgentTable<std::uint64_t> reached_;   ///< by agent: the last slot that its state includes
   std::set<std::pair<AgentId, Time>> disk_recoveries_;
 };
 

@@ -41,7 +41,7 @@ void suggest_skipping(const NetworkEstimate& estimate, const Group& group, Advis
 }  // namespace
 
 TimerCosts::TimerCosts(const RunFacts& facts)
-    : roster_(facts.roster), estimate_(facts.estimate), executed_at_(facts.roster.size()) {
+    : roster_(facts.roster), estimate_(facts.estimate), executed_at_(facts.roster) {
   for (const Group& group : roster_.groups())
     if (group.agents.count > 0)
       groups_[group.agents.first] = {.group = &group,
@@ -65,13 +65,16 @@ void TimerCosts::observe(const Event& event) {
     lost_at_ = event.time;
   }
   if (!roster_.truthful(event.agent)) return;
-  GroupCosts& costs = std::prev(groups_.upper_bound(event.agent))->second;
+  const auto after = groups_.upper_bound(event.agent);
+  // A client of several instances is in none of their groups.
+  if (after == groups_.begin() || !std::prev(after)->second.group->agents.contains(event.agent)) return;
+  GroupCosts& costs = std::prev(after)->second;
   if (event.kind == EventKind::emitted) return on_emitted(event, costs);
   if (event.kind != EventKind::timer || costs.retry.option.empty() || event.copy != 0 ||
       event.amount != costs.retry.name)
     return;
   const Cost& cost = cost_of(costs, costs.retry.option);
-  const bool progressed = event.time - executed_at_[index(event.agent)] < cost.length;
+  const bool progressed = event.time - executed_at_[event.agent] < cost.length;
   if (!costs.retry.periodic || !progressed) charge(costs, costs.retry.option, event.time);
 }
 
@@ -83,7 +86,7 @@ void TimerCosts::set_open(bool open, Time now) {
 void TimerCosts::on_emitted(const Event& event, GroupCosts& costs) {
   const Record& record = *event.record;
   if (const auto* executed = record.as<Executed>()) {
-    executed_at_[index(event.agent)] = event.time;
+    executed_at_[event.agent] = event.time;
     if (executed->sequence > costs.executed) costs.progressed_at = event.time;
     costs.executed = std::max(costs.executed, executed->sequence);
   } else if (record.as<RequestCompleted>()) {

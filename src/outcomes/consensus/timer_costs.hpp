@@ -20,6 +20,7 @@
 #include "core/event.hpp"
 #include "core/time_window.hpp"
 #include "core/traits.hpp"
+#include "observe/agent_table.hpp"
 
 namespace conclave {
 
@@ -77,7 +78,7 @@ class TimerCosts {
   const Roster& roster_;
   const NetworkEstimate& estimate_;
   std::map<AgentId, GroupCosts> groups_;  ///< by their first agent
-  std::vector<Time> executed_at_;         ///< by agent
+  AgentTable<Time> executed_at_;          ///< by agent
   bool disturbed_ = false;                ///< a message was dropped, or a fault has acted on an agent
   Time cut_at_{};                         ///< when a partition or link outage last dropped a message
   std::optional<Time> lost_at_;           ///< the last disturbance, apart from drops at a host that was off

@@ -93,7 +93,7 @@ class DeliveryOutcome final : public Outcome {
         causes_(facts, *work_),
         restarts_(facts, *work_),
         schedules_(RetrySchedule::of(facts)) {
-    for (const Group& group : facts.roster.groups())
+    for (const Group& group : facts.roster.whole().groups())
       stacks_.insert(stacks_.end(), group.agents.count, SenderStack(group, facts.estimate));
   }
 

@@ -17,7 +17,7 @@ class RestartLosses {
  public:
   /// Borrows the work.
   RestartLosses(const RunFacts& facts, const MessageWork& work) : work_(&work) {
-    for (const Group& group : facts.roster.groups()) {
+    for (const Group& group : facts.roster.whole().groups()) {
       durable_.insert(durable_.end(), group.agents.count, DeliveryPolicy::of(facts.estimate, group).durable);
       applies_ = applies_ || (group.agents.count > 0 && durable_.back());
     }

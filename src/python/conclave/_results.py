@@ -80,6 +80,7 @@ class Run(_TrueIfPassed):
         self.advisories: list[dict[str, Any]] = printed["advisories"]
         self.metrics: dict[str, Any] = printed["metrics"]
         self.outcome: dict[str, Any] = printed["outcome"]
+        self.instances: dict[str, Any] = printed.get("instances", {})  # empty unless a family has several
         self._messages = messages
 
     def __repr__(self) -> str:

@@ -1,11 +1,17 @@
-"""For consensus protocols: quorum sizes, the events that the family's checkers read, and the replicated service."""
+"""For consensus protocols: quorum sizes, the events that the family's checkers read, the replicated service and its client."""
 
-from typing import Any, Iterable
+import functools
+from typing import TYPE_CHECKING, Any, ClassVar, Iterable, NamedTuple
 
+from ._components._agent import Agent
 from ._components._plan import Plan as Plan  # noqa: F401
 from ._declarations._records import BuiltIn
 from ._declarations._types import Digest, Record
+from ._interpreter._warnings import note
 from ._native import native
+
+if TYPE_CHECKING:
+    import asyncio
 
 
 def most_faulty(n: int) -> int:
@@ -86,6 +92,13 @@ class RequestCompleted(BuiltIn, kind="request_completed"):
     result: Digest
 
 
+class CommandSubmitted(BuiltIn, kind="command_submitted"):
+    """A Client has called submit() with a command. Executed names that client and this `request`."""
+    request: int
+    group_first: int
+    command: Any
+
+
 def certified(peers: range, voters: Iterable[int], **fields: Any) -> Certified:
     """The event for a quorum of these voters. `fields` are `phase`, `view`, `sequence` and `digest`."""
     words = [0] * ((len(peers) + 63) // 64)
@@ -120,3 +133,41 @@ class Service:
     def execute(self, slot: int, batch: Record, view: int = 0) -> None:
         """Executes a decided batch, and replies to its clients. Call it in the order of the slots."""
         native.service_execute(view, slot, batch)
+
+
+class Result(NamedTuple):
+    """The answer of a group of replicas."""
+    request: int  # the client's number for the request, as in events
+    state: Digest  # of the group's history up to this request
+
+
+class Client(Agent):
+    """An agent that submits requests to groups of replicas. Its option `consensus_client` has the options of that protocol."""
+    _conclave_submits: ClassVar[bool] = True
+
+    @functools.cached_property
+    def _conclave_submitted(self) -> "dict[int, asyncio.Future[Digest]]":
+        return {}
+
+    async def submit(self, group: str, command: object = None, *, payload_bytes: int = 0) -> Result:
+        """Has the replicas of a group order a request, and returns their result. It retries until they have answered.
+
+        `command` is a message. The request carries its digest, and is as large as it or as `payload_bytes`.
+        Cancelling the call ends only the wait: the request is still retried, and can still be executed.
+        """
+        loop = self._conclave_own_loop()
+        if not isinstance(group, str):
+            raise TypeError(f"submit() takes the name of a group first, and got {type(group).__name__}")
+        for warning in native.client_connect(group):
+            note("unsuitable_option", warning)
+        request: int = native.client_submit(group, command, payload_bytes)
+        future = self._conclave_submitted[request] = loop.create_future()
+        try:
+            return Result(request, await future)
+        finally:
+            self._conclave_submitted.pop(request, None)
+
+    def _conclave_request_completed(self, request: int, state: Digest) -> None:
+        future = self._conclave_submitted.get(request)
+        if future is not None and not future.done():
+            self._conclave_own_loop().step(future.set_result, bytes(state))

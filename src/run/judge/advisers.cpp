@@ -46,6 +46,10 @@ std::vector<ReachedCode> WarningSources::reached() const {
   return all;
 }
 
+Advisories advisories_of(const Checker& checker) {
+  return with_bare_texts(checker.advisories(), checker.warnings(), checker.notes());
+}
+
 void add_checker_advisories(const CheckerSet& checkers, std::span<const CheckResult> results,
                             std::vector<Advisory>& warnings, std::vector<Advisory>& notes) {
   for (std::size_t i = 0; i < results.size(); i++) {
@@ -57,7 +61,7 @@ void add_checker_advisories(const CheckerSet& checkers, std::span<const CheckRes
         list.push_back(std::move(advisory));
       }
     };
-    Advisories advisories = with_bare_texts(checkers[i].advisories(), checkers[i].warnings(), checkers[i].notes());
+    Advisories advisories = advisories_of(checkers[i]);
     add(notes, std::move(advisories.notes));
     if (check.verdict.holds) add(warnings, std::move(advisories.warnings));
   }

@@ -25,6 +25,9 @@ class WarningSources {
   std::vector<std::unique_ptr<WarningSource>> sources_;
 };
 
+/// Also those that the checker gives as bare texts. Requires that it has concluded.
+Advisories advisories_of(const Checker& checker);
+
 /// Appends the notes of all checkers, and the warnings of those whose verdict holds. `results` are their verdicts.
 void add_checker_advisories(const CheckerSet& checkers, std::span<const CheckResult> results,
                             std::vector<Advisory>& warnings, std::vector<Advisory>& notes);

@@ -2,9 +2,26 @@
 
 #include <algorithm>
 
+#include "run/judge/run_instances.hpp"
+#include "run/judge/split_checker.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
+
+namespace {
+
+/// A check whose option `group` selects the agents that it examines is made once.
+std::unique_ptr<Checker> make_checker(const CheckerCatalog::Chosen& check, const RunFacts& facts,
+                                      RunInstances& instances) {
+  const ComponentInfo* info = find_component(CheckerKind::kName, check.name);
+  const Value* selected = check.options.is_map() ? check.options.find("group") : nullptr;
+  if (!info || (selected && selected->is_scalar())) return check.make(facts);
+  const std::vector<RunPart*> parts = instances.parts(info->family, judged_part(*info));
+  if (parts.empty()) return check.make(facts);
+  return std::make_unique<SplitChecker>(check, instances.of(info->family), parts);
+}
+
+}  // namespace
 
 bool has_family(const Scenario& scenario, std::string_view family) {
   const auto belongs = [family](std::string_view kind, const auto& component) {
@@ -17,26 +34,34 @@ bool has_family(const Scenario& scenario, std::string_view family) {
          });
 }
 
-CheckerSet::CheckerSet(const Scenario& scenario, const RunFacts& facts) : CheckerSet(scenario.checks, facts) {
-  scenario_ = &scenario;
+CheckerSet::CheckerSet(const Scenario& scenario, const RunFacts& facts)
+    : scenario_(&scenario), instances_(std::make_shared<RunInstances>(InstanceFinder(scenario), facts)) {
+  for (const CheckerCatalog::Chosen& check : scenario.checks) {
+    names_.push_back(check.name);
+    checkers_.push_back(make_checker(check, facts, *instances_));
+  }
 }
 
-CheckerSet::CheckerSet(std::span<const CheckerCatalog::Chosen> checks, const RunFacts& facts) {
+CheckerSet::CheckerSet(std::span<const CheckerCatalog::Chosen> checks, const RunFacts& facts)
+    : instances_(std::make_shared<RunInstances>(InstanceFinder(facts.roster, facts.estimate), facts)) {
   for (const CheckerCatalog::Chosen& check : checks) {
     names_.push_back(check.name);
-    checkers_.push_back(check.make(facts));
+    checkers_.push_back(make_checker(check, facts, *instances_));
   }
 }
 
 void CheckerSet::subscribe(std::vector<Observer*>& observers) const {
   for (const auto& checker : checkers_) observers.push_back(checker.get());
+  instances_->subscribe(observers);
 }
 
 void CheckerSet::replay(std::span<const Event> events) {
-  for (const auto& checker : checkers_) {
-    const EventKinds interests = checker->interests();
+  std::vector<Observer*> observers;
+  subscribe(observers);
+  for (Observer* observer : observers) {
+    const EventKinds interests = observer->interests();
     for (const Event& event : events)
-      if (interests.contains(event.kind)) checker->observe(event);
+      if (interests.contains(event.kind)) observer->observe(event);
   }
 }
 
@@ -44,6 +69,7 @@ std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end) {
   std::vector<CheckResult> results;
   for (std::size_t i = 0; i < checkers_.size(); i++) {
     CheckResult& result = results.emplace_back(CheckResult{names_[i], checkers_[i]->conclude(end)});
+    if (const auto* split = dynamic_cast<const SplitChecker*>(checkers_[i].get())) result.instances = split->verdicts();
     Verdict& verdict = result.verdict;
     if (!verdict.judged && verdict.holds && has_no_subject(result.name)) verdict.judged = 0;
     if (verdict.judged != 0 || result.violated()) continue;

@@ -27,6 +27,7 @@
 #include "run/judge/long_timers.hpp"
 #include "run/judge/settled_end.hpp"
 #include "run/judge/streamed_run.hpp"
+#include "run/results/instance_outcomes.hpp"
 #include "run/results/performance.hpp"
 #include "run/results/stall_traffic.hpp"
 #include "run/results/trace_recorder.hpp"
@@ -129,15 +130,22 @@ bool has_work_settled(const Scenario& scenario, const NamedOutcomes& outcomes, c
          std::ranges::none_of(counts, [](const WorkCount& count) { return count.open() > 0; });
 }
 
+/// Requires the report's instances.
+nlohmann::ordered_json totals_of(const std::string& name, const Outcome& outcome, const Report& report) {
+  nlohmann::ordered_json totals = outcome.value(report.result.end);
+  InstanceOutcomes::add_up(name, report, totals);
+  return totals;
+}
+
 /// Gives the sink the object of outcome.json.
-void write_outcomes(const NamedOutcomes& outcomes, const RunEnd& end, JsonSink& sink) {
+void write_outcomes(const NamedOutcomes& outcomes, const Report& report, JsonSink& sink) {
   sink.begin_object();
   for (const auto& [name, outcome] : outcomes) {
     if (const auto* streamed = dynamic_cast<const StreamedOutcome*>(outcome.get())) {
       if (streamed->empty()) continue;
       sink.key(name);
-      streamed->write(end, sink);
-    } else if (nlohmann::ordered_json value = outcome->value(end); !value.is_null()) {
+      streamed->write(report.result.end, sink);
+    } else if (nlohmann::ordered_json value = totals_of(name, *outcome, report); !value.is_null()) {
       sink.member(name, std::move(value));
     }
   }
@@ -148,13 +156,14 @@ void write_outcomes(const NamedOutcomes& outcomes, const RunEnd& end, JsonSink& 
 void add_outcomes(const NamedOutcomes& outcomes, Output* file, Report& report) {
   const RunEnd& end = report.result.end;
   if (file) {
-    stream_json([&](JsonSink& sink) { write_outcomes(outcomes, end, sink); },
+    stream_json([&](JsonSink& sink) { write_outcomes(outcomes, report, sink); },
                 [&](std::string_view piece) { file->write(piece); });
     file->write("\n");
   }
   for (const auto& [name, outcome] : outcomes)
     report.outcomes.push_back(
-        {name, file ? nlohmann::ordered_json() : outcome->value(end), outcome->summary_figures(end)});
+        {name, file ? nlohmann::ordered_json() : totals_of(name, *outcome, report),
+         InstanceOutcomes::is_summed(name, report) ? SummaryFigures() : outcome->summary_figures(end)});
 }
 
 /// Those of the scenario, its options, the engine and the faults. Requires the report's result.
@@ -197,6 +206,8 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
       run.estimate(), &recorder,     &work};
   CheckerSet checkers(scenario, facts);
   const NamedOutcomes outcomes = make_outcomes(scenario, facts, detail);
+  InstanceOutcomes instances(checkers.instances(), detail);
+  for (const auto& [name, outcome] : outcomes) instances.add(name);
   checkers.subscribe(options.observers);
   for (const auto& [name, outcome] : outcomes) options.observers.push_back(outcome.get());
   const FaultLog faults(roster, recorder.timeline());
@@ -232,6 +243,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
   add_absent_families(report);
   add_checker_advisories(checkers, report.checks, report.warnings, report.notes);
+  instances.conclude(report);
   add_outcomes(outcomes, files.outcome, report);
   std::vector<const Outcome*> observed;
   for (const auto& [name, outcome] : outcomes) observed.push_back(outcome.get());

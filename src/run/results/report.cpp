@@ -95,6 +95,12 @@ Json verdict_value(const Report& report) {
            {"scenario_hash", report.scenario_hash},
            {"sim_time_s", seconds(report.result.last_event)}};
   if (!report.performance.is_null()) out["performance"] = report.performance;
+  if (!report.instances.empty()) {
+    // The names are distinct, and an insertion by key would compare each with all before it.
+    auto& instances = (out["instances"] = Json::object()).get_ref<Json::object_t&>();
+    instances.reserve(report.instances.size());
+    for (const InstanceResult& instance : report.instances) instances.emplace_back(instance.name, instance.value);
+  }
   for (const ColumnReading& read : report.scenario.columns_read)
     out["columns_read"].push_back(
         {{"file", read.file}, {"column", read.column}, {"as", read.read_as}, {"unit", read.unit}});

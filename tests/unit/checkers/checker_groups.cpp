@@ -58,20 +58,6 @@ bool suffices(const std::string& protocol, std::uint32_t votes) {
 
 }  // namespace
 
-TEST_CASE("each group has a log of its own") {
-  Stage stage("total_order", "pbft");
-  stage.execute(0, 1s, 12, 1, kOne);
-  stage.execute(1, 2s, 12, 1, kOne);
-  stage.execute(6, 1s, 13, 1, kOther);
-  stage.tell(0, 3s, Checkpointed{.sequence = 1, .state = kOne});
-  stage.tell(6, 3s, Checkpointed{.sequence = 1, .state = kOther});
-  CHECK(stage.verdict().holds);
-  stage.execute(7, 4s, 13, 1, kOne);  // not as replica 6 had it
-  const Verdict verdict = stage.verdict();
-  CHECK_FALSE(verdict.holds);
-  CHECK(verdict.subject.agents == std::vector{agent(7), agent(6)});
-}
-
 TEST_CASE("what one group has answered makes no state of another one old") {
   Stage stage("belief", "pbft");
   stage.execute(6, 1s, 13, 1, kOther);

@@ -127,6 +127,9 @@ def component(kind: str, base: type, name: str, family: str, traits: Traits | No
             flagged |= {"calls_models"}
             flagged |= {"relays_calls"} if getattr(cls, "_conclave_relays_calls", False) else set()
             own_traits = own_traits._with_token_counts()
+        if getattr(cls, "_conclave_submits", False):
+            flagged |= {"submits"}
+            own_traits = own_traits._replace(addresses_groups=True)
         note(Component(kind, name, cls, caller_place(), family, flagged, own_traits))
         return cls
     return declare

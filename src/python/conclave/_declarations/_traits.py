@@ -50,6 +50,9 @@ class Traits(NamedTuple):
     suspects_after: str = ""
     changes_members: bool = False
     change_delay: int = 0
+    joins: str = ""
+    addresses_groups: bool = False
+    per_instance: bool = False
 
     def _check(self) -> None:
         for name, value in self._asdict().items():

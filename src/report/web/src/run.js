@@ -4,6 +4,7 @@ import { h, section } from "./dom.js";
 import { failureCause, possibleCauses, stuckWork } from "./failure.js";
 import { families } from "./families.js";
 import { faultIntervals, faultTimeline } from "./fault_intervals.js";
+import { instancesSection } from "./instances.js";
 import { latencyBreakdown } from "./latency_breakdown.js";
 import { movement } from "./movement.js";
 import { legendOf, picture } from "./picture.js";
@@ -164,6 +165,7 @@ export function runReport(about) {
     failed && leading,
     trace && faultTimeline(about.faults, trace, about.outcome?.consensus?.changes),
     workSection(verdict),
+    instancesSection(verdict.instances),
     section("Reproduce this run", commandLine(about.command),
       failed && [h("p", {}, "Shrink the failure to a minimal scenario:"), commandLine(about.smaller)]),
     checksOf(verdict.checks),

@@ -1,0 +1,20 @@
+// The lines of a run's summary that give the figures of each instance.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "run/results/report.hpp"
+
+namespace conclave {
+
+struct InstanceLine {
+  std::string name;
+  std::string text;
+};
+
+/// One line for each instance. For more than a handful, the range of each figure with the instances at its ends.
+std::vector<InstanceLine> instance_lines(std::span<const InstanceResult> instances, bool full);
+
+}  // namespace conclave

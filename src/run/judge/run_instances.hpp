@@ -1,0 +1,126 @@
+// Divides a run's events among the instances of its families (scenario/instances.hpp). An observer of one part sees
+// only the events of that part's agents, and a roster that lists only its groups. It reads the run's faults like any
+// other. A family with one instance has no parts, so its observers subscribe to the run directly and pay nothing.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "core/run_end.hpp"
+#include "core/work_control.hpp"
+#include "observe/link_cuts.hpp"
+#include "observe/work_recorder.hpp"
+#include "scenario/instances.hpp"
+
+namespace conclave {
+
+/// Some groups of a run, with their observers.
+class RunPart {
+ public:
+  /// Borrows the instance, which is null for groups outside every instance, and what `run` refers to.
+  RunPart(const RunFacts& run, const FamilyInstance* instance, std::span<const std::size_t> groups);
+  RunPart(const RunPart&) = delete;
+  RunPart& operator=(const RunPart&) = delete;
+
+  const FamilyInstance* instance() const { return instance_; }
+  /// To construct its observers with.
+  const RunFacts& facts() const { return facts_; }
+  /// Borrows the observer.
+  void add(Observer& observer) { observers_.push_back(&observer); }
+
+ private:
+  friend class EventRouter;
+
+  void observe(const Event& event) const {
+    for (Observer* observer : interested_[static_cast<std::size_t>(event.kind)]) observer->observe(event);
+  }
+
+  const FamilyInstance* instance_;
+  const Roster roster_;
+  WorkRecorder work_;
+  const RunFacts facts_;
+  std::vector<Observer*> observers_{&work_};
+  std::array<std::vector<Observer*>, kEventKinds> interested_;
+};
+
+/// Gives each event to the part of its agent, or to the part that the agent has addressed (core/group_addressed.hpp).
+/// It also passes on what the engine tells its observers outside the events.
+class EventRouter final : public Observer, public LinkCutsReader, public ComputationReader, public IdleRunReader {
+ public:
+  /// Borrows the family's name, and what `run` refers to.
+  EventRouter(const RunFacts& run, std::string_view family);
+
+  /// Requires groups that are in no other part.
+  void add_part(const FamilyInstance* instance, std::span<const std::size_t> groups);
+  std::deque<RunPart>& parts() { return parts_; }
+  /// Requires that the parts have all their observers.
+  void prepare();
+
+  EventKinds interests() const override { return interests_; }
+  void observe(const Event& event) override;
+  void set_link_cuts(std::shared_ptr<const LinkCuts> cuts) override;
+  void annotated(Time at, const Record& note) override;
+  void computed(Time at, const Record& note, Duration core_time) override;
+  void note_idle_run() override;
+
+ private:
+  /// An agent that has addressed other parts than its own.
+  struct Guest {
+    RunPart* next = nullptr;        ///< receives its next emitted event
+    std::set<std::uint32_t> hosts;  ///< the first agents of the groups that it has addressed
+  };
+
+  void address(AgentId guest, AgentId group_first);
+  /// Returns true if the event does not belong to the guest's own part.
+  bool route_of_guest(const Event& event, Guest& guest);
+
+  const RunFacts run_;
+  const std::string_view family_;
+  std::deque<RunPart> parts_;
+  std::vector<RunPart*> part_of_;  ///< by agent; null if it is in none
+  std::map<AgentId, Guest> guests_;
+  EventKinds interests_{};
+  std::vector<ComputationReader*> computation_readers_;
+};
+
+/// For which part of a run this checker or outcome is made; never `undeclared`.
+JudgedPart judged_part(const ComponentInfo& component);
+
+class RunInstances {
+ public:
+  /// Borrows what both refer to.
+  RunInstances(InstanceFinder finder, const RunFacts& run) : finder_(std::move(finder)), run_(run) {}
+
+  /// Borrows the name.
+  const FamilyInstances& of(std::string_view family);
+  /// The parts for which a component of this family is made; empty if it is made once for the run.
+  std::vector<RunPart*> parts(std::string_view family, JudgedPart judged);
+  /// Requires that the parts have all their observers.
+  void subscribe(std::vector<Observer*>& observers);
+  /// A note for each family so far whose instances could not be told apart.
+  std::vector<Advisory> notes() const;
+
+ private:
+  using Division = std::vector<std::pair<const FamilyInstance*, std::vector<std::size_t>>>;
+
+  /// The groups outside every instance get a part too, so that no event escapes a checker.
+  Division by_instance(const FamilyInstances& instances) const;
+  Division by_group(const FamilyInstances& instances) const;
+
+  const InstanceFinder finder_;
+  const RunFacts run_;
+  std::map<std::string_view, FamilyInstances> families_;
+  std::map<std::pair<std::string_view, JudgedPart>, std::unique_ptr<EventRouter>> routers_;  ///< null without parts
+};
+
+}  // namespace conclave

@@ -1,0 +1,162 @@
+#include "run/judge/split_checker.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "core/join_text.hpp"
+#include "run/judge/advisers.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A text names this many parts, and counts the others.
+constexpr std::size_t kPartsNamed = 4;
+
+struct PartVerdict {
+  std::string name;
+  Verdict verdict;
+  bool required = false;  ///< the check is vacuous if it is so for this part
+
+  CheckState state() const {
+    if (!verdict.holds) return CheckResult{{}, verdict}.state();
+    const bool has_cases = required ? verdict.judged != 0 || verdict.holds_without_cases : verdict.judged != 0;
+    return has_cases ? CheckState::holds : CheckState::vacuous;
+  }
+};
+using PartVerdicts = std::vector<const PartVerdict*>;
+
+std::string listed_parts(std::span<const std::string> names) {
+  const std::span<const std::string> named = names.first(std::min(names.size(), kPartsNamed));
+  const std::string text = fmt::format("`{}`", join_text(std::vector(named.begin(), named.end()), "`, `"));
+  return named.size() == names.size() ? text : fmt::format("{} and {} more", text, names.size() - named.size());
+}
+
+std::string labelled_text(const PartVerdict& part, bool reworded) {
+  std::string_view text = reworded && !part.verdict.reworded.empty() ? part.verdict.reworded : part.verdict.detail;
+  if (text.starts_with(kVacuousPrefix)) text.remove_prefix(kVacuousPrefix.size());
+  return fmt::format("`{}`: {}", part.name, text);
+}
+
+/// The verdict of the first part, with the names of all.
+Verdict verdict_of_first(const PartVerdicts& parts) {
+  std::vector<std::string> names;
+  for (const PartVerdict* part : parts) names.push_back(part->name);
+  const std::string others = names.size() > 1 ? "; likewise " + listed_parts(std::span(names).subspan(1)) : "";
+  Verdict verdict = parts.front()->verdict;
+  verdict.detail = labelled_text(*parts.front(), false) + others;
+  if (!verdict.reworded.empty()) verdict.reworded = labelled_text(*parts.front(), true) + others;
+  verdict.values.emplace_back("instances", std::move(names));
+  return verdict;
+}
+
+/// A part whose verdict has a subject has something to show, such as whom it convicts, so it comes first.
+Verdict verdict_of_all(PartVerdicts parts) {
+  std::ranges::stable_partition(parts, [](const PartVerdict* part) { return !part->verdict.subject.events.empty(); });
+  const auto text = [&](bool reworded) {
+    std::vector<std::string> texts;
+    for (std::size_t i = 0; i < std::min(parts.size(), kPartsNamed); i++)
+      texts.push_back(labelled_text(*parts[i], reworded));
+    if (parts.size() > kPartsNamed) texts.push_back(fmt::format("holds in {} more", parts.size() - kPartsNamed));
+    return join_text(texts, " · ");
+  };
+  Verdict verdict = parts.front()->verdict;
+  verdict.detail = text(false);
+  verdict.reworded = text(true) == verdict.detail ? "" : text(true);
+  if (verdict.subject.events.empty()) verdict.values.clear();
+  return verdict;
+}
+
+/// Requires a part. Unless `named`, the verdict of the only part that matters stays as it is.
+Verdict combined_verdict(const std::vector<PartVerdict>& parts, bool named) {
+  PartVerdicts violated, untested, holding, vacuous;
+  std::optional<std::uint64_t> judged;
+  for (const PartVerdict& part : parts) {
+    const CheckState state = part.state();
+    if (part.verdict.judged) judged = judged.value_or(0) + *part.verdict.judged;
+    if (state == CheckState::violated) violated.push_back(&part);
+    if (state == CheckState::holds) holding.push_back(&part);
+    if (state == CheckState::vacuous) (part.required ? untested : vacuous).push_back(&part);
+  }
+  if (violated.empty() && untested.empty() && holding.empty()) return vacuous.front()->verdict;
+  const PartVerdicts& deciding = !violated.empty() ? violated : !untested.empty() ? untested : holding;
+  Verdict verdict = !named && deciding.size() == 1 ? deciding.front()->verdict
+                    : &deciding == &holding        ? verdict_of_all(holding)
+                                                   : verdict_of_first(deciding);
+  if (&deciding != &untested) verdict.judged = judged;
+  return verdict;
+}
+
+}  // namespace
+
+SplitChecker::SplitChecker(const CheckerCatalog::Chosen& check, const FamilyInstances& instances,
+                           std::span<RunPart* const> parts)
+    : name_(check.name),
+      instances_(instances),
+      is_own_check_(std::ranges::any_of(
+          instances.all, [&](const FamilyInstance& instance) { return instance.own_checks.contains(check.name); })) {
+  for (RunPart* part : parts) part->add(*pieces_.emplace_back(Piece{part, check.make(part->facts())}).checker);
+}
+
+bool SplitChecker::applies_to(const FamilyInstance* instance) const {
+  return instance && (instance->own_checks.contains(name_) || (!is_own_check_ && !instance->only_own_checks));
+}
+
+Verdict SplitChecker::conclude(const RunEnd& end) {
+  const bool several = instances_.has_several();
+  const bool needs_faults = traits_of(CheckerKind::kName, name_).instance.examines_faults;
+  std::vector<PartVerdict> instances;
+  for (auto piece = pieces_.begin(); piece != pieces_.end();) {
+    const FamilyInstance* instance = piece->part->instance();
+    std::vector<PartVerdict> groups;
+    for (; piece != pieces_.end() && (!several || piece->part->instance() == instance); ++piece)
+      groups.push_back({piece->part->facts().roster.groups().front().name, piece->checker->conclude(end)});
+    if (!several) return combined_verdict(groups, false);
+    PartVerdict own{instance ? instance->name : "other groups", combined_verdict(groups, false), applies_to(instance)};
+    if (!own.required && own.verdict.holds && !own.verdict.judged) continue;
+    if (instance && (own.required || own.state() != CheckState::vacuous))
+      verdicts_.push_back({own.name, own.state(), own.verdict.judged, own.verdict.detail});
+    own.required = own.required && !(needs_faults && own.state() == CheckState::vacuous);
+    instances.push_back(std::move(own));
+  }
+  return instances.empty() ? Verdict{.detail = "it applies to no instance", .judged = 0}
+                           : combined_verdict(instances, true);
+}
+
+Advisories SplitChecker::advisories() const {
+  using Sources = std::vector<std::pair<Advisory, std::vector<std::string>>>;
+  Sources warnings, notes;
+  for (const auto& [part, checker] : pieces_) {
+    const Advisories own = advisories_of(*checker);
+    for (const auto& [list, sources] : {std::pair(&own.warnings, &warnings), std::pair(&own.notes, &notes)})
+      for (const Advisory& advisory : *list) {
+        auto same = std::ranges::find(*sources, advisory.text, [](const auto& each) { return each.first.text; });
+        if (same == sources->end()) same = sources->insert(same, {advisory, {}});
+        if (instances_.has_several() && part->instance()) same->second.push_back(part->instance()->name);
+      }
+  }
+  const auto labelled = [](Sources& sources) {
+    std::vector<Advisory> all;
+    for (auto& [advisory, names] : sources) {
+      if (!names.empty()) {
+        advisory.text = fmt::format("{}: {}", listed_parts(names), advisory.text);
+        advisory.values.emplace_back("instances", std::move(names));
+      }
+      all.push_back(std::move(advisory));
+    }
+    return all;
+  };
+  return {labelled(warnings), labelled(notes)};
+}
+
+bool SplitChecker::needs_time(Time stop_at) const {
+  return std::ranges::any_of(pieces_, [&](const Piece& piece) {
+    const auto* demand = dynamic_cast<const TimeDemand*>(piece.checker.get());
+    return demand && applies_to(piece.part->instance()) && demand->needs_time(stop_at);
+  });
+}
+
+}  // namespace conclave

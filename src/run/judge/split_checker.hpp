@@ -1,0 +1,50 @@
+// One check of a run whose family has several parts: a checker for each part, and the combination of their verdicts.
+//
+// The check is violated if one instance violates it. Otherwise it is vacuous if one instance to which it applies gave
+// it nothing to examine, because the others say nothing about that one. Otherwise it holds.
+#pragma once
+
+#include <memory>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "core/component.hpp"
+#include "core/run_end.hpp"
+#include "run/judge/checker_set.hpp"
+#include "run/judge/run_instances.hpp"
+
+namespace conclave {
+
+class SplitChecker final : public Checker, public TimeDemand {
+ public:
+  /// Adds a checker to each part. Borrows the instances and the parts, those of one instance being adjacent.
+  SplitChecker(const CheckerCatalog::Chosen& check, const FamilyInstances& instances, std::span<RunPart* const> parts);
+
+  /// The parts' router has the events.
+  EventKinds interests() const override { return {}; }
+  void observe(const Event&) override {}
+  Verdict conclude(const RunEnd& end) override;
+  Advisories advisories() const override;
+  bool needs_time(Time stop_at) const override;
+  /// Valid after conclude(). Empty if the family has one instance.
+  const std::vector<InstanceVerdict>& verdicts() const { return verdicts_; }
+
+ private:
+  struct Piece {
+    const RunPart* part;
+    std::unique_ptr<Checker> checker;
+  };
+
+  /// False for groups outside every instance, and for an instance whose protocols cannot give the check a case.
+  bool applies_to(const FamilyInstance* instance) const;
+
+  const std::string name_;
+  const FamilyInstances& instances_;
+  const bool is_own_check_;  ///< some instance lists it in `own_checks`
+  std::vector<Piece> pieces_;
+  std::vector<InstanceVerdict> verdicts_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,158 @@
+#include "run/results/instance_outcomes.hpp"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "core/metric_catalogue.hpp"
+#include "observe/served_work.hpp"
+#include "run/results/work_ledger.hpp"
+#include "run/results/work_summary.hpp"
+
+namespace conclave {
+
+namespace {
+
+std::span<const std::string> summed_paths(std::string_view outcome) {
+  for (const OutcomeKeys& keys : declared_outcomes())
+    if (keys.outcome == outcome) return keys.summed;
+  return {};
+}
+
+/// Null if the object does not have the path, whose keys are separated by dots.
+template <class Object>
+Object* member_at(Object& object, std::string_view path) {
+  const std::size_t dot = path.find('.');
+  const auto found = object.find(std::string(path.substr(0, dot)));
+  if (found == object.end()) return nullptr;
+  return dot == std::string_view::npos ? &*found : member_at(*found, path.substr(dot + 1));
+}
+
+void add_value(nlohmann::ordered_json& sum, const nlohmann::ordered_json& value) {
+  if (sum.is_null())
+    sum = value;
+  else if (sum.is_array() && value.is_array())
+    sum.insert(sum.end(), value.begin(), value.end());
+  else if (sum.is_number_integer() && value.is_number_integer())
+    sum = sum.get<std::int64_t>() + value.get<std::int64_t>();
+  else if (sum.is_number() && value.is_number())
+    sum = sum.get<double>() + value.get<double>();
+}
+
+/// The report's instances by name, in the order of their first use.
+class InstanceResults {
+ public:
+  explicit InstanceResults(Report& report) : all_(report.instances) {}
+
+  InstanceResult& operator[](const std::string& name) {
+    const auto [known, fresh] = positions_.try_emplace(name, all_.size());
+    if (fresh) {
+      all_.push_back({name, nlohmann::ordered_json::object()});
+      for (const char* key : {"groups", "checks", "work", "work_timing", "outcome"})
+        all_.back().value[key] = nlohmann::ordered_json::object();
+    }
+    return all_[known->second];
+  }
+
+ private:
+  std::vector<InstanceResult>& all_;
+  std::map<std::string, std::size_t> positions_;
+};
+
+/// Of a checker that the scenario lists several times, the worst verdict stays.
+void add_instance_checks(const CheckResult& check, InstanceResults& results,
+                         std::map<std::pair<std::string, std::string>, CheckState>& worst) {
+  for (const InstanceVerdict& verdict : check.instances) {
+    const auto [known, fresh] = worst.try_emplace({verdict.instance, check.name}, verdict.state);
+    if (!fresh && verdict.state <= known->second) continue;
+    known->second = verdict.state;
+    nlohmann::ordered_json value{{"state", name_of(verdict.state)}, {"detail", verdict.detail}};
+    if (verdict.judged) value["judged"] = *verdict.judged;
+    results[verdict.instance].value["checks"][check.name] = std::move(value);
+  }
+}
+
+}  // namespace
+
+InstanceOutcomes::Entry& InstanceOutcomes::entry_of(std::string_view family, const RunPart& part) {
+  const auto known = std::ranges::find(entries_, &part, &Entry::part);
+  if (known != entries_.end()) return *known;
+  const RunFacts& facts = part.facts();
+  Entry& entry = entries_.emplace_back(Entry{family, &part});
+  if (std::ranges::any_of(facts.roster.groups(), bundles_its_work))
+    entry.own_work = &facts.work->source<UserWork>(facts);
+  return entry;
+}
+
+void InstanceOutcomes::add(const std::string& name) {
+  const ComponentInfo& info = *find_component(OutcomeKind::kName, name);
+  if (judged_part(info) == JudgedPart::run) return;
+  const std::vector<RunPart*> parts = instances_.parts(info.family, JudgedPart::instance);
+  if (parts.empty()) return;
+  ResultDetail& detail = details_.try_emplace(info.name, detail_).first->second;
+  detail.auxiliary_work = false;
+  if (summed_paths(name).empty()) detail.limit(std::max<std::size_t>(kShortListEntries / parts.size(), 1));
+  Diagnostics none;
+  const OutcomeCatalog::Chosen chosen = OutcomeCatalog::configure(name, Value(), none);
+  for (RunPart* part : parts) {
+    if (!part->instance()) continue;
+    Outcome& outcome =
+        *entry_of(info.family, *part).outcomes.emplace_back(Named{name, chosen.make(part->facts())}).outcome;
+    outcome.set_result_detail(detail);
+    part->add(outcome);
+  }
+}
+
+void InstanceOutcomes::add_figures(const Entry& entry, const RunEnd& end, InstanceResult& result) {
+  nlohmann::ordered_json& groups = result.value["groups"][std::string(entry.family)];
+  for (const Group& group : entry.part->facts().roster.groups()) groups.push_back(group.name);
+  WorkLedger ledger(end.at);
+  std::vector<WorkCount> counts;
+  const auto add_accounts = [&](const std::vector<const WorkAccount*>& accounts) {
+    for (const WorkAccount* account : accounts)
+      if (account->kind().role != WorkRole::auxiliary) ledger.add(*account);
+  };
+  for (const auto& [name, outcome] : entry.outcomes) add_accounts(outcome->work_accounts());
+  if (entry.own_work) add_accounts(entry.own_work->accounts());
+  for (const WorkLedger::Entry& kind : ledger.entries()) counts.push_back(kind.count);
+  for (const auto& [name, outcome] : entry.outcomes) {
+    for (WorkCount& count : outcome->work(end))
+      if (count.offered > 0) counts.push_back(std::move(count));
+    if (nlohmann::ordered_json value = outcome->value(end); !value.is_null())
+      result.value["outcome"][name] = std::move(value);
+    result.outcomes.push_back({name, {}, outcome->summary_figures(end)});
+  }
+  result.value["work"].update(work_value(counts));
+  result.value["work_timing"].update(ledger.timing_value());
+}
+
+void InstanceOutcomes::conclude(Report& report) const {
+  InstanceResults results(report);
+  for (const Entry& entry : entries_) add_figures(entry, report.result.end, results[entry.part->instance()->name]);
+  std::map<std::pair<std::string, std::string>, CheckState> worst;
+  for (const CheckResult& check : report.checks) add_instance_checks(check, results, worst);
+  for (Advisory& note : instances_.notes()) report.notes.push_back(std::move(note));
+}
+
+bool InstanceOutcomes::is_summed(std::string_view name, const Report& report) {
+  return !summed_paths(name).empty() && std::ranges::any_of(report.instances, [&](const InstanceResult& instance) {
+    return instance.value.at("outcome").contains(std::string(name));
+  });
+}
+
+void InstanceOutcomes::add_up(std::string_view name, const Report& report, nlohmann::ordered_json& totals) {
+  if (!is_summed(name, report)) return;
+  for (const std::string& path : summed_paths(name)) {
+    nlohmann::ordered_json* total = member_at(totals, path);
+    nlohmann::ordered_json sum;
+    for (const InstanceResult& instance : report.instances)
+      if (const auto* value = member_at(instance.value.at("outcome"), std::string(name) + "." + path))
+        add_value(sum, *value);
+    if (!total || sum.is_null()) continue;
+    if (member_at(totals, std::string(kShortenedKey) + "." + path) && sum.size() > total->size())
+      sum.erase(sum.begin() + static_cast<std::ptrdiff_t>(total->size()), sum.end());
+    *total = std::move(sum);
+  }
+}
+
+}  // namespace conclave

@@ -1,0 +1,59 @@
+// The figures of each instance, which stand beside the totals if a family has several. The totals come from outcomes
+// that see the whole run, because percentiles cannot be added up.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/outcome.hpp"
+#include "core/result_detail.hpp"
+#include "observe/user_work.hpp"
+#include "run/judge/run_instances.hpp"
+#include "run/results/report.hpp"
+
+namespace conclave {
+
+class InstanceOutcomes {
+ public:
+  /// Borrows both.
+  InstanceOutcomes(RunInstances& instances, const ResultDetail& detail) : instances_(instances), detail_(detail) {}
+  InstanceOutcomes(const InstanceOutcomes&) = delete;
+  InstanceOutcomes& operator=(const InstanceOutcomes&) = delete;
+
+  /// Makes this outcome for each instance of its family, if there are several.
+  void add(const std::string& name);
+  /// Requires the report's checks.
+  void conclude(Report& report) const;
+  /// Replaces those totals of an outcome that the metric catalogue declares as sums of the instances' values.
+  static void add_up(std::string_view name, const Report& report, nlohmann::ordered_json& totals);
+  /// True if add_up() has something to replace. The summary of the whole run's outcome then mixes the instances up.
+  static bool is_summed(std::string_view name, const Report& report);
+
+ private:
+  struct Named {
+    std::string name;
+    std::unique_ptr<Outcome> outcome;
+  };
+  struct Entry {
+    std::string_view family;
+    const RunPart* part;
+    std::vector<Named> outcomes{};
+    /// Of the work that replicas serve themselves; null if they serve none.
+    const UserWork* own_work = nullptr;
+  };
+
+  Entry& entry_of(std::string_view family, const RunPart& part);
+  static void add_figures(const Entry& entry, const RunEnd& end, InstanceResult& result);
+
+  RunInstances& instances_;
+  const ResultDetail& detail_;
+  /// With shorter lists, so that all instances together list about as many entries as one run with short lists.
+  std::map<std::string_view, ResultDetail> details_;
+  std::vector<Entry> entries_;
+};
+
+}  // namespace conclave

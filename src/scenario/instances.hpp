@@ -1,0 +1,76 @@
+// Finds the instances of a family: the sets of groups that work together, such as a shard with its clients.
+//
+// A component names the other groups of its instance in the option that its trait `joins` declares, and groups that are
+// joined directly or through others form one instance. Where that trait is missing, the rules err towards one instance,
+// because a checker that sees only a part of an exchange would report a violation:
+//
+//   - A built-in component, such as a delivery layer, carries whatever its group sends. Its group is joined with every
+//     group that an option of its stack names, and with those of its overlay.
+//   - A user's component can send to anybody, so its family has one instance.
+#pragma once
+
+#include <cstddef>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/component.hpp"
+#include "core/roster.hpp"
+
+namespace conclave {
+
+struct Scenario;
+
+struct FamilyInstance {
+  std::string name;                 ///< of its leading group
+  std::vector<std::size_t> groups;  ///< positions in the roster, in ascending order
+  /// The checks that its components list in the trait `own_checks`.
+  std::set<std::string_view> own_checks{};
+  bool only_own_checks = true;
+};
+
+struct FamilyInstances {
+  /// In the order of their first groups.
+  std::vector<FamilyInstance> all;
+  /// A user's group that does not say which groups it uses, if several instances have become one for that reason.
+  std::string joined_by{};
+
+  bool has_several() const { return all.size() > 1; }
+};
+
+class InstanceFinder {
+ public:
+  /// Borrows the scenario.
+  explicit InstanceFinder(const Scenario& scenario);
+  /// For a driver without a scenario. Borrows both arguments.
+  InstanceFinder(const Roster& roster, const NetworkEstimate& estimate);
+
+  /// The family `any` has no instances.
+  FamilyInstances of(std::string_view family) const;
+
+ private:
+  struct Stacked {
+    const ComponentInfo* info;
+    const Value* options;  ///< null if they are not known
+  };
+  struct Member;
+  class Links;
+
+  /// Also adds the protocols that the component embeds, such as the client of `committed`.
+  void add(const ComponentInfo* info, const Value* options);
+  /// The positions of the groups that a value names, at any depth.
+  void find_groups(const Value& value, std::vector<std::size_t>& found) const;
+  /// Also links the group with those that it joins.
+  Member member_of(std::size_t group, std::string_view family, Links& links) const;
+  void link_named_groups(Links& links) const;
+  /// The first group that may use any instance of the family; null if there is none.
+  const Group* undeclared_user(const std::vector<Member>& members, const Links& links) const;
+  std::vector<FamilyInstance> collect(std::string_view family, const std::vector<Member>& members, Links& links) const;
+
+  const Roster& roster_;
+  std::vector<std::vector<Stacked>> stacks_;  ///< by group
+  std::set<std::size_t> offering_;            ///< the groups that have a workload
+};
+
+}  // namespace conclave
