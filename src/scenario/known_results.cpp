@@ -64,7 +64,8 @@ std::optional<ResultAbsence> absence_of_instance(const std::string& name, const 
   if (names.empty())
     return ResultAbsence{"no family of the scenario has several instances", "use the path without `instances.GROUP`"};
   if (name.empty() || contains(names, name)) return std::nullopt;
-  return ResultAbsence{fmt::format("the scenario has no instance `{}`", name), suggestion(name, names)};
+  return ResultAbsence{fmt::format("the scenario has no instance `{}`", name), suggestion(name, names),
+                       !nearest(name, names).empty()};
 }
 
 }  // namespace

@@ -265,13 +265,23 @@ class Bundles final : public Outcome {
 
   Totals count(Time end) const {
     Totals totals;
+    if (stream_.empty()) totals.optimum = 0;
+    for (const Group& group : roster_.groups()) add(group.agents, totals);
+    add(stream_.totals(end), totals);
+    return totals;
+  }
+
+  /// Each group has its own tasks.
+  void add(AgentRange group, Totals& totals) const {
     std::map<std::size_t, Millionths> best, best_done;
     std::vector<std::shared_ptr<const BundlesBegun>> agents;
-    for (const auto& [id, member] : members_) {
+    std::size_t tasks = 0;
+    for (auto next = members_.lower_bound(group.first); next != members_.end() && group.contains(next->first); ++next) {
+      const Member& member = next->second;
       totals.agreed += member.has_agreed();
       if (!member.begun) continue;
       agents.push_back(member.begun);
-      totals.tasks = std::max(totals.tasks, member.begun->worth.scores.size());
+      tasks = std::max(tasks, member.begun->worth.scores.size());
       if (!member.agreed) continue;
       totals.rounds = std::max(totals.rounds, member.agreed->rounds);
       const TaskRoute route = member.agreed->route();
@@ -285,13 +295,14 @@ class Bundles final : public Outcome {
         done = std::max(done, worths[i]);
       }
     }
-    totals.taken = best.size();
-    totals.done = best_done.size();
+    if (agents.empty()) return;
+    totals.tasks += tasks;
+    totals.taken += best.size();
+    totals.done += best_done.size();
     for (const auto& [task, score] : best) totals.value += score;
     for (const auto& [task, score] : best_done) totals.done_value += score;
-    if (stream_.empty()) totals.optimum = best_bundles(agents);
-    add(stream_.totals(end), totals);
-    return totals;
+    const std::optional<Millionths> optimum = totals.optimum ? best_bundles(agents) : std::nullopt;
+    totals.optimum = optimum ? std::optional(*totals.optimum + *optimum) : std::nullopt;
   }
 
   static void add(const BundleStreamTasks::Totals& stream, Totals& totals) {

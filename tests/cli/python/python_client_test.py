@@ -23,6 +23,7 @@ class Writer(Client):
 """
 SCENARIO = """\
 edition: 2
+seed: 1
 python: [writer.py]
 platform: { star: { hosts: 9 } }
 agents:

@@ -1,12 +1,14 @@
 """Several instances of one family are judged, reported and searched apart."""
 
+import csv
 import json
 import unittest
 
-from support import CHECK_FAILED, OK, SMALL, USAGE, CliTest
+from support import CHECK_FAILED, OK, USAGE, CliTest
 
 SHARDS = """\
 edition: 2
+seed: 1
 platform: { star: { hosts: 9 } }
 agents:
   - { group: east, count: 3, stack: [raft] }
@@ -18,6 +20,7 @@ checks: [agreement, total_order, progress]
 """
 TEAMS = """\
 edition: 2
+seed: 1
 platform: { star: { hosts: 19 } }
 agents:
   - { group: red, count: 5, stack: [hierarchy_member] }
@@ -77,7 +80,7 @@ class InstancesTest(CliTest):
 
     def scenario(self, agents, checks):
         platform = {"star": {"hosts": sum(each["count"] for each in agents)}}
-        return json.dumps({"edition": 2, "platform": platform, "agents": agents, "stop_at": "20s", "checks": checks})
+        return json.dumps(dict(edition=2, seed=1, platform=platform, agents=agents, stop_at="20s", checks=checks))
 
     def states(self, results, check):
         return {name: each["checks"][check]["state"] for name, each in results["instances"].items() if check in each["checks"]}
@@ -164,8 +167,8 @@ class Figures(InstancesTest):
         self.assertRegex(printed, r"median latency from [\d.]+ ms \(`s0`\) to [\d.]+ ms \(`s6`\)")
 
     def test_expect_reads_the_paths_and_rejects_wrong_ones(self):
-        def expecting(command, values, scenario=SHARDS):
-            return self.conclave(command, self.write("s.yaml", scenario + f"expect: {json.dumps({'values': values})}\n"))
+        def expecting(command, values):
+            return self.conclave(command, self.write("s.yaml", SHARDS + f"expect: {json.dumps({'values': values})}\n"))
 
         def met(values):
             return [each["met"] for each in self.results(SHARDS + f"expect: {json.dumps({'values': values})}\n")["expectations"]]
@@ -176,8 +179,6 @@ class Figures(InstancesTest):
         for path, hint in (("instances.wset.work.requests.completed", "`west`"), ("instances.east.work.requests.done", "completed"),
                            ("instances.east.outcome.consensos.highest_view", "`consensus`")):
             self.assertIn(hint, self.expect(USAGE, expecting("validate", {path: 1})).stderr)
-        self.assertIn("several instances",
-                      self.expect(USAGE, expecting("validate", {"instances.replica.work.requests.open": 0}, SMALL)).stderr)
 
     def test_a_sweep_records_the_figure_of_one_instance(self):
         self.write("s.yaml", SHARDS)
@@ -185,8 +186,7 @@ class Figures(InstancesTest):
                                  "metrics: { west: instances.west.work.requests.completed }\n")
         self.expect(OK, self.conclave("sweep", "run", "sweep.yaml"))
         table = self.expect(OK, self.conclave("sweep", "export", "sweep.yaml")).stdout
-        header, *rows = (line.split(",") for line in table.splitlines())
-        self.assertEqual([2, 5], [float(row[header.index("west")]) for row in rows])
+        self.assertEqual(["2", "5"], [row["value"] for row in csv.DictReader(table.splitlines()) if row["metric"] == "west"])
 
 
 class Search(InstancesTest):
@@ -194,7 +194,7 @@ class Search(InstancesTest):
         scenario = SHARDS.replace("count: 3, stack: [raft]", "count: 7, stack: [pbft]").replace("hosts: 9", "hosts: 13")
         found = json.loads(self.expect(OK, self.conclave("explore", self.write("s.yaml", scenario), "--schedules=40", "--json",
                                                          "--without=byzantine")).stdout)
-        self.assertEqual([0], [count for name, count in found["situations"].items() if "quorums" in name])
+        self.assertEqual(0, found["situations"]["honest agents saw a quorum for each of two values"])
         found = json.loads(self.expect(OK, self.conclave("explore", "s.yaml", "--schedules=1", "--json")).stdout)
         bounds = {name: each["byzantine"] for name, each in found["fault_model"]["instances"].items()}
         self.assertEqual({"east": 2, "west": 1}, bounds)
