@@ -19,7 +19,7 @@ class Coordinator(Client):
     patience: conclave.Duration = conclave.option(0.5, "time after which a transaction is aborted")
     hasty: bool = conclave.option(False, "a bug: the time limit also covers the commit phase")
 
-    async def on_request(self, number, payload_bytes):
+    async def on_request(self, number: int, payload_bytes: int) -> None:
         self.emit(conclave.WorkUnitStarted(kind="transactions", number=number, request=number))
         try:
             await asyncio.wait_for(self.log(number, "prepare"), self.patience)
@@ -28,7 +28,7 @@ class Coordinator(Client):
             await self.log(number, "abort")
         self.emit(conclave.WorkUnitEnded(kind="transactions", number=number))
 
-    async def log(self, transaction, action):
+    async def log(self, transaction: int, action: str) -> None:
         await asyncio.gather(*(self.submit(shard, Command(transaction, action)) for shard in SHARDS))
 
 
@@ -36,16 +36,19 @@ class Coordinator(Client):
 class Atomicity(conclave.Checker):
     """a transaction commits only after all shards have prepared, and no shard then aborts it"""
 
-    def __init__(self):
-        self.commands, self.prepared, self.decisions = {}, {}, {}
+    def __init__(self) -> None:
+        self.commands: dict[tuple[int, int], CommandSubmitted] = {}
+        self.prepared: dict[int, set[int]] = {}
+        self.decisions: dict[int, tuple[str, tuple[int, int, int]]] = {}
 
     @conclave.on(CommandSubmitted)
-    def submitted(self, client, event):
-        self.commands[client, event.request] = event.group_first, event.command
+    def submitted(self, client: int, event: CommandSubmitted) -> None:
+        self.commands[client, event.request] = event
 
     @conclave.on(Executed)
-    def executed(self, replica, event):
-        shard, command = self.commands[event.client, event.request]
+    def executed(self, replica: int, event: Executed) -> None:
+        submitted = self.commands[event.client, event.request]
+        shard, command = submitted.group_first, submitted.command
         prepared = self.prepared.setdefault(command.transaction, set())
         if command.action == "prepare":
             prepared.add(shard)
