@@ -7,12 +7,13 @@
 namespace conclave {
 
 TaskLog::TaskLog(const RunFacts& facts, const OfferLog& offers) : roster_(facts.roster), offers_(offers) {
+  owners_.resize(roster_.size());
   for (const Group& group : roster_.groups()) {
     const std::string_view kind = served_by(group);
     const bool client = kind == kModelRequestsWork;
     if (client) serving_.push_back(&group);
     const bool listed = kind != kJobsWork && kind != kPollsWork && kind != kAuctionedWork;
-    for (std::uint32_t rank = 0; rank < group.agents.count; rank++) owners_.push_back({rank, listed, client, client});
+    for (const AgentId id : group.agents) owners_[index(id)] = {group.agents.rank(id), listed, client, client};
   }
 }
 

@@ -18,7 +18,8 @@ MESSAGES_MOST = 200_000
 
 def renamed(value, groups):
     if isinstance(value, dict):
-        return {key: inner if key == "stack" else renamed(inner, groups) for key, inner in value.items()}
+        return {renamed(key, groups) if "[" in key else key: inner if key == "stack" else renamed(inner, groups)
+                for key, inner in value.items()}
     if isinstance(value, list):
         return [renamed(inner, groups) for inner in value]
     return f"other_{value}" if isinstance(value, str) and value.partition("[")[0] in groups else value
