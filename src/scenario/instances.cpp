@@ -146,7 +146,8 @@ void InstanceFinder::link_named_groups(Links& links) const {
   }
 }
 
-const Group* InstanceFinder::undeclared_user(const std::vector<Member>& members, const Links& links) const {
+const Group* InstanceFinder::undeclared_user(std::string_view family, const std::vector<Member>& members,
+                                             const Links& links) const {
   const auto is_open = [&](std::size_t group) {
     return members[group].belongs && !members[group].declared && !links.is_joined(group);
   };
@@ -156,7 +157,8 @@ const Group* InstanceFinder::undeclared_user(const std::vector<Member>& members,
   const bool has_replicas = std::ranges::any_of(members, &Member::replicates);
   for (std::size_t group = 0; group < members.size(); group++)
     for (const auto& [info, options] : stacks_[group]) {
-      if (info->built_in && !info->traits.external && !(is_open(group) && info->traits.client)) continue;
+      const bool is_open_client = is_open(group) && info->traits.client && info->family == family;
+      if (info->built_in && !info->traits.external && !is_open_client) continue;
       if (!info->traits.instance.joins.empty()) continue;
       // A protocol of no family can be a client that the user has written.
       const bool may_request = has_replicas && info->kind == ProtocolKind::kName && info->family == "any" &&
@@ -208,7 +210,7 @@ FamilyInstances InstanceFinder::of(std::string_view family) const {
     all_declared = all_declared && (!members[group].belongs || members[group].declared || links.is_joined(group));
   if (!all_declared) link_named_groups(links);
   FamilyInstances found{collect(family, members, links)};
-  const Group* user = found.has_several() ? undeclared_user(members, links) : nullptr;
+  const Group* user = found.has_several() ? undeclared_user(family, members, links) : nullptr;
   if (!user) return found;
   const auto is_declared = [&](const FamilyInstance& instance) {
     return std::ranges::any_of(instance.groups, [&](std::size_t group) { return members[group].declared; });

@@ -65,7 +65,7 @@ class InstanceFinder {
   Member member_of(std::size_t group, std::string_view family, Links& links) const;
   void link_named_groups(Links& links) const;
   /// The first group that may use any instance of the family; null if there is none.
-  const Group* undeclared_user(const std::vector<Member>& members, const Links& links) const;
+  const Group* undeclared_user(std::string_view family, const std::vector<Member>& members, const Links& links) const;
   std::vector<FamilyInstance> collect(std::string_view family, const std::vector<Member>& members, Links& links) const;
 
   const Roster& roster_;

@@ -40,6 +40,13 @@ class CopyLaw(CliTest):
         self.assertIn(result.returncode, (OK, CHECK_FAILED), result.stderr)
         return json.loads(result.stdout)["checks"]
 
+    def is_untested_by_chance(self, folder, scenario, copy, check):
+        """The copy has other random numbers, so it may draw only reads, for example. Then it must be untested alone as well."""
+        if check["state"] != "vacuous" or scenario["faults"]:
+            return False
+        alone = self.verdicts(folder, {**scenario, "agents": copy})
+        return any(each["name"] == check["name"] and each["state"] == "vacuous" for each in alone)
+
     @in_both_sizes
     def test_a_fault_free_copy_changes_no_verdict(self):
         files = [file for file in shipped.EXPECTED if not {"thousands", "published", "programs"} & set(file.parts)]
@@ -60,7 +67,7 @@ class CopyLaw(CliTest):
                     doubled = self.verdicts(folder, {**scenario, "agents": agents})
                     # A check that had nothing to examine can find something in the copy.
                     for alone, beside in zip(shipped.report(file)["checks"], doubled):
-                        if alone.get("judged"):
+                        if alone.get("judged") and not self.is_untested_by_chance(folder, scenario, copy, beside):
                             self.assertEqual(alone["state"], beside["state"], f"{alone['name']}: {beside['detail']}")
         self.assertGreater(compared, len(sample(files, 8)) // 2)
 
