@@ -51,6 +51,9 @@ class Traits(NamedTuple):
     changes_members: bool = False
     change_delay: int = 0
     loses_memory: bool = False
+    joins: str = ""
+    addresses_groups: bool = False
+    per_instance: bool = False
 
     def _check(self) -> None:
         for name, value in self._asdict().items():
