@@ -1,5 +1,9 @@
 #include "python/declared_kind.hpp"
 
+#include <algorithm>
+
+#include "core/field_access.hpp"
+
 namespace conclave::python {
 
 namespace {
@@ -37,6 +41,16 @@ const Record* declared_body(const Record& record) {
   return field ? std::get<RecordPtr>(declared.values[*field].content).get() : nullptr;
 }
 
+/// An editor does not see the labels.
+void show_labelled(Record& record, codec::FieldVisitor& visitor) {
+  const std::vector<std::string>& labels = static_cast<const DeclaredRecord&>(record).kind().labels;
+  const bool edits = dynamic_cast<const codec::Editing*>(&visitor) != nullptr;
+  FieldCallback content([&](std::string_view name, FieldReference field) {
+    if (!edits || std::ranges::find(labels, name) == labels.end()) visitor.visit(name, field.address, *field.type);
+  });
+  codec::show<DeclaredRecord>(record, content);
+}
+
 }  // namespace
 
 DeclaredKind::DeclaredKind(const Object& declaration)
@@ -66,7 +80,8 @@ DeclaredKind::DeclaredKind(const Object& declaration)
   converted = declaration["converted"].as<bool>();
   datagram = declaration["datagram"].as<bool>();
   write = &codec::write<DeclaredRecord>;
-  show = &codec::show<DeclaredRecord>;
+  labels = declaration["labels"].as<std::vector<std::string>>();
+  show = labels.empty() ? &codec::show<DeclaredRecord> : &show_labelled;
   make = {&copy_declared, blank.get()};
   meaning = &declared_meaning;
   if (body_field) enclosed = &declared_body;

@@ -30,6 +30,7 @@ struct DeclaredKind : RecordType {
   std::string own_name;
   std::vector<std::string> field_names;
   std::vector<DeclaredType> field_types;
+  std::vector<std::string> labels;  ///< the fields by which faults select a message, and which they do not alter
   std::optional<std::size_t> signature_field;
   std::optional<std::size_t> body_field;  ///< of an envelope
   bool signed_on_send = false;

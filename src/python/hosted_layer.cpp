@@ -3,6 +3,7 @@
 
 #include "core/behaviour.hpp"
 #include "core/message_parts.hpp"
+#include "core/stream_interceptor.hpp"
 #include "core/user_error.hpp"
 #include "python/call_counts.hpp"
 #include "python/instance.hpp"
@@ -19,10 +20,44 @@ class HostedLayer final : public Behaviour {
   HostedLayer(const ConfigurationPtr& configuration, const Deployment& deployment)
       : Behaviour(configuration->component.name, deployment, configuration->options.selection),
         instance_(configuration, deployment.self, deployment.group.agents),
-        faulty_(configuration->component.kind == BehaviourKind::kName) {}
+        faulty_(configuration->component.kind == BehaviourKind::kName),
+        stream_kinds_(instance_.entry().described["stream_kinds"].as<std::vector<std::string>>()) {}
+
+  /// Shows a behaviour the HTTP messages that its agent writes (`conclave/_net/_http_filter.py`).
+  class WholeMessages final : public StreamInterceptor {
+   public:
+    WholeMessages(HostedLayer& layer, const View& outer, Outbox& out)
+        : StreamInterceptor(outer), layer_(layer), out_(out) {}
+
+    bool takes(std::string_view kind) const { return std::ranges::count(layer_.stream_kinds_, kind) > 0; }
+
+    /// Returns null if the message stays as it is.
+    RecordPtr intercept(AgentId peer, const RecordPtr& whole) {
+      if (!takes(whole->type->name) || !layer_.strikes(view(), *whole)) return nullptr;
+      Context context{.random = &layer_.draws(),
+                      .roster = &view().roster,
+                      .self = view().self,
+                      .now = view().now,
+                      .view = &view(),
+                      .out = &out_,
+                      .layer = layer_.depth()};
+      RecordPtr altered;
+      layer_.instance_.run(context, [&](const Object& self) {
+        altered = layer_.instance_.entry().described["intercept"](self, peer, whole).as<RecordPtr>();
+      });
+      if (altered) layer_.inject(out_, "intercepted", whole->type->name, peer);
+      return altered;
+    }
+
+   private:
+    HostedLayer& layer_;
+    Outbox& out_;
+  };
 
  protected:
-  void on_input(const View& view, const Input& input, Outbox& out) override {
+  void on_input(const View& outer, const Input& input, Outbox& out) override {
+    std::optional<WholeMessages> streams;
+    const View& view = stream_kinds_.empty() ? outer : streams.emplace(*this, outer, out).view();
     const Entry& entry = instance_.entry();
     if (const auto* message = std::get_if<Message>(&input)) {
       const Object& handler = handler_for(*message->body);
@@ -52,7 +87,9 @@ class HostedLayer final : public Behaviour {
       inject(out, "intercepted", *message);
   }
 
-  void on_timer(const View& view, TimerKey key, Outbox& out) override {
+  void on_timer(const View& outer, TimerKey key, Outbox& out) override {
+    std::optional<WholeMessages> streams;
+    const View& view = stream_kinds_.empty() ? outer : streams.emplace(*this, outer, out).view();
     Interception(*this, view, out, nullptr, nullptr).run([&](const Object& self) {
       progress_.note_step(view);
       if (!faulty_) count_input(instance_.configuration().component, kTimerHook);
@@ -127,7 +164,29 @@ class HostedLayer final : public Behaviour {
   Instance instance_;
   ProgressGuard progress_;
   const bool faulty_;
+  const std::vector<std::string> stream_kinds_;  ///< of the whole messages for which it has methods
 };
+
+bool has_stream_interceptor() {
+  const Context* context = ContextScope::current();
+  return context && context->view && context->view->stream_interceptor;
+}
+
+bool is_intercepted(const std::string& kind) {
+  bool found = false;
+  StreamInterceptor::each<HostedLayer::WholeMessages>(
+      *current_step().view, [&](const HostedLayer::WholeMessages& each) { found = found || each.takes(kind); });
+  return found;
+}
+
+/// The message as the agent's behaviours leave it; null if none has altered it.
+RecordPtr intercepted(AgentId peer, const RecordPtr& whole) {
+  RecordPtr latest;
+  StreamInterceptor::each<HostedLayer::WholeMessages>(*current_step().view, [&](HostedLayer::WholeMessages& each) {
+    if (RecordPtr altered = each.intercept(peer, latest ? latest : whole)) latest = std::move(altered);
+  });
+  return latest;
+}
 
 /// Replaces what is `depth` envelopes deep. An envelope that another agent has signed keeps that signature.
 RecordPtr with_body_at(const Record& envelope, std::uint32_t depth, const RecordPtr& body) {
@@ -151,6 +210,10 @@ bool is_selected_kind(const std::string& kind) {
 
 const bool registered =
     add_binding<LayerKind, HostedLayer>() && add_binding<BehaviourKind, HostedLayer>() &&
+    add_native<0>("has_stream_interceptor", [](Arguments) { return has_stream_interceptor(); }) &&
+    add_native<1>("intercepts", [](Arguments given) { return is_intercepted(as<std::string>(given[0])); }) &&
+    add_native<2>("intercept",
+                  [](Arguments given) { return intercepted(as<AgentId>(given[0]), as<RecordPtr>(given[1])); }) &&
     add_native<4>("with_body", [](Arguments given) { return replace_body(given); }) &&
     add_native<1>("is_selected_kind", [](Arguments given) { return is_selected_kind(as<std::string>(given[0])); });
 

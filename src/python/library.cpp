@@ -164,6 +164,8 @@ Component::Component(Library& owner, const Object& declared)
       traits(declared["traits"], options) {}
 
 ComponentInfo Component::info() const {
+  Traits declared = traits.traits();
+  declared.own_files = has_flag("application");
   return {.name = name,
           .family = family,
           .summary = summary,
@@ -172,7 +174,7 @@ ComponentInfo Component::info() const {
           .crash_faults_only = has_flag("crash_faults_only"),
           .persists = has_flag("persists"),
           .source = source,
-          .traits = traits.traits()};
+          .traits = declared};
 }
 
 bool Component::has_flag(std::string_view flag) const {

@@ -1,22 +1,16 @@
 // Wrong answer: the agent replaces its model's answers with wrong ones, and inverts its model's reviews. It edits the
 // replies that a caller receives or that a provider sends, so it works around any protocol that calls a model.
+// For the client of a gateway, it has the gateway replace the answer.
 
 #include <map>
 #include <utility>
 
 #include "core/behaviour.hpp"
-#include "words/models/answers.hpp"
+#include "words/models/deliberate_answer.hpp"
 #include "words/models/messages.hpp"
 #include "words/models/review_inverted.hpp"
 
 namespace conclave {
-
-enum class DeliberateAnswer : std::uint8_t { shared, own, common };
-template <>
-struct Choices<DeliberateAnswer> {
-  static constexpr std::pair<DeliberateAnswer, std::string_view> kNames[] = {
-      {DeliberateAnswer::shared, "shared"}, {DeliberateAnswer::own, "own"}, {DeliberateAnswer::common, "common"}};
-};
 
 enum class WrongAnswerPlace : std::uint8_t { protocol, stack };
 template <>
@@ -58,7 +52,8 @@ class WrongAnswer final : public Behaviour {
   void on_input(const View& view, const Input& input, Outbox& out) override {
     const auto* message = std::get_if<Message>(&input);
     const RecordPtr altered = message ? alter(view, {message->from, view.self}, *message->body, out) : nullptr;
-    altered ? forward(view, Message{message->from, altered}, out) : forward(view, input, out);
+    GatewayCalls calls(*this, view, out);
+    altered ? forward(calls.view(), Message{message->from, altered}, out) : forward(calls.view(), input, out);
   }
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
@@ -71,6 +66,22 @@ class WrongAnswer final : public Behaviour {
   struct Ends {
     AgentId from;
     AgentId to;
+  };
+
+  class GatewayCalls final : public GatewayCallInterceptor {
+   public:
+    GatewayCalls(WrongAnswer& behaviour, const View& outer, Outbox& out)
+        : GatewayCallInterceptor(outer), behaviour_(behaviour), out_(out) {}
+
+    std::optional<DeliberateAnswer> replaces_answer(AgentId gateway) override {
+      if (!behaviour_.alters(view())) return std::nullopt;
+      behaviour_.inject(out_, "replaced an answer", ModelReply::kName, gateway);
+      return behaviour_.answer_;
+    }
+
+   private:
+    WrongAnswer& behaviour_;
+    Outbox& out_;
   };
 
   /// Null for a message that stays as it is.
@@ -108,11 +119,7 @@ class WrongAnswer final : public Behaviour {
     return share(std::move(altered));
   }
 
-  /// No model gives an odd answer.
-  Answer wrong_answer(AgentId self, TaskKey task) const {
-    if (answer_ == DeliberateAnswer::common) return AnswerKey::common_wrong(key_.faultless(task, {}));
-    return mix(mix(task) + (answer_ == DeliberateAnswer::own ? index(self) + 1 : 0)) >> 11 | 1;
-  }
+  Answer wrong_answer(AgentId self, TaskKey task) const { return deliberate_answer(answer_, key_, self, task); }
 
   const Probability probability_;
   const DeliberateAnswer answer_;
@@ -125,8 +132,8 @@ const bool registered = BehaviourCatalog::add<WrongAnswer>(
     {.name = "wrong_answer",
      .family = "models",
      .summary = "replaces a language model's answers with wrong ones, and inverts its reviews",
-     .about = "It applies to any agent that calls a model, such as a voter, a worker, a bidder or a reviewer, and to "
-              "a provider. The calls are still made and billed.",
+     .about = "It applies to any agent that calls a model, such as a voter, a worker, a bidder, a reviewer or the "
+              "client of a gateway, and to a provider. The calls are still made and billed.",
      .example = "- { behaviour: wrong_answer, agents: \"member[3]\", answer: common }",
      .traits = {.idle_when_silent = true}});
 

@@ -115,6 +115,9 @@ void TaskLog::on_began(const Event& event, const TrackedConversation& conversati
   if (conversation.slot >= task_of_slot_.size()) task_of_slot_.resize(conversation.slot + std::size_t{1}, kNoTask);
   const std::uint64_t task = task_of_slot_[conversation.slot] = task_for(event, *conversation.began);
   Row* row = rows_.find(task);
+  if (!row) unattributed_++;
+  const AgentId owner = conversation.began->part_of.owner;
+  if (row && row->ended != kNever && owner != kNobody && owner != event.agent && in_ledger(owner)) late_++;
   if (!row || row->caller != index(kNobody)) return;
   row->caller = index(event.agent);
   row->event = event.number;

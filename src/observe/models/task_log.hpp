@@ -55,6 +55,10 @@ class TaskLog {
   const ServedRequests& served() const { return served_; }
   /// How many tasks in the ledger were abandoned for each reason that is no failure of a conversation.
   const std::map<std::string, std::uint64_t>& own_reasons() const { return own_reasons_; }
+  /// The conversations that belong to no task.
+  std::uint64_t unattributed() const { return unattributed_; }
+  /// The conversations of other agents to which a task in the ledger has been passed, and that began after its end.
+  std::uint64_t late() const { return late_; }
 
  private:
   static constexpr std::uint64_t kNoTask = ~std::uint64_t{0};
@@ -89,6 +93,8 @@ class TaskLog {
   ServedRequests served_;
   std::vector<const Group*> serving_;
   std::map<std::string, std::uint64_t> own_reasons_;
+  std::uint64_t unattributed_ = 0;
+  std::uint64_t late_ = 0;
 };
 
 }  // namespace conclave

@@ -109,6 +109,10 @@ class ModelsOutcome final : public Outcome {
     return figures;
   }
 
+  std::vector<Advisory> notes(const RunEnd&) const override {
+    return model_task_notes(work_->tasks(), usage_.totals().cost, usage_.priced());
+  }
+
   std::vector<const WorkAccount*> work_accounts() const override {
     return {&work_->requests(), &work_->conversations()};
   }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "core/utf8.hpp"
+#include "core/wording.hpp"
 #include "outcomes/values.hpp"
 
 namespace conclave {
@@ -47,6 +48,26 @@ OrderedJson ModelTaskTotals::value(const TotalCost& all, bool priced) const {
             {"p99", figure(cost_p99.value())},
             {"max", figure(cost_max.value())}}},
           {"unattributed_cost", priced ? OrderedJson(all.without(cost).value()) : OrderedJson()}};
+}
+
+std::vector<Advisory> model_task_notes(const TaskLog& tasks, const TotalCost& all, bool priced) {
+  Advisories found;
+  if (tasks.rows().size() > 0 && tasks.unattributed() > 0) {
+    const double cost = all.without(ModelTaskTotals(tasks).cost).value();
+    found.note("unattributed_calls",
+               fmt::format("the cost per task leaves out {}{} outside any task; in Python, a task follows its "
+                           "coroutine or thread, ask(), remote calls and streams, and other code must name it",
+                           counted(tasks.unattributed(), "conversation"),
+                           priced ? fmt::format(" with a cost of {}", cost_text(cost)) : ""),
+               {{"count", tasks.unattributed()}});
+  }
+  if (tasks.late() > 0)
+    found.note("late_calls",
+               fmt::format("the cost per task includes {} that other agents began after the end of the task; a worker "
+                           "that takes jobs from a queue keeps the task that started it, unless it names another",
+                           counted(tasks.late(), "conversation")),
+               {{"count", tasks.late()}});
+  return found.notes;
 }
 
 std::vector<std::string> model_task_causes(const ConversationWork& work, Time end) {

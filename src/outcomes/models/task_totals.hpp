@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/advisory.hpp"
 #include "observe/models/conversation_work.hpp"
 #include "outcomes/models/call_totals.hpp"
 
@@ -26,6 +27,9 @@ struct ModelTaskTotals {
   TotalCost ended_cost;
   Money cost_min, cost_p50, cost_p90, cost_p95, cost_p99, cost_max;
 };
+
+/// Notes on calls that the cost per task leaves out, or may attribute wrongly. `all` is the cost of all calls.
+std::vector<Advisory> model_task_notes(const TaskLog& tasks, const TotalCost& all, bool priced);
 
 /// Why tasks in the work ledger are undone, apart from their conversations.
 std::vector<std::string> model_task_causes(const ConversationWork& work, Time end);

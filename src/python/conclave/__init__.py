@@ -14,6 +14,7 @@ from ._components._invariants import invariant
 from ._components._layer import Behaviour, Layer, behaviour, layer
 from ._components._movement import AgentMoved
 from ._components._observers import Checker, Outcome, checker, outcome
+from ._components._remote import RemoteCall, RemoteError, RemoteFailure, RemoteResult
 from ._components._work import WorkUnitEnded, WorkUnitStarted
 from ._declarations._conversions import plain
 from ._declarations._options import option
@@ -21,6 +22,7 @@ from ._declarations._records import Record, built_in, digest, event, kind_of, me
 from ._declarations._registry import on
 from ._declarations._traits import Traits
 from ._declarations._types import AgentId, Digest, Duration, Json, Payload, Signature, Unsigned
+from ._net._packets import HttpRequest, HttpResponse
 
 if TYPE_CHECKING:
     from ._commands import explore, run, sweep
@@ -35,6 +37,7 @@ __all__ = [
     "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits", "WorkUnitEnded", "WorkUnitStarted", "Json", "plain",
     "AgentMoved", "Expectation",
     "History", "Operation", "invariant", "Counter",
+    "RemoteCall", "RemoteError", "RemoteFailure", "RemoteResult", "HttpRequest", "HttpResponse",
 ]
 
 # Imported at their first use, so that a simulation does not pay for them.

@@ -9,7 +9,7 @@ import os
 import sys
 from typing import Any, Iterable, Mapping, NamedTuple
 
-from ._components import _reached, _state_values
+from ._components import _reached, _remote, _state_values
 from ._components._component import spend_watchers
 from ._components._reached import reached_code
 from ._declarations._read_only import JsonArray, ReadOnlyDict
@@ -57,6 +57,7 @@ def begin_execution() -> None:
     _state_values.begin_execution()
     spend_watchers.clear()
     _origins.begin_execution()
+    _remote.begin_execution()
     _cleanup.begin_execution()
     _shared_variables.begin_execution(_imports.finder.known)
     _guards.start_watchdog()

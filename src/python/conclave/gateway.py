@@ -20,13 +20,15 @@ from ._gateway._api_dialect import Allowance, Completion, Dialect, EventStream, 
 from ._gateway._api_embeddings import Embeddings
 from ._gateway._api_messages import Messages
 from ._gateway._api_prompt import CACHE_STEP_TOKENS, BilledReplies, all_prefixes, blocks_of, characters_of, marked_prefixes, text_of
-from ._gateway._api_replies import assistant_message, cut_off, fitting_message
+from ._gateway._api_replies import ToolLoops, assistant_message, cut_off, fitting_message
 from ._gateway._api_request import InvalidRequest, Json, check_request, field, parse_body
 from ._gateway._api_responses import Responses
+from ._gateway._api_unsimulated import unsimulated
 from ._gateway._http_server import Exchange, HttpConnection
 from ._interpreter import _warnings
 from ._native import native
 from ._net import _origins
+from ._net._http_filter import ANSWER_HEADER
 from .models import TOKENS_MAX, ModelAgent, Tokens, _Ended, _failure, _Request
 
 __all__ = ["ChatGateway", "TaskAnswer", "answer_of", "base_url"]
@@ -36,7 +38,7 @@ _PATH = re.compile(r"(?:/v1)*(?:/openai(?:/v1|/deployments/(?P<model>[^/]+))?)?(
 
 
 def base_url(agent: Agent, task: int | None = None, *, group: str = "gateway", port: int = 80) -> str:
-    """The base URL for this agent's client. A call adds to the cost of `task`, or by default of the task that makes it.
+    """The base URL for this agent's client. A call adds to the cost of `task`, or by default of the running task.
 
     The agents of a group take the gateways of `group` in turn.
     """
@@ -46,7 +48,7 @@ def base_url(agent: Agent, task: int | None = None, *, group: str = "gateway", p
 
 
 def _split_path(path: str) -> tuple[tuple[int, int] | None, str]:
-    """The owner and the key of the task that base_url() has put into a path, and the rest."""
+    """The agent and the key of the task that base_url() has put into a path, and the rest."""
     if parts := re.fullmatch(r"/agents/(\d{1,9})/tasks/(\d{1,16})(/.*)", path):
         with contextlib.suppress(ValueError):
             native.name(int(parts[1]))  # raises an error if there is no such agent
@@ -113,6 +115,8 @@ class ChatGateway(ModelAgent):
         self._conclave_setup = _Setup(*native.model_setup())
         self._conclave_responses: dict[str, list[Json]] = {}
         self._conclave_billed = BilledReplies()
+        self._conclave_tool_loops = ToolLoops()
+        _origins.gateways.add(self.id)
         self._conclave_own_loop().network.on_refusal = lambda port: _warnings.remark(
             "invalid_api_request", f"a gateway has refused a connection to port {port}: it serves `http://` on port {self.port}")
         await asyncio.get_running_loop().create_server(
@@ -125,8 +129,13 @@ class _Relay:
     def __init__(self, gateway: ChatGateway, exchange: Exchange) -> None:
         self._gateway, self._exchange, self._setup = gateway, exchange, gateway._conclave_setup
         self._dialect = Dialect()
-        named_task, self._path = _split_path(exchange.request.path)
-        self._task = named_task or self._writing_task()
+        connection = exchange.transport.connection
+        self._client: int = connection.peer
+        named, self._path = _split_path(exchange.request.path)
+        self._bearer = _origins.task_at(self._client, gateway.id, connection.stream ^ 1, exchange.offset)
+        self._task = named[1] if named else self._bearer[1] if self._bearer else None  # which the call is about
+        if named:
+            self._bearer = named if named[0] in _origins.begun.get(named[1], ()) else _origins.bearer(named[1], self._bearer)
         self._position: int | None = None  # of the reply in its history
         self._message: Json | None = None  # of the reply, if it is known before the call
         self._streams = False
@@ -172,6 +181,8 @@ class _Relay:
         only_counts = path["endpoint"] == "/messages/count_tokens"
         translated = self._dialect.translate({**body, "max_tokens": 1} if only_counts else body)
         check_request(translated)
+        for what in unsimulated(body, only_counts or not self._setup.has_input_tokens):
+            _warnings.remark("unsimulated_api_feature", f"a gateway does not simulate {what}, so a real bill would differ")
         if only_counts:
             blocks = blocks_of(translated, self._gateway._conclave_billed, self._task)
             return {"input_tokens": self._tokens(sum(len(block.text) for block in blocks))}
@@ -188,7 +199,8 @@ class _Relay:
         if (scripted := gateway.respond(request)) is not None:
             self._message = assistant_message(scripted, self._tool_call_id)
         elif not self._setup.has_replies:
-            self._message = fitting_message(request, self._tool_call_id)
+            function = gateway._conclave_tool_loops.next_function(request, (self._client, self._task))
+            self._message = fitting_message(request, function, self._tool_call_id)
         elif not (key := gateway.replay_key(request)):
             raise InvalidRequest("the key of the recorded reply is empty", "messages", code="reply_not_recorded")
         blocks = [] if self._setup.has_input_tokens else blocks_of(request, gateway._conclave_billed, self._task)
@@ -202,15 +214,8 @@ class _Relay:
                              relay=(gateway.chunk_interval if self._streams else None, len(read)))
 
     def _new_call(self, **arguments: Any) -> _Request:
-        if self._task is None:
-            _origins.note_agent(self._exchange.transport.connection.peer, _origins.callers_without_task)
-        task = self._gateway._conclave_new_task() if self._task is None else self._task[1]
-        return self._gateway._conclave_request(task, None, 0, arguments)._replace(part_of=self._task)
-
-    def _writing_task(self) -> tuple[int, int] | None:
-        connection = self._exchange.transport.connection
-        task = _origins.task_at(connection.peer, connection.stream ^ 1, self._exchange.offset)
-        return None if task is None else (connection.peer, task)
+        task = self._gateway._conclave_new_task() if self._task is None else self._task
+        return self._gateway._conclave_request(task, None, 0, arguments)._replace(part_of=self._bearer)
 
     def _model_for(self, name: str) -> str | None:
         if self._setup.model is not None:
@@ -265,6 +270,9 @@ class _Relay:
         return retry_headers(ended.retry_after) | self._dialect.limit_headers(_allowances(ended))
 
     def _completion(self, ended: _Ended) -> Completion:
+        if kind := self._exchange.request.headers.get(ANSWER_HEADER):  # the client has the behaviour `wrong_answer`
+            wrong = native.model_wrong_answer(kind, self._client, self._call.task, self._gateway.seed)
+            ended = ended._replace(answer=wrong or ended.answer)
         tokens, text = Tokens(*ended.tokens), ended.text if self._setup.has_replies else str(ended.answer)
         message = self._message or assistant_message(text, self._tool_call_id)
         characters = math.ceil(tokens.output * self._gateway.characters_per_token)

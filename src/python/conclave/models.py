@@ -11,8 +11,9 @@ from typing import TYPE_CHECKING, Any, Callable, ClassVar, Iterable, NamedTuple,
 from ._components._agent import Agent
 from ._declarations._records import BuiltIn
 from ._loop import _threads
-from ._native import native
-from ._net._origins import SEVERAL, begun_task, note_agent, task_owners
+from ._native import IN_SIMULATOR, native
+from ._net import _origins
+from ._net._origins import SEVERAL, begun_task
 
 if TYPE_CHECKING:
     import asyncio
@@ -26,6 +27,9 @@ _AGENT_MAX = 2**31 - 1
 _KEYWORDS = frozenset(("input_tokens", "output_tokens", "cached_tokens", "turns", "growth", "kind", "budget", "context_tokens",
                        "model", "key", "inputs", "sample", "account", "purpose", "max_tokens"))
 _UNNAMED = 2**32  # above every rank, so that tasks without a request have keys of their own
+
+if IN_SIMULATOR:
+    _origins.follow()
 
 
 class Tokens(NamedTuple):
@@ -214,10 +218,6 @@ class _Calls:
         self.wholes: dict[int, int] = {}  # the open task of each part
         self.streams: dict[int, Callable[[_Ended, int], None]] = {}  # each takes the expected end, and the tokens so far
 
-    def running_task(self) -> int | None:
-        task = begun_task.get()
-        return task if task in self.open else None
-
     def add_part(self, whole: int | None, part: int) -> None:
         if whole in self.open and part != whole:
             self.open[whole].parts.add(part)
@@ -251,6 +251,11 @@ class ModelAgent(Agent):
         """The cost of all calls that have ended, also of those that have failed or were cancelled."""
         return self._conclave_calls.picos / _PICOS
 
+    def running_task(self) -> int | None:
+        """The task for which the running code works: one that it has begun, or that of the question or request that it handles."""
+        task = _origins.running_task(self._conclave_own_loop())
+        return None if task is None else task[1]
+
     def task_of(self, request: int, part: int = 0) -> int:
         """The key of a task of this agent's request. Compiled protocols use the same, so designs face the same tasks."""
         rank, request = self.id - self.peers[0], _integer("request", request)
@@ -266,13 +271,14 @@ class ModelAgent(Agent):
     def begin_task(self, request: int) -> int:
         """Begins the work for a request, and returns its task. It is open until accept(), complete() or abandon().
 
-        The task's cost includes the calls for its parts, and the calls without a task that this coroutine or thread makes or
-        starts, also through a gateway.
+        The task's cost includes the calls for its parts, and the calls that this coroutine or thread makes or starts. The task
+        follows each ask(), remote call and write to a stream, so it also pays for the calls of the code that handles them.
         """
         task, calls, earlier = self.task_of(request), self._conclave_calls, begun_task.get()
         if loop := self._conclave_loop:
-            loop.running_task = calls.running_task
-            note_agent(self.id, task_owners)
+            loop.open_tasks = calls.open
+        if self.id not in (owners := _origins.begun.get(task, ())):
+            _origins.begun[task] = (*owners, self.id)
         if loop and (_threads.current or loop.in_task()):  # other handlers share the agent's context
             begun_task.set(SEVERAL if earlier == SEVERAL or (earlier != task and earlier in calls.open) else task)
         calls.open.setdefault(task, _OpenTask())
@@ -343,8 +349,11 @@ class ModelAgent(Agent):
 
     def _conclave_request(self, task: int, reviewed: int | None, request: int, arguments: dict[str, Any]) -> _Request:
         made = _request(task, self._conclave_sample(task, reviewed is not None), reviewed, request, arguments)
-        whole = self._conclave_calls.wholes.get(task)
-        return made if whole is None else made._replace(part_of=(self.id, whole))
+        if (whole := self._conclave_calls.wholes.get(task)) is not None:
+            return made._replace(part_of=(self.id, whole))
+        if request or task in self._conclave_calls.open:
+            return made
+        return made._replace(part_of=_origins.bearer(task, _origins.running_task(self._conclave_own_loop())))
 
     async def _conclave_converse(self, request: _Request, conversation: "Conversation | None" = None) -> _Ended:
         ended = await self._conclave_exchange(request, conversation)

@@ -10,6 +10,7 @@
 #include "core/user_error.hpp"
 #include "python/context.hpp"
 #include "python/native.hpp"
+#include "words/models/deliberate_answer.hpp"
 
 namespace conclave::python {
 
@@ -68,7 +69,32 @@ Object tokens_of_request(std::uint64_t number) {
   return tokens ? tokens_to_python({tokens->input, tokens->cached, tokens->output}) : none();
 }
 
+/// The kind of wrong answer that the agent's behaviours want for its next request to this gateway, if any.
+std::optional<std::string_view> wanted_wrong_answer(AgentId gateway) {
+  std::optional<std::string_view> wanted;
+  StreamInterceptor::each<GatewayCallInterceptor>(*current_step().view, [&](GatewayCallInterceptor& behaviour) {
+    const std::optional<DeliberateAnswer> kind = behaviour.replaces_answer(gateway);
+    for (const auto& [choice, choice_name] : Choices<DeliberateAnswer>::kNames)
+      if (kind == choice && !wanted) wanted = choice_name;  // the innermost is the last to alter a reply
+  });
+  return wanted;
+}
+
+/// Nothing if no kind has this name.
+std::optional<Answer> named_wrong_answer(const std::string& kind, AgentId liar, TaskKey task, std::uint64_t seed) {
+  for (const auto& [choice, choice_name] : Choices<DeliberateAnswer>::kNames)
+    if (choice_name == kind) return deliberate_answer(choice, AnswerKey(seed), liar, task);
+  return std::nullopt;
+}
+
 const bool registered =
+    add_native<1>("model_deliberate_answer",
+                  [](Arguments given) { return wanted_wrong_answer(as<AgentId>(given[0])); }) &&
+    add_native<4>("model_wrong_answer",
+                  [](Arguments given) {
+                    return named_wrong_answer(as<std::string>(given[0]), as<AgentId>(given[1]), as<TaskKey>(given[2]),
+                                              as<std::uint64_t>(given[3]));
+                  }) &&
     add_native<2>("model_begin", [](Arguments given) { begin_call(as<std::uint64_t>(given[0]), given[1]); }) &&
     add_native<1>("model_cancel", [](Arguments given) { return cancel_call(as<std::uint64_t>(given[0])); }) &&
     add_native<1>("model_request_tokens",

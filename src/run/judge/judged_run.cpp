@@ -34,7 +34,6 @@
 #include "run/results/work_summary.hpp"
 #include "run/results/work_table.hpp"
 #include "run/trials/code_gate.hpp"
-#include "scenario/python_application.hpp"
 #include "trace/output.hpp"
 #include "trace/run_folder.hpp"
 
@@ -176,7 +175,7 @@ struct OutcomeFiles {
 
 /// The files of an application do not pass through its disk.
 bool stores_on_disk(const GroupSection& group) {
-  return group.disk && group.protocol.name != kPythonApplication;
+  return group.disk && !traits_of(ProtocolKind::kName, group.protocol.name).own_files;
 }
 
 /// `detail` and `files` are read again after the run, because an observer may give up the work table.

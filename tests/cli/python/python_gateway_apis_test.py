@@ -117,6 +117,54 @@ class GeneratedReplies(ApiTest):
             yield send("/v1/messages", messages=history[::2], **settings).status
             """))
 
+    def test_a_tool_loop_ends_if_its_history_returns_as_text(self):
+        self.assertEqual([["f", "g"], ["f", None], "g", "f"], self.values("""
+            def called(history, **fields):
+                calls = message(tools=TOOLS, messages=history, **fields).get("tool_calls")
+                return calls and calls[0]["function"]["name"]
+
+            said = {"role": "assistant", "content": "Calling a tool"}
+            for choice in ("required", "auto"):
+                yield [called(each, tool_choice=choice) for each in ([user(choice)], [user(choice), said, user("Observation")])]
+            yield called([user("unknown"), said, user("Observation")], tool_choice="required")
+            yield called([user("an earlier chat"), said, user("a new question")])
+            """))
+
+    def test_a_generated_call_that_keeps_repeating_is_noted(self):
+        for text, is_noted in (("'step ' * turn", True), ("'a question'", False)):
+            self.values(f"yield [message(tools=TOOLS, messages=[user({text})]) and 0 for turn in range(7)]")
+            self.assertEqual(is_noted, "repeated_tool_call" in (self.folder / "run/verdict.json").read_text())
+
+    def test_every_text_of_a_prompt_counts(self):
+        counts = self.values("""
+            text = "word" * 10000
+            parts = [{"type": "text", "text": text}]
+            document = {"type": "document", "source": {"type": "text", "media_type": "text/plain", "data": text}}
+            used = {"role": "assistant", "content": [{"type": "tool_use", "id": "t", "name": "read", "input": {}}]}
+            for messages in ([user([document])], [user([{"type": "document", "source": {"type": "content", "content": parts}}])],
+                             [user([{"type": "search_result", "source": "notes", "title": "notes", "content": parts}])],
+                             [user("a"), used, user([{"type": "tool_result", "tool_use_id": "t", "content": [document]}])]):
+                yield post("/v1/messages", max_tokens=100, messages=messages)["usage"]["input_tokens"]
+            schema = {"type": "json_schema", "name": "answer", "schema": {"type": "object", "description": text}}
+            for fields in ({"input": [user("a"), {"type": "custom_tool_call_output", "call_id": text, "output": text}]},
+                           {"input": [{"type": "shell_call_output", "call_id": "c", "output": [{"stdout": text}]}]},
+                           {"input": "a", "text": {"format": schema}}):
+                yield post("/v1/responses", **fields)["usage"]["input_tokens"]
+            yield post(messages=[{**user("a"), "reasoning_content": text}], temperature=0.5)["usage"]["prompt_tokens"]
+            """)
+        self.assertEqual([10_000] * 8, [round(each, -2) for each in counts])
+        self.assertNotIn("unsimulated_api_feature", (self.folder / "run/verdict.json").read_text())
+
+    def test_what_would_change_a_bill_and_is_not_simulated_is_noted(self):
+        self.assertEqual([0], self.values("""
+            image = {"type": "image_url", "image_url": {"url": "data:" + "a" * 4000}}
+            yield post(messages=[user([image])], service_tier="flex", reasoning_effort=None)["usage"]["prompt_tokens"]
+            post("/v1/responses", input="a", tools=[{"type": "custom", "name": "f"}], tool_choice="required")
+            post("/v1/messages", max_tokens=9, system=[{"type": "text", "text": "a", "cache_control": {"ttl": "1h"}}])
+            """))
+        noted = [each["text"] for each in self.simulate("--strict")["advisories"] if each["kind"] == "unsimulated_api_feature"]
+        self.assertEqual(["ttl: 1h", "custom", "service_tier", "image_url"], [text.split("`")[1] for text in noted])
+
     def test_a_reply_returns_in_the_history_with_its_billed_length(self):
         self.assertEqual([1, 102, 153], self.values("""
             history = [user("four")]

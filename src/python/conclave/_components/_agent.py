@@ -9,12 +9,14 @@ from .._interpreter import _shared_variables, _warnings
 from .._loop import _threads
 from . import _reached, _state_values
 from ._asks import Answer, Ask
+from ._remote import Proxy, RemoteCall, take_call
 from ._component import (AWAITED, NAMED, NUMBERED, SYNCED, Component, Entry, Hook, Participant, coroutine_methods, hook, is_async,
                          overrides, place_of)
 from .._declarations._records import kind_of
 from .._declarations._registry import ClassT
 from .._declarations._traits import Traits
 from .._native import native
+from .._net import _origins
 from .._net._packets import PACKETS
 from ._disk import Disk
 
@@ -56,6 +58,7 @@ class Agent(Participant):
     _conclave_loop: "AgentLoop | None" = None
     _conclave_own_disk: Disk | None = None
     _conclave_recovered_records: tuple[Any, ...] = ()
+    _conclave_served: Mapping[str, object] = {}
 
     @functools.cached_property
     def disk(self) -> Disk:
@@ -107,6 +110,8 @@ class Agent(Participant):
         """
         loop = self._conclave_loop or self._conclave_own_loop()
         number, future = loop.begin_ask(receiver, message, timeout)
+        if _origins.is_followed:
+            _origins.note_sent(loop, receiver, _origins.ASKS, number)
         try:
             answer = await future
         finally:
@@ -117,6 +122,20 @@ class Agent(Participant):
         if answer._signed and not native.verify(answer, receiver):
             raise InvalidSignature(receiver, answer)
         return answer
+
+    def serve(self, served: object, name: str = "") -> None:
+        """Lets other agents call the public methods of an ordinary object. `name` tells several objects apart."""
+        if self._conclave_loop is None and (methods := coroutine_methods(type(served))):
+            raise TypeError(f"{type(served).__name__}.{methods[0]}() needs an event loop: call serve() in `async def main`")
+        self._conclave_served = {**self._conclave_served, name: served}
+
+    def proxy(self, server: int, name: str = "", *, timeout: float | None = None, blocking: bool = False) -> Any:
+        """Stands for the object that an agent serves. Its methods are awaited, or with `blocking` they block.
+
+        A call raises the exception of the method, asyncio.TimeoutError after `timeout` seconds, and RemoteError.
+        """
+        native.name(server)  # raises an error if there is no such agent
+        return Proxy(self, server, name, timeout, blocking)
 
     async def receive(self) -> tuple[int, Any]:
         """The sender and the next message that no handler takes."""
@@ -130,6 +149,8 @@ class Agent(Participant):
             except BaseException:
                 inbox.withdraw(reader)
                 raise
+        if inbox.origins:
+            _origins.take_message(inbox.origins.popleft())
         return inbox.messages.popleft()
 
     def reply(self, asker: int, question: object, answer: object) -> None:
@@ -182,6 +203,8 @@ def _may_block(cls: type[Agent]) -> bool:
 
 
 def _warn_of_no_handler(agent: Agent) -> None:
+    if agent._conclave_served:
+        return
     _warnings.note("no_handler",
                    f"the protocol class {type(agent).__name__} has no handler, so its agents do nothing: expected a method with "
                    f"@conclave.on, or one of {', '.join(_HANDLERS)}")
@@ -223,8 +246,8 @@ class _AgentEntry(Entry):
         for kind in _registry.declared:
             if isinstance(kind, _registry.Kind) and kind.signed and (kind.name in own or self.message):
                 own[kind.name] = _verifying(own.get(kind.name, self.message))
-        self.handlers = own | {kind_of(Ask): functools.partial(native.take_question, own, self.message),
-                               kind_of(Answer): native.take_answer}
+        take_question = functools.partial(native.take_question, {kind_of(RemoteCall): take_call} | own, self.message)
+        self.handlers = own | {kind_of(Ask): _origins.following_asks(take_question), kind_of(Answer): native.take_answer}
 
     def _configured(self, options: Mapping[str, object], agent: int | None, peers: range) -> Component:
         instance = super()._configured(options, agent, peers)

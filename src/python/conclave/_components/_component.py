@@ -29,6 +29,8 @@ class NoOverlay(ValueError, AttributeError):
 class Entry:
     """The functions by which the simulator calls the instances of one class. A call is skipped if its function is None."""
     close = start = restart = message = timer = request = work = send = None  # type: Hook | None
+    stream_kinds: tuple[str, ...] = ()  # of a behaviour: the kinds of whole HTTP messages that `intercept` takes
+    intercept: Hook | None = None
     host_sockets: Any = None  # of an agent with an event loop: the module that answers for its streams
 
     def __init__(self, cls: "type[Component]") -> None:

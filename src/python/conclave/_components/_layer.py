@@ -4,11 +4,16 @@ import functools
 from typing import Any, Callable, Iterable
 
 from .._declarations import _registry
+from .._declarations._records import kind_of
 from .._declarations._registry import ClassT
 from .._declarations._traits import Traits
+from .._loop import _threads
 from .._native import native
+from .._net._packets import HttpRequest, HttpResponse
 from ._component import Entry, Hook, Participant, hook
 from ._envelopes import Envelopes, Opener
+
+_HTTP_METHODS = {kind_of(HttpRequest): "on_http_request", kind_of(HttpResponse): "on_http_response"}
 
 
 def layer(name: str, *, family: str = "delivery", traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
@@ -57,6 +62,14 @@ class Behaviour(Layer):
     It sees messages without the envelopes of ask() and of layers, and can alter them, drop them, or keep them and send them later.
     """
 
+    def on_http_request(self, receiver: int, request: HttpRequest) -> HttpRequest | None:
+        """Called for each whole request that the agent writes to a stream. Returns another one, or None to keep it."""
+        return None
+
+    def on_http_response(self, receiver: int, response: HttpResponse) -> HttpResponse | None:
+        """The same for each response."""
+        return None
+
     @functools.cached_property
     def _conclave_outgoing(self) -> Envelopes:
         return Envelopes(outgoing=True)
@@ -87,6 +100,8 @@ class Behaviour(Layer):
     def _entry(cls) -> Entry:
         entry = super()._entry()
         on_send, on_message, handlers = entry.send, entry.message, entry.handlers
+        entry.stream_kinds = tuple(kind for kind, method in _HTTP_METHODS.items() if hook(cls, method))
+        entry.intercept = _intercept_http
         opener = Opener(cls)
 
         def send(self: Behaviour, receivers: tuple[int, ...], message: Any) -> None:
@@ -99,3 +114,16 @@ class Behaviour(Layer):
         entry.send, entry.message = on_send and send, on_message and receive
         entry.handlers = dict.fromkeys([*handlers, "python_ask", "python_answer"] if handlers else [], receive)
         return entry
+
+
+def _intercept_http(behaviour: Behaviour, receiver: int, whole: object) -> object:
+    """Returns None unless the message is altered. The agent's thread is in the middle of a write, so the method must not wait."""
+    name = _HTTP_METHODS[kind_of(whole)]
+    thread, _threads.current = _threads.current, None
+    try:
+        altered = getattr(behaviour, name)(receiver, whole)
+    finally:
+        _threads.current = thread
+    if altered is not None and type(altered) is not type(whole):
+        raise TypeError(f"{name}() returned {type(altered).__name__}: expected None or an {type(whole).__name__}")
+    return None if altered == whole else altered

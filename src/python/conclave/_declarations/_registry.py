@@ -47,6 +47,11 @@ class Kind(NamedTuple):
     def converted(self) -> bool:
         return any(map(needs_conversion, typing.get_type_hints(self.written, include_extras=True).values()))
 
+    @property
+    def labels(self) -> tuple[str, ...]:
+        """The fields that say what a message is for. Faults select by them, and generic behaviours leave them alone."""
+        return tuple(vars(self.written).get("_labels", ()))
+
     def _field_type(self, position: int, annotation: object) -> FieldType:
         name = self.field_names[position]
         try:

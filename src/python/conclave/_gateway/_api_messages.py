@@ -96,7 +96,7 @@ def _messages(message: Json) -> list[Json]:
             call = tool_call(field(block, "id", str), field(block, "name", str), compact(field(block, "input", dict)))
             messages[-1].setdefault("tool_calls", []).append(call | _marker(block))
         elif block.get("type") == "document" and field(block, "source", dict).get("type") == "text":
-            messages[-1]["content"].append({"type": "text", "text": block["source"].get("data"), **_marker(block)})
+            messages[-1]["content"].append({**block, "type": "text", "text": block["source"].get("data"), "source": None})
         else:
             messages[-1]["content"].append(block)
     return messages

@@ -3,7 +3,7 @@
 import collections
 import hashlib
 import json
-from typing import Iterator, NamedTuple
+from typing import Any, Iterator, NamedTuple
 
 from ._api_request import Json, compact
 
@@ -11,6 +11,12 @@ BILLED_REPLIES_MAX = 100_000  # of one gateway
 CACHE_STEP_TOKENS = 128
 LOOKBACK_BLOCKS = 20
 MARKER = "cache_control"
+# Every text below the messages of a request takes tokens, except for these. A service bills the first two by other rules.
+OPAQUE_PARTS = ("image", "image_url", "input_image", "computer_screenshot", "image_generation_call", "input_audio", "file",
+                "input_file", "base64", "url", "item_reference", "redacted_thinking")  # by their `type`
+OPAQUE_FIELDS = ("encrypted_content", "audio")
+_FREE_FIELDS = frozenset(("type", "role", "id", "status", "media_type", "signature", "annotations", "citations", "logprobs",
+                          MARKER, *OPAQUE_FIELDS))  # and all that end with `_id`
 Prefix = tuple[int, int]  # a hash, and the number of characters
 
 
@@ -27,8 +33,19 @@ def _unmarked(item: Json, *without: str) -> Json:
 def _parts(message: Json) -> list[Json]:
     content = message.get("content")
     if isinstance(content, list):
-        return [part for part in content if isinstance(part, dict)]
+        return [part if isinstance(part, dict) else {"text": part} for part in content if part is not None]
     return [] if content is None else [{"text": content}]
+
+
+def _texts_below(value: Any) -> str:
+    if isinstance(value, dict):
+        value = [] if value.get("type") in OPAQUE_PARTS else [
+            each for name, each in value.items() if name not in _FREE_FIELDS and not name.endswith("_id")]
+    return value if isinstance(value, str) else "".join(map(_texts_below, value)) if isinstance(value, list) else ""
+
+
+def _part_text(part: Json) -> str:
+    return str(part.get("text", "")) + _texts_below({**part, "text": None})
 
 
 def _json_blocks(items: list[Json] | None) -> Iterator[Block]:
@@ -38,7 +55,7 @@ def _json_blocks(items: list[Json] | None) -> Iterator[Block]:
 
 def _message_blocks(message: Json) -> list[Block]:
     context = message["role"], message.get("name"), message.get("tool_call_id")
-    blocks = [Block((context, _unmarked(part, "type", "text")), str(part.get("text", "")), bool(part.get(MARKER)))
+    blocks = [Block((context, _unmarked(part, "type", "text")), _part_text(part), bool(part.get(MARKER)))
               for part in _parts(message)]
     return _mark_last([*blocks, *_json_blocks(message.get("tool_calls"))], message)
 
@@ -66,7 +83,8 @@ class BilledReplies:
         if message["role"] == "assistant" and blocks:
             billed = self._characters.get((_identity(message), place), 0) or self._characters.get(_identity(message), 0)
             blocks[0] = blocks[0]._replace(text=blocks[0].text + " " * (billed - characters_of(message)))
-        return blocks
+        others = _texts_below(_unmarked(message, "name", "content", "tool_calls"))
+        return [*blocks, Block(None, others, False)] if others else blocks
 
 
 def _identity(message: Json) -> tuple[str, ...]:
@@ -76,7 +94,9 @@ def _identity(message: Json) -> tuple[str, ...]:
 def blocks_of(request: Json, billed: BilledReplies, task: object) -> list[Block]:
     """The place of a reply is its task and its position in the history."""
     of_messages = (block for at, message in enumerate(request["messages"]) for block in billed.blocks_of(message, (task, at)))
-    return _mark_last([*_json_blocks(request.get("tools")), *of_messages], request)
+    schema = ((request.get("response_format") or {}).get("json_schema") or {}).get("schema")
+    given = [Block(None, compact(each), False) for each in (request.get("functions"), schema) if each]
+    return _mark_last([*_json_blocks(request.get("tools")), *given, *of_messages], request)
 
 
 def text_of(message: Json) -> str:

@@ -94,7 +94,10 @@ def _nested(tool: Json) -> Json:
 
 
 def _messages(items: list[Json]) -> list[Json]:
-    """Other items, such as reasoning, take no tokens. A result need not follow its call directly, but its message does."""
+    """A result need not follow its call directly, but its message does.
+
+    Items that chat completions lack, such as reasoning, become `further_items` of the message before them.
+    """
     turns: list[list[Json]] = []  # a message, and the results of its calls
     turn_of_call: dict[str, list[Json]] = {}
     for item in items:
@@ -113,6 +116,9 @@ def _messages(items: list[Json]) -> list[Json]:
                 turn.append(result)
             else:
                 turns.append([result])
+        else:
+            turns = turns or [[{"role": "user", "content": None}]]
+            turns[-1][-1].setdefault("further_items", []).append(item)
     return [message for turn in turns for message in turn]
 
 

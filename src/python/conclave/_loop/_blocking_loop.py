@@ -6,7 +6,7 @@ from typing import Any, Callable
 
 from .._interpreter._warnings import remark
 from .._native import PACKAGE
-from .._net._origins import begun_task
+from .._net._origins import begun_task, received
 from . import _threads
 from ._event_loop import AgentLoop
 
@@ -39,7 +39,7 @@ class BlockingLoop(AgentLoop):
             self._idle_threads.append(thread)
         thread.run(call)
         for variable, value in variables.items():  # handlers that do not wait share the agent's context
-            if variable is not begun_task:
+            if variable not in (begun_task, received):
                 variable.set(value)
 
     def _run_or_hold(self, handle: Any) -> None:

@@ -9,7 +9,7 @@ import functools
 import operator
 import sys
 import weakref
-from typing import TYPE_CHECKING, Any, AsyncGenerator, Callable, NoReturn
+from typing import TYPE_CHECKING, Any, AsyncGenerator, Callable, Container, NoReturn
 
 from .._components._component import AWAITED
 from .._interpreter._warnings import Unobserved, is_collecting, lost_exceptions, violation
@@ -40,7 +40,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     may_block = is_application = False
     has_exited = False  # the application; the loop then only closes its connections
     threads_made = 0
-    running_task: Callable[[], int | None] | None = None  # of a ModelAgent: the task to which the running code belongs
+    open_tasks: Container[int] = ()  # of a ModelAgent: the keys of those that it has begun and not ended
     _default_executor: object = None
 
     def __init__(self, agent: int) -> None:

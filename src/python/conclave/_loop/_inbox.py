@@ -4,6 +4,8 @@ import asyncio
 import collections
 from typing import Any
 
+from .._net import _origins
+
 INBOX_MAX = 1 << 20
 
 
@@ -12,12 +14,15 @@ class Inbox:
 
     def __init__(self) -> None:
         self.messages: collections.deque[tuple[int, Any]] = collections.deque()
+        self.origins: collections.deque[Any] = collections.deque()  # of each message, if tasks are followed
         self.readers: collections.deque[asyncio.Future[None]] = collections.deque()
 
     def put(self, sender: int, message: object) -> None:
         if len(self.messages) >= INBOX_MAX:
             raise RuntimeError(f"{INBOX_MAX} messages are waiting for receive(): read them, or define on_message()")
         self.messages.append((sender, message))
+        if _origins.is_followed:
+            self.origins.append(_origins.received.get())
         self._wake_reader()
 
     def withdraw(self, reader: "asyncio.Future[None]") -> None:

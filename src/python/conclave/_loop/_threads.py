@@ -13,11 +13,13 @@ from typing import Any, Callable, Iterable
 
 from .._interpreter._warnings import is_collecting, violation
 from .._native import native
+from .._net._origins import keeping_task
 
 IDLE_STACKS_MAX = 256
 EXITS_MAX = 100  # that are thrown into a thread at the end of its agent, because a retry loop can catch them
 NEEDS_BLOCKING = "add `blocking=True` to @conclave.protocol"
 
+copy_context = keeping_task(contextvars.copy_context)
 current: "Thread | None" = None
 _greenlet_problem = ""
 _idle_stacks: list[Any] = []
@@ -101,7 +103,7 @@ class Thread:
 
     def run(self, function: Callable[[], object]) -> None:
         """Calls it with a copy of the context and without a running loop. Returns when it has ended, or waits."""
-        context = contextvars.copy_context()
+        context = copy_context()
         if not _greenlet():
             return self._enter(context.run, function)
 

@@ -60,4 +60,26 @@ class StreamCut:
     stream: Unsigned
 
 
+# These two never travel. They are what a behaviour sees of HTTP before it becomes packets (_http_filter.py).
+
+@message(name="python_http_request")
+class HttpRequest:
+    """`query` begins with `?`, or is empty. The names of `headers` are in lower case."""
+    method: str
+    path: str
+    query: str
+    headers: dict[str, str]
+    body: bytes
+
+
+@message(name="python_http_response")
+class HttpResponse:
+    """`method` and `path` are those of the request."""
+    method: str
+    path: str
+    status: int
+    headers: dict[str, str]
+    body: bytes
+
+
 PACKETS: tuple[Any, ...] = (Datagram, StreamOpen, StreamData, StreamProbe, StreamAck, StreamReset, StreamCut)

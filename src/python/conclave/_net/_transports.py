@@ -6,10 +6,11 @@ import socket
 import sys
 from typing import Any, Callable, NamedTuple
 
+from .._native import native
+from . import _origins
 from ._addresses import address_of
 from ._connection import Connection, os_error
 from ._network import Network
-from ._origins import note_write
 from ._packets import Datagram
 
 Address = tuple[str, int]
@@ -120,6 +121,11 @@ class StreamTransport(_Transport, asyncio.Transport):
         self._end_read = self._end_written = self._writing_paused = False
         self._low_water, self._high_water = HIGH_WATER_BYTES // 4, HIGH_WATER_BYTES
         self._unread = b""  # of a segment that has not fitted the buffer of a BufferedProtocol
+        self.inflow = _origins.Inflow(network.loop, peer, stream) if _origins.is_followed else None
+        self._filter = None
+        if native.has_stream_interceptor():
+            from ._http_filter import filter_for
+            self._filter = filter_for(peer, bool(stream & 1), self._write)
 
     def start(self, protocol: asyncio.BaseProtocol) -> None:
         self._protocol = protocol
@@ -145,7 +151,7 @@ class StreamTransport(_Transport, asyncio.Transport):
             self.established.set_result(None)
 
     def on_readable(self) -> None:
-        while self._protocol is not None and self.is_reading() and (data := self._unread or self.connection.read()) is not None:
+        while self._protocol is not None and self.is_reading() and (data := self._unread or self._next_segment()) is not None:
             if not data:
                 self._end_read = True
                 if not self._protocol.eof_received():
@@ -153,8 +159,7 @@ class StreamTransport(_Transport, asyncio.Transport):
             elif isinstance(self._protocol, asyncio.BufferedProtocol):
                 self._fill_buffer(data)
             else:
-                self._unread = b""
-                self._protocol.data_received(data)
+                self._protocol.data_received(self._take(data, len(data)))
 
     def on_sent(self) -> None:
         if self._writing_paused and not self._lost and self.get_write_buffer_size() <= self._low_water:
@@ -176,9 +181,24 @@ class StreamTransport(_Transport, asyncio.Transport):
         size = min(len(buffer), len(data))
         if not size:
             raise RuntimeError("get_buffer() returned an empty buffer")
-        buffer[:size], self._unread = data[:size], data[size:]
+        taken = self._take(data, size)
+        buffer[:len(taken)] = taken
         buffer.release()
-        self._protocol.buffer_updated(size)
+        self._protocol.buffer_updated(len(taken))
+
+    def _next_segment(self) -> bytes | None:
+        data = self.connection.read()
+        if data and self._filter:
+            self._filter.note_read(data)
+        return data
+
+    def _take(self, data: bytes, size: int) -> bytes:
+        """The protocol of a socket only stores the bytes, which count as read when they leave it."""
+        if self.inflow and not hasattr(self._protocol, "is_socket_state"):
+            size = self.inflow.readable(size)
+            self.inflow.read(size)
+        self._unread = data[size:]
+        return data[:size]
 
     def _read_and_announce(self) -> None:
         self.on_readable()
@@ -208,9 +228,14 @@ class StreamTransport(_Transport, asyncio.Transport):
             return
         if self._end_written:
             raise RuntimeError("write() is not possible after write_eof()")
+        if self._filter and self._network.loop.can_act():
+            return self._filter.write(content)
+        self._write(content)
+
+    def _write(self, content: bytes) -> None:
         self.connection.write(content)
-        if running_task := self._network.loop.running_task:
-            note_write(self._network.loop.agent, self.connection.stream, self._bytes_written, running_task())
+        if self.inflow:
+            _origins.note_sent(self._network.loop, self.connection.peer, self.connection.stream, self._bytes_written)
         self._bytes_written += len(content)
         if not self._writing_paused and self.get_write_buffer_size() > self._high_water:
             self._writing_paused = True
@@ -221,6 +246,8 @@ class StreamTransport(_Transport, asyncio.Transport):
 
     def write_eof(self) -> None:
         if not (self._end_written or self._closing):
+            if self._filter and self._network.loop.can_act():
+                self._filter.end()
             self._end_written = True
             self.connection.write_end()
 
@@ -265,6 +292,8 @@ class Server(asyncio.AbstractServer):
     def accept(self, transport: StreamTransport) -> None:
         transport.server, self._clients[transport] = self, None
         self._without_clients.clear()
+        if transport.inflow:
+            transport.inflow.accept()
         transport.start(self._make_protocol())
 
     def detach(self, transport: StreamTransport) -> None:

@@ -5,7 +5,6 @@ Libraries keep pools in their modules, so each agent has its own workers in each
 
 import collections
 import concurrent.futures
-import contextvars
 import functools
 from typing import Any, Callable
 
@@ -43,7 +42,7 @@ class Workers:
             if not self._most:
                 remark("default_thread_pool", f"functions have waited for one of the {DEFAULT_WORKERS} threads of a default pool, "
                        "whose real size depends on the machine: give a ThreadPoolExecutor `max_workers`")
-            return self._queued.append((functools.partial(contextvars.copy_context().run, job), future))
+            return self._queued.append((functools.partial(_threads.copy_context().run, job), future))
         is_new = not self._idle
         thread = (self._loop and _threads.Thread(self._loop)) if is_new else self._idle.pop()
 

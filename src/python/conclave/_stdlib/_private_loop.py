@@ -12,6 +12,7 @@ from .._loop import _threads
 from .._loop._event_loop import _generator_abandoned, _generator_began
 from .._loop._futures import _Future
 from .._native import native
+from .._net._origins import keeping_task
 from ._http_clients import Destination
 from ._select import Poll
 
@@ -67,6 +68,7 @@ class PrivateLoop(_SelectorLoop):  # type: ignore[misc]
         future.number = self.new_hash()
         return future
 
+    @keeping_task
     def create_task(self, coroutine: Any, **options: Any) -> Any:
         self._check_closed()
         if self._task_factory:

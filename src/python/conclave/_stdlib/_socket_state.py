@@ -14,6 +14,8 @@ RECEIVE_BUFFER_BYTES = 1 << 18  # of a stream
 
 
 class SocketState(asyncio.Protocol):
+    is_socket_state = True
+
     def __init__(self, network: Any) -> None:
         self.network = network
         self.changed = Signal()
@@ -52,9 +54,12 @@ class SocketState(asyncio.Protocol):
             self.server = self.network.servers[self.port] = Server(self.network, self.port, self._accept, serving=True)
 
     def take(self, size: int, peek: bool) -> bytes:
-        data = bytes(self.received[:size])
+        inflow = None if peek else self.transport.inflow
+        data = bytes(self.received[:inflow.readable(size) if inflow else size])
         if not peek:
-            del self.received[:size]
+            del self.received[:len(data)]
+        if inflow:
+            inflow.read(len(data))
         if len(self.received) < RECEIVE_BUFFER_BYTES:
             self.transport.resume_reading()
         return data
@@ -123,6 +128,7 @@ class SocketState(asyncio.Protocol):
 
 class PairEnd:
     """The transport of one socket of socketpair(). Its bytes stay on the host, and take no time."""
+    inflow = None
 
     def __init__(self, peer: SocketState) -> None:
         self._peer = peer

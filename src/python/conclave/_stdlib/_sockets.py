@@ -142,6 +142,8 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
         if not (state.server and state.arrivals):
             raise os_error(errno.EINVAL)
         accepted = SimulatedSocket(fileno=_new_descriptor(state.arrivals.popleft()))
+        if inflow := accepted._state.transport.inflow:
+            inflow.accept()
         return accepted, accepted.getpeername()
 
     def connect(self, address: tuple[Any, ...]) -> None:
