@@ -15,7 +15,6 @@
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
 #include "core/wording.hpp"
-#include "scenario/python_application.hpp"
 
 namespace conclave {
 
@@ -293,7 +292,7 @@ bool AdversaryOptions::leaves_out(SearchedFault fault) const {
 AgentSet agents_with_disks(const Scenario& scenario) {
   AgentSet agents = 0;
   for (const GroupSection& group : scenario.groups)
-    if (group.disk && group.protocol.name != kPythonApplication)  // whose files lose no unsynced write
+    if (group.disk && !traits_of(ProtocolKind::kName, group.protocol.name).own_files)
       agents |= set_of(scenario.roster.find(group.name)->agents);
   return agents;
 }

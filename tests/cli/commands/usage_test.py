@@ -86,7 +86,8 @@ class OtherCommands(CliTest):
 
     def test_list(self):
         everything = self.expect(OK, self.conclave("list")).stdout
-        for name in ("pbft", "consensus_client", "silent", "agreement", "validity", "integrity", "progress", "consensus"):
+        for name in ("pbft", "consensus_client", "silent", "agreement", "validity", "integrity", "progress", "consensus",
+                     "python_application"):
             self.assertIn(name, everything)
         self.assertNotIn("agreement", self.expect(OK, self.conclave("list", "protocol")).stdout)
 
