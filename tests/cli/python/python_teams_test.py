@@ -6,6 +6,7 @@ import textwrap
 import unittest
 
 from python_support import PythonTest
+from sizes import count as sized, in_both_sizes, only_in_full
 
 # A call takes 1 s, and costs 0.002. A round trip takes 4 ms.
 MODEL = {"name": "m", "first_token": "1s", "prices": {"input": 1, "output": 10}}
@@ -93,8 +94,9 @@ class TeamTest(PythonTest):
 
 
 class FourForms(TeamTest):
+    @in_both_sizes
     def test_one_cost_latency_and_accuracy(self):
-        tasks, p = 60, 0.6
+        tasks, p = sized(12, 60), 0.6
         for form, (_, _, round_trips) in FORMS.items():
             with self.subTest(form):
                 models = self.voting(form, requests=tasks, every="300ms", model={"accuracy": f"{p:.0%}", "correlation": 0,
@@ -110,6 +112,7 @@ class FourForms(TeamTest):
                 deviation = math.sqrt(expected * (1 - expected) / tasks)
                 self.assertAlmostEqual(expected, models["answers"]["accuracy"], delta=3 * deviation)
 
+    @only_in_full
     def test_with_fully_correlated_errors_the_same_tasks_are_wrong(self):
         accepted = []
         for form in FORMS:
@@ -221,6 +224,7 @@ class Following(TeamTest):
                     await work(line)
             """)
 
+    @only_in_full
     def test_servers_that_keep_their_connections(self):
         """The first request has ended when the third takes its connection."""
         lead = """
