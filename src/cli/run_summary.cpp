@@ -20,6 +20,7 @@
 #include "run/results/shown_verdict.hpp"
 #include "run/results/tcp_summary.hpp"
 #include "run/results/work_summary.hpp"
+#include "trace/usage_history.hpp"
 
 namespace conclave {
 
@@ -100,6 +101,15 @@ SummaryFigures disk_figures(const DiskUse& disk) {
   return figures;
 }
 
+SummaryFigures energy_figures(const Report& report) {
+  SummaryFigures figures;
+  figures.add_key(fmt::format("{:.6g} J", total_joules(report.result.metrics.energy)));
+  if (const auto each = report.performance.find("joules_per_unit");
+      each != report.performance.end() && each->is_number())
+    figures.add_key(fmt::format("{:.6g} J per completed unit", each->get<double>()));
+  return figures;
+}
+
 std::string rounded_ns(const nlohmann::ordered_json& time_ns) {
   return rounded(Duration(time_ns.get<std::int64_t>()));
 }
@@ -121,10 +131,15 @@ std::string timing_text(const nlohmann::ordered_json& timing, const char* rate) 
 SummaryFigures work_figures(const Report& report, const WorkCount& work) {
   std::string counts = fmt::format("{} of {} completed", work.completed, work.offered);
   if (work.failed > 0) counts += fmt::format(", {} failed", work.failed);
+  std::string stopped;
+  for (const auto& [count, how] :
+       {std::pair(work.cancelled, "cancelled"), {work.expired, "expired"}, {work.refused, "refused"}})
+    if (count > 0) stopped += fmt::format(", {} {}", count, how);
+  counts += stopped;
   if (work.open() > 0) counts += fmt::format(", {} open", work.open());
   SummaryFigures figures;
-  figures.add(fmt::format("{}: {} offered, {} completed, {} failed, {} open", kind_in_words(work.kind), work.offered,
-                          work.completed, work.failed, work.open()),
+  figures.add(fmt::format("{}: {} offered, {} completed, {} failed{}, {} open", kind_in_words(work.kind), work.offered,
+                          work.completed, work.failed, stopped, work.open()),
               counts);
   if (!report.work_timing.contains(work.kind)) return figures;
   const std::string whole = timing_text(report.work_timing.at(work.kind), "completed_per_s");
@@ -377,6 +392,7 @@ class RunSummary {
     const Metrics& metrics = report_.result.metrics;
     if (metrics.tcp) out += row("tcp", tcp_text(metrics));
     if (report_.disk) out += row("disk", disk_figures(*report_.disk));
+    if (!metrics.energy.empty()) out += row("energy", energy_figures(report_));
     SummaryFigures time;
     time.add_key(fmt::format("{} simulated in {:.3f} s", rounded(report_.result.last_event.time_since_epoch()),
                              report_.wall_time_s));

@@ -18,6 +18,7 @@ std::vector<ResultKeys> performance_keys() {
       {"messages_per_unit", "messages sent in the period of the work, per completed unit"},
       {"bytes_per_unit", "bytes sent in the period of the work, per completed unit"},
       {"cost_per_unit", "cost of all model calls, per completed unit"},
+      {"joules_per_unit", "energy of the hosts that have wattages, per completed unit"},
       {"offered completed", "units that were offered after the warm-up, and those of them that completed"},
       {"saturated", "whether the backlog kept growing"},
       {"kind$", "the measured kind of work, which `measure` selects"},
@@ -79,6 +80,9 @@ std::vector<ResultKeys> network_keys() {
       {"latency_ns{quantiles_within$}", "error bound of these percentiles"},
       {"messages_by_kind{NAME}", "messages sent of one kind"},
       {"hosts[]{host$ agents sending receiving handling computing waited_ns}", "utilisation of the busiest hosts"},
+      {"hosts[]{computing_ns}", "core time of a host's computations in the whole run, at its full speed"},
+      {"period{from_ns until_ns estimated}", "the period of all utilisations: from the first offer to the last work"},
+      {"energy{joules hosts[]{host$ joules}}", "energy in that period, of the hosts that have wattages"},
       {"links[]{link$ mean peak}", "utilisation of the busiest core links"},
   };
 }
@@ -118,7 +122,7 @@ std::vector<ResultKeys> disk_keys() {
       {"blocked_ns", "total time that stalls blocked the syncs of the most affected disk"},
       {"messages_held", "messages that waited behind a barrier; a broadcast counts once"},
       {"recoveries", "restarts from a disk"},
-      {"utilisation", "share of the run in which the busiest disk was syncing"},
+      {"utilisation", "share of the period in which the busiest disk was syncing"},
       {"utilisation_under_load", "highest share of the time with open work in which a disk synced"},
       {"sync_ns{quantiles_within$} wait_ns{quantiles_within$}", "error bound of these percentiles"},
       {"busiest$ bottleneck", "the busiest disk, and whether it is the bottleneck"},
@@ -151,7 +155,8 @@ std::vector<ResultKeys> common_result_keys() {
     for (const auto& [keys, meaning] : inner) all.push_back({fmt::format("{}{}{}", opening, keys, closing), meaning});
   };
   add("performance{", performance_keys());
-  add("work{KIND{", {{"offered completed failed open", "units of one kind of work"}});
+  add("work{KIND{", {{"offered completed failed open", "units of one kind of work"},
+                     {"cancelled expired refused", "units that were ended on purpose; absent if there are none"}});
   add("work_timing{KIND{", work_timing_keys());
   add("over_time{KIND{", time_series_keys());
   add("metrics{", network_keys());

@@ -185,6 +185,7 @@ struct Agent {
   Use receiving;               ///< and inwards
   Use stepping;                ///< of itself
   std::uint64_t computed = 0;  ///< operations that SimGrid has done for it
+  Time last_flow_end{};        ///< of a flow from it or to it
   Duration queued_at_crash{};  ///< the longest that its link still had to send
   /// Null until it first asks.
   std::unique_ptr<PeerQueues> queued;

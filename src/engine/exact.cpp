@@ -252,7 +252,7 @@ void ExactExecutor::finished(Ticket ticket, Time at, bool completed, std::uint64
   errands_.give_back(ticket);
   if (at <= simulation_.last_instant()) activities_--;
   const Time when = std::max(at, now_);
-  note_use(errand, completed ? 0 : flops_left);
+  note_use(errand, when, completed ? 0 : flops_left);
   if (completed && !errand.fate.lost) errand.fate.lost = interruption(errand, when);
   if (errand.kind != Errand::Kind::compute) land_flow(errand, when + errand.fate.delay, completed);
   if (errand.kind == Errand::Kind::message) return;
@@ -300,13 +300,14 @@ void ExactExecutor::note_progress(Errand& errand, Time at, std::uint64_t flops_l
 }
 
 /// What SimGrid has done counts as use of the hosts that took part.
-void ExactExecutor::note_use(const Errand& errand, std::uint64_t bytes_left) {
+void ExactExecutor::note_use(const Errand& errand, Time at, std::uint64_t bytes_left) {
   const auto* flow = std::get_if<StartFlow>(&errand.request);
   if (!flow || flow->from == flow->to) return;
   const std::vector<Access>& access = simulation_.routes.access;
   const std::uint64_t bytes = flow->bytes - std::min(flow->bytes, bytes_left);
   agent(errand.agent).sending.busy += access[flow->from].up.of(bytes);
   agent(errand.to).receiving.busy += access[flow->to].down.of(bytes);
+  agent(errand.agent).last_flow_end = agent(errand.to).last_flow_end = at;
 }
 
 /// What a flow has carried arrives, all copies of it.

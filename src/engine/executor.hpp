@@ -40,4 +40,10 @@ class Executor {
   std::vector<WorldRequest> requests_;
 };
 
+/// The last event of a run that is over, or its end if a computation or a flow was still in progress then.
+inline Time end_of_activity(const Simulation& simulation, const Executor& executor) {
+  const bool unfinished = executor.has_activities() && !executor.interrupted();
+  return unfinished ? std::max(executor.last_event(), simulation.last_instant()) : executor.last_event();
+}
+
 }  // namespace conclave

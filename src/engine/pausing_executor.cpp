@@ -5,6 +5,7 @@
 
 #include "engine/agent_process.hpp"
 #include "engine/idle_run.hpp"
+#include "engine/network/usage.hpp"
 #include "engine/windowed/windowed.hpp"
 #include "observe/movement_log.hpp"
 
@@ -33,22 +34,25 @@ bool has_open_legs(const Simulation& simulation, Time now) {
 
 }  // namespace
 
-PausingExecutor::PausingExecutor(std::unique_ptr<Executor> inner, Simulation& simulation, EndRule& rule,
-                                 TellerThread* aside, bool ends)
+PausingExecutor::PausingExecutor(std::unique_ptr<Executor> inner, Simulation& simulation, EndRule* rule,
+                                 UsageSampler* sampler, TellerThread* aside, bool ends)
     : inner_(std::move(inner)),
       simulation_(simulation),
       rule_(rule),
+      sampler_(sampler),
       aside_(aside),
       ends_(ends),
       window_(std::max(lookahead_of(simulation), Duration(1))),
       platform_changes_(last_platform_change(simulation)) {
-  pause_at(rule.first_look());
+  if (rule) look_at(rule->first_look());
+  if (sampler) next_sample_ = sampler->next_sample(kStartOfRun, window_);
+  simulation.next_pause = std::min(next_look_, next_sample_);
 }
 
 void PausingExecutor::run_until(Time horizon) {
   while (simulation_.next_pause != kNever && simulation_.next_pause <= std::min(horizon, simulation_.last_instant())) {
     if (!advance(simulation_.next_pause - Duration(1))) return;
-    if (simulation_.next_pause <= simulation_.last_instant()) look();  // unless an agent has ended the run meanwhile
+    if (simulation_.next_pause <= simulation_.last_instant()) pause();  // unless an agent has ended the run meanwhile
   }
   advance(horizon);
 }
@@ -60,25 +64,35 @@ bool PausingExecutor::advance(Time horizon) {
   return requests_.empty() && !inner_->interrupted();
 }
 
+void PausingExecutor::pause() {
+  const Time now = simulation_.next_pause;
+  if (now == next_look_) look();
+  if (now == next_sample_) {
+    sampler_->sample(now, *inner_);
+    next_sample_ = sampler_->next_sample(now, window_);
+  }
+  simulation_.next_pause = std::min(next_look_, next_sample_);
+}
+
 void PausingExecutor::look() {
   const Time now = simulation_.next_pause;
   simulation_.stream.settle(now);
   if (aside_) aside_->finish();
-  const std::optional<Time> next = rule_.look(now, pending_inputs(now));
-  pause_at(next ? std::max(*next, now + Duration(1)) : kNever);
+  const std::optional<Time> next = rule_->look(now, pending_inputs(now));
+  look_at(next ? std::max(*next, now + Duration(1)) : kNever);
   if (next) return;
   simulation_.settled = {.at = now};
   for (const Agent& agent : simulation_.agents) simulation_.settled.events += agent.log.events;
   if (ends_) simulation_.early_end = {.at = now - Duration(1)};
 }
 
-void PausingExecutor::pause_at(Time wanted) {
+void PausingExecutor::look_at(Time wanted) {
   if (wanted >= simulation_.stop_at) {
-    simulation_.next_pause = kNever;
+    next_look_ = kNever;
     return;
   }
   const Duration since_start = std::max(wanted - kStartOfRun, Duration(1));
-  simulation_.next_pause = kStartOfRun + (since_start + window_ - Duration(1)) / window_ * window_;
+  next_look_ = kStartOfRun + (since_start + window_ - Duration(1)) / window_ * window_;
 }
 
 PendingInputs PausingExecutor::pending_inputs(Time now) const {

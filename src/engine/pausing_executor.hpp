@@ -1,4 +1,4 @@
-// An executor around another one, which pauses it for the looks of an EndRule.
+// An executor around another one, which pauses it for the looks of an EndRule and for the samples of usage.
 #pragma once
 
 #include <cstdint>
@@ -9,11 +9,13 @@
 
 namespace conclave {
 
+class UsageSampler;
+
 class PausingExecutor final : public Executor {
  public:
-  /// Borrows all but `inner`. `aside` may be null. Unless `ends`, the run continues when the rule would end it.
-  PausingExecutor(std::unique_ptr<Executor> inner, Simulation& simulation, EndRule& rule, TellerThread* aside,
-                  bool ends);
+  /// Borrows all but `inner`. Each pointer may be null. Unless `ends`, the run continues when the rule would end it.
+  PausingExecutor(std::unique_ptr<Executor> inner, Simulation& simulation, EndRule* rule, UsageSampler* sampler,
+                  TellerThread* aside, bool ends);
 
   void run_until(Time horizon) override;
   void finished(Ticket ticket, Time at, bool completed, std::uint64_t flops_left) override {
@@ -29,17 +31,21 @@ class PausingExecutor final : public Executor {
  private:
   /// False if the inner executor has stopped before the horizon.
   bool advance(Time horizon);
+  void pause();
   void look();
-  void pause_at(Time wanted);
+  void look_at(Time wanted);
   PendingInputs pending_inputs(Time now) const;
 
   const std::unique_ptr<Executor> inner_;
   Simulation& simulation_;
-  EndRule& rule_;
+  EndRule* const rule_;
+  UsageSampler* const sampler_;
   TellerThread* const aside_;
   const bool ends_;
   const Duration window_;  ///< pauses lie between the windows of the windowed executor, also if the exact one runs
   const std::optional<Time> platform_changes_;
+  Time next_look_ = kNever;
+  Time next_sample_ = kNever;
 };
 
 }  // namespace conclave

@@ -20,6 +20,7 @@
 #include "engine/network/scheduled_cuts.hpp"
 #include "engine/network/usage.hpp"
 #include "engine/pausing_executor.hpp"
+#include "engine/platform/ignored_declarations.hpp"
 #include "engine/platform/placement.hpp"
 #include "engine/platform/probe.hpp"
 #include "engine/platform/simgrid_engine.hpp"
@@ -80,9 +81,9 @@ Poll poll_of(const RunOptions& options, EventStream& stream) {
 }
 
 std::unique_ptr<Executor> with_pauses(std::unique_ptr<Executor> executor, Simulation& simulation,
-                                      const RunOptions& options, TellerThread* aside) {
-  if (!options.end_rule) return executor;
-  return std::make_unique<PausingExecutor>(std::move(executor), simulation, *options.end_rule, aside,
+                                      const RunOptions& options, UsageSampler* sampler, TellerThread* aside) {
+  if (!options.end_rule && !sampler) return executor;
+  return std::make_unique<PausingExecutor>(std::move(executor), simulation, options.end_rule, sampler, aside,
                                            options.end_rule_ends);
 }
 
@@ -95,14 +96,16 @@ struct Run::Parts {
   std::unique_ptr<Simulation> simulation;
   RunPlan plan;
   std::vector<std::string> warnings;
+  std::vector<Advisory> notes;
   bool windowed = false;
   bool one_thread = false;  ///< see Scenario::python
   std::string executor_reason;
 
-  explicit Parts(const Scenario& scenario, const char* log = kOnlyCritical) {
-    if (const auto* file = std::get_if<PlatformFile>(&scenario.platform))
-      profiles = play_profiles(*file, scenario.stop_at);
+  Parts(const Scenario& scenario, bool energy, const char* log = kOnlyCritical) {
+    const auto* file = std::get_if<PlatformFile>(&scenario.platform);
+    if (file) profiles = play_profiles(*file, scenario.stop_at);
     engine = make_engine(log, settings_of(scenario.network));
+    if (energy) enable_energy_plugin();
     const bool shared = scenario.network.model == NetworkModel::flow || scenario.network.tcp();
     warnings = build_platform(*engine, scenario.platform, KeptProfiles::without_states,
                               shared ? RegionLinks::shared : RegionLinks::own);
@@ -111,7 +114,12 @@ struct Run::Parts {
     for (const sg::Host* host : hosts) simulation->core_speeds.push_back(host->get_speed());
     int major = 0, minor = 0, patch = 0;
     sg_version_get(&major, &minor, &patch);
-    choose_executor(scenario.executor);
+    // Only the exact executor switches hosts off in SimGrid.
+    const bool needs_exact = energy && !simulation->outages.hosts.empty();
+    choose_executor(scenario.executor, needs_exact);
+    energy = energy && !(needs_exact && windowed);
+    simulation->host_meter.attach(hosts, energy);
+    if (file && !file->graph) notes = ignored_declarations(*engine, hosts, energy);
     one_thread = !scenario.python.empty() || scenario.network.range;  // checkers read the tracks
     plan = {.executor = windowed ? "windowed" : "exact",
             .executor_reason = executor_reason,
@@ -120,8 +128,9 @@ struct Run::Parts {
             .hosts = static_cast<std::uint32_t>(hosts.size())};
   }
 
-  void choose_executor(ExecutorChoice choice) {
-    const std::optional<std::string> why_not = WindowedExecutor::why_not(*simulation);
+  void choose_executor(ExecutorChoice choice, bool meters_outages) {
+    std::optional<std::string> why_not = WindowedExecutor::why_not(*simulation);
+    if (!why_not && meters_outages && choice == ExecutorChoice::automatic) why_not = "hosts with wattages have outages";
     const bool many = simulation->agents.size() >= kWindowedAgentsMin;
     windowed = choice == ExecutorChoice::windowed || (choice == ExecutorChoice::automatic && many && !why_not);
     if (windowed && why_not) throw PlatformError("`executor: windowed` cannot run this: " + *why_not);
@@ -162,9 +171,22 @@ std::optional<Advisory> crashed_sender_note(const Simulation& simulation) {
 Run::Run(const Scenario& scenario) {
   prepare_memory();
   std::vector<std::string> warnings;
-  if (std::holds_alternative<PlatformFile>(scenario.platform))
-    warnings = probe_in_child([&scenario] { Parts trial(scenario, kWarningsToo); });
-  parts_ = std::make_unique<Parts>(scenario);
+  std::string plugin_error;
+  bool energy = false;
+  if (const auto* file = std::get_if<PlatformFile>(&scenario.platform)) {
+    warnings = probe_in_child([&scenario] { Parts trial(scenario, false, kWarningsToo); });
+    energy = profiles_of(*file).wattages;
+  }
+  try {
+    if (energy) probe_in_child([&scenario] { Parts trial(scenario, true); });
+  } catch (const PlatformError& error) {
+    energy = false;
+    plugin_error = error.what();
+  }
+  parts_ = std::make_unique<Parts>(scenario, energy);
+  if (!plugin_error.empty())
+    parts_->notes.push_back(
+        {"invalid_wattages", "no energy is reported, because SimGrid rejects the wattages: " + plugin_error});
   parts_->warnings.insert(parts_->warnings.end(), warnings.begin(), warnings.end());
 }
 
@@ -205,7 +227,8 @@ RunResult Run::start(const RunOptions& options) {
   } else {
     made = std::make_unique<ExactExecutor>(simulation, poll);
   }
-  made = with_pauses(std::move(made), simulation, options, aside ? &*aside : nullptr);
+  UsageSampler usage(simulation, parts_->hosts);
+  made = with_pauses(std::move(made), simulation, options, &usage, aside ? &*aside : nullptr);
   Executor& executor = *made;
   run_on_simgrid(*parts_->engine, parts_->hosts, simulation, executor);
   executor.conclude();
@@ -213,6 +236,7 @@ RunResult Run::start(const RunOptions& options) {
   if (aside) aside->finish();
 
   RunResult result;
+  result.notes = parts_->notes;
   if (simulation.mobility) result.movement = simulation.mobility->log();
   for (Observer* observer : options.observers)
     if (auto* reader = dynamic_cast<MovementReader*>(observer)) reader->set_movement(result.movement);
@@ -251,7 +275,7 @@ RunResult Run::start(const RunOptions& options) {
   if (auto note = transfers_note(simulation)) result.notes.push_back(std::move(*note));
   if (auto note = crashed_sender_note(simulation)) result.notes.push_back(std::move(*note));
   if (simulation.tcp) simulation.tcp->conclude(result.metrics.tcp ? *result.metrics.tcp : result.metrics.tcp.emplace());
-  note_usage(simulation, parts_->hosts, trunks, result.last_event, result.metrics, result.warnings);
+  usage.conclude(executor, result.metrics, result.warnings);
   return result;
 }
 
@@ -261,7 +285,7 @@ RunEnd Run::rehearse(const Scenario& variant, const RunOptions& options) const {
   share_link_cuts(*simulation, options.observers);
   LateStarts subscribed(*simulation, options.observers);
   const std::unique_ptr<Executor> made =
-      with_pauses(std::make_unique<ExactExecutor>(*simulation, options.poll), *simulation, options, nullptr);
+      with_pauses(std::make_unique<ExactExecutor>(*simulation, options.poll), *simulation, options, nullptr, nullptr);
   Executor& executor = *made;
   simulation->core_speeds = parts_->simulation->core_speeds;
   run_without_sharing(*simulation, executor);

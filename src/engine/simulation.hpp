@@ -23,6 +23,7 @@
 #include "engine/network/outages.hpp"
 #include "engine/network/routes.hpp"
 #include "engine/network/slow_start_note.hpp"
+#include "engine/platform/host_meter.hpp"
 #include "engine/processors.hpp"
 #include "engine/workload/workloads.hpp"
 #include "scenario/scenario.hpp"
@@ -110,11 +111,12 @@ struct Simulation {
   SlowStartNote slow_start;
   std::vector<ComputationReader*> computation_readers;
   std::vector<double> core_speeds;  ///< by host, in operations per second
+  HostMeter host_meter;             ///< empty in a variant, which runs without SimGrid
   EventStream stream;
   Metrics metrics;
   Time stop_at;
   EarlyEnd early_end;
-  Time next_pause = kNever;  ///< for an EndRule: no input at or after it is handled ahead of time
+  Time next_pause = kNever;  ///< of the PausingExecutor: no input at or after it is handled ahead of time
   SettledPoint settled;
 
   /// No later input is handled. It can become earlier during a step.

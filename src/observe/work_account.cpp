@@ -125,6 +125,9 @@ WorkCount WorkAccount::count(Time end) const {
     all.offered += unit.count;
     if (unit.state == WorkState::completed) all.completed += unit.count;
     if (unit.state == WorkState::failed) all.failed += unit.count;
+    if (unit.state == WorkState::cancelled) all.cancelled += unit.count;
+    if (unit.state == WorkState::expired) all.expired += unit.count;
+    if (unit.state == WorkState::refused) all.refused += unit.count;
   });
   return all;
 }

@@ -56,6 +56,8 @@ std::vector<ResultKeys> auction_result_keys() {
   const std::string criteria = "{cost quality performance reliability innovation completion}";
   return {
       {"auctions_total tasks done failed open awards", "auctions, their tasks and awards"},
+      {"withdrawn", "tasks that their seller no longer wanted"},
+      {"busy_ns executions[]{auctioneer task member started_ns ended_ns end cores busy_ns}", "the bidders' executions"},
       {"phantoms executed_twice missed cut_off bids_late", "anomalies of awards and bids"},
       {"paid cost kept earned{AGENT}", "payments, costs and earnings"},
       {"welfare optimum optimum_of_bids shortfall gap", "welfare against the optimal assignment"},
@@ -83,6 +85,7 @@ std::vector<ResultKeys> auction_result_keys() {
 std::vector<ResultKeys> bundles_result_keys() {
   return {
       {"tasks taken taken_twice done reallocated repeated_executions", "tasks of CBBA"},
+      {"busy_ns executions[]{task member started_ns ended_ns end cores busy_ns}", "the executions that compute"},
       {"agents agreed rounds", "agreement on the bundles"},
       {"value done_value optimum gap done_gap", "value against the optimal assignment"},
       {"bundles[]{agent agreed tasks[] work[]{task from_ns to_ns executed} rounds}", "each agent's bundle"},
@@ -96,7 +99,7 @@ std::vector<ResultKeys> hierarchy_result_keys() {
        "each job"},
       {"jobs[]{complexity{name job tasks edges work_flops span_flops width cut_bytes failure_cost uncertainty}}",
        "a job's task graph"},
-      {"jobs[]{predicted{" + event + " job makespan lower upper messages load_mean load_max no_upper}}",
+      {"jobs[]{predicted{" + event + " job makespan lower upper messages load_mean load_max no_upper assumes}}",
        "the root's prediction for a job"},
       {"jobs[]{measured{makespan_ns load_mean load_max messages lower_bound_ns} tasks[]{task name worker started_ns "
        "finished_ns}}",
@@ -109,7 +112,10 @@ std::vector<ResultKeys> hierarchy_result_keys() {
       {"profiles[]{agent abilities[] capacity[] remaining[] roles_max roles_left busy_ns idle_ns} "
        "observed_abilities[]{name agent skill claimed observed}",
        "each member"},
-      {"executions[]{job task member started_ns ended_ns end cores busy_ns}", "each execution of a task"},
+      {"busy_ns executions[]{job task member started_ns ended_ns end cores busy_ns}", "each execution of a task"},
+      {"job_ends{offered completed failed cancelled expired refused open}", "the jobs, by how they ended"},
+      {"deadlines{jobs met met_share met_per_s}", "jobs that had a deadline, and those that completed by then"},
+      {"coordination{NAME$}", "the settings that decide how the members coordinate, with derived values"},
       {"designs places_taken places_shared_ns stale_refused reorganisations hand_over{messages bytes downtime_ns}",
        "changes of the structure"},
       {"suspicions elections leaders_elected accusations[]{agent offence times}", "failure detection and elections"},

@@ -5,18 +5,29 @@
 #include <string>
 #include <utility>
 
+#include "trace/usage_history.hpp"
+
 namespace conclave {
 
 namespace {
 
 nlohmann::ordered_json value_of(const HostUse& use) {
-  return {{"host", use.host},         {"agents", use.agents},       {"sending", use.sending},
-          {"receiving", use.receiving}, {"handling", use.handling}, {"computing", use.computing},
-          {"waited_ns", use.waited.count()}};
+  return {{"host", use.host},
+          {"agents", use.agents},
+          {"sending", use.sending},
+          {"receiving", use.receiving},
+          {"handling", use.handling},
+          {"computing", use.computing},
+          {"waited_ns", use.waited.count()},
+          {"computing_ns", use.computed.count()}};
 }
 
 nlohmann::ordered_json value_of(const TrunkUse& use) {
   return {{"link", use.link}, {"mean", use.mean}, {"peak", use.peak}};
+}
+
+nlohmann::ordered_json value_of(const HostEnergy& use) {
+  return {{"host", use.host}, {"joules", use.joules}};
 }
 
 template <class Use>
@@ -78,6 +89,9 @@ nlohmann::ordered_json Metrics::value() const {
                                   {"to_be_handled", waited_to_be_handled.count()}}},
                                 {"hosts", list(hosts)},
                                 {"links", list(links)}};
+  all["period"] = {
+      {"from_ns", nanoseconds(period.from)}, {"until_ns", nanoseconds(period.until)}, {"estimated", period_estimated}};
+  if (!energy.empty()) all["energy"] = {{"joules", total_joules(energy)}, {"hosts", list(energy)}};
   if (tcp) all["tcp"] = tcp->value();
   return all;
 }

@@ -106,6 +106,7 @@ class AuctionProgress final : public Checker {
 
   void on_closed(const Event& event, const TaskClosed& closed) {
     const TaskName task{event.agent, closed.task};
+    if (closed.withdrawn) return void(due_.erase(task));
     const auto due = due_.find(task);
     if (due == due_.end())
       return violation_.note(

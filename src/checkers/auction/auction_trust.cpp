@@ -41,7 +41,9 @@ class AuctionTrust final : public Checker {
     const std::optional<AuctionName> over = open_.observe(event);
     if (over && roster_.truthful(event.agent)) ended_.emplace(open_.find(*over)->opened->deadline, *over);
     const auto ended = [&](const auto& task) { closed_.insert({event.agent, task.auction}); };
-    dispatch<TaskClosed, TaskPutOff>(*event.record, ended);
+    // A task can be withdrawn before its bids are considered.
+    if (const auto* closed = event.record->as<TaskClosed>(); !closed || !closed->withdrawn)
+      dispatch<TaskClosed, TaskPutOff>(*event.record, ended);
     const auto withheld = [&](const auto& message) { on_withheld(event.agent, message.from); };
     dispatch<MessageHeld, DeliveryRefused, SequenceViolation, MessageRefused>(*event.record, withheld);
     if (const auto* placed = event.record->as<BidPlaced>()) on_placed(event, *placed);

@@ -6,6 +6,8 @@
 // bound follows the size of the job, and counts from the end of the jobs before it. It leaves out the time in which
 // members wait for models (call_time.hpp), but not for ever: a stuck job fails although later jobs keep calling.
 //
+// A job that is cancelled, has expired or is refused has ended then, without a result.
+//
 // A job may grow. A root creates a task only after it has settled the creator as completed, and it ends a job only when
 // it has settled all that it has created. Further attempts of a task do not add to the number of tasks.
 
@@ -29,6 +31,7 @@
 #include "observe/hierarchy/job_work.hpp"
 #include "observe/work_recorder.hpp"
 #include "words/hierarchy/events.hpp"
+#include "words/hierarchy/stop_events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
@@ -99,7 +102,7 @@ class Completion final : public Checker {
     if (event.kind == EventKind::emitted && !within_) follow_tasks(event);
     if (event.kind != EventKind::emitted || !roster_.truthful(event.agent) || violation_) return;
     if (!within_) measure_demand(*event.record);
-    dispatch<JobSubmitted, JobStarted, TaskCreated, TaskSettled, JobFinished, JobAccepted>(
+    dispatch<JobSubmitted, JobStarted, TaskCreated, TaskSettled, JobFinished, JobAccepted, JobStopped>(
         *event.record, Overload{
                            [&](const JobSubmitted& job) {
                              const Duration calls = calls_.total(event.time);
@@ -113,6 +116,7 @@ class Completion final : public Checker {
                            [&](const TaskSettled& task) { on_settled(event, task); },
                            [&](const JobFinished& job) { on_finished(event, job); },
                            [&](const JobAccepted& job) { on_accepted(event, job); },
+                           [&](const JobStopped& job) { on_stopped(event, job); },
                        });
   }
 
@@ -126,11 +130,12 @@ class Completion final : public Checker {
                       {{job.since.agent}, {{"job", id}}, {job.since}}, kUnfinishedWork, values(due));
     }
     check_backlog(end.at);
-    if (violation_) return violation_.verdict(accepted_);
-    if (accepted_ == 0) return {false, "no job has ended", 0};
+    if (violation_) return violation_.verdict(accepted_ + stopped_);
+    if (accepted_ + stopped_ == 0) return {false, "no job has ended", 0};
     Verdict verdict{true,
                     fmt::format("{} jobs, {} tasks completed, {} reported as failed", accepted_, completed_, failed_),
-                    accepted_};
+                    accepted_ + stopped_};
+    if (stopped_ > 0) verdict.detail += fmt::format("; {} more jobs were cancelled, expired or refused", stopped_);
     if (reviewed_) verdict.reworded = verdict.detail + "; the reviews of a task count as one more task";
     return verdict;
   }
@@ -296,6 +301,17 @@ class Completion final : public Checker {
                        finished.completed + finished.failed, job->second.tasks + growth.tasks));
   }
 
+  /// A job that was overdue before it was stopped is still a violation.
+  void on_stopped(const Event& event, const JobStopped& stopped) {
+    const auto job = jobs_.find(stopped.job);
+    if (job == jobs_.end() || job->second.accepted)
+      return fail(event, stopped.job, fmt::format("stops {}, which is not open", job_name(roster_, stopped.job)));
+    if (deadline(job->first, job->second, event.time) < event.time) return;
+    job->second.accepted = true;
+    stopped_++;
+    note_end(job->second, event.time);
+  }
+
   void on_accepted(const Event& event, const JobAccepted& accepted) {
     const auto job = jobs_.find(accepted.job);
     if (job == jobs_.end() || job->second.accepted)
@@ -343,6 +359,7 @@ class Completion final : public Checker {
   std::map<std::tuple<Epoch, std::uint64_t, std::uint32_t>, EventPlace> settled_;
   std::map<std::pair<std::uint64_t, std::uint64_t>, Growth> growth_;  ///< by job and term
   std::uint64_t accepted_ = 0;
+  std::uint64_t stopped_ = 0;
   std::uint64_t completed_ = 0;
   std::uint64_t failed_ = 0;
   bool reviewed_ = false;

@@ -3,7 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <simgrid/s4u.hpp>
+
+#include "core/offers.hpp"
+#include "engine/tcp/tcp_network.hpp"
 
 namespace conclave {
 
@@ -22,9 +26,6 @@ Duration waited_for(const Agent& agent, Time until) {
 /// What it has to do after the run does not count: that is one stretch, up to this end.
 Duration within(Duration busy, Time ends, Time until) {
   return std::max(busy - std::max(ends - until, Duration::zero()), Duration::zero());
-}
-double share(Duration busy, Time ends, Time until, double length) {
-  return seconds(within(busy, ends, until)) / length;
 }
 
 Duration mean(Duration sum, std::uint64_t count) {
@@ -69,27 +70,77 @@ void warn_of_shared_links(const HostUse& host, const LinkLoad& load, bool one_li
 
 }  // namespace
 
-void note_usage(const Simulation& simulation, const std::vector<simgrid::s4u::Host*>& hosts, const TrunkLoads& trunks,
-                Time until, Metrics& metrics, std::vector<Advisory>& warnings) {
-  const double length = seconds(until.time_since_epoch());
-  if (!(length > 0)) return;
-  std::vector<HostUse> uses(hosts.size());
-  std::vector<LinkLoad> loads(hosts.size());
-  const NetworkSection& network = simulation.scenario.network;
+UsageSampler::UsageSampler(Simulation& simulation, const std::vector<simgrid::s4u::Host*>& hosts)
+    : simulation_(simulation), hosts_(hosts) {
+  Time first = kNever;
+  for (const Group& group : simulation.scenario.roster.groups()) {
+    const OfferedLoad* load = offered_load(*simulation.estimate, group.agents);
+    if (!load) continue;
+    for (const AgentId id : group.agents)
+      if (const OfferSchedule offers = offer_schedule(*simulation.estimate, id); offers.requests > 0)
+        first = std::min(first, offers.at(1));
+    last_offer_ = std::max(last_offer_, std::min(load->last_offer(), kFarFuture));
+  }
+  if (first != kNever) first_offer_ = first;
+}
+
+Time UsageSampler::next_sample(Time previous, Duration window) const {
+  constexpr std::int64_t kSamplesPerLength = 6;
+  constexpr Duration kStepLeast = std::chrono::microseconds(200);
+  const auto rounded_down = [window](Time at) { return kStartOfRun + (at - kStartOfRun) / window * window; };
+  for (const Time offer : {first_offer_, last_offer_})
+    if (rounded_down(offer) > previous) return rounded_down(offer);
+  return rounded_down(previous + std::max({window, kStepLeast, (previous - first_offer_) / kSamplesPerLength}));
+}
+
+std::vector<UsageHistory::Busy> UsageSampler::busy_times(Time until, Executor& executor) {
+  constexpr std::size_t kEach = UsageHistory::kHostResources;
+  const TrunkLoads& trunks = simulation_.tcp ? simulation_.tcp->core().loads() : executor.trunk_loads();
+  for (TrunkUse& use : trunks.uses(until)) {
+    const auto [position, first] = link_positions_.try_emplace(use.link, links_.size());
+    (first ? links_.emplace_back() : links_[position->second]) = std::move(use);
+  }
+  std::vector<UsageHistory::Busy> all(hosts_.size() * kEach + links_.size());
+  for (const Agent& agent : simulation_.agents) {
+    const auto add = [&](std::size_t resource, Duration busy, Time ends, Time last) {
+      UsageHistory::Busy& own = all[agent.host * kEach + resource];
+      own = {own.total_s + seconds(within(busy, ends, until)), std::max(own.last, std::min(last, until))};
+    };
+    const Time flowed = agent.last_flow_end, received = agent.downlink.free_at();
+    add(UsageHistory::kSending, agent.sending.busy, agent.uplink_free, std::max(agent.uplink_free, flowed));
+    add(UsageHistory::kReceiving, agent.receiving.busy, received, std::max(received, flowed));
+    add(UsageHistory::kHandling, agent.stepping.busy, agent.busy_until, agent.busy_until);
+  }
+  for (std::uint32_t host = 0; host < hosts_.size(); host++)
+    all[host * kEach + UsageHistory::kComputing] = simulation_.host_meter.computing(host, until);
+  for (std::size_t i = 0; i < links_.size(); i++)
+    all[hosts_.size() * kEach + i] = {links_[i].mean * seconds(until), until};
+  return all;
+}
+
+void UsageSampler::sample(Time now, Executor& executor) {
+  history_.sample(now, busy_times(now, executor));
+}
+
+void UsageSampler::conclude(Executor& executor, Metrics& metrics, std::vector<Advisory>& warnings) {
+  const Time until = executor.last_event(), end = end_of_activity(simulation_, executor);
+  metrics.period = {kStartOfRun, end};
+  if (end <= kStartOfRun) return;
+  std::vector<HostUse> uses(hosts_.size());
+  std::vector<LinkLoad> loads(hosts_.size());
+  const NetworkSection& network = simulation_.scenario.network;
   // When a flow was under way, only SimGrid knows.
   const bool flows = network.model == NetworkModel::flow || network.flow_above || metrics.transfers > 0;
   Duration sending{}, receiving{}, handling{};
   std::uint64_t messages = 0;
-  for (const Agent& agent : simulation.agents) {
+  for (const Agent& agent : simulation_.agents) {
     HostUse& use = uses[agent.host];
     use.agents++;
-    use.sending += share(agent.sending.busy, agent.uplink_free, until, length);
-    use.receiving += share(agent.receiving.busy, agent.downlink.free_at(), until, length);
     loads[agent.host].sent.add(agent.sending.busy, agent.uplink_free, until);
     loads[agent.host].received.add(agent.receiving.busy, agent.downlink.free_at(), until);
     if (flows) loads[agent.host].sent.last = loads[agent.host].received.last = until;
-    use.handling += share(agent.stepping.busy, agent.busy_until, until, length);
-    use.computing += static_cast<double>(agent.computed) / length;
+    const double computed_ns = static_cast<double>(agent.computed) / simulation_.core_speeds[agent.host] * 1e9;
+    use.computed += Duration(std::llround(std::min(computed_ns, static_cast<double>(kLongestDuration.count()))));
     const Duration waited = waited_for(agent, until);
     use.waited += agent.sending.waited + agent.receiving.waited + waited;
     sending += agent.sending.waited;
@@ -100,14 +151,14 @@ void note_usage(const Simulation& simulation, const std::vector<simgrid::s4u::Ho
   metrics.waited_to_leave = mean(sending, messages);
   metrics.waited_to_come_in = mean(receiving, metrics.messages_delivered);
   metrics.waited_to_be_handled = mean(handling, metrics.messages_delivered + metrics.timers_fired + metrics.requests);
-  for (std::size_t i = 0; i < hosts.size(); i++) {
-    uses[i].host = hosts[i]->get_name();
-    uses[i].computing /= hosts[i]->get_speed() * hosts[i]->get_core_count();
-    if (uses[i].agents > 0) warn_of_shared_links(uses[i], loads[i], simulation.routes.one_link[i], warnings);
+  for (std::size_t i = 0; i < hosts_.size(); i++) {
+    uses[i].host = hosts_[i]->get_name();
+    if (uses[i].agents > 0) warn_of_shared_links(uses[i], loads[i], simulation_.routes.one_link[i], warnings);
   }
-  std::erase_if(uses, [](const HostUse& use) { return use.agents == 0; });
-  metrics.hosts = busiest(std::move(uses));
-  metrics.links = busiest(trunks.uses(until));
+  const std::vector<UsageHistory::Busy> totals = busy_times(end, executor);
+  history_.close(end, totals, std::move(uses), std::move(links_), simulation_.host_meter.take_energy());
+  history_.measure(metrics.period, metrics);
+  metrics.usage = std::make_shared<const UsageHistory>(std::move(history_));
 }
 
 }  // namespace conclave

@@ -2,18 +2,41 @@
 // what is the bottleneck.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
-#include "engine/network/trunk_loads.hpp"
+#include "engine/executor.hpp"
 #include "engine/platform/platform.hpp"
-#include "engine/simulation.hpp"
+#include "trace/usage_history.hpp"
 
 namespace conclave {
 
-/// Writes the run's use up to this time into its metrics. Adds a warning for each host whose agents have together sent
-/// or received more than its access link could carry.
-void note_usage(const Simulation& simulation, const std::vector<simgrid::s4u::Host*>& hosts, const TrunkLoads& trunks,
-                Time until, Metrics& metrics, std::vector<Advisory>& warnings);
+/// Takes the samples of a UsageHistory. The first is at the first offer. The others follow the last offer, before which
+/// the work cannot end, and their number grows with the logarithm of the run's length.
+class UsageSampler {
+ public:
+  /// Borrows both.
+  UsageSampler(Simulation& simulation, const std::vector<simgrid::s4u::Host*>& hosts);
+
+  /// The time of the sample after the one at `previous`, as a multiple of `window`.
+  Time next_sample(Time previous, Duration window) const;
+  /// Requires that everything before `now` has been handled, and nothing later.
+  void sample(Time now, Executor& executor);
+  /// Writes the use in the whole run into its metrics. Adds a warning for each host whose agents have together sent or
+  /// received more than its access link could carry.
+  void conclude(Executor& executor, Metrics& metrics, std::vector<Advisory>& warnings);
+
+ private:
+  std::vector<UsageHistory::Busy> busy_times(Time until, Executor& executor);
+
+  Simulation& simulation_;
+  const std::vector<simgrid::s4u::Host*>& hosts_;
+  Time first_offer_ = kStartOfRun;
+  Time last_offer_ = kStartOfRun;
+  std::vector<TrunkUse> links_;                        ///< in the order of their first use
+  std::map<std::string, std::size_t> link_positions_;  ///< by name
+  UsageHistory history_;
+};
 
 }  // namespace conclave

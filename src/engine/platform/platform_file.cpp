@@ -6,6 +6,7 @@
 #include <array>
 
 #include "core/join_text.hpp"
+#include "engine/platform/host_meter.hpp"
 
 namespace conclave {
 
@@ -92,6 +93,7 @@ class Tidier {
       if (!closed) leave_out(take_through(fmt::format("</{}>", name)));
       return;
     }
+    if (name == "prop" && value_of(tag, "id") == kWattages) out_.profiled.wattages = true;
     if (name == "config") in_config_ = !closed;
     if (tag.starts_with("</config")) in_config_ = false;
     if (in_config_ && name == "prop") {

@@ -12,6 +12,7 @@ namespace conclave {
 struct ProfileKinds {
   bool any = false;
   bool latencies = false;
+  bool wattages = false;  ///< some host has them
 };
 
 struct PlatformText {

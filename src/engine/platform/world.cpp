@@ -24,6 +24,10 @@ Time to_time(double seconds) {
   return ns < static_cast<double>(nanoseconds(kFarFuture)) ? Time(Duration(std::llround(ns))) : kNever;
 }
 
+Time simgrid_time() {
+  return to_time(sg::Engine::get_clock());
+}
+
 /// Thrown through SimGrid's loop to leave it: the run is over, though activities may still be going on.
 struct RunIsOver {};
 
@@ -31,9 +35,10 @@ struct RunIsOver {};
 class World {
  public:
   World(const std::vector<sg::Host*>& hosts, Simulation& simulation, Executor& executor)
-      : hosts_(hosts), executor_(executor), links_(simulation) {}
+      : hosts_(hosts), executor_(executor), meter_(simulation.host_meter), links_(simulation) {}
 
   FlowLinks& links() { return links_; }
+  void read_energy(const sg::Host& host) { meter_.read_energy(host, simgrid_time()); }
 
   /// What is still going on when the run is over is called off. True if there was anything.
   bool call_off() {
@@ -86,6 +91,7 @@ class World {
     FlowLinks::Places links{};
     std::vector<sg::Link*> route{};
     std::uint64_t left_at_failure = UINT64_MAX;  ///< SimGrid does not tell it afterwards
+    std::uint32_t host = 0;                      ///< of a computation
   };
 
   /// Of a flow, the bytes.
@@ -103,6 +109,7 @@ class World {
     Live live = std::move(live_.extract(ticket).mapped());
     tickets_.erase(live.activity.get());
     links_.give_back(live.links);
+    if (live.computes) meter_.change_load(live.host, -1, simgrid_time());
     return *ended_.emplace_back(std::move(live.activity));
   }
 
@@ -119,7 +126,8 @@ class World {
     if (!host->is_on()) return executor_.finished(wanted.ticket, executor_.now(), false, wanted.flops);
     const sg::ExecPtr exec = sg::Exec::init();
     exec->set_flops_amount(static_cast<double>(wanted.flops))->set_host(host);
-    remember(wanted.ticket, {exec, true});
+    remember(wanted.ticket, {.activity = exec, .computes = true, .host = wanted.host});
+    meter_.change_load(wanted.host, 1, simgrid_time());
     exec->start();
   }
 
@@ -152,6 +160,7 @@ class World {
 
   void flip(const SwitchHost& wanted) {
     sg::Host* host = hosts_[wanted.host];
+    read_energy(*host);
     wanted.on ? host->turn_on() : host->turn_off();
   }
 
@@ -167,6 +176,7 @@ class World {
 
   const std::vector<sg::Host*>& hosts_;
   Executor& executor_;
+  HostMeter& meter_;
   FlowLinks links_;
   std::map<Ticket, Live> live_;
   std::map<const sg::Activity*, Ticket> tickets_;  // only looked up
@@ -241,6 +251,9 @@ void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Sim
       current->links().tell();
       current->carry_out_requests();
     });
+    sg::Host::on_speed_change_cb([](const sg::Host& host) {
+      if (current) current->read_energy(host);
+    });
     sg::Link::on_bandwidth_change_cb([](const sg::Link& link) {
       if (current) current->links().note_bandwidth(link);
     });
@@ -251,9 +264,11 @@ void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Sim
     // SimGrid lets go of what was called off in its next round. Without one that happens when the process ends, after
     // the solver is gone: a crash behind a run that has passed.
     model->retire();
-    // Unfinished computations count up to the last event, as the rest of the hosts' use does.
-    const double end = seconds(std::min(executor.last_event(), simulation.last_instant()));
-    if (!executor.interrupted() && world.computes() && end > sg::Engine::get_clock()) engine.run_until(end);
+    // Unfinished computations and energy count up to the same time as the rest of the hosts' use.
+    const double end = seconds(std::min(end_of_activity(simulation, executor), simulation.last_instant()));
+    const bool measures = world.computes() || simulation.host_meter.meters_energy();
+    if (!executor.interrupted() && measures && end > sg::Engine::get_clock()) engine.run_until(end);
+    if (simulation.host_meter.meters_energy()) simulation.host_meter.read_all_energy(simgrid_time());
     if (world.call_off()) engine.run_until(sg::Engine::get_clock());
   } catch (...) {
     current = nullptr;

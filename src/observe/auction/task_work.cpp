@@ -39,6 +39,7 @@ void AuctionTaskWork::observe(const Event& event) {
   } else if (const auto* closed = event.record->as<TaskClosed>()) {
     WorkUnit& unit = on_called(event, closed->task);
     unit.end(event.time, closed->done);
+    if (closed->withdrawn) unit.state = WorkState::cancelled;
     if (closed->done) unit.peer = closed->bidder;
   }
 }

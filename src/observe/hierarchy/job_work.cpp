@@ -3,6 +3,7 @@
 #include <string>
 
 #include "words/hierarchy/events.hpp"
+#include "words/hierarchy/stop_events.hpp"
 
 namespace conclave {
 
@@ -42,6 +43,13 @@ void JobWork::observe(const Event& event) {
     const auto known = jobs_.find(accepted->job);
     if (known != jobs_.end() && known->second.state == WorkState::open)
       known->second.end(event.time, accepted->sound && accepted->failed == 0);
+  } else if (const auto* stopped = event.record->as<JobStopped>()) {
+    const auto known = jobs_.find(stopped->job);
+    if (known == jobs_.end() || known->second.state != WorkState::open) return;
+    known->second.ended = event.time;
+    known->second.state = stopped->reason == JobStopped::kExpired   ? WorkState::expired
+                          : stopped->reason == JobStopped::kRefused ? WorkState::refused
+                                                                    : WorkState::cancelled;
   }
 }
 

@@ -30,6 +30,7 @@
 #include "core/streamed_outcome.hpp"
 #include "core/units.hpp"
 #include "core/wording.hpp"
+#include "core/work_control.hpp"
 #include "outcomes/auction/auction_ledger.hpp"
 #include "outcomes/auction/auction_waste.hpp"
 #include "outcomes/values.hpp"
@@ -50,10 +51,14 @@ constexpr std::size_t kOptimumBids = 20'000;
 
 using Name = std::pair<AgentId, std::uint64_t>;
 
-class AuctionOutcome final : public StreamedOutcome {
+class AuctionOutcome final : public StreamedOutcome, public ComputationReader {
  public:
   AuctionOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), seed_(facts.seed), ledger_(facts), waste_(facts.roster, ledger_.faults()) {}
+      : roster_(facts.roster),
+        seed_(facts.seed),
+        ledger_(facts),
+        executions_(TaskExecutions::Of::contracts, facts.roster, ledger_.faults()),
+        waste_(facts.roster, ledger_.faults(), executions_) {}
 
   EventKinds interests() const override { return AuctionLedger::kInterests; }
   std::vector<const WorkAccount*> work_accounts() const override { return {&ledger_.account()}; }
@@ -61,6 +66,7 @@ class AuctionOutcome final : public StreamedOutcome {
 
   void observe(const Event& event) override {
     ledger_.observe(event);
+    executions_.observe(event);
     if (event.kind != EventKind::emitted) return;
     waste_.observe(event);
     const auto record = [&]<class Kind>(const Kind&) { return std::static_pointer_cast<const Kind>(event.record); };
@@ -103,6 +109,9 @@ class AuctionOutcome final : public StreamedOutcome {
                        });
   }
 
+  void annotated(Time at, const Record& note) override { executions_.annotated(at, note); }
+  void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
+
   bool empty() const override { return auctions_.empty(); }
 
   void write(const RunEnd& run_end, JsonSink& sink) const override {
@@ -111,7 +120,7 @@ class AuctionOutcome final : public StreamedOutcome {
                     {"tasks", totals.tasks},
                     {"done", totals.done},
                     {"failed", totals.failed},
-                    {"open", totals.tasks - totals.done - totals.failed},
+                    {"open", totals.tasks - totals.done - totals.failed - totals.withdrawn},
                     {"awards", totals.awards},
                     {"phantoms", totals.phantoms},
                     {"executed_twice", totals.twice},
@@ -121,10 +130,12 @@ class AuctionOutcome final : public StreamedOutcome {
                     {"welfare", units(totals.welfare)}};
     if (totals.optimum_known) add_benchmark(out, totals.welfare, totals.optimum);
     if (totals.optimum_of_bids) out["optimum_of_bids"] = true;
+    out["withdrawn"] = totals.withdrawn;
     out["missed"] = totals.missed;
     out["cut_off"] = cut_off_;
     out["bids_late"] = ledger_.late_bids();
     out["waste"] = waste_.value(run_end.at);
+    executions_.add_to(out, result_detail(), run_end.at);
     out["earned"] = earned(totals);
     OrderedJson& ends = out["contract_ends"] = OrderedJson::object();
     for (const auto& [end, count] : ends_) ends[std::string(name(end))] = count;
@@ -150,6 +161,7 @@ class AuctionOutcome final : public StreamedOutcome {
     const WorkCount tasks = ledger_.account().count(end.at);
     SummaryFigures figures;
     figures.add(fmt::format("{} of {} done, {} failed", tasks.completed, counted(tasks.offered, "task"), tasks.failed));
+    if (tasks.cancelled > 0) figures.add(fmt::format("{} withdrawn", tasks.cancelled));
     figures.add(fmt::format("{}, {}", counted(auctions_total_, "auction"), counted(totals.awards, "award")));
     std::string welfare = fmt::format("paid {:.6g}, welfare {:.6g}", static_cast<double>(paid_) / 1e6,
                                       static_cast<double>(totals.welfare) / 1e6);
@@ -179,6 +191,8 @@ class AuctionOutcome final : public StreamedOutcome {
     std::shared_ptr<const TaskPutOff> put_off;  ///< to a later auction, which counts for it
     Time next_call = kNever;                    ///< when that auction was opened
     bool recalled = false;                      ///< an earlier auction had the task
+
+    bool withdrawn() const { return closed && closed->withdrawn; }
   };
   struct Auction {
     Time opened_at;
@@ -207,6 +221,7 @@ class AuctionOutcome final : public StreamedOutcome {
   using Abilities = std::map<std::uint64_t, PackedTable<Ability>>;  ///< by task and bidder
   struct Totals {
     std::uint64_t tasks = 0, done = 0, failed = 0, awards = 0, phantoms = 0, twice = 0;
+    std::uint64_t withdrawn = 0;           ///< by their sellers; they have no part in the optimum
     std::uint64_t missed = 0;              ///< not done, although somebody could have done it at a gain
     std::map<AgentId, Millionths> earned;  ///< by bidder, what it was paid less what its work cost it
     Millionths welfare = 0, optimum = 0;
@@ -426,6 +441,7 @@ class AuctionOutcome final : public StreamedOutcome {
     const auto rule = make_by_name<ScoringCatalog>(auction.opened->terms.scoring);
     const auto add = [&](AgentId bidder, std::size_t at, const Ability& ability) {
       if (tasks.size() > 1 && auction.tasks.at(tasks[at].number).put_off) return;  // it counts in a later auction
+      if (auction.tasks.at(tasks[at].number).withdrawn()) return;
       if (!is_eligible(auction, tasks[at], bidder, ability)) return;
       pairings.push_back({.left = index(bidder),
                           .right = static_cast<std::uint32_t>(at),
@@ -521,7 +537,7 @@ class AuctionOutcome final : public StreamedOutcome {
     for (const auto& [number, end] : auction.tasks) {
       if (end.put_off) continue;
       totals.tasks++;
-      if (end.closed) (end.closed->done ? totals.done : totals.failed)++;
+      if (end.closed) (end.closed->done ? totals.done : end.withdrawn() ? totals.withdrawn : totals.failed)++;
       if (!end.awards.empty()) totals.times_to_award.push_back(end.first_award - auction.opened_at);
       count_executions(name, number, end, totals);
     }
@@ -543,7 +559,7 @@ class AuctionOutcome final : public StreamedOutcome {
     if (executed == executed_.end()) return;
     for (const AgentId bidder : executed->second) totals.earned[bidder] -= true_cost(auction, task, bidder);
     totals.twice += executed->second.size() > 1;
-    if (end.closed)
+    if (end.closed && !end.withdrawn())
       for (const AgentId bidder : executed->second)
         totals.phantoms += !end.closed->done || end.closed->bidder != bidder;
   }
@@ -631,6 +647,7 @@ class AuctionOutcome final : public StreamedOutcome {
     }
     out["work"] = value_of_work({name.first, task.number}, auction, end);
     out["status"] = end.put_off ? "put off" : !end.closed ? "open" : end.closed->done ? "done" : "failed";
+    if (end.withdrawn()) out["status"] = "withdrawn";
     if (end.put_off) out["why"] = why(name, *end.put_off);
     if (!end.closed) return out;
     out["paid"] = units(end.paid);
@@ -706,6 +723,7 @@ class AuctionOutcome final : public StreamedOutcome {
   const Roster& roster_;
   const std::uint64_t seed_;
   AuctionLedger ledger_;
+  TaskExecutions executions_;
   AuctionWaste waste_;
   std::map<Name, Auction> auctions_;  ///< except those in `settled_`
   std::set<Name> listed_;

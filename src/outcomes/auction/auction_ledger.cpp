@@ -57,7 +57,8 @@ void AuctionLedger::observe(const Event& event) {
                          },
                          [&](const TaskPutOff& later) { not_done(later); },
                          [&](const TaskClosed& closed) {
-                           if (!closed.done) not_done(closed);
+                           if (!closed.done && !closed.withdrawn) not_done(closed);
+                           withdrawals_ += closed.withdrawn;
                          },
                          [&](const ContractEnded& ended) { ends_[ended.end]++; },
                          [&](const PricesCutOff&) { cut_off_++; },
@@ -107,7 +108,7 @@ std::string AuctionLedger::cause_of_failure(const WorkUnit& task, const Setback&
 }
 
 std::string AuctionLedger::cause_of(const WorkUnit& task, Time end) const {
-  if (task.state == WorkState::completed) return {};
+  if (task.state == WorkState::completed || task.state == WorkState::cancelled) return {};
   if (task.state == WorkState::open && lost_by_owner(task, faults(), end))
     return faults().down(task.owner, end) ? "remained with an auctioneer that is down"
                                           : "vanished when an auctioneer lost its state";
@@ -134,7 +135,8 @@ std::vector<std::string> AuctionLedger::causes(const RunEnd& end) const {
   for (const auto& [how, count] : ends_) contracts += count;
   for (const auto& [how, count] : ends_)
     if (!contract_cause(how).empty())
-      all.push_back(fmt::format("{} of {} contracts {}", count, contracts, contract_cause(how)));
+      all.push_back(fmt::format("{} of {} contracts {}", count, contracts, contract_cause(how)) +
+                    (how == ContractEnd::called_off && withdrawals_ > 0 ? " or withdrawn" : ""));
   return all;
 }
 

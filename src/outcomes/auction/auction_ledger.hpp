@@ -57,6 +57,7 @@ class AuctionLedger {
   std::uint64_t timely_ = 0;
   std::uint64_t late_ = 0;
   std::uint64_t cut_off_ = 0;
+  std::uint64_t withdrawals_ = 0;
 };
 
 }  // namespace conclave

@@ -59,11 +59,11 @@ void AuctionWaste::on_begun(const Event& event, const TaskBegun& begun) {
   if (begun.auctioneer == kNobody) return;
   Task* task = find(begun.auctioneer, begun.task);
   if (!task) {  // the start of its contract has arrived after the task was closed
-    unpaid_.executions++;
+    unpaid_.push_back(executions_->size() - 1);
     return;
   }
   repeated_executions_ += !task->executions.empty();
-  task->executions.push_back({event.agent, event.time});
+  task->executions.push_back({event.agent, event.time, executions_->size() - 1});
   Machine& machine = machines_[event.agent];
   machine.cores = std::max(machine.cores, ++machine.running);
 }
@@ -95,7 +95,7 @@ void AuctionWaste::on_closed(const Event& event, const TaskClosed& closed) {
   if (computed) task.executions.pop_back();
   for (Execution& execution : task.executions) {
     if (execution.ended == kNever) end_execution(execution, event.time);
-    unpaid_.add(execution, event.time);
+    unpaid_.push_back(execution.position);
   }
   if (!computed) return;
   first_call_ = std::min(first_call_, task.called);
@@ -108,17 +108,17 @@ void AuctionWaste::on_closed(const Event& event, const TaskClosed& closed) {
   while (own != critical_.begin() && std::prev(own)->second <= task.operations) critical_.erase(std::prev(own));
 }
 
-void AuctionWaste::Unpaid::add(const Execution& execution, Time now) {
-  executions++;
-  time += std::min(execution.ended, now) - execution.begun;
-}
-
 AuctionWaste::Unpaid AuctionWaste::unpaid(Time end) const {
-  Unpaid all = unpaid_;
+  Unpaid all;
+  const auto add = [&](std::size_t position) {
+    all.executions++;
+    all.time += executions_->busy(position, end);
+  };
+  for (const std::size_t position : unpaid_) add(position);
   for (const auto& [name, task] : tasks_) {
     const bool lost = lost_by_owner({.owner = name.first, .offered = task.called}, *faults_, end).has_value();
     for (const Execution& execution : task.executions)
-      if (lost || &execution != &task.executions.back()) all.add(execution, end);
+      if (lost || &execution != &task.executions.back()) add(execution.position);
   }
   return all;
 }

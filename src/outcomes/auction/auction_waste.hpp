@@ -11,6 +11,7 @@
 #include "core/roster.hpp"
 #include "core/summary_figures.hpp"
 #include "observe/fault_timeline.hpp"
+#include "outcomes/task_executions.hpp"
 #include "outcomes/values.hpp"
 #include "words/auction/events.hpp"
 
@@ -18,8 +19,9 @@ namespace conclave {
 
 class AuctionWaste {
  public:
-  /// Borrows the roster, and the timeline, which its owner keeps up to date.
-  AuctionWaste(const Roster& roster, const FaultTimeline& faults) : roster_(&roster), faults_(&faults) {}
+  /// Borrows all three. Its owner gives each event to the timeline and to the executions first.
+  AuctionWaste(const Roster& roster, const FaultTimeline& faults, const TaskExecutions& executions)
+      : roster_(&roster), faults_(&faults), executions_(&executions) {}
 
   /// Requires an emitted event.
   void observe(const Event& event);
@@ -31,6 +33,7 @@ class AuctionWaste {
   struct Execution {
     AgentId bidder = kNobody;
     Time begun;
+    std::size_t position = 0;  ///< in TaskExecutions
     Time ended = kNever;
   };
   struct Task {
@@ -49,7 +52,6 @@ class AuctionWaste {
   struct Unpaid {
     std::uint64_t executions = 0;
     Duration time{};
-    void add(const Execution& execution, Time now);
   };
 
   Task* find(AgentId auctioneer, std::uint64_t task);
@@ -64,13 +66,14 @@ class AuctionWaste {
 
   const Roster* roster_;
   const FaultTimeline* faults_;
+  const TaskExecutions* executions_;
   std::map<std::pair<AgentId, std::uint64_t>, Task> tasks_;  ///< by auctioneer and number
   std::map<AgentId, Machine> machines_;
   std::uint64_t accusations_ = 0;
   std::uint64_t repeated_calls_ = 0;
   std::uint64_t fallback_awards_ = 0;
   std::uint64_t repeated_executions_ = 0;
-  Unpaid unpaid_;
+  std::vector<std::size_t> unpaid_;  ///< positions in TaskExecutions, of closed tasks
   double fastest_ = 0;  ///< of all machines
 
   // Of the tasks that were computed and done.

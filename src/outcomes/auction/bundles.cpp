@@ -15,10 +15,12 @@
 #include "core/outcome.hpp"
 #include "core/units.hpp"
 #include "core/wording.hpp"
+#include "core/work_control.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/keyed_units.hpp"
 #include "observe/work_account.hpp"
 #include "outcomes/auction/bundle_stream_tasks.hpp"
+#include "outcomes/task_executions.hpp"
 #include "outcomes/values.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/best_bundles.hpp"
@@ -27,12 +29,13 @@
 namespace conclave {
 namespace {
 
-class Bundles final : public Outcome {
+class Bundles final : public Outcome, public ComputationReader {
  public:
   Bundles(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
         faults_(facts),
         stream_(facts, faults_),
+        executions_(TaskExecutions::Of::bundles, facts.roster, faults_),
         tasks_({.name = "bundle_tasks",
                 .definition = "a task of a group that bids for bundles, offered when the bidding begins or by its "
                               "request, and completed when an agent has executed it",
@@ -50,7 +53,11 @@ class Bundles final : public Outcome {
 
   EventKinds interests() const override { return OfferLog::kInterests; }
 
+  void annotated(Time at, const Record& note) override { executions_.annotated(at, note); }
+  void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
+
   void observe(const Event& event) override {
+    executions_.observe(event);
     const bool fault = faults_.observe(event), continuous = stream_.observe(event);
     if (fault || event.kind != EventKind::emitted) return;
     if (continuous && event.record->as<BundlesBegun>()) {
@@ -107,6 +114,7 @@ class Bundles final : public Outcome {
       }
       bundles.push_back(std::move(bundle));
     }
+    executions_.add_to(out, result_detail(), end.at);
     return out;
   }
 
@@ -312,6 +320,7 @@ class Bundles final : public Outcome {
   const Roster& roster_;
   FaultTimeline faults_;
   BundleStreamTasks stream_;
+  TaskExecutions executions_;
   std::map<AgentId, Member> members_;
   Time last_;
   KeyedUnits biddings_;

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "core/estimate.hpp"
 #include "core/fault_events.hpp"
 #include "core/outcome.hpp"
 #include "core/percentile.hpp"
@@ -21,7 +22,7 @@
 #include "outcomes/hierarchy/hierarchy_waste.hpp"
 #include "outcomes/hierarchy/job_changes.hpp"
 #include "outcomes/hierarchy/job_progress.hpp"
-#include "outcomes/hierarchy/task_executions.hpp"
+#include "outcomes/task_executions.hpp"
 #include "outcomes/values.hpp"
 #include "words/hierarchy/events.hpp"
 
@@ -78,14 +79,14 @@ class Places {
 class Attendance {
  public:
   void come(AgentId agent, Time now) {
-    since_.try_emplace(agent, now);
+    if (since_.try_emplace(agent, now).second) periods_[agent].push_back({now, kNever});
     total_.try_emplace(agent);
   }
   void go(AgentId agent, Time now) {
-    if (const auto known = since_.extract(agent)) total_[agent] += now - known.mapped();
+    if (since_.erase(agent) > 0) end_period(agent, now);
   }
   void all_go(Time now) {
-    for (const auto& [agent, since] : since_) total_[agent] += now - since;
+    for (const auto& [agent, since] : since_) end_period(agent, now);
     since_.clear();
   }
   Duration of(AgentId agent, Time now) const {
@@ -93,6 +94,13 @@ class Attendance {
     const auto there = since_.find(agent);
     return (known == total_.end() ? Duration() : known->second) +
            (there == since_.end() ? Duration() : now - there->second);
+  }
+  Duration within(AgentId agent, TimeWindow measured) const {
+    Duration sum{};
+    if (const auto own = periods_.find(agent); own != periods_.end())
+      for (const TimeWindow& period : own->second)
+        sum += std::max(Duration(), std::min(period.until, measured.until) - std::max(period.from, measured.from));
+    return sum;
   }
   Duration of_all(Time now) const {
     Duration sum{};
@@ -103,6 +111,13 @@ class Attendance {
   const std::map<AgentId, Duration>& everybody() const { return total_; }
 
  private:
+  void end_period(AgentId agent, Time now) {
+    TimeWindow& last = periods_.at(agent).back();
+    last.until = now;
+    total_[agent] += now - last.from;
+  }
+
+  std::map<AgentId, std::vector<TimeWindow>> periods_;
   std::map<AgentId, Time> since_;
   std::map<AgentId, Duration> total_;
 };
@@ -112,10 +127,33 @@ bool is_at_work(const RoleAssigned& role) {
   return role.role != "root" && !role.role.starts_with("manager");
 }
 
+/// The measurement period, or the whole run if the driver has set none.
+TimeWindow measured_period(const RunEnd& end) {
+  return {end.measured.from, std::min(end.measured.until, end.at)};
+}
+
+/// The options of the members that decide who does what, and how failures are handled.
+OrderedJson coordination_of(const Value* options) {
+  OrderedJson out = OrderedJson::object();
+  for (const char* key : {"structure", "span", "scheduler", "job_order", "job_limit", "assignment", "fallback",
+                          "window", "data", "speculate", "electors", "election", "lease", "heartbeat", "detector",
+                          "timeout", "task_timeout", "supervision"}) {
+    const Value* value = options ? options->find(key) : nullptr;
+    if (value && value->is_scalar()) out[key] = value->text;
+    if (value && value->is_map() && !value->entries.empty())
+      out[key] = value->entries.front().key;  // a component's name
+  }
+  return out;
+}
+
 class HierarchyOutcome final : public Outcome, public ComputationReader {
  public:
   HierarchyOutcome(const NoOptions&, const RunFacts& facts)
-      : roster_(facts.roster), progress_(facts), executions_(facts.roster, progress_.timeline()), waste_(facts) {}
+      : roster_(facts.roster),
+        estimate_(facts.estimate),
+        progress_(facts),
+        executions_(TaskExecutions::Of::jobs, facts.roster, progress_.timeline()),
+        waste_(facts) {}
 
   EventKinds interests() const override {
     return JobProgress::kInterests | EventKinds{EventKind::delivered, EventKind::sent, EventKind::dropped};
@@ -168,23 +206,26 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
   OrderedJson value(const RunEnd& end) const override {
     if (jobs_.empty() && !designed_) return {};
     OrderedJson out;
-    TaskExecutions::Totals totals = executions_.totals(end.at);
+    TaskExecutions::Totals totals = executions_.totals(end);
     OrderedJson jobs = OrderedJson::array();
     const std::size_t listed = result_detail().entries_most("jobs", jobs_.size());
     for (const auto& [id, job] : jobs_)
       if (jobs.size() < listed) jobs.push_back(value_of_job(id, job, totals.busy_by_job[id]));
     put_list(out, "jobs", std::move(jobs), jobs_.size());
+    progress_.add_ends(out, end.at);
     if (designed_) out["structure"] = value_of(designed_);
+    if (!members_.empty()) {
+      const Group& group = roster_.group_of(members_.begin()->first);
+      out["coordination"] = coordination_of(estimate_.options(group.name, group.protocol));
+    }
     add_assignments(out);
     OrderedJson& unassigned = out["unassigned_roles"] = OrderedJson::array();
     for (const RecordPtr& role : unassigned_) unassigned.push_back(value_of(role));
     add_efficiency(out);
     OrderedJson& idle = out["unassigned_agents"] = OrderedJson::array();
     for (const AgentId agent : unplaced()) idle.push_back(roster_.name(agent));
-    out["profiles"] = profiles(end.at, totals);
-    put_list(out, "executions",
-             executions_.records(result_detail().entries_most("executions", kShortListEntries), end.at),
-             executions_.size());
+    out["profiles"] = profiles(measured_period(end), totals);
+    executions_.add_to(out, result_detail(), end.at);
     out["fallbacks_executed"] = fallbacks_;
     out["results_lost"] = progress_.results_lost();
     out["designs"] = designs_;
@@ -194,7 +235,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
     out["stale_refused"] = stale_;
     add_care(out);
     out["waste"] = waste_.value(designed_ ? unplaced().size() : 0, totals);
-    out["load_distribution"] = load(end.at, totals);
+    out["load_distribution"] = load(measured_period(end), totals);
     out["definitions"] = {
         {"latency_ns", "from the offer of a job to its report, also for a job that has failed"},
         {"turnaround_ns", "from the submission of a job to its report"},
@@ -220,18 +261,21 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
     SummaryFigures figures;
     figures.add(design ? fmt::format("{} by a {}", done, structure) : done, structure);
     figures.add_key(job_changes_.summary());
+    figures.add_key(progress_.deadline_summary(end.at));
     const Job& first = jobs_.begin()->second;
     if (first.predicted && first.makespan)
-      figures.add_key(fmt::format("{}makespan {} predicted, {} measured", jobs_.size() > 1 ? "first " : "",
-                                  rounded(first.predicted->as<PerformancePredicted>()->makespan),
-                                  rounded(*first.makespan)));
+      figures.add_key(fmt::format(
+          "{}makespan {} predicted{}, {} measured", jobs_.size() > 1 ? "first " : "",
+          rounded(first.predicted->as<PerformancePredicted>()->makespan),
+          first.predicted->as<PerformancePredicted>()->other_choices ? " for the earliest finish times" : "",
+          rounded(*first.makespan)));
     if (const DurationSummary latency = progress_.jobs().latency(end.at); latency.count > 0)
       figures.add(fmt::format("job latency from offer to result {} median, {} worst", rounded(latency.p50),
                               rounded(latency.max)));
     if (design && !design->quicker.empty()) figures.add("a faster structure is " + design->quicker);
     if (const std::string changes = counted(changes_, "reorganisation"); changes_ > 0)
       figures.add(fmt::format("{} took {}", changes, rounded(down_)), changes);
-    waste_.add_figures(figures, designed_ ? unplaced().size() : 0, executions_.totals(end.at).wasted);
+    waste_.add_figures(figures, designed_ ? unplaced().size() : 0, executions_.totals(end).wasted);
     return figures;
   }
 
@@ -506,6 +550,9 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
       out["predicted"].erase("upper");
       out["predicted"]["no_upper"] = reason;
     }
+    if (job.predicted && job.predicted->as<PerformancePredicted>()->other_choices)
+      out["predicted"]["assumes"] =
+          "each task goes to the worker that finishes it first, which this scheduler need not choose";
     if (job.turnaround) out["turnaround_ns"] = job.turnaround->count();
     if (const auto latency = progress_.latency(id)) out["latency_ns"] = latency->count();
     if (job.makespan) out["measured"] = measured(job, busy);
@@ -542,7 +589,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
   }
 
   /// What everybody can do, and what is left of it: of each resource, of the roles that it may hold, and of its time.
-  OrderedJson profiles(Time end, TaskExecutions::Totals& totals) const {
+  OrderedJson profiles(TimeWindow period, TaskExecutions::Totals& totals) const {
     OrderedJson all = OrderedJson::array();
     for (const auto& [agent, record] : members_) {
       const auto& profile = *record->as<ProfileDeclared>();
@@ -555,14 +602,15 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
             left[k] -= std::min(left[k], demand[k]);
           held++;
         }
-      all.push_back({{"agent", roster_.name(agent)},
-                     {"abilities", profile.abilities},
-                     {"capacity", profile.capacity},
-                     {"remaining", left},
-                     {"roles_max", profile.roles_max},
-                     {"roles_left", profile.roles_max - std::min(profile.roles_max, held)},
-                     {"busy_ns", totals.busy[agent].count()},
-                     {"idle_ns", std::max(Duration(), attendance_.of(agent, end) - totals.occupied[agent]).count()}});
+      all.push_back(
+          {{"agent", roster_.name(agent)},
+           {"abilities", profile.abilities},
+           {"capacity", profile.capacity},
+           {"remaining", left},
+           {"roles_max", profile.roles_max},
+           {"roles_left", profile.roles_max - std::min(profile.roles_max, held)},
+           {"busy_ns", totals.busy[agent].count()},
+           {"idle_ns", std::max(Duration(), attendance_.within(agent, period) - totals.occupied[agent]).count()}});
     }
     return all;
   }
@@ -596,18 +644,19 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
   }
 
   /// Of all who were there to work, also of those who never had anything to do.
-  OrderedJson load(Time end, TaskExecutions::Totals& totals) const {
+  OrderedJson load(TimeWindow period, TaskExecutions::Totals& totals) const {
     std::vector<std::int64_t> busy;
-    Duration occupied{};
+    Duration occupied{}, present{};
     for (const auto& [agent, total] : attendance_.everybody()) {
       busy.push_back(totals.busy[agent].count());
       occupied += totals.occupied[agent];
+      present += attendance_.within(agent, period);
     }
     std::sort(busy.begin(), busy.end());
     if (busy.empty()) return {};
     std::int64_t total = 0;
     for (const std::int64_t each : busy) total += each;
-    const std::int64_t there = std::max<std::int64_t>(1, attendance_.of_all(end).count() / 1000);
+    const std::int64_t there = std::max<std::int64_t>(1, present.count() / 1000);
     std::vector<std::int64_t> reordered = busy;
     return {{"workers", busy.size()},
             {"idle", std::count(busy.begin(), busy.end(), 0)},
@@ -619,6 +668,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
   }
 
   const Roster& roster_;
+  const NetworkEstimate& estimate_;
   JobProgress progress_;
   TaskExecutions executions_;
   HierarchyWaste waste_;

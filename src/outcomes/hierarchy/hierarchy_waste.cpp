@@ -12,6 +12,7 @@
 #include "observe/served_work.hpp"
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/events.hpp"
+#include "words/hierarchy/stop_events.hpp"
 
 namespace conclave {
 
@@ -38,6 +39,10 @@ void HierarchyWaste::observe(const Event& event) {
     Job& job = jobs_.at(finished.job);
     job.makespan = event.time - job.began;
   };
+  if (const auto* stopped = event.record->as<JobStopped>()) {
+    open_.erase(stopped->job);
+    bounded_.erase(stopped->job);
+  }
   const auto on_bounded = [&](const MakespanBounded& bound) {
     const auto job = jobs_.find(bound.job);
     if (job != jobs_.end() && !job->second.lower && !has_layer(event.agent, kAuctionedWork))

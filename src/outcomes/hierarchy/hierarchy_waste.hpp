@@ -12,7 +12,7 @@
 #include "core/estimate.hpp"
 #include "core/outcome.hpp"
 #include "core/summary_figures.hpp"
-#include "outcomes/hierarchy/task_executions.hpp"
+#include "outcomes/task_executions.hpp"
 #include "outcomes/values.hpp"
 
 namespace conclave {

@@ -9,6 +9,7 @@
 #include "core/params.hpp"
 #include "core/units.hpp"
 #include "words/hierarchy/replayed_jobs.hpp"
+#include "words/hierarchy/stop_events.hpp"
 
 namespace conclave {
 
@@ -78,6 +79,51 @@ void JobProgress::apply_report(Job& job, Time at) {
   }
 }
 
+/// The open tasks end as their job does.
+void JobProgress::on_stopped(const Event& event, std::uint64_t id) {
+  const auto known = jobs_.find(id);
+  if (known == jobs_.end() || std::exchange(known->second.accepted, true)) return;
+  if (!std::exchange(known->second.finished, true) && known->second.began) open_jobs_--;
+  for (Task& task : known->second.tasks) {
+    if (task.state != WorkState::open) continue;
+    task.state = work_->job(id).state;
+    task.settled = event.time;
+  }
+  unplaceable_.erase(unplaceable_.lower_bound({id, 0}), unplaceable_.lower_bound({id + 1, 0}));
+}
+
+JobProgress::Deadlines JobProgress::deadlines(Time end) const {
+  Deadlines all;
+  for (const auto& [id, job] : jobs_) {
+    if (!job.deadline) continue;
+    const WorkUnit& unit = work_->job(id);
+    const Time due = unit.event.time + *job.deadline;
+    if (unit.state == WorkState::open ? due > end : unit.state == WorkState::cancelled && unit.ended <= due) continue;
+    all.jobs++;
+    if (unit.state == WorkState::completed && unit.ended <= due) all.met++;
+  }
+  return all;
+}
+
+void JobProgress::add_ends(OrderedJson& out, Time end) const {
+  const WorkCount count = jobs().count(end);
+  out["job_ends"] = {{"offered", count.offered},     {"completed", count.completed}, {"failed", count.failed},
+                     {"cancelled", count.cancelled}, {"expired", count.expired},     {"refused", count.refused},
+                     {"open", count.open()}};
+  const Deadlines due = deadlines(end);
+  if (due.jobs == 0) return;
+  const TimeWindow offers = jobs().offer_period(end);
+  OrderedJson& own = out["deadlines"] = {{"jobs", due.jobs},
+                                         {"met", due.met},
+                                         {"met_share", static_cast<double>(due.met) / static_cast<double>(due.jobs)}};
+  if (offers.until > offers.from) own["met_per_s"] = static_cast<double>(due.met) / seconds(offers.until - offers.from);
+}
+
+std::string JobProgress::deadline_summary(Time end) const {
+  const Deadlines due = deadlines(end);
+  return due.jobs == 0 ? "" : fmt::format("{} of {} deadlines met", due.met, due.jobs);
+}
+
 JobProgress::Task* JobProgress::find_task(std::uint64_t job, std::uint32_t task) {
   const auto known = jobs_.find(job);
   if (known == jobs_.end()) return nullptr;
@@ -110,6 +156,10 @@ void JobProgress::note_job_event(const Event& event) {
     if (job == jobs_.end() || job->second.finished) return;
     job->second.finished = true;
     if (job->second.began) open_jobs_--;
+  } else if (const auto* due = record.as<JobDue>()) {
+    if (const auto job = jobs_.find(due->job); job != jobs_.end()) job->second.deadline = due->within;
+  } else if (const auto* stopped = record.as<JobStopped>()) {
+    on_stopped(event, stopped->job);
   } else if (const auto* accepted = record.as<JobAccepted>()) {
     const auto job = jobs_.find(accepted->job);
     if (job == jobs_.end() || job->second.accepted) return;
@@ -175,7 +225,7 @@ void JobProgress::list_tasks(Time end, const WorkAccount::Visit& visit) const {
 
 std::optional<Duration> JobProgress::latency(std::uint64_t job) const {
   const auto known = jobs_.find(job);
-  if (known == jobs_.end() || !known->second.accepted) return std::nullopt;
+  if (known == jobs_.end() || !known->second.accepted || work_->job(job).state > WorkState::failed) return std::nullopt;
   return work_->job(job).ended - work_->job(job).offered;
 }
 

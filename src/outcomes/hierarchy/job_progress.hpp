@@ -10,6 +10,7 @@
 #include "core/outcome.hpp"
 #include "observe/hierarchy/job_work.hpp"
 #include "observe/work_recorder.hpp"
+#include "outcomes/values.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
@@ -28,6 +29,10 @@ class JobProgress {
   const WorkAccount& tasks() const { return task_account_; }
   /// From the workload's request until the owner has the result.
   std::optional<Duration> latency(std::uint64_t job) const;
+  /// Adds `job_ends` to the outcome, and `deadlines` if a job had one.
+  void add_ends(OrderedJson& out, Time end) const;
+  /// Empty if no job had a deadline.
+  std::string deadline_summary(Time end) const;
   std::uint64_t results_lost() const { return results_lost_; }
   std::vector<std::string> causes(const RunEnd& end) const;
 
@@ -48,10 +53,19 @@ class JobProgress {
     std::optional<Time> began{};
     Duration predicted{};
     bool finished = false;  ///< at a root
-    bool accepted = false;
+    bool accepted = false;  ///< or stopped by its owner
+    std::optional<Duration> deadline{};
     std::uint64_t failed = 0;  ///< tasks, in the accepted report
   };
 
+  /// Of the jobs with a deadline, without those that were cancelled before it or are not due yet.
+  struct Deadlines {
+    std::uint64_t jobs = 0;
+    std::uint64_t met = 0;
+  };
+
+  Deadlines deadlines(Time end) const;
+  void on_stopped(const Event& event, std::uint64_t id);
   void list_tasks(Time end, const WorkAccount::Visit& visit) const;
   /// The tasks in each job of a group, by its options.
   std::uint64_t job_size(const Group& group) const;

@@ -113,7 +113,8 @@ void announce_end(const Session& session, std::size_t at, AgentId bidder, std::s
                       .done = bidder != kNobody,
                       .bidder = bidder,
                       .reason = std::move(reason),
-                      .setback = session.states[at].setback});
+                      .setback = session.states[at].setback,
+                      .withdrawn = session.states[at].withdrawn});
 }
 
 }  // namespace conclave

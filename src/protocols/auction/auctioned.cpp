@@ -2,6 +2,7 @@
 // a task of an auctioneer at its side, and ends for the inside when the task is closed: done, or failed if no bidder
 // has fulfilled it. Around a worker of a hierarchy this makes it the leader of a team of contractors; around a bidder
 // it makes subcontracts. The inside can describe a computation's data, cores, memory and priority with a WorkWanted.
+// If it cancels a computation, the task is withdrawn, and its contract ends unpaid.
 //
 //   inside                 auctioneer                 bidders
 //     |-- compute 200 Mf ---->|-- call, award, start --->|
@@ -21,7 +22,9 @@
 #include "core/companion.hpp"
 #include "core/derivation.hpp"
 #include "core/distribution.hpp"
+#include "core/work_control.hpp"
 #include "protocols/auction/auctioneer.hpp"
+#include "protocols/auction/work_withdrawn.hpp"
 #include "words/auction/events.hpp"
 #include "words/auction/messages.hpp"
 
@@ -74,6 +77,9 @@ class Auctioned final : public Companion {
       next_work_ = *emit->event->as<WorkWanted>();
       return;
     }
+    if (const auto* control = emitted_as<WorkControl>(wanted);
+        control && control->action == WorkControl::Action::cancel)
+      cancel(view, control->key, out);
     const auto* computation = std::get_if<Compute>(&wanted);
     if (!computation) return out.put(wanted);
     Sale sale{computation->key, std::exchange(next_work_, {})};
@@ -90,7 +96,10 @@ class Auctioned final : public Companion {
 
   void on_timer(const View& view, TimerKey key, Outbox& out) override {
     if (key.name != kBackoffTimer) return Companion::on_timer(view, key, out);
-    if (const auto sale = delayed_.extract(key.id)) sell(view, sale.mapped(), out);
+    const auto sale = delayed_.extract(key.id);
+    if (!sale) return;
+    if (sale.mapped().cancelled) return forward(view, WorkFinished{sale.mapped().key, false}, out);
+    sell(view, sale.mapped(), out);
   }
 
   void on_said(const View& view, const Record& event, Outbox& out) override {
@@ -116,7 +125,22 @@ class Auctioned final : public Companion {
     WorkKey key;
     WorkWanted work;
     std::uint32_t resales = 0;
+    bool cancelled = false;
   };
+
+  /// The inside learns of the end in a step of its own, as it does for a computation on its host.
+  void cancel(const View& view, WorkKey key, Outbox& out) {
+    const auto has_key = [&](const auto& entry) { return entry.second.key == key; };
+    if (const auto sold = std::ranges::find_if(for_sale_, has_key); sold != for_sale_.end()) {
+      const std::uint64_t task = sold->first;
+      delayed_.emplace(++delays_, for_sale_.extract(sold).mapped());
+      ask(view, Message{view.self, share(WorkWithdrawn{.task = task})}, out);
+    }
+    if (const auto delayed = std::ranges::find_if(delayed_, has_key); delayed != delayed_.end()) {
+      delayed->second.cancelled = true;
+      out.set_timer(timer(kBackoffTimer, delayed->first), Duration());
+    }
+  }
 
   void sell(const View& view, const Sale& sale, Outbox& out) {
     for_sale_.emplace(++tasks_, sale);

@@ -40,6 +40,7 @@
 #include "protocols/auction/announcements.hpp"
 #include "protocols/auction/timers.hpp"
 #include "protocols/auction/waiting_tasks.hpp"
+#include "protocols/auction/work_withdrawn.hpp"
 #include "words/auction/missed.hpp"
 
 namespace conclave {
@@ -111,6 +112,7 @@ void Auctioneer::on_message(const View& view, AgentId from, const RecordPtr& bod
     requests_ = std::max(requests_, first_sale_);
     return on_request(view, work, out);
   }
+  if (const auto* work = body->as<WorkWithdrawn>(); work && from == view.self) return withdraw(view, work->task, out);
   if (!asks(from)) return;
   dispatch<Bid, BidDeclined, BidWithdrawn, AwardAnswer, ResultReady, ContractResult, ContractQuery>(
       *body, Overload{

@@ -96,6 +96,8 @@ class Auctioneer final : public Protocol {
   void on_query(AgentId from, const ContractQuery& query, Outbox& out);
   void release_bidders(const View& view, Session& session, Outbox& out);
   void close(const View& view, Session& session, std::size_t at, AgentId bidder, std::string reason, Outbox& out);
+  /// Closes a task at any stage, and ends its contract. Requires that it is alone in its auction.
+  void withdraw(const View& view, std::uint64_t task, Outbox& out);
   Session* session_of(std::uint64_t task);
   void forget(const Session& session);
 

@@ -8,10 +8,13 @@
 #include "core/assert.hpp"
 #include "protocols/auction/announcements.hpp"
 #include "protocols/auction/auctioneer.hpp"
+#include "protocols/auction/waiting_tasks.hpp"
 
 namespace conclave {
 
 namespace {
+
+constexpr const char* kWithdrawnReason = "its seller has withdrawn it";
 
 /// Operations a second from start to result, as the auctioneer sees it: in millionths of Mf.
 Millionths delivered_performance(const View& view, const AuctionTask& task, const AuctionContract& contract) {
@@ -281,6 +284,7 @@ void Auctioneer::end_contract(const View& view, Session& session, std::uint64_t 
     cancelled.attempt = state.attempts;
     out.send(contract.bidder, share(std::move(cancelled)));
   }
+  if (state.withdrawn) return close(view, session, at, kNobody, kWithdrawnReason, out);
   award(view, session, {at}, out);
 }
 
@@ -346,6 +350,38 @@ void Auctioneer::close(const View& view, Session& session, std::size_t at, Agent
   finish(session, at, bidder, std::move(reason), out);
   release_bidders(view, session, out);
   if (session.over()) forget(session);
+}
+
+void Auctioneer::withdraw(const View& view, std::uint64_t task, Outbox& out) {
+  const auto auction = auctions_.find(task);
+  if (auction == auctions_.end()) {  // it waits for its next call
+    if (errands_.erase(task) == 0) return;
+    out.cancel_timer({.name = kCall, .id = task});
+    out.emit(TaskClosed{.task = task, .reason = kWithdrawnReason, .withdrawn = true});
+    if (!waiting_->contains(task)) return;
+    waiting_->remove(task);
+    return schedule_turn(view, false, out);  // the next turn may have been its own
+  }
+  Session& session = sessions_.at(auction->second);
+  CONCLAVE_ASSERT(session.tasks.size() == 1);
+  TaskState& state = session.states.front();
+  state.withdrawn = true;
+  if (state.contract) {
+    out.cancel_timer({.name = kAnswer, .id = task});
+    if (state.contract->accepted && !state.contract->started) {
+      out.cancel_work({.name = state.attempts, .id = task});
+      out.cancel_timer({.name = kData, .id = task});
+    }
+    return end_contract(view, session, task, ContractEnd::called_off, 0, out);
+  }
+  // The bidding is still open. A bidder keeps room from the call on, even if its bid has not arrived yet.
+  session.settled = true;
+  out.cancel_timer({.name = kDeadline, .id = session.number});
+  out.cancel_timer({.name = kRound, .id = session.number});
+  for (const AgentRange group : bidders_)
+    for (const AgentId bidder : group)
+      if (!session.declined.contains(bidder) && !session.excluded.contains(bidder)) session.waiting.insert(bidder);
+  close(view, session, 0, kNobody, kWithdrawnReason, out);
 }
 
 /// The session that a task belongs to, if it is not over.

@@ -28,6 +28,7 @@
 #include <optional>
 
 #include "core/assert.hpp"
+#include "core/backoff.hpp"
 #include "core/distribution.hpp"
 #include "protocols/auction/bidder_options.hpp"
 #include "protocols/auction/commitments.hpp"
@@ -39,6 +40,7 @@
 #include "protocols/auction/timers.hpp"
 #include "words/auction/events.hpp"
 #include "words/auction/messages.hpp"
+#include "words/execution_note.hpp"
 
 namespace conclave {
 
@@ -93,7 +95,7 @@ class Bidder final : public Protocol {
         [&](const WorkFinished& work) { on_work(view, work, out); }, [&](const Restarted&) { on_restarted(out); });
   }
 
-  enum Timer : std::uint32_t { kBid, kFree, kForget, kPatience, kLease, kOverdue };
+  enum Timer : std::uint32_t { kBid, kFree, kForget, kPatience, kLease, kOverdue, kResend };
   /// A task computes as kExecute on its first core, and on the others as the names after kDeliver.
   enum Work : std::uint32_t { kExecute, kDeliver };
 
@@ -109,6 +111,7 @@ class Bidder final : public Protocol {
     std::optional<std::uint64_t> answer{};
     Duration query_after{};  ///< while it waits for its input data
     Time until{};            ///< the end of its contract
+    std::uint32_t resends = 0;  ///< of its result
   };
   struct Execution {
     std::uint32_t cores = 1;
@@ -151,6 +154,7 @@ class Bidder final : public Protocol {
     if (key.name == kPatience && !job->second.held) leave(key.id, {}, out);
     if (key.name == kOverdue && !job->second.held) query(key.id, job->second, out);
     if (key.name == kLease) leave(key.id, "the contract has run out", out);
+    if (key.name == kResend) transfer_result(key.id, out);
   }
 
   // Bidding.
@@ -402,8 +406,8 @@ class Bidder final : public Protocol {
   }
   static Millionths millionths(Factor factor) { return static_cast<Millionths>(factor.millionths); }
 
-  /// Auctions in which room is kept, and jobs.
-  std::size_t used() const { return jobs_.size() + reserved_.size(); }
+  /// Auctions in which room is kept, and jobs. A result whose transfer has failed keeps no room.
+  std::size_t used() const { return jobs_.size() - resending_ + reserved_.size(); }
   /// Keeps no room for an auction any more.
   void release(std::uint64_t number) {
     const auto kept = std::ranges::lower_bound(reserved_, number);
@@ -560,18 +564,20 @@ class Bidder final : public Protocol {
       running_[number] = {cores, cores};
       cores_in_use_ += cores;
       commitments_.run(number, view.now);
-      say_begun(job, out);
+      annotate_execution({.started = say_begun(job, out), .cores = cores}, out);
       for (std::uint32_t core = 0; core < cores; core++)
-        out.compute({.name = core == 0 ? std::uint32_t{kExecute} : kDeliver + core, .id = number},
-                    job.task.operations / cores + (core < job.task.operations % cores));
+        out.compute(computation(number, core), job.task.operations / cores + (core < job.task.operations % cores));
     }
   }
 
-  static void say_begun(const Job& job, Outbox& out) {
-    TaskBegun event;
-    event.auctioneer = job.auctioneer;
-    event.task = job.task.number;
-    out.emit(std::move(event));
+  static WorkKey computation(std::uint64_t number, std::uint32_t core) {
+    return {.name = core == 0 ? std::uint32_t{kExecute} : kDeliver + core, .id = number};
+  }
+
+  static RecordPtr say_begun(const Job& job, Outbox& out) {
+    RecordPtr event = share(TaskBegun{.auctioneer = job.auctioneer, .task = job.task.number});
+    out.put(Emit{event});
+    return event;
   }
 
   void on_conversation(const ConversationResult& ended, Outbox& out) {
@@ -601,7 +607,8 @@ class Bidder final : public Protocol {
       work_on_next(view, out);
     }
     if (job == jobs_.end()) return;  // the contract is over
-    if (work.key.name == kDeliver) return leave(work.key.id, work.completed ? "delivered" : "not delivered", out);
+    if (work.key.name == kDeliver)
+      return work.completed ? leave(work.key.id, "delivered", out) : resend(work.key.id, out);
     if (completed) return deliver(work.key.id, out);
     give_up(work.key.id, "the computation failed", out);
   }
@@ -609,7 +616,6 @@ class Bidder final : public Protocol {
   void deliver(std::uint64_t number, Outbox& out) {
     Job& job = jobs_.at(number);
     job.executed = true;
-    ContractResult result = result_of(job, true);
     if (job.task.result_bytes > 0) {
       ResultReady ready;
       ready.auction = job.auction;
@@ -617,11 +623,30 @@ class Bidder final : public Protocol {
       ready.attempt = job.attempt;
       out.send(job.auctioneer, share(std::move(ready)));
       let_go(number, "its result is under way", out);
-      out.transfer({.name = kDeliver, .id = number}, job.auctioneer, job.task.result_bytes, share(std::move(result)));
+      transfer_result(number, out);
     } else {
-      out.send(job.auctioneer, share(std::move(result)));
+      out.send(job.auctioneer, share(result_of(job, true)));
       leave(number, "delivered", out);
     }
+  }
+
+  void transfer_result(std::uint64_t number, Outbox& out) const {
+    const Job& job = jobs_.at(number);
+    out.transfer({.name = kDeliver, .id = number}, job.auctioneer, job.task.result_bytes, share(result_of(job, true)));
+  }
+
+  /// The first repetition is immediate, and the others back off. A cancellation of the contract ends them.
+  void resend(std::uint64_t number, Outbox& out) {
+    constexpr std::uint32_t kResendsMax = 12, kResendDoublingsMax = 6;
+    constexpr Duration kResendAfter = std::chrono::milliseconds(250);
+    Job& job = jobs_.at(number);
+    if (job.resends == kResendsMax) return leave(number, "not delivered", out);
+    if (job.resends++ > 0)
+      return out.set_timer({.name = kResend, .id = number},
+                           backed_off(kResendAfter, job.resends - 2, kResendDoublingsMax));
+    resending_++;
+    constrained_.erase(number);
+    transfer_result(number, out);
   }
 
   static ContractResult result_of(const Job& job, bool completed) {
@@ -662,7 +687,12 @@ class Bidder final : public Protocol {
     std::erase(waiting_, number);
     constrained_.erase(number);
     if (model_ && model_->caller().is_open(number)) left_.push_back(number);
-    if (!running_.contains(number)) commitments_.end(number);  // its computation runs to the end
+    if (jobs_.at(number).resends > 0) resending_--;
+    // Its cores are free when the cancelled computations have reported their end.
+    const auto running = running_.find(number);
+    if (running == running_.end()) commitments_.end(number);
+    for (std::uint32_t core = 0; running != running_.end() && core < running->second.cores; core++)
+      out.cancel_work(computation(number, core));
     jobs_.erase(number);
   }
   /// It holds the task no longer, if it did, but keeps its room.
@@ -696,8 +726,9 @@ class Bidder final : public Protocol {
   BidderAbility ability_;
   Commitments commitments_;
   std::deque<std::uint64_t> waiting_;           ///< jobs that have begun, in turn
-  std::map<std::uint64_t, Execution> running_;  ///< those that it works on, and computations of contracts that are over
+  std::map<std::uint64_t, Execution> running_;  ///< those that it works on, and cancelled computations
   std::uint32_t cores_in_use_ = 0;
+  std::size_t resending_ = 0;                       ///< jobs whose result has failed to arrive
   std::map<std::uint64_t, TaskNeeds> constrained_;  ///< reservations and jobs that need cores or memory
   std::uint64_t numbers_ = 0;
   OpenBids parts_;

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 
 namespace conclave {
 
@@ -22,12 +23,23 @@ std::size_t names_above(const CostTable& table) {
   return table[0].names.empty() ? 0 : 1;
 }
 
+/// A number with more decimals than a cost has, rounded to millionths. Any other text stays as it is.
+std::string rounded_cost(const std::string& text) {
+  constexpr std::size_t kDecimals = 6;
+  const std::size_t point = text.find('.');
+  double number = 0;
+  const auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), number, std::chars_format::fixed);
+  const bool long_decimal = point != std::string::npos && text.size() - point - 1 > kDecimals;
+  return long_decimal && failed == std::errc() && end == text.data() + text.size() ? fmt::format("{:.6f}", number)
+                                                                                   : text;
+}
+
 /// False if the text is no cost.
 bool read_cost(const std::string& text, CostRow& row) {
   Factor cost;
   if (says_none(text)) {
     row.costs.emplace_back();
-  } else if (parse(text, cost)) {
+  } else if (parse(rounded_cost(text), cost)) {
     return false;
   } else {
     row.costs.emplace_back(static_cast<Millionths>(cost.millionths));

@@ -38,6 +38,7 @@ struct TaskState {
   std::optional<Time> due{};
   std::set<AgentId> busy{};  ///< of those tried, the ones that had no room; empty unless the task waits for workers
   TaskSetback setback{};
+  bool withdrawn = false;  ///< its seller no longer wants it
 };
 
 struct Session {

@@ -2,6 +2,9 @@
 // the end of it from whoever has the highest epoch that it knows of. That check at the very place where results take
 // effect is what a fencing token is for: a root that does not know yet that it is none any more gets nothing accepted.
 //
+// A job can also end without a result: the owner cancels it, its deadline passes, or the root refuses it. In the first
+// two cases the owner tells the root, which recalls the tasks.
+//
 // Every request of the workload is one job. The result of a job with model calls consists of the answers to all its
 // tasks. The owner cannot tell whether they are right.
 
@@ -9,6 +12,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -26,6 +30,7 @@
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/budget_keeper.hpp"
 #include "words/hierarchy/scheduler.hpp"
+#include "words/hierarchy/stop_events.hpp"
 
 namespace conclave {
 namespace {
@@ -40,6 +45,10 @@ class JobOwner final : public Protocol {
     JobSection job;
     std::optional<JobModelChoice> job_model;
     std::optional<Factor> weight;
+    std::optional<Duration> deadline;
+    bool expire = true;
+    std::optional<Duration> cancel_after;
+    Probability cancel_share = Probability::of(1);
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
@@ -57,6 +66,15 @@ class JobOwner final : public Protocol {
                    "share of each of these owners relative to others, under the members' `job_order: fair_share`; 1 by "
                    "default",
                    {.least = Factor::of(0.001), .most = Factor::of(1000)})
+              .add("deadline", &Options::deadline, "time from a job's submission in which it should complete",
+                   {.least = std::chrono::nanoseconds(1)})
+              .add("expire", &Options::expire,
+                   "stop a job at its deadline; if false, the results only count it as late")
+              .only_if("deadline is given")
+              .add("cancel_after", &Options::cancel_after,
+                   "time from a job's submission at which the owner cancels it, if it is still open")
+              .add("cancel_share", &Options::cancel_share, "share of the jobs that `cancel_after` applies to")
+              .only_if("cancel_after is given")
               .add("job_model", &Options::job_model,
                    "a class in Python that decides each attempt's actual work, its end and the tasks that it creates");
       return table;
@@ -66,6 +84,11 @@ class JobOwner final : public Protocol {
   JobOwner(const Options& options, const Deployment& deployment)
       : retry_(options.retry),
         pace_(options.pace),
+        deadline_(options.deadline),
+        expire_(options.expire),
+        cancel_after_(options.cancel_after),
+        cancel_share_(options.cancel_share),
+        cancel_draws_(Stream(deployment.seed, "cancel").child(deployment.roster.random_key(deployment.self))),
         section_(options.job),
         roster_(deployment.roster),
         rank_(deployment.group.agents.rank(deployment.self)),
@@ -133,7 +156,7 @@ class JobOwner final : public Protocol {
   void step(const View& view, const Input& input, Outbox& out) override {
     match(
         input, [&](const Request& wanted) { submit(view, wanted.number, out); },
-        [&](const TimerFired& timer) { offer(timer.key.id, out); },
+        [&](const TimerFired& timer) { timer.key.name == kStop ? stop(timer.key.id, out) : offer(timer.key.id, out); },
         [&](const Message& message) {
           if (const auto* report = message.body->as<HierarchyReport>()) hear(view, message.from, *report, out);
           if (const auto* query = message.body->as<HierarchyJobQuery>()) answer(view, message.from, *query, out);
@@ -141,10 +164,19 @@ class JobOwner final : public Protocol {
         },
         [&](const Restarted&) {
           for (const auto& [id, job] : open_) offer(id, out);
+          for (const std::uint64_t id : cancelling_) offer(id, out);
+          for (const auto& [id, planned] : stops_)
+            out.set_timer({.name = kStop, .id = id}, std::max(Duration(), planned.at - view.now));
         });
   }
 
  private:
+  enum Timer : std::uint32_t { kOffer, kStop };
+  struct PlannedStop {
+    Time at;
+    std::string_view reason;
+  };
+
   static bool has_fair_shares(const Options& options, const Deployment& deployment) {
     return option_in<JobOrder>(deployment.estimate.options(options.members, "hierarchy_member"), "job_order") ==
            JobOrder::fair_share;
@@ -163,13 +195,49 @@ class JobOwner final : public Protocol {
     if (has_calls(job)) out.emit(ResultWanted{.task = task_key(rank_, number)});
     open_[id] = share(std::move(job));
     latest_ = std::max(latest_, id);
+    plan_stop(view, id, out);
     offer(id, out);
   }
 
+  void plan_stop(const View& view, std::uint64_t id, Outbox& out) {
+    if (deadline_) out.emit(JobDue{.job = id, .within = *deadline_});
+    PlannedStop first{kNever, {}};
+    if (cancel_after_ && cancel_share_.hits(cancel_draws_.at(id & UINT32_MAX)))
+      first = {view.now + *cancel_after_, JobStopped::kCancelled};
+    if (deadline_ && expire_ && view.now + *deadline_ < first.at) first = {view.now + *deadline_, JobStopped::kExpired};
+    if (first.at == kNever) return;
+    stops_[id] = first;
+    out.set_timer({.name = kStop, .id = id}, first.at - view.now);
+  }
+
+  void stop(std::uint64_t id, Outbox& out) {
+    const auto planned = stops_.find(id);
+    if (planned == stops_.end()) return;
+    give_up(id, planned->second.reason, out);
+    cancelling_.insert(id);
+    offer(id, out);
+  }
+
+  void give_up(std::uint64_t id, std::string_view reason, Outbox& out) {
+    out.emit(JobStopped{.job = id, .reason = std::string(reason)});
+    if (has_calls(*open_.at(id)))
+      out.emit(
+          ResultAbandoned{.task = task_key(rank_, id & UINT32_MAX), .reason = fmt::format("its job is {}", reason)});
+    close(id, out);
+  }
+
+  void close(std::uint64_t id, Outbox& out) {
+    out.cancel_timer({.name = kOffer, .id = id});
+    if (stops_.erase(id) > 0) out.cancel_timer({.name = kStop, .id = id});
+    open_.erase(id);
+  }
+
+  /// Sends the job, or its cancellation, until a report arrives.
   void offer(std::uint64_t id, Outbox& out) {
     const auto job = open_.find(id);
-    if (job == open_.end()) return;
-    out.multicast(electors_, job->second);
+    if (job == open_.end() && !cancelling_.contains(id)) return;
+    out.multicast(electors_,
+                  job == open_.end() ? RecordPtr(share(HierarchyCancel{.job = id})) : RecordPtr(job->second));
     pace_ ? out.set_timer_after_send({.id = id}, retry_) : out.set_timer({.id = id}, retry_);
   }
 
@@ -206,8 +274,11 @@ class JobOwner final : public Protocol {
     }
     known_ = report.epoch;
     refusing_since_ = kNever;
+    if (cancelling_.erase(report.job) > 0) out.cancel_timer({.name = kOffer, .id = report.job});
     const auto job = open_.find(report.job);
     if (job == open_.end()) return;
+    if (report.refused)
+      return give_up(report.job, *report.refused ? JobStopped::kRefused : JobStopped::kCancelled, out);
     // The owner could compute the results itself; it does so only to tell a report that is made up.
     const CallsReport calls = report.calls.value_or(CallsReport());
     const JobTally expected = tally(*job->second, report.failed, calls.skipped);
@@ -217,8 +288,7 @@ class JobOwner final : public Protocol {
                          .failed = report.failed.size(),
                          .sound = expected.sum == report.sum});
     if (has_calls(*job->second)) conclude_result(*job->second, report.failed.empty(), calls, out);
-    out.cancel_timer({.id = report.job});
-    open_.erase(job);
+    close(report.job, out);
   }
 
   void conclude_result(const HierarchyJob& job, bool complete, const CallsReport& calls, Outbox& out) const {
@@ -232,6 +302,11 @@ class JobOwner final : public Protocol {
 
   const Duration retry_;
   const bool pace_;
+  const std::optional<Duration> deadline_;
+  const bool expire_;
+  const std::optional<Duration> cancel_after_;
+  const Probability cancel_share_;
+  const Stream cancel_draws_;
   const JobSection section_;
   const Roster& roster_;
   const std::uint32_t rank_;
@@ -242,6 +317,8 @@ class JobOwner final : public Protocol {
   std::optional<std::uint64_t> weight_;
   std::vector<AgentId> electors_;
   std::map<std::uint64_t, HierarchyJobPtr> open_;
+  std::map<std::uint64_t, PlannedStop> stops_;  ///< of open jobs
+  std::set<std::uint64_t> cancelling_;          ///< stopped jobs that no root has confirmed
   std::uint64_t latest_ = 0;  ///< the last job that it has submitted
   Epoch known_;
   BudgetKeeper budgets_;           ///< of its jobs, if their calls go to several providers

@@ -69,9 +69,12 @@ struct HierarchyReport : RecordOf<HierarchyReport> {
   std::vector<std::uint32_t> failed;  ///< tasks, ascending
   std::uint64_t sum = 0;              ///< of the results of the others
   std::optional<CallsReport> calls{};
+  /// Set if the job has no result: true if the root has refused it, and false if its owner has cancelled it.
+  std::optional<bool> refused{};
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("job", self.job);
+    optional_part(field, "refused", self.refused);
     field("failed", self.failed);
     optional_part(field, "calls", self.calls);
     field("sum", self.sum);
@@ -286,27 +289,57 @@ struct HierarchyClosed : RecordOf<HierarchyClosed> {
   }
 };
 
-/// Team leader to team leader: my team has nothing to do.
+/// Team leader to team leader: some of my workers have nothing to do.
 struct HierarchySteal : RecordOf<HierarchySteal> {
   static constexpr std::string_view kName = "hierarchy_steal";
   Epoch epoch;
-  std::uint32_t skills = 0;  ///< kinds of tasks that it works at, as bits
+  std::uint32_t skills = 0;             ///< kinds of tasks that those work at, as bits
   std::vector<std::uint64_t> speeds{};  ///< of its workers together: of all, then of those for each kind of task
+  std::uint32_t idle = 0;               ///< cores
+  std::uint64_t idle_speed = 0;         ///< the mean of those cores
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("skills", self.skills);
     field("speeds", self.speeds);
+    field("idle", self.idle);
+    field("idle_speed", self.idle_speed);
   }
 };
 
-/// And the answer, when nothing waits: neither has mine.
+/// And the answer: I have nothing for you, apart from the loans that follow.
 struct HierarchyNothing : RecordOf<HierarchyNothing> {
   static constexpr std::string_view kName = "hierarchy_nothing";
+  Epoch epoch;
+  std::uint32_t loans = 0;
+  bool others_wait = false;  ///< tasks that do not suit the idle workers
+  static void fields(auto& self, auto& field) {
+    field("epoch", self.epoch);
+    field("loans", self.loans);
+    field("others_wait", self.others_wait);
+  }
+};
+
+/// Team leader to those that it had nothing for: tasks wait here now.
+struct HierarchySpare : RecordOf<HierarchySpare> {
+  static constexpr std::string_view kName = "hierarchy_spare";
   Epoch epoch;
   static void fields(auto& self, auto& field) { field("epoch", self.epoch); }
 };
 
-/// Manager to report: drop these tasks.
+/// Manager to report, or lender to borrower: return up to `most` of these tasks untried, if they have not started.
+struct HierarchyReclaim : RecordOf<HierarchyReclaim> {
+  static constexpr std::string_view kName = "hierarchy_reclaim";
+  Epoch epoch;
+  std::vector<TaskName> names;  ///< ascending
+  std::uint32_t most = 0;
+  static void fields(auto& self, auto& field) {
+    field("epoch", self.epoch);
+    field("names", self.names);
+    field("most", self.most);
+  }
+};
+
+/// Manager to report, or lender to borrower: drop these tasks.
 struct HierarchyRecall : RecordOf<HierarchyRecall> {
   static constexpr std::string_view kName = "hierarchy_recall";
   Epoch epoch;

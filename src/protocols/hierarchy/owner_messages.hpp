@@ -2,6 +2,10 @@
 //
 //   root  -> owner   job_query   I lead this term; which of your jobs are open?
 //   owner -> root    open_jobs   these, and I accept no report of an earlier term from now on
+//
+// An owner can also end a job early. It repeats that until a report of the job arrives.
+//
+//   owner -> root    cancel      I no longer want this job
 #pragma once
 
 #include <cstdint>
@@ -12,6 +16,12 @@
 #include "words/hierarchy/epoch.hpp"
 
 namespace conclave {
+
+struct HierarchyCancel : RecordOf<HierarchyCancel> {
+  static constexpr std::string_view kName = "hierarchy_cancel";
+  std::uint64_t job = 0;
+  static void fields(auto& self, auto& field) { field("job", self.job); }
+};
 
 struct HierarchyJobQuery : RecordOf<HierarchyJobQuery> {
   static constexpr std::string_view kName = "hierarchy_job_query";

@@ -27,6 +27,7 @@
 #include "run/judge/long_timers.hpp"
 #include "run/judge/settled_end.hpp"
 #include "run/judge/streamed_run.hpp"
+#include "run/results/measurement_period.hpp"
 #include "run/results/performance.hpp"
 #include "run/results/stall_traffic.hpp"
 #include "run/results/trace_recorder.hpp"
@@ -106,6 +107,13 @@ WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work
   for (const WorkAccount* account : user_work.accounts()) ledger.add(*account);
   for (auto& warning : user_work.warnings()) report.warnings.emplace_back(std::move(warning));
   return ledger;
+}
+
+std::vector<const WorkAccount*> all_accounts(const NamedOutcomes& outcomes, const UserWork& user_work) {
+  std::vector<const WorkAccount*> all = user_work.accounts();
+  for (const auto& [name, outcome] : outcomes)
+    for (const WorkAccount* account : outcome->work_accounts()) all.push_back(account);
+  return all;
 }
 
 /// True if there was work, and all of it has ended. Auxiliary work is recorded only on demand, so it must not count.
@@ -232,13 +240,14 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
   add_absent_families(report);
   add_checker_advisories(checkers, report.checks, report.warnings, report.notes);
+  apply_measurement_period(all_accounts(outcomes, user_work), report.result);
   add_outcomes(outcomes, files.outcome, report);
   std::vector<const Outcome*> observed;
   for (const auto& [name, outcome] : outcomes) observed.push_back(outcome.get());
   const WorkLedger ledger = collect_work(outcomes, user_work, report);
   if (disks)
     report.disk =
-        disks->conclude(facts, report.result.last_event, end.at, ledger.open_periods(), report.result.metrics.hosts);
+        disks->conclude(facts, report.result.last_event, end, ledger.open_periods(), report.result.metrics.hosts);
   if (scenario.over_time) report.over_time = ledger.series_value(*scenario.over_time);
   if (files.work_table) write_work_table(ledger, roster, *files.work_table);
   summarise_work(ledger, observed, faults, report);

@@ -152,10 +152,11 @@ void DiskObserver::observe_disk(AgentId id, const Record& record) {
                        [&](const DiskRecovered&) { use_.recoveries++; }});
 }
 
-DiskUse DiskObserver::conclude(const RunFacts& facts, Time last_event, Time end, const std::vector<TimeWindow>& loaded,
-                               const std::vector<HostUse>& hosts) const {
-  const Time last = std::max(now_, !loaded.empty() && loaded.back().until == kNever ? end : last_event);
+DiskUse DiskObserver::conclude(const RunFacts& facts, Time last_event, const RunEnd& end,
+                               const std::vector<TimeWindow>& loaded, const std::vector<HostUse>& hosts) const {
+  const Time last = std::max(now_, !loaded.empty() && loaded.back().until == kNever ? end.at : last_event);
   const Duration under_load = time_within(loaded, {kStartOfRun, last});
+  const std::vector<TimeWindow> measured{end.measured};
   DiskUse use = use_;
   Duration longest{}, longest_under_load{};
   for (auto [id, disk] : disks_) {
@@ -163,13 +164,13 @@ DiskUse DiskObserver::conclude(const RunFacts& facts, Time last_event, Time end,
     const std::string name = facts.roster.name(id);
     Duration busy{}, busy_under_load{};
     for (const TimeWindow& sync : disk.busy) {
-      busy += sync.until - sync.from;
+      busy += time_within(measured, sync);
       busy_under_load += time_within(loaded, sync);
     }
     if (busy > longest) {
       longest = busy;
       use.busiest = name;
-      use.utilisation = seconds(longest) / seconds(last - kStartOfRun);
+      use.utilisation = seconds(longest) / seconds(end.measured.until - end.measured.from);
     }
     if (busy_under_load > longest_under_load) {
       longest_under_load = busy_under_load;

@@ -52,9 +52,9 @@ class DiskObserver final : public Observer {
   EventKinds interests() const override { return {EventKind::emitted, EventKind::stopped}; }
   void observe(const Event& event) override;
 
-  /// The run lasts until `last_event`, as for `hosts`, unless work is still open, which waits until `end`. `loaded` are
-  /// the periods in which work was open, in order and apart.
-  DiskUse conclude(const RunFacts& facts, Time last_event, Time end, const std::vector<TimeWindow>& loaded,
+  /// The run lasts until `last_event`, unless work is still open, which waits until `end`. `loaded` are
+  /// the periods in which work was open, in order and apart. The utilisation refers to the measurement period.
+  DiskUse conclude(const RunFacts& facts, Time last_event, const RunEnd& end, const std::vector<TimeWindow>& loaded,
                    const std::vector<HostUse>& hosts) const;
 
  private:

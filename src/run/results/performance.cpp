@@ -8,6 +8,7 @@
 #include "core/diagnostics.hpp"
 #include "run/results/report.hpp"
 #include "scenario/known_results.hpp"
+#include "trace/usage_history.hpp"
 
 namespace conclave {
 
@@ -78,6 +79,8 @@ void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const 
                         {"latency_ns", timing.at("latency_ns")},
                         {"saturated", report.work_timing.at(entry->name).at("saturated")},
                         {"cost_per_unit", cost_ ? per_unit(*cost_, entry->count.completed) : Figure()}};
+  if (const auto& energy = report.result.metrics.energy; !energy.empty())
+    report.performance["joules_per_unit"] = per_unit(total_joules(energy), entry->count.completed);
   if (!sends_) return;
   TimeWindow active = account.period(end, after);  // a unit that never completes must not extend it to `stop_at`
   account.each(end, [&](const WorkUnit& unit) {

@@ -113,7 +113,8 @@ std::optional<Advisory> StallTraffic::note(const WorkLedger& ledger, const RunRe
   const Duration half = (stall.until - stall.from) / 2;
   std::erase_if(totals, [&](const auto& total) {
     return total.second.busy <= half || std::ranges::none_of(result.metrics.hosts, [&](const HostUse& host) {
-             return (total.first.first % 2 == 0 ? host.sending : host.receiving) * seconds(result.last_event) >
+             return (total.first.first % 2 == 0 ? host.sending : host.receiving) *
+                        seconds(result.metrics.period.until - result.metrics.period.from) >
                     seconds(half);
            });
   });

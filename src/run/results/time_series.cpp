@@ -24,7 +24,8 @@ struct PeriodTotals {
   void add(const WorkUnit& unit) {
     const auto inside = [&](Time at) { return period.from <= at && at <= period.until; };
     if (inside(unit.offered)) begun += unit.count;
-    if (inside(unit.ended)) (unit.state == WorkState::completed ? done : failed) += unit.count;
+    if (inside(unit.ended) && unit.state == WorkState::completed) done += unit.count;
+    if (inside(unit.ended) && unit.state == WorkState::failed) failed += unit.count;
     const Duration overlap = std::min(unit.ended, period.until) - std::max(unit.offered, period.from);
     if (overlap > Duration::zero()) open += static_cast<NanosecondSum>(unit.count) * overlap.count();
   }
@@ -43,7 +44,8 @@ class WorkSeries {
     if (unit.offered >= after_) step_at(unit.offered).begun += unit.count;
     if (unit.state == WorkState::open || unit.ended < after_) return;
     Step& step = step_at(std::max(after_, unit.ended - Duration(1)));  // an end on a border is of the step before
-    (unit.state == WorkState::completed ? step.done : step.failed) += unit.count;
+    if (unit.state == WorkState::completed) step.done += unit.count;
+    if (unit.state == WorkState::failed) step.failed += unit.count;
     if (unit.state != WorkState::completed || unit.offered < after_) return;
     step.timed++;
     step.took += (unit.ended - unit.offered).count();

@@ -48,24 +48,20 @@ struct BusiestResource {
   double share = 0;
 };
 
-/// The share is that of the time under load, because a run can be idle for long before and after it.
-BusiestResource busiest_resource(const Report& report, Duration loaded, Duration offering) {
-  const double scale = seconds(report.result.last_event) / seconds(loaded);
+BusiestResource busiest_resource(const Report& report) {
   BusiestResource busiest;
   const auto consider = [&](double share, std::string_view owner, std::string_view resource) {
     if (share > busiest.share) busiest = {fmt::format("{}{}", owner, resource), share};
   };
   for (const HostUse& host : report.result.metrics.hosts) {
     const double agents = std::max(host.agents, 1u);
-    consider(scale * host.sending / agents, host.host, "'s uplink");
-    consider(scale * host.receiving / agents, host.host, "'s downlink");
-    consider(scale * host.handling / agents, host.host, "'s message handling");
-    consider(scale * host.computing, host.host, "'s CPU");
+    consider(host.sending / agents, host.host, "'s uplink");
+    consider(host.receiving / agents, host.host, "'s downlink");
+    consider(host.handling / agents, host.host, "'s message handling");
+    consider(host.computing, host.host, "'s CPU");
   }
-  for (const TrunkUse& link : report.result.metrics.links) consider(scale * link.mean, "the link ", link.link);
-  if (report.disk) consider(report.disk->utilisation_under_load, report.disk->busiest_under_load, "'s disk");
-  // More than all of the time shows that the resource went on working after the last completion.
-  if (busiest.share > 1 && offering > loaded) busiest.share *= seconds(loaded) / seconds(offering);
+  for (const TrunkUse& link : report.result.metrics.links) consider(link.mean, "the link ", link.link);
+  if (report.disk) consider(report.disk->utilisation, report.disk->busiest, "'s disk");
   busiest.share = std::min(busiest.share, 1.0);
   return busiest;
 }
@@ -77,8 +73,7 @@ void note_saturation(const WorkLedger& ledger, std::span<const Advisory> notes, 
   std::set<std::string> noted;
   for (const WorkLedger::Entry& entry : ledger.entries()) {
     if (entry.backlog.saturated != true) continue;
-    const TimeWindow offers = entry.account->offer_period(ledger.end());
-    const BusiestResource busiest = busiest_resource(report, entry.backlog.loaded, offers.until - offers.from);
+    const BusiestResource busiest = busiest_resource(report);
     std::string limits = entry.account->kind().limits;
     for (const Advisory& note : notes)
       if (const std::string_view seen = text_named(note.values, "bottleneck"); !seen.empty()) limits = seen;
@@ -120,7 +115,7 @@ void warn_of_empty_period(Report& report) {
 /// A busy CPU explains only work that is `late`.
 void add_saturation(const Report& report, const FaultLog& faults, bool late, std::vector<std::string>& causes) {
   const Metrics& metrics = report.result.metrics;
-  const double length = seconds(report.result.last_event);
+  const double length = seconds(metrics.period.until - metrics.period.from);
   const auto handles = [](const GroupSection& group) { return group.handling > Duration::zero(); };
   const Scenario& scenario = report.scenario;
   const bool costs = std::any_of(scenario.groups.begin(), scenario.groups.end(), handles) ||
@@ -254,9 +249,14 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
 
 nlohmann::ordered_json work_value(std::span<const WorkCount> work) {
   auto value = nlohmann::ordered_json::object();
-  for (const WorkCount& count : work)
-    value[count.kind] = {
+  for (const WorkCount& count : work) {
+    nlohmann::ordered_json& own = value[count.kind] = {
         {"offered", count.offered}, {"completed", count.completed}, {"failed", count.failed}, {"open", count.open()}};
+    if (count.stopped() == 0) continue;
+    own["cancelled"] = count.cancelled;
+    own["expired"] = count.expired;
+    own["refused"] = count.refused;
+  }
   return value;
 }
 

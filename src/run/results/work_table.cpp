@@ -17,7 +17,7 @@ namespace conclave {
 
 namespace {
 
-constexpr std::array<std::string_view, 3> kWorkStates{"open", "completed", "failed"};
+constexpr std::array<std::string_view, 6> kWorkStates{"open", "completed", "failed", "cancelled", "expired", "refused"};
 
 std::string csv_cell(const std::string& text) {
   std::string line = csv_line({text});

@@ -211,6 +211,8 @@ struct PerformancePredicted : RecordOf<PerformancePredicted> {
   std::uint64_t messages = 0;   ///< of the job, without heartbeats, if nothing fails
   std::uint64_t load_mean = 0;  ///< busy share of a worker, in thousandths of the makespan
   std::uint64_t load_max = 0;
+  /// The scheduler chooses workers by a rule of its own, while the makespan assumes the earliest finish. Not encoded.
+  bool other_choices = false;
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("job", self.job);

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "words/auction/events.hpp"
+#include "words/execution_note.hpp"
 
 namespace conclave {
 
@@ -19,6 +20,7 @@ void BundleWork::add(const Item& item, Outbox& out) {
 void BundleWork::drop(const View& view, std::uint64_t task, std::string_view reason, Outbox& out) {
   const auto item = std::ranges::find(items_, task, &Item::task);
   if (item == items_.begin() && std::exchange(under_way_, false)) {
+    if (std::exchange(computing_, false)) out.cancel_work({.id = left_});
     out.cancel_timer({.name = kArrival, .id = left_++});
     if (moves(view)) request_move(view, {.to = position_of(view)}, out);
   }
@@ -72,21 +74,24 @@ void BundleWork::on_finished(const View& view, const WorkFinished& work, Outbox&
 
 void BundleWork::begin_again(const View& view, Outbox& out) {
   off_plan_ = true;
-  under_way_ = false;
+  under_way_ = computing_ = false;
   proceed(view, out);
 }
 
 void BundleWork::work(const View& view, Outbox& out) {
   const Item& item = items_.front();
   if (item.operations == 0) return end_first(view, true, out);
-  out.emit(TaskBegun{.task = item.task});
+  const RecordPtr begun = share(TaskBegun{.task = item.task});
+  out.put(Emit{begun});
+  annotate_execution({.started = begun}, out);
+  computing_ = true;
   out.compute({.id = left_}, item.operations);
 }
 
 void BundleWork::end_first(const View& view, bool executed, Outbox& out) {
   const std::uint64_t task = items_.front().task;
   items_.pop_front();
-  under_way_ = false;
+  under_way_ = computing_ = false;
   left_++;
   mark(view, task, executed, out);
   if (moves(view) && source_.travel() == Travel::shuttle) request_move(view, {.to = to_point(source_.home())}, out);

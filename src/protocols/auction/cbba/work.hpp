@@ -63,6 +63,7 @@ class BundleWork {
   Duration travel_left_{};  ///< at the last early timer; it does not shrink for a second twin, which cannot steer
   std::deque<Item> items_;
   bool under_way_ = false;  ///< to the first item, or at work on it
+  bool computing_ = false;
   std::uint64_t left_ = 0;  ///< the first items so far, which names the timer and the computation
   std::vector<Ended> ended_;
 };

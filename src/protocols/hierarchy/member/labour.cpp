@@ -5,11 +5,11 @@
 
 #include "core/assert.hpp"
 #include "core/clock.hpp"
-#include "core/work_control.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "words/auction/messages.hpp"
-#include "words/hierarchy/execution_note.hpp"
+#include "words/execution_note.hpp"
+#include "words/hierarchy/stop_events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
@@ -75,11 +75,11 @@ void Labour::fill_cores(const View& view, Outbox& out) {
 }
 
 void Labour::annotate(const Item& item, bool withdrawn, Outbox& out) const {
-  out.emit(WorkControl{.action = WorkControl::Action::annotate,
-                       .note = share(ExecutionNote{.started = item.started,
-                                                   .cores = item.details().cores,
-                                                   .computes = !sells_ && !item.details().calls,
-                                                   .withdrawn = withdrawn})});
+  annotate_execution({.started = item.started,
+                      .cores = item.details().cores,
+                      .computes = !sells_ && !item.details().calls,
+                      .withdrawn = withdrawn},
+                     out);
 }
 
 void Labour::begin(const View& view, Item& item, Outbox& out) {
@@ -224,17 +224,44 @@ ResultPtr Labour::conclude(const View& view, const std::deque<Item>::iterator& i
 }
 
 ResultPtr Labour::drop(const View& view, TaskName name, Outbox& out) {
+  const std::vector<ResultPtr> efforts = drop(view, std::vector{name}, out);
+  return efforts.empty() ? nullptr : efforts.front();
+}
+
+std::vector<ResultPtr> Labour::drop(const View& view, const std::vector<TaskName>& names, Outbox& out) {
+  std::vector<ResultPtr> efforts;
+  for (const TaskName name : names)
+    if (ResultPtr effort = remove(view, name, out)) efforts.push_back(std::move(effort));
+  fill_cores(view, out);  // even a waiting task may have held others up
+  return efforts;
+}
+
+std::vector<OrderPtr> Labour::release(const View& view, const HierarchyReclaim& request, Outbox& out) {
+  std::vector<OrderPtr> orders;
+  for (auto item = queue_.end(); item != queue_.begin() && queue_.size() > 1 && orders.size() < request.most;) {
+    if ((--item)->started || !std::ranges::binary_search(request.names, item->order->name)) continue;
+    orders.push_back(item->order);
+    item = queue_.erase(item);
+  }
+  fill_cores(view, out);
+  return orders;
+}
+
+ResultPtr Labour::remove(const View& view, TaskName name, Outbox& out) {
   const auto item = std::find_if(queue_.begin(), queue_.end(), [&](const Item& i) { return i.order->name == name; });
   if (item == queue_.end()) return nullptr;
   const bool under_way = item->computation != 0;
   const OrderPtr order = item->order;
   if (under_way && item->details().calls) caller_->cancel(view, item->computation, out);
-  if (item->started) annotate(*item, true, out);
+  for (std::uint32_t part = 0; under_way && part < item->parts; part++)
+    out.cancel_work({.id = item->computation + part});
+  if (item->started) {
+    annotate(*item, true, out);
+    out.emit(TaskStopped{.job = name.job, .task = name.task});
+  }
   queue_.erase(item);
-  if (!under_way) return fill_cores(view, out), nullptr;  // it may have held others up
-  computations_++;  // so that its end is not heard
+  if (!under_way) return nullptr;
   vacate(details_of(order->task));
-  fill_cores(view, out);
   HierarchyResult effort;
   effort.epoch = order->epoch;
   effort.name = name;

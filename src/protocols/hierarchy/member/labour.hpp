@@ -1,6 +1,6 @@
 // The work of one agent: tasks one after the other, in the order of arrival, computed on its host. Who has less of a
-// skill than its role needs takes longer in that proportion. A long task is computed in pieces, and a task that is
-// called off ends with its current piece.
+// skill than its role needs takes longer in that proportion. A long task is computed in pieces. A task that is called
+// off stops at once.
 //
 // With several cores as many tasks run at once. With direct data a task waits for its inputs, and later ones overtake
 // it, unless a static schedule has them follow it.
@@ -49,9 +49,13 @@ class Labour {
   ResultPtr finish(const View& view, const WorkFinished& work, Outbox& out);
   /// The same for a conversation of the caller that has ended.
   ResultPtr finish(const View& view, const ConversationResult& conversation, Outbox& out);
-  /// Forgets a task; the computation may go on, but nobody waits for it. If it was under way, returns how much work it
-  /// would have been; otherwise null.
+  /// Forgets a task and cancels its computation. If it was under way, returns how much work it would have been;
+  /// otherwise null.
   ResultPtr drop(const View& view, TaskName name, Outbox& out);
+  /// The same for several tasks, none of which starts meanwhile. No result is null.
+  std::vector<ResultPtr> drop(const View& view, const std::vector<TaskName>& names, Outbox& out);
+  /// Removes and returns the last of the requested tasks that have not started. It keeps at least one task.
+  std::vector<OrderPtr> release(const View& view, const HierarchyReclaim& request, Outbox& out);
   /// Removes and returns the queued tasks after the first `kept`, except those that are under way or fall to it as a
   /// manager.
   std::vector<OrderPtr> shed(std::size_t kept);
@@ -92,6 +96,7 @@ class Labour {
 
     const TaskDetails& details() const { return details_of(order->task); }
   };
+  ResultPtr remove(const View& view, TaskName name, Outbox& out);
   void annotate(const Item& item, bool withdrawn, Outbox& out) const;
   bool ready(const Item& item) const;
   bool has_room(const TaskDetails& details) const;

@@ -17,6 +17,7 @@
 //   formation.cpp    the root designs an organisation, and changes it for those who come and for new jobs
 //   places.cpp       everybody takes a place and hands on those of the others
 //   work.cpp         orders go down, results come up
+//   moves.cpp        waiting tasks move to idle workers
 //   model_calls.cpp  tasks that are conversations with a language model
 //   direct_data.cpp  large results go from worker to worker
 //   failure_handling.cpp   who is missed, and what becomes of the work of the lost
@@ -101,7 +102,9 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
                prediction_limits(options, deployment, scheduler_->chooses())},
               options.retries, scheduler_.get(), options.job_order),
       root_(succession_.electors().front()),
-      staffing_(options.calm) {}
+      staffing_(options.calm) {
+  office_.limit_jobs(options.job_limit);
+}
 
 HierarchyMember::~HierarchyMember() = default;
 
@@ -114,7 +117,7 @@ void HierarchyMember::check(const Options& options, const Deployment& deployment
 void HierarchyMember::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   derive_timers(options, deployment, derivation);
   options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many
-  // A sale cannot be cancelled, and the root's estimates do not include the auction.
+  // The root's estimates do not include the auction, so sold tasks always seem to be late.
   if (!derivation.given("speculate") && sells_work(deployment.estimate, deployment.group)) options.speculate = false;
   // Calls are usually late because of a rate limit. A copy would wait for the same limit, and be paid for as well.
   if (!derivation.given("speculate") && options.caller) options.speculate = false;
@@ -239,38 +242,33 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
   if (oversight_.heard(view, from, out) && from == place_.manager()) out.cancel_timer({.name = kOrphan});
   if (from == place_.manager() && !message.body->as<HierarchyReleased>())
     contact_.on_message(view.now, options_.heartbeat);
-  const bool known =
-      dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined, HierarchyLoss,
-               HierarchyReleased, HierarchyRecall, HierarchySteal, HierarchyNothing, HierarchyFinished,
-               HierarchyRollCall, HierarchyAlarmQuery, HierarchyIdleQuery, HierarchyIdle, HierarchyCores>(
-          *message.body,
-          Overload{
-              [&](const HierarchyDelegate&) {
-                on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
-              },
-              [&](const HierarchyResult&) {
-                on_result(view, from, std::static_pointer_cast<const HierarchyResult>(message.body), out);
-              },
-              [&](const HierarchyBeat& beat) { on_beat(view, from, beat, out); },
-              [&](const HierarchyCharter& charter) { on_charter(view, from, charter, out); },
-              [&](const HierarchyCores& envelope) { on_cores(view, from, envelope, out); },
-              [&](const HierarchyJoined& joined) { on_joined(view, from, joined, out); },
-              [&](const HierarchyLoss& loss) { on_loss(view, from, loss, out); },
-              [&](const HierarchyReleased& released) { on_released(view, from, released, out); },
-              [&](const HierarchyAlarmQuery& query) { on_alarm_query(from, query, out); },
-              [&](const HierarchyIdleQuery& query) { on_idle_query(view, from, query, out); },
-              [&](const HierarchyIdle& idle) { on_idle(view, from, idle, out); },
-              [&](const HierarchyRollCall& call) { on_roll_call(from, call, out); },
-              [&](const HierarchySteal& steal) { on_steal(view, from, steal, out); },
-              [&](const HierarchyNothing&) {
-                if (exchange_.has(from)) exchange_.refused(place_.epoch(), team_.skills(), out);
-              },
-              [&](const HierarchyFinished& finished) { on_finished(from, finished, out); },
-              [&](const HierarchyRecall& recall) { on_recall(view, from, recall, out); },
-          });
+  const bool known = dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined,
+                              HierarchyLoss, HierarchyReleased, HierarchyRecall, HierarchyFinished, HierarchyRollCall,
+                              HierarchyAlarmQuery, HierarchyIdleQuery, HierarchyIdle, HierarchyCores>(
+      *message.body, Overload{
+                         [&](const HierarchyDelegate&) {
+                           on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
+                         },
+                         [&](const HierarchyResult&) {
+                           on_result(view, from, std::static_pointer_cast<const HierarchyResult>(message.body), out);
+                         },
+                         [&](const HierarchyBeat& beat) { on_beat(view, from, beat, out); },
+                         [&](const HierarchyCharter& charter) { on_charter(view, from, charter, out); },
+                         [&](const HierarchyCores& envelope) { on_cores(view, from, envelope, out); },
+                         [&](const HierarchyJoined& joined) { on_joined(view, from, joined, out); },
+                         [&](const HierarchyLoss& loss) { on_loss(view, from, loss, out); },
+                         [&](const HierarchyReleased& released) { on_released(view, from, released, out); },
+                         [&](const HierarchyAlarmQuery& query) { on_alarm_query(from, query, out); },
+                         [&](const HierarchyIdleQuery& query) { on_idle_query(view, from, query, out); },
+                         [&](const HierarchyIdle& idle) { on_idle(view, from, idle, out); },
+                         [&](const HierarchyRollCall& call) { on_roll_call(from, call, out); },
+                         [&](const HierarchyFinished& finished) { on_finished(from, finished, out); },
+                         [&](const HierarchyRecall& recall) { on_recall(view, from, recall, out); },
+                     });
   if (const auto* probe = known ? nullptr : message.body->as<HierarchyProbe>())
     return on_probe(view, from, *probe, out);
-  if (!known && !hear_data(view, message, out) && elector(view.self)) hear_elector(view, message, out);
+  if (known || hear_moves(view, message, out) || hear_data(view, message, out)) return;
+  if (elector(view.self)) hear_elector(view, message, out);
 }
 
 void HierarchyMember::hear_elector(const View& view, const Message& message, Outbox& out) {
@@ -282,6 +280,7 @@ void HierarchyMember::hear_elector(const View& view, const Message& message, Out
   if (message.body->as<HierarchyJob>())
     return on_job(view, from, std::static_pointer_cast<const HierarchyJob>(message.body), out);
   if (const auto* answer = message.body->as<HierarchyOpenJobs>()) return on_open_jobs(view, from, *answer, out);
+  if (const auto* cancel = message.body->as<HierarchyCancel>()) return on_cancel(view, from, cancel->job, out);
   if (!elector(from)) return;
   if (const auto* constitution = message.body->as<HierarchyConstitution>()) {
     if (from == succession_.owner(constitution->epoch) && !(constitution->epoch < root_epoch_)) {

@@ -94,7 +94,6 @@ class HierarchyMember final : public Protocol {
   void on_order(const View& view, AgentId from, const OrderPtr& order, Outbox& out);
   void do_myself(const View& view, const OrderPtr& order, Outbox& out);
   void give_out(const View& view, Outbox& out);
-  void on_steal(const View& view, AgentId from, const HierarchySteal& steal, Outbox& out);
   void on_recall(const View& view, AgentId from, const HierarchyRecall& recall, Outbox& out);
   void on_result(const View& view, AgentId from, const ResultPtr& result, Outbox& out);
   void on_finished(AgentId from, const HierarchyFinished& finished, Outbox& out);
@@ -106,9 +105,19 @@ class HierarchyMember final : public Protocol {
   void settle(const View& view, const HierarchyResult& result, Outbox& out);
   void send_result(AgentId to, const ResultPtr& result, Outbox& out);
   void give_back(const View& view, const std::vector<OrderPtr>& orders, Outbox& out);
+  void on_cancel(const View& view, AgentId from, std::uint64_t job, Outbox& out);
   bool close_jobs(const View& view, Outbox& out);
   std::vector<TaskName> held() const;
   Team new_team() const;
+
+  // moves.cpp
+  void move_waiting_tasks(const View& view, Outbox& out);
+  void on_reclaim(const View& view, AgentId from, const HierarchyReclaim& request, Outbox& out);
+  bool on_returned(const View& view, AgentId from, TaskName name, Outbox& out);
+  void lend(const View& view, AgentId peer, const OrderPtr& order, Outbox& out);
+  void seek_work(Outbox& out);
+  void on_steal(const View& view, AgentId from, const HierarchySteal& steal, Outbox& out);
+  bool hear_moves(const View& view, const Message& message, Outbox& out);
 
   // model_calls.cpp
   HierarchyJobPtr with_call_times(const HierarchyJobPtr& job) const;

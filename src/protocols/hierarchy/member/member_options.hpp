@@ -83,6 +83,7 @@ struct MemberOptions {
   std::optional<CallerOptions> caller{};
   std::uint32_t delegation_tokens = 0;
   std::optional<JobOrder> job_order{};
+  std::optional<std::uint32_t> job_limit{};
   static const ParamTable& params();
 };
 

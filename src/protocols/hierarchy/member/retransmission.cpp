@@ -29,6 +29,7 @@ void HierarchyMember::retransmit(const View& view, Outbox& out) {
   heartbeats_.count();
   if (send_queue_.congested(view)) return;
   if (options_.speculate && (!teams_ || leads_team(place_.nodes()))) team_.dispatch_again(view, place_.epoch(), out);
+  move_waiting_tasks(view, out);
   exchange_.repeat(view, oversight_.beat() * kBeatsPerRetry + send_queue_.recent_delay(), place_.epoch(), out);
   retransmit_charters(view, out);
   if (leads_) office_.ask_owners(view, known_, out);

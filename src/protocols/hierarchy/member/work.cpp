@@ -1,6 +1,6 @@
 // Work: down as orders, up as results. A manager gives a task to whoever below it is done with it soonest (team.hpp);
 // who has nobody below does it. Everything comes up through those who handed it down, each of whom looks whether it is
-// true. Leaders of teams also pass work to each other (exchange.hpp).
+// true. Leaders of teams also pass work to each other (moves.cpp).
 
 #include <algorithm>
 
@@ -25,8 +25,8 @@ void HierarchyMember::on_order(const View& view, AgentId from, const OrderPtr& o
   if ((from != place_.manager() && !peer) || !placed()) return;
   // An order that was rebuilt from its bytes has lost its calls. It counts as lost, and is sent again.
   if (const auto& calls = details_of(order->task).calls; calls && (!calls->plan || !caller_)) return;
-  exchange_.busy();
   if (peer) {
+    exchange_.note_loan();
     if (outgoing_.has_report(order->name) || exchange_.just_returned(from, order->name)) return;
     if (exchange_.borrow(from, order->name)) {
       out.emit(WorkTaken{.from = from, .job = order->name.job, .task = order->name.task});
@@ -56,33 +56,29 @@ void HierarchyMember::give_out(const View& view, Outbox& out) {
   if (rooted() && place_.new_term()) return;
   if (!team_.empty()) take_own_tasks(view, out);
   for (const OrderPtr& own : team_.dispatch(view, place_.epoch(), out)) do_myself(view, own, out);
-  if (exchange_.has_peers() && team_.hungry() && !team_.empty()) exchange_.seek(place_.epoch(), team_.skills(), out);
-}
-
-void HierarchyMember::on_steal(const View& view, AgentId from, const HierarchySteal& steal, Outbox& out) {
-  if (!exchange_.has(from) || steal.epoch.term != place_.epoch().term) return;
-  const auto has_not_come_back = [&](TaskName name) { return !exchange_.lent(name); };
-  const auto share_of_kind = [&](std::uint32_t kind) { return exchange_.share_for(steal, kind); };
-  const std::vector<OrderPtr> half = team_.give_away_half(steal.skills, has_not_come_back, share_of_kind);
-  for (const OrderPtr& order : half) exchange_.lend(view, from, order, place_.epoch(), out);
-  if (!half.empty()) return;
-  HierarchyNothing nothing;
-  nothing.epoch = place_.epoch();
-  out.send(from, share(std::move(nothing)));
+  if (team_.has_queue()) exchange_.announce_spare(place_.epoch(), out);
 }
 
 void HierarchyMember::on_recall(const View& view, AgentId from, const HierarchyRecall& recall, Outbox& out) {
-  if (from != place_.manager()) return;
+  if (from != place_.manager() && !exchange_.has(from)) return;
   if (!labour_.held().empty()) idle_since_ = view.now;
-  for (const TaskName name : recall.names) {
-    if (const ResultPtr effort = labour_.drop(view, name, out)) out.send(place_.manager(), effort);
+  std::vector<TaskName> names = recall.names;
+  if (from != place_.manager())
+    std::erase_if(names, [&](TaskName name) { return exchange_.last_creditor(name) != from; });
+  for (const ResultPtr& effort : labour_.drop(view, names, out)) out.send(place_.manager(), effort);
+  std::map<AgentId, std::vector<TaskName>> lent;
+  for (const TaskName name : names) {
     team_.recall(view, name, out, place_.epoch());
-    exchange_.forget(name);
+    for (const AgentId peer : exchange_.forget(name)) lent[peer].push_back(name);
   }
+  for (auto& [peer, own] : lent)
+    out.send(peer, share(HierarchyRecall{.epoch = place_.epoch(), .names = std::move(own)}));
+  if (team_.has_queue()) give_out(view, out);
 }
 
 void HierarchyMember::on_result(const View& view, AgentId from, const ResultPtr& result, Outbox& out) {
   if (result->called_off) return on_effort(view, from, result, out);
+  if (!result->completed && !result->tried && on_returned(view, from, result->name, out)) return give_out(view, out);
   const bool lent = exchange_.settle(from, result->name);
   if ((!team_.has(from) && !lent) || !believable(view, from, *result, out)) return;
   const bool news = team_.settle(view, from, *result, out);
@@ -90,6 +86,7 @@ void HierarchyMember::on_result(const View& view, AgentId from, const ResultPtr&
   if (result->completed) team_.withdraw(result->name);
   if (news) report(view, result, out);
   give_out(view, out);
+  seek_work(out);
 }
 
 /// Those above need to know too: they would give it to others.
@@ -138,6 +135,7 @@ void HierarchyMember::report(const View& view, const ResultPtr& result, Outbox& 
   idle_since_ = view.now;
   if (rooted()) return settle(view, *result, out);
   const AgentId to = exchange_.creditor(result->name).value_or(place_.manager());
+  if (!result->tried) exchange_.forget_return(to, result->name);
   if (to != kNobody) send_result(to, result, out);
 }
 
@@ -171,6 +169,18 @@ void HierarchyMember::give_back(const View& view, const std::vector<OrderPtr>& o
     failed.tried = false;
     report(view, share(std::move(failed)), out);
   }
+}
+
+/// A recall that is lost is repeated, because heartbeats go on listing the tasks of a closed job.
+void HierarchyMember::on_cancel(const View& view, AgentId from, std::uint64_t job, Outbox& out) {
+  if (!leads_ || job >> 32 != index(from) || office_.tell_again(from, job, known_, out)) return;
+  team_.recall_job(view, job, known_, out);
+  std::vector<TaskName> own = labour_.held();
+  std::erase_if(own, [&](TaskName name) { return name.job != job; });
+  labour_.drop(view, own, out);
+  office_.end_without_result(known_, from, job, false, out);
+  close_jobs(view, out);
+  if (placed()) give_out(view, out);
 }
 
 /// True if a job is over.

@@ -295,6 +295,7 @@ PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<J
                              const PredictionQueue& queue) {
   PerformancePredicted predicted = Forecast(tasks, nodes, facts, plan, urgencies, queue).run();
   predicted.upper = most_makespan(tasks, nodes, facts, !plan.empty(), !queue.follows.empty());
+  predicted.other_choices = facts.limits.any_worker;
   predicted.epoch = epoch;
   predicted.job = job;
   return predicted;

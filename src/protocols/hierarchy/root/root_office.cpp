@@ -92,6 +92,15 @@ void RootOffice::note_closed(const ReportPtr& report) {
   pushed_.erase(pushed_.lower_bound({first, AgentId{}}), pushed_.lower_bound({end, AgentId{}}));
 }
 
+void RootOffice::end_without_result(Epoch epoch, AgentId owner, std::uint64_t job, bool refused, Outbox& out) {
+  HierarchyReport report;
+  report.epoch = epoch;
+  report.job = job;
+  report.refused = refused;
+  finished_.push_back(share(std::move(report)));
+  out.send(owner, finished_.back());
+}
+
 bool RootOffice::tell_again(AgentId owner, std::uint64_t job, Epoch epoch, Outbox& out) const {
   const auto known = closed_.find(job);
   if (known == closed_.end()) return false;
@@ -436,7 +445,11 @@ void RootOffice::begin_jobs(const View& view, Epoch epoch, const std::vector<Org
     if (!ledgers_.contains(id) && owner_check_->passed(view.roster, offer.owner)) waiting[offer.arrival] = &offer;
   std::vector<OrgNode> now;  // the nodes, with what has been seen of their holders since they were placed
   if (!waiting.empty()) rate(now = nodes);
-  for (const auto& [arrival, offer] : waiting) begin_job(view, epoch, *offer, now, team, out);
+  for (const auto& [arrival, offer] : waiting) {
+    const bool full = job_limit_ && ledgers_.size() >= *job_limit_;
+    full ? end_without_result(epoch, offer->owner, offer->job->job, true, out)
+         : begin_job(view, epoch, *offer, now, team, out);
+  }
   for (const std::uint64_t id : timetable_->holding_back()) release(view, epoch, ledgers_.at(id), team, out);
 }
 

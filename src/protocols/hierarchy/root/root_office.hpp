@@ -49,6 +49,10 @@ class RootOffice {
   bool note_job(AgentId owner, const HierarchyJobPtr& job);
   /// The job is over: its owner has been told this.
   void note_closed(const ReportPtr& report);
+  /// Jobs that would begin beyond this number of open ones are refused.
+  void limit_jobs(std::optional<std::uint32_t> most) { job_limit_ = most; }
+  /// Tells the owner that its job is refused or cancelled. The report is among those of take_finished().
+  void end_without_result(Epoch epoch, AgentId owner, std::uint64_t job, bool refused, Outbox& out);
   /// Tells the owner again, if that is a job that is over. False if it is not.
   bool tell_again(AgentId owner, std::uint64_t job, Epoch epoch, Outbox& out) const;
   /// It has been elected, so an owner's jobs wait until that owner has said which are open. `patience` is the time
@@ -198,6 +202,7 @@ class RootOffice {
   std::unique_ptr<OwnerCheck> owner_check_;
   std::unique_ptr<StreamForecast> stream_;
   bool limits_throughput_ = false;  ///< as in the JobPlan of the last design
+  std::optional<std::uint32_t> job_limit_;
   std::uint64_t offers_ = 0;
   HierarchyJobPtr latest_job_;
   StructureKind structure_;      ///< as designed last

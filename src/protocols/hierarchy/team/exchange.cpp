@@ -1,10 +1,21 @@
 #include "protocols/hierarchy/team/exchange.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "protocols/hierarchy/team/workforce.hpp"
 
 namespace conclave {
+
+namespace {
+
+/// Requires at least one peer.
+AgentId next_in_turn(const std::set<AgentId>& peers, AgentId last) {
+  const auto next = peers.upper_bound(last);
+  return next == peers.end() ? *peers.begin() : *next;
+}
+
+}  // namespace
 
 std::vector<OrderPtr> Exchange::reset(std::vector<AgentId> peers) {
   peers_ = std::move(peers);
@@ -14,17 +25,20 @@ std::vector<OrderPtr> Exchange::reset(std::vector<AgentId> peers) {
   std::erase_if(lent_, [&](const auto& each) { return !has(each.second.peer); });
   for (auto& [name, creditors] : borrowed_) std::erase_if(creditors, [&](AgentId peer) { return !has(peer); });
   std::erase_if(borrowed_, [](const auto& each) { return each.second.empty(); });
-  next_ = 0;
-  busy();
+  promising_ = refused_ = std::set<AgentId>(peers_.begin(), peers_.end());  // a peer may have asked its predecessor
+  mismatched_.clear(), unsuited_.clear();
+  waiting_ = false, promised_ = 0;
   return back;
 }
 
 void Exchange::set_team(const std::vector<OrgNode>& nodes) {
   constexpr std::uint32_t kRoles = 31;  // the last bit of `skills` names none
   speeds_.assign(1, 0);
+  std::uint64_t cores = 0;
   for (const OrgNode& node : nodes) {
     if (node.skills == 0) continue;
     speeds_[0] += node.speed * node.cores;
+    core_speed_ = speeds_[0] / (cores += node.cores);
     for (std::uint32_t kind = 0; kind < kRoles; kind++) {
       if (!(node.skills >> kind & 1)) continue;
       speeds_.resize(std::max<std::size_t>(speeds_.size(), kind + 2));
@@ -46,24 +60,83 @@ bool Exchange::has(AgentId peer) const {
   return std::binary_search(peers_.begin(), peers_.end(), peer);
 }
 
-void Exchange::seek(Epoch epoch, std::uint32_t skills, Outbox& out) {
-  if (waiting_ || asked_ >= peers_.size()) return;
+void Exchange::seek(Epoch epoch, std::uint32_t skills, std::uint32_t idle, std::uint64_t idle_speed, Outbox& out) {
+  if (!may_seek() || idle <= promised_) return;
   waiting_ = true;
-  asked_++;
+  silent_beats_ = 0;
+  asked_ = next_in_turn(promising_, asked_);
   HierarchySteal steal;
   steal.epoch = epoch;
   steal.skills = skills;
   steal.speeds = speeds_;
-  out.send(peers_[next_++ % peers_.size()], share(std::move(steal)));
+  steal.idle = idle - promised_;
+  steal.idle_speed = idle_speed;
+  out.send(asked_, share(std::move(steal)));
 }
 
-void Exchange::refused(Epoch epoch, std::uint32_t skills, Outbox& out) {
-  waiting_ = false;
-  seek(epoch, skills, out);
+void Exchange::note_answer(AgentId peer, const HierarchyNothing& answer) {
+  if (peer == asked_) waiting_ = false;
+  promised_ += std::min(answer.loans, UINT32_MAX - promised_);
+  if (answer.loans > 0) return;
+  promising_.erase(peer);
+  if (answer.others_wait) mismatched_.insert(peer);
+}
+
+/// One more peer is asked in any case, because its announcement may have been lost.
+void Exchange::busy() {
+  promising_.merge(mismatched_);
+  mismatched_.clear();
+  if (!peers_.empty()) promising_.insert(peers_[next_++ % peers_.size()]);
+}
+
+void Exchange::announce_spare(Epoch epoch, Outbox& out) {
+  if (refused_.empty()) return;
+  out.multicast({refused_.begin(), refused_.end()}, share(HierarchySpare{.epoch = epoch}));
+  refused_.clear();
+}
+
+void Exchange::on_beat(bool tasks_wait, Epoch epoch, Outbox& out) {
+  constexpr std::uint32_t kBeatsToAnswer = 3;
+  if (++silent_beats_ >= kBeatsToAnswer) waiting_ = false, promised_ = 0;
+  if (!tasks_wait) {
+    refused_.merge(unsuited_);
+    return unsuited_.clear();
+  }
+  if (!unsuited_.empty()) refused_.insert(unsuited_.extract(reminded_ = next_in_turn(unsuited_, reminded_)));
+  announce_spare(epoch, out);
 }
 
 void Exchange::lend(const View& view, AgentId peer, const OrderPtr& order, Epoch epoch, Outbox& out) {
-  send(view, lent_.try_emplace(order->name, Loan{peer, order, view.now}).first->second, epoch, out);
+  send(view, lent_.try_emplace({order->name, peer}, Loan{peer, order, view.now}).first->second, epoch, out);
+}
+
+bool Exchange::lent(TaskName name) const {
+  const auto first = lent_.lower_bound({name, AgentId{}});
+  return first != lent_.end() && first->first.first == name;
+}
+
+OrderPtr Exchange::loan_to(AgentId peer, TaskName name) const {
+  const auto known = lent_.find({name, peer});
+  return known == lent_.end() ? nullptr : known->second.order;
+}
+
+std::vector<AgentId> Exchange::forget(TaskName name) {
+  std::vector<AgentId> borrowers;
+  for (auto loan = lent_.lower_bound({name, AgentId{}}); loan != lent_.end() && loan->first.first == name;
+       loan = lent_.erase(loan))
+    borrowers.push_back(loan->second.peer);
+  borrowed_.erase(name);
+  return borrowers;
+}
+
+/// A task that has come back to this leader is left out, or the request would go round in a circle.
+void Exchange::forward_reclaim(const HierarchyReclaim& request, std::uint32_t most, Outbox& out) const {
+  std::map<AgentId, std::vector<TaskName>> names;
+  for (const auto& [key, loan] : lent_)
+    if (most > 0 && std::ranges::binary_search(request.names, key.first) && !borrowed_.contains(key.first))
+      names[loan.peer].push_back(key.first);
+  for (auto& [peer, own] : names)
+    out.send(peer, share(HierarchyReclaim{.epoch = request.epoch, .names = std::move(own), .most = most}));
 }
 
 void Exchange::send(const View& view, Loan& loan, Epoch epoch, Outbox& out) {
@@ -104,10 +177,7 @@ void Exchange::arrived(std::uint64_t transfer, bool completed) {
 }
 
 bool Exchange::settle(AgentId peer, TaskName name) {
-  const auto known = lent_.find(name);
-  if (known == lent_.end() || known->second.peer != peer) return false;
-  lent_.erase(known);
-  return true;
+  return lent_.erase({name, peer}) > 0;
 }
 
 bool Exchange::borrow(AgentId peer, TaskName name) {
@@ -127,9 +197,14 @@ std::optional<AgentId> Exchange::creditor(TaskName name) {
   return peer;
 }
 
+AgentId Exchange::last_creditor(TaskName name) const {
+  const auto known = borrowed_.find(name);
+  return known == borrowed_.end() ? kNobody : known->second.back();
+}
+
 std::vector<TaskName> Exchange::all_lent() const {
   std::vector<TaskName> names;
-  for (const auto& [name, loan] : lent_) names.push_back(name);
+  for (const auto& [key, loan] : lent_) names.push_back(key.first);
   return names;
 }
 

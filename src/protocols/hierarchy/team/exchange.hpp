@@ -1,14 +1,19 @@
-// Work that team leaders pass to each other. A leader whose team has nothing to do asks its peers in turn; one that has
-// tasks waiting that the other's team can do gives the less urgent half of them away, or fewer to a slower team. It
-// stays answerable for them: their results come back through it, so that nobody above need know. What was borrowed may
-// be lent on; a task that comes back to a leader that has lent it stays there, so its result finds the way back, last
+// Work that team leaders pass to each other. A leader with idle workers asks its peers in turn. One that has tasks
+// waiting that those workers can do gives the less urgent half of its queue away, or fewer to a slower team, and
+// reclaims tasks from its own workers if that is not enough. It stays answerable for them: their results come back
+// through it, so that nobody above need know. What was borrowed may be lent on, and its result finds the way back, last
 // loan first.
+//
+// A peer that had nothing is not asked again until it says that tasks wait there (lifelines: Saraswat et al. 2011). So
+// idle leaders send nothing, however many they are.
 //
 // A loan whose message was lost, or whose result was, is lent again after a while; whoever has it knows it.
 #pragma once
 
 #include <map>
 #include <optional>
+#include <set>
+#include <utility>
 #include <vector>
 
 #include "core/protocol.hpp"
@@ -30,11 +35,27 @@ class Exchange {
   bool has(AgentId peer) const;
   bool has_peers() const { return !peers_.empty(); }
 
-  /// Asks the next peer, if there is one that has not been asked since the last time that there was work.
-  void seek(Epoch epoch, std::uint32_t skills, Outbox& out);
-  /// The peer asked has nothing either.
-  void refused(Epoch epoch, std::uint32_t skills, Outbox& out);
-  /// Requires a task that it has not lent.
+  /// True if the asking team's idle workers are at least half as fast as this team's.
+  bool is_fast_enough(const HierarchySteal& steal) const { return 2 * steal.idle_speed >= core_speed_; }
+
+  /// True if there is a peer to ask, and no answer is outstanding.
+  bool may_seek() const { return !waiting_ && !promising_.empty(); }
+  /// Asks the next such peer, unless the promised loans are enough for the idle cores.
+  void seek(Epoch epoch, std::uint32_t skills, std::uint32_t idle, std::uint64_t idle_speed, Outbox& out);
+  void note_answer(AgentId peer, const HierarchyNothing& answer);
+  /// A peer says that tasks wait there.
+  void note_spare(AgentId peer) { promising_.insert(peer); }
+  /// A promised task has arrived.
+  void note_loan() { promised_ -= promised_ > 0 ? 1 : 0; }
+  /// This leader had nothing for the peer. If `others_wait`, it would not help to tell the peer of those at once.
+  void note_refused(AgentId peer, bool others_wait) { (others_wait ? unsuited_ : refused_).insert(peer); }
+  bool has_refused() const { return !refused_.empty(); }
+  /// Tasks wait here: it tells the peers that it had nothing for.
+  void announce_spare(Epoch epoch, Outbox& out);
+  /// At each heartbeat. It gives up lost answers and loans, and tells peers of the tasks that wait here.
+  void on_beat(bool tasks_wait, Epoch epoch, Outbox& out);
+
+  /// Requires a task that it has not lent to this peer.
   void lend(const View& view, AgentId peer, const OrderPtr& order, Epoch epoch, Outbox& out);
   /// At each heartbeat: lends again what was lent so long ago, or failed to get there.
   void repeat(const View& view, Duration after, Epoch epoch, Outbox& out);
@@ -42,8 +63,12 @@ class Exchange {
   void arrived(std::uint64_t transfer, bool completed);
   /// A peer says how a task that it had been lent has ended. False if it had not been lent it.
   bool settle(AgentId peer, TaskName name);
-  /// The task is recalled: it is not lent again.
-  void forget(TaskName name) { lent_.erase(name); }
+  /// The order of a task that this peer was lent; null if there is none.
+  OrderPtr loan_to(AgentId peer, TaskName name) const;
+  /// The task is recalled: it is not lent again, and its result is owed to nobody. Returns its borrowers.
+  std::vector<AgentId> forget(TaskName name);
+  /// Passes a request for waiting tasks on to their borrowers.
+  void forward_reclaim(const HierarchyReclaim& request, std::uint32_t most, Outbox& out) const;
   /// Whoever has a borrowed task answers for it from now on.
   void forget_loans() { lent_.clear(), borrowed_.clear(); }
   /// Transfers have ended with the host.
@@ -52,11 +77,15 @@ class Exchange {
   bool borrow(AgentId peer, TaskName name);
   /// Whom the result of a task is owed to, if it is borrowed; forgets that.
   std::optional<AgentId> creditor(TaskName name);
+  /// The same without forgetting it; kNobody if the task is not borrowed.
+  AgentId last_creditor(TaskName name) const;
+  /// The task went back untried, so the peer may lend it again at once.
+  void forget_return(AgentId peer, TaskName name) { returned_.erase({peer, name}); }
   /// True if the result has just left for that peer, so that a loan which comes now has crossed it.
   bool just_returned(AgentId peer, TaskName name) const { return returned_.contains({peer, name}); }
-  /// There has been work: peers may be asked again.
-  void busy() { asked_ = 0, waiting_ = false; }
-  bool lent(TaskName name) const { return lent_.contains(name); }
+  /// A task has ended, so other workers may be idle now.
+  void busy();
+  bool lent(TaskName name) const;
   std::vector<TaskName> all_lent() const;
 
  private:
@@ -75,14 +104,22 @@ class Exchange {
   bool direct_data_ = false;
   std::vector<AgentId> peers_;
   std::vector<std::uint64_t> speeds_;  ///< see HierarchySteal
-  std::map<TaskName, Loan> lent_;
+  std::uint64_t core_speed_ = 0;       ///< the mean of its team
+  std::map<std::pair<TaskName, AgentId>, Loan> lent_;
   std::map<TaskName, std::vector<AgentId>> borrowed_;  ///< creditors, in the order of their loans; no list is empty
   std::map<std::pair<AgentId, TaskName>, std::uint64_t> returned_;  ///< by creditor and task: `beats_` at that time
   std::uint64_t beats_ = 0;                                         ///< calls of repeat()
   std::uint64_t transfers_ = 0;
-  std::size_t next_ = 0;
-  std::size_t asked_ = 0;
-  bool waiting_ = false;
+
+  std::set<AgentId> promising_;           ///< peers that may have tasks for it
+  std::set<AgentId> mismatched_;          ///< peers whose waiting tasks did not suit its idle workers
+  AgentId asked_ = kNobody;               ///< last
+  std::size_t next_ = 0;                  ///< in `peers_`: the one that busy() makes promising
+  bool waiting_ = false;                  ///< for an answer
+  std::uint32_t promised_ = 0;            ///< loans that have not arrived
+  std::uint32_t silent_beats_ = 0;        ///< since it last asked
+  std::set<AgentId> refused_, unsuited_;  ///< see note_refused()
+  AgentId reminded_ = kNobody;            ///< the last of `unsuited_` that was told again
 };
 
 }  // namespace conclave

@@ -1,12 +1,14 @@
 #include "protocols/hierarchy/team/team.hpp"
 
 #include <algorithm>
+#include <bit>
 
 namespace conclave {
 
 void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
   std::map<AgentId, Report> before = std::exchange(reports_, {});
   workers_ = 0;
+  plans_outdated_ = !queue_.empty() || given_ > 0;
   workforce_.clear(), loads_.clear(), queued_.clear();
   leaving_.invalidate_all();
   std::vector<AgentId> branch(nodes.size(), kNobody);  // by node: the report at or above it
@@ -18,6 +20,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
     report.members++;
     if (node.parent == 0) report.link = node.link;
     if (node.skills == 0) continue;
+    report.several_roles = report.several_roles || !std::has_single_bit(node.skills);
     report.workers += node.cores, workers_ += node.cores;
     for (std::uint32_t kind = 0; kind < kKinds; kind++)
       if (node.skills >> kind & 1) counted(report.by_kind, kind) += node.cores;
@@ -56,6 +59,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
       }
       given.at = std::max(given.at, view.now), given.before = {},
       given.moved_before = moved_;  // time for it begins anew
+      given.plan_outdated = true;
       still->second.had += given.takes;
       still->second.given.emplace(name, std::move(given));
     }
@@ -143,9 +147,13 @@ void Team::adopt(const View& view, AgentId agent, const OrderPtr& order) {
 }
 
 void Team::adopt_inherited(const View& view) {
-  for (const auto& [agent, order] : std::exchange(adoptable_, {}))
-    if (joined(agent) && !reports_.at(agent).given.contains(order->name) && queue_.erase(rank_of(*order)) > 0)
-      adopt(view, agent, order);
+  for (const auto& [agent, order] : std::exchange(adoptable_, {})) {
+    if (!joined(agent) || reports_.at(agent).given.contains(order->name)) continue;
+    // The result may have been lost with the only worker of that branch that can run the task.
+    const bool repeats = maker_of(order->name) == agent && reports_.at(agent).members > 1;
+    if (repeats && soonest_in(view, *order, {index(agent)}).worker == kNobody) continue;
+    if (queue_.erase(rank_of(*order)) > 0) adopt(view, agent, order);
+  }
 }
 
 void Team::note_held(AgentId agent, const std::vector<TaskName>& held) {
@@ -301,11 +309,7 @@ std::vector<OrderPtr> Team::give_away_half(std::uint32_t skills, const std::func
   std::map<std::uint32_t, double> quota;  // by kind
   for (const auto& [rank, order] : queue_) {
     const std::uint32_t kind = order->task.kind;
-    const bool able = order->kind != OrderKind::by_role || kind == kNoSkill || (kind < kKinds && (skills >> kind & 1));
-    // The other team may have no worker that it fits, and an author stays with its task.
-    const TaskDetails& details = details_of(order->task);
-    const bool bound = details.constrained() || details.author != kNobody || details.previous != kNoTask;
-    if (!able || bound || !may_go(order->name)) continue;
+    if (!can_lend(*order, skills) || !may_go(order->name)) continue;
     theirs.push_back(rank);
     quota[kind] += share_of_kind(kind);
   }

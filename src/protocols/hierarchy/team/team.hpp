@@ -7,6 +7,9 @@
 // A task's priority comes first, then the turn of its job, then its urgency. Tasks of lower priorities do not count
 // against its window, because it overtakes them at the worker.
 //
+// A task that waits below can move until it starts: if a worker stays idle, the manager reclaims tasks from a branch
+// that has more of them than workers.
+//
 // What is late, and what another would have done much sooner, is given out a second time when nothing waits; the first
 // result counts. What is done is not late, however long its result travels.
 //
@@ -16,6 +19,7 @@
 //   team.cpp             who is in the team, and the queue of waiting tasks
 //   team_dispatch.cpp    who gets which task
 //   team_transfers.cpp   when orders and their data leave
+//   team_balance.cpp     tasks that move to idle workers
 //   team_results.cpp     results and recalls
 //   team_deadlines.cpp   overdue tasks, and which of them are offences
 #pragma once
@@ -25,6 +29,7 @@
 #include <map>
 #include <set>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "core/protocol.hpp"
@@ -117,7 +122,7 @@ class Team {
   void note_backlog(const View& view, AgentId report, const std::vector<TaskName>& held);
   /// At most `most` of the most urgent waiting tasks of these kinds, given as bits; they are gone from here.
   std::vector<OrderPtr> take_kinds(std::uint32_t kinds, std::size_t most);
-  /// Idle workers, and nothing that waits for them.
+  /// Idle workers, and nothing that waits.
   bool hungry() const { return queue_.empty() && given_ < workers_; }
   /// What waits for a role that nobody below holds any more; it is gone from here.
   std::vector<OrderPtr> take_hopeless();
@@ -148,6 +153,41 @@ class Team {
                                        const std::function<double(std::uint32_t)>& share_of_kind);
   /// Forgets a job.
   void forget(const View& view, std::uint64_t job);
+  /// Drops the tasks of a job, here and below.
+  void recall_job(const View& view, std::uint64_t job, Epoch epoch, Outbox& out);
+  /// True once after dispatch() has met a task for which it has no worker.
+  bool take_stranded() { return std::exchange(stranded_, false); }
+
+  // team_balance.cpp
+  using OrderFilter = std::function<bool(const HierarchyDelegate&)>;
+  struct IdleCores {
+    std::uint32_t skills = 0;  ///< as bits
+    std::uint32_t cores = 0;
+    std::uint64_t speed = 0;  ///< their mean
+  };
+  /// Of the workers that report to this manager directly.
+  IdleCores idle_cores() const;
+  bool has_queue() const { return !queue_.empty(); }
+  /// True if a task waits here, or in a branch that has more tasks than workers for them.
+  bool has_waiting() const;
+  /// Whether a team with these skills may be lent the task.
+  static bool can_lend(const HierarchyDelegate& order, std::uint32_t skills);
+  /// At most `most` of the least urgent tasks in the queue; they are gone from here.
+  std::vector<OrderPtr> take_waiting(const OrderFilter& wanted, std::size_t most);
+  /// At each heartbeat: reclaims waiting tasks for the workers that were idle at the last one too.
+  void balance(const View& view, Epoch epoch, Outbox& out);
+  /// Passes a superior's request on to the reports. Returns for how many tasks it has asked.
+  std::uint32_t forward_reclaim(const HierarchyReclaim& request, std::uint32_t most, Outbox& out);
+  /// Reclaims tasks for a peer's idle workers, if these would end them no later. Returns for how many it has asked.
+  std::uint32_t reclaim_for(const View& view, AgentId peer, const HierarchySteal& steal, const OrderFilter& wanted,
+                            std::uint32_t most, Outbox& out);
+  struct Returned {
+    bool handled = false;  ///< otherwise the task goes back to whoever gave it to this manager
+    OrderPtr loan{};       ///< for `peer`; it is gone from here
+    AgentId peer = kNobody;
+  };
+  /// A report returns a task untried.
+  Returned note_returned(const View& view, AgentId report, TaskName name);
 
  private:
   struct Given {
@@ -164,6 +204,8 @@ class Team {
     bool over = false;               ///< another has done it
     std::uint32_t slots = 1;         ///< cores of the worker that it reserves
     Duration resent_for{};           ///< of a task with calls: the time before `at` in which it was sent in vain
+    AgentId claimant = kNobody;      ///< this manager or a peer, if it was reclaimed for their workers
+    bool plan_outdated = false;      ///< the team has changed since it was given
 
     /// Of its work, by the estimate. A task that is late still needs some time.
     Duration left(Time now) const { return std::clamp(due - now, takes / 8, takes); }
@@ -202,6 +244,8 @@ class Team {
     Time other_work_seen{};             ///< when it last had a task that is not given, overdue or recalled
     double speed_ratio = 1;             ///< of its fastest worker to its slowest
     Time newest_settled{};              ///< the latest `at` of the tasks that it has reported
+    bool several_roles = false;         ///< of one of its workers
+    std::uint32_t idle_beats = 0;       ///< heartbeats in a row at which it had an idle worker
 
     bool accepts(TaskName name) const {
       return joined && !missed.contains(name) && overdue.size() < std::max(1u, workers);
@@ -286,6 +330,24 @@ class Team {
   std::size_t overdue_copies(const HierarchyDelegate& order) const;
   Time sizes_known_until(const View& view) const;
   void count_given(Report& report, const HierarchyDelegate& order, bool more);
+  Workforce::Choice soonest_in(const View& view, const HierarchyDelegate& order,
+                               const std::vector<std::uint32_t>& branches) const;
+
+  using GivenFilter = std::function<bool(const Given&)>;
+  /// Where the tasks of one class could start at once.
+  struct Opening {
+    AgentId worker = kNobody;  ///< the best one
+    std::int64_t cores = 0;
+  };
+  /// The cores that are free for such a task; negative if that many wait.
+  static std::int64_t free_cores(const Report& report, const HierarchyDelegate& order);
+  static bool has_idle_worker(const Report& report);
+  static bool has_excess(const Report& report);
+  bool ends_no_later(const View& view, const Given& given, Time done) const;
+  Opening opening_for(const View& view, const HierarchyDelegate& order, std::uint32_t idle_beats) const;
+  std::uint32_t reclaim(AgentId claimant, const GivenFilter& wanted, const GivenFilter& take_place, Epoch epoch,
+                        Outbox& out);
+  void drop_outdated_plans();
 
   Rules rules_;
   std::uint32_t transfer_;
@@ -315,6 +377,9 @@ class Team {
   std::uint64_t slowest_link_ = UINT64_MAX;  ///< in the team, in bits a second
   std::uint32_t lowest_priority_ = UINT32_MAX;  ///< of all that has ever been given out
   std::uint32_t highest_priority_ = 0;          ///< likewise
+  bool stranded_ = false;
+  bool plans_outdated_ = false;  ///< the team has changed since tasks in the queue were planned
+  Time balanced_at_;             ///< the last heartbeat
   std::size_t given_ = 0;
   std::size_t workers_ = 0;
   std::uint64_t to_move_ = 0;  ///< bytes that travel for all that has ever been given out

@@ -36,7 +36,10 @@ bool Team::has_room(const Report& report, const HierarchyDelegate& order) const 
     for (auto each = counts.lower_bound({priority_of(order), 0}); each != counts.end(); ++each)
       if (any_worker || each->first.second == kind) given += each->second;
   }
-  return given < std::uint64_t{rules_.window} * (any_worker ? report.workers : count_at(report.by_kind, kind));
+  const std::uint64_t cores = any_worker ? report.workers : count_at(report.by_kind, kind);
+  // With a window of 1 no task queues below, so a wide one needs all its cores.
+  if (rules_.window == 1) return given + std::max(1u, details_of(order.task).cores) <= cores;
+  return given < rules_.window * cores;
 }
 
 bool Team::anybody_has_room(const HierarchyDelegate& order) {
@@ -79,8 +82,8 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
   near.erase(std::unique(near.begin(), near.end()), near.end());
   const Time there = arrival_time(view, all);
   Workforce::Work work = work_of(order);
-  // Without a priority, has_room() depends only on the role that a task needs.
-  if (now && priority_of(order) == 0) work.room = work.by_role ? work.kind + 2 : 1;
+  // Without a priority or several cores, has_room() depends only on the role that a task needs.
+  if (now && priority_of(order) == 0 && details_of(order.task).cores == 1) work.room = work.by_role ? work.kind + 2 : 1;
   std::vector<std::uint32_t> found_full;
   const auto arrival = [&](std::uint32_t branch) {
     const AgentId agent = conclave::agent(branch);
@@ -202,11 +205,17 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
   };
   std::set<PlacementClass> hopeless, seen;
   std::vector<Workforce::Choice> reserved;  // workers for whom something waits, and when they are free
+  std::map<std::uint32_t, std::uint64_t> blocking;  // by kind: the job whose wide task waits for enough free cores
+  const auto is_blocked = [&](const HierarchyDelegate& order) {
+    const auto first = blocking.find(order.task.kind);
+    return first != blocking.end() && first->second != order.name.job;
+  };
   auto waiting = queue_.begin();
   while (waiting != queue_.end() && hopeless.size() < classes_.size() &&
          (!full() || priority_of(*waiting->second) > 0)) {
     const OrderPtr order = waiting->second;
     const PlacementClass& what = *seen.insert(placement_class(*order)).first;
+    if (is_blocked(*order)) hopeless.insert(what);
     if (hopeless.contains(what) || pausing_.contains(order->name)) {
       ++waiting;
       continue;
@@ -219,6 +228,7 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
         continue;
       }
       hopeless.insert(what);
+      stranded_ = true;
       ++waiting;
       continue;
     }
@@ -226,6 +236,8 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     Report& report = reports_.at(to);
     if (!has_room(report, *order)) {
       if (!anybody_has_room(*order)) hopeless.insert(what);
+      if (rules_.window == 1 && details_of(order->task).cores > 1)
+        blocking.try_emplace(order->task.kind, order->name.job);
       reserved.push_back(choice);
       workforce_.book(choice.worker, choice.done, choice.slots);
       ++waiting;

@@ -110,6 +110,21 @@ void Team::recall(const View& view, TaskName name, Outbox& out, Epoch epoch) {
   held_.erase(name), doubled_.erase(name);
 }
 
+void Team::recall_job(const View& view, std::uint64_t job, Epoch epoch, Outbox& out) {
+  for (auto& [agent, report] : reports_) {
+    HierarchyRecall recall;
+    recall.epoch = epoch;
+    for (const GivenTasks* tasks : {&report.given, &report.overdue})
+      for (auto each = tasks->lower_bound({job, 0}); each != tasks->end() && each->first.job == job; ++each)
+        recall.names.push_back(each->first);
+    if (recall.names.empty()) continue;
+    report.overdue.erase(report.overdue.lower_bound({job, 0}), report.overdue.lower_bound({job + 1, 0}));
+    if (!rules_.recalls) report.recalled.insert(recall.names.begin(), recall.names.end());
+    out.send(agent, share(std::move(recall)));
+  }
+  forget(view, job);
+}
+
 void Team::recall_obsolete(AgentId agent, const std::function<bool(TaskName)>& obsolete, Epoch epoch, Outbox& out) {
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return;

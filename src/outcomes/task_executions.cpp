@@ -1,4 +1,4 @@
-#include "outcomes/hierarchy/task_executions.hpp"
+#include "outcomes/task_executions.hpp"
 
 #include <algorithm>
 #include <array>
@@ -6,19 +6,20 @@
 #include <string_view>
 
 #include "core/fault_events.hpp"
+#include "words/auction/events.hpp"
+#include "words/execution_note.hpp"
 #include "words/hierarchy/events.hpp"
-#include "words/hierarchy/execution_note.hpp"
+#include "words/hierarchy/stop_events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
 
 namespace {
 
-/// The length of the union of the periods, up to `end`.
-Duration covered_time(std::vector<TimeWindow> periods, Time end) {
+/// The length of the union of the periods, up to `end` and from `reached` on.
+Duration covered_time(std::vector<TimeWindow> periods, Time end, Time reached = kStartOfRun) {
   std::ranges::sort(periods, {}, &TimeWindow::from);
   Duration total{};
-  Time reached = kStartOfRun;
   for (const TimeWindow& period : periods) {
     total += std::max(Duration(), std::min(period.until, end) - std::max(period.from, reached));
     reached = std::max(reached, period.until);
@@ -28,8 +29,9 @@ Duration covered_time(std::vector<TimeWindow> periods, Time end) {
 
 }  // namespace
 
-TaskExecutions::TaskExecutions(const Roster& roster, const FaultTimeline& faults)
-    : roster_(roster),
+TaskExecutions::TaskExecutions(Of source, const Roster& roster, const FaultTimeline& faults)
+    : source_(source),
+      roster_(roster),
       account_({.name = "tasks",
                 .definition = "an execution of a task by an honest member, completed if it is the first to finish the "
                               "task; it fails if it finishes later, is started again, or loses its member or its job",
@@ -41,34 +43,57 @@ void TaskExecutions::observe(const Event& event) {
   if (effect == FaultEffect::crashed || effect == FaultEffect::host_off) {
     for (const auto& [task, position] : running_[event.agent]) stop(executions_[position], event.time, End::crashed);
   } else if (event.kind == EventKind::emitted) {
-    on_task_event(event);
+    source_ == Of::jobs ? on_task_event(event) : on_contract_event(event);
   }
 }
 
+bool TaskExecutions::is_own_start(const Record& event) const {
+  if (source_ == Of::jobs) return event.as<TaskStarted>() != nullptr;
+  const auto* begun = event.as<TaskBegun>();
+  return begun && (begun->auctioneer == kNobody) == (source_ == Of::bundles);
+}
+
+void TaskExecutions::begin(const Event& event, const Task& task) {
+  if (Execution* earlier = running(event.agent, task)) stop(*earlier, event.time, End::recalled);
+  running_[event.agent][task] = executions_.size();
+  executions_.push_back({event.record, event.agent, task, {{event.time, kNever}}});
+}
+
+void TaskExecutions::finish(const Event& event, const Task& task) {
+  const auto position = running_[event.agent].extract(task);
+  if (!position) return;
+  Execution& execution = executions_[position.mapped()];
+  execution.periods.back().until = execution.ended = event.time;  // a conversation can outlast a crash
+  execution.end = End::finished;
+  execution.first_result = source_ != Of::jobs || finished_.emplace(task, event.time).second;
+}
+
 void TaskExecutions::on_task_event(const Event& event) {
-  const auto on_started = [&](const TaskStarted& started) {
-    const Task task{started.job, started.task};
-    if (Execution* earlier = running(event.agent, task)) stop(*earlier, event.time, End::recalled);
-    running_[event.agent][task] = executions_.size();
-    executions_.push_back({event.record, event.agent, task, {{event.time, kNever}}});
-  };
-  const auto on_finished = [&](const TaskFinished& finished) {
-    const auto position = running_[event.agent].extract({finished.job, finished.task});
-    if (!position) return;
-    Execution& execution = executions_[position.mapped()];
-    execution.periods.back().until = execution.ended = event.time;  // a conversation can outlast a crash
-    execution.end = End::finished;
-    execution.first_result = finished_.emplace(execution.task, event.time).second;
-  };
+  const auto on_started = [&](const TaskStarted& task) { begin(event, {task.job, task.task}); };
+  const auto on_finished = [&](const TaskFinished& task) { finish(event, {task.job, task.task}); };
   const auto on_preempted = [&](const TaskPreempted& task) {
     if (Execution* own = running(event.agent, {task.job, task.task})) own->periods.back().until = event.time;
   };
   const auto on_resumed = [&](const TaskResumed& task) {
     if (Execution* own = running(event.agent, {task.job, task.task})) own->periods.push_back({event.time, kNever});
   };
-  dispatch<TaskStarted, TaskFinished, TaskPreempted, TaskResumed, JobAccepted>(
-      *event.record, Overload{on_started, on_finished, on_preempted, on_resumed,
-                              [&](const JobAccepted& accepted) { jobs_ended_.try_emplace(accepted.job, event.time); }});
+  dispatch<TaskStarted, TaskFinished, TaskPreempted, TaskResumed>(
+      *event.record, Overload{on_started, on_finished, on_preempted, on_resumed});
+  dispatch<JobAccepted, JobStopped>(*event.record,
+                                    [&](const auto& job) { jobs_ended_.try_emplace(job.job, event.time); });
+}
+
+void TaskExecutions::on_contract_event(const Event& event) {
+  if (is_own_start(*event.record)) {
+    const TaskBegun& begun = *event.record->as<TaskBegun>();
+    return begin(event, {index(begun.auctioneer), begun.task});
+  }
+  const auto* left = event.record->as<TaskLeft>();
+  if (!left) return;
+  const Task task{index(left->auctioneer), left->task};
+  if (left->executed) return finish(event, task);
+  if (const auto position = running_[event.agent].extract(task))
+    stop(executions_[position.mapped()], event.time, End::recalled);
 }
 
 TaskExecutions::Execution* TaskExecutions::running(AgentId member, const Task& task) {
@@ -85,7 +110,7 @@ void TaskExecutions::stop(Execution& execution, Time at, End end) {
 
 void TaskExecutions::annotated(Time at, const Record& note) {
   const auto* own = note.as<ExecutionNote>();
-  if (!own) return;
+  if (!own || !is_own_start(*own->started)) return;
   Usage& usage = usage_.try_emplace(own->started.get(), Usage{own->started, own->cores}).first->second;
   if (own->computes && !usage.core_time) usage.core_time.emplace();
   if (own->withdrawn) usage.withdrawn = at;
@@ -93,7 +118,7 @@ void TaskExecutions::annotated(Time at, const Record& note) {
 
 void TaskExecutions::computed(Time at, const Record& note, Duration core_time) {
   const auto* own = note.as<ExecutionNote>();
-  if (!own) return;
+  if (!own || !is_own_start(*own->started)) return;
   Usage& usage = usage_.at(own->started.get());
   usage.core_time = usage.core_time.value_or(Duration()) + core_time;
   usage.computed_until = std::max(usage.computed_until, at);
@@ -105,14 +130,15 @@ TaskExecutions::Measured TaskExecutions::measure(Execution execution, Time end) 
   const auto result = finished_.find(execution.task);
   stop(execution, usage.withdrawn,
        result != finished_.end() && result->second <= usage.withdrawn ? End::dropped : End::recalled);
-  // A withdrawn task completes its current piece.
+  // A computation can end later than its event, which the busy time of the step delays.
   for (Time* until : {&execution.periods.back().until, &execution.ended})
     *until = std::min(std::max(*until, usage.computed_until), end);
   const Duration busy = usage.core_time.value_or(covered_time(execution.periods, end) * usage.cores);
   return {std::move(execution), usage.cores, busy};
 }
 
-TaskExecutions::Totals TaskExecutions::totals(Time end) const {
+TaskExecutions::Totals TaskExecutions::totals(const RunEnd& run_end) const {
+  const Time end = run_end.at;
   Totals totals;
   std::map<AgentId, std::vector<TimeWindow>> periods;
   for (const Execution& observed : executions_) {
@@ -132,7 +158,9 @@ TaskExecutions::Totals TaskExecutions::totals(Time end) const {
     if (execution.end == End::recalled) totals.recalled += busy;
     if (execution.end == End::crashed) totals.crashed += busy;
   }
-  for (auto& [member, own] : periods) totals.occupied[member] = covered_time(std::move(own), end);
+  for (auto& [member, own] : periods)
+    totals.occupied[member] =
+        covered_time(std::move(own), std::min(end, run_end.measured.until), run_end.measured.from);
   return totals;
 }
 
@@ -141,16 +169,26 @@ OrderedJson TaskExecutions::records(std::size_t count, Time end) const {
   OrderedJson all = OrderedJson::array();
   for (std::size_t i = 0; i < std::min(count, size()); i++) {
     const auto [execution, cores, busy] = measure(executions_[i], end);
-    all.push_back({{"job", execution.task.first},
-                   {"task", execution.task.second},
-                   {"member", roster_.name(execution.member)},
-                   {"started_ns", nanoseconds(execution.periods.front().from)},
-                   {"ended_ns", nanoseconds(execution.ended)},
-                   {"end", kEnds[static_cast<std::size_t>(execution.end)]},
-                   {"cores", cores},
-                   {"busy_ns", busy.count()}});
+    OrderedJson& own = all.emplace_back(OrderedJson::object());
+    if (source_ == Of::jobs) own["job"] = execution.task.first;
+    if (source_ == Of::contracts)
+      own["auctioneer"] = roster_.name(agent(static_cast<std::uint32_t>(execution.task.first)));
+    own.update(OrderedJson{{"task", execution.task.second},
+                           {"member", roster_.name(execution.member)},
+                           {"started_ns", nanoseconds(execution.periods.front().from)},
+                           {"ended_ns", nanoseconds(execution.ended)},
+                           {"end", kEnds[static_cast<std::size_t>(execution.end)]},
+                           {"cores", cores},
+                           {"busy_ns", busy.count()}});
   }
   return all;
+}
+
+void TaskExecutions::add_to(OrderedJson& out, const ResultDetail& detail, Time end) const {
+  Duration total{};
+  for (std::size_t position = 0; position < size(); position++) total += busy(position, end);
+  out["busy_ns"] = total.count();
+  put_list(out, "executions", records(detail.entries_most("executions", kShortListEntries), end), size());
 }
 
 /// Uses only the events, so that the units can be recounted from a trace.

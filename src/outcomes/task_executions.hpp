@@ -1,5 +1,6 @@
-// The executions of tasks: one record each, from which busy time, idle time, load and waste derive. The events say when
-// an execution began and ended. The engine says for how long it has computed.
+// The executions of tasks by the members of a hierarchy, by bidders and by the agents of CBBA: one record each, from
+// which busy time, idle time, load and waste derive. The events say when an execution began and ended. The engine says
+// for how long it has computed.
 #pragma once
 
 #include <cstddef>
@@ -10,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/result_detail.hpp"
 #include "core/time_window.hpp"
 #include "observe/work_account.hpp"
 #include "outcomes/values.hpp"
@@ -18,8 +20,11 @@ namespace conclave {
 
 class TaskExecutions {
  public:
-  /// Borrows both.
-  TaskExecutions(const Roster& roster, const FaultTimeline& faults);
+  /// Whose executions it records: those of a hierarchy's jobs, of auctioned contracts, or of CBBA's bundles.
+  enum class Of : std::uint8_t { jobs, contracts, bundles };
+
+  /// Borrows the roster and the timeline.
+  TaskExecutions(Of source, const Roster& roster, const FaultTimeline& faults);
 
   void observe(const Event& event);
   /// As in ComputationReader.
@@ -32,19 +37,23 @@ class TaskExecutions {
   /// Busy times are summed over cores.
   struct Totals {
     std::map<AgentId, Duration> busy;
-    std::map<AgentId, Duration> occupied;                              ///< with at least one task
+    std::map<AgentId, Duration> occupied;  ///< with at least one task, in the measurement period
     std::map<std::uint64_t, std::map<AgentId, Duration>> busy_by_job;  ///< until the job has ended
     Duration wasted{};                          ///< in ended executions other than the first to finish each task
     Duration dropped{}, recalled{}, crashed{};  ///< parts of `wasted`
   };
-  Totals totals(Time end) const;
+  Totals totals(const RunEnd& end) const;
+  /// Of the execution at this position, in the order of their starts.
+  Duration busy(std::size_t position, Time end) const { return measure(executions_.at(position), end).busy; }
+  /// Adds `busy_ns` and the first executions to an outcome.
+  void add_to(OrderedJson& out, const ResultDetail& detail, Time end) const;
 
   std::size_t size() const { return executions_.size(); }
   /// The records of the first `count` executions.
   OrderedJson records(std::size_t count, Time end) const;
 
  private:
-  using Task = std::pair<std::uint64_t, std::uint32_t>;  ///< the job, and the task in it
+  using Task = std::pair<std::uint64_t, std::uint64_t>;  ///< the job or the auctioneer, and its task
   /// A manager has withdrawn a `dropped` execution after another one finished, and a `recalled` one before.
   enum class End : std::uint8_t { running, finished, dropped, recalled, crashed };
 
@@ -71,18 +80,24 @@ class TaskExecutions {
     Duration busy;
   };
 
+  /// True if the event is the start of one of its executions.
+  bool is_own_start(const Record& event) const;
   void on_task_event(const Event& event);
+  void on_contract_event(const Event& event);
+  void begin(const Event& event, const Task& task);
+  void finish(const Event& event, const Task& task);
   Execution* running(AgentId member, const Task& task);
   static void stop(Execution& execution, Time at, End end);
   Measured measure(Execution execution, Time end) const;
   void list_units(const WorkAccount::Visit& visit) const;
 
+  const Of source_;
   const Roster& roster_;
   std::deque<Execution> executions_;
   std::map<AgentId, std::map<Task, std::size_t>> running_;  ///< positions in executions_
   std::map<Task, Time> finished_;
   std::map<std::uint64_t, Time> jobs_ended_;
-  std::map<const Record*, Usage> usage_;  ///< by TaskStarted; only looked up
+  std::map<const Record*, Usage> usage_;  ///< by the event of the start; only looked up
   WorkAccount account_;
 };
 

@@ -1,0 +1,166 @@
+// Job stop: nothing computes for long for a job that is cancelled, has expired or is refused.
+//
+// An execution is that of a task by an honest member, or that of a sold task by an honest bidder. A sale belongs to the
+// task that its seller has started last and not sold yet. The bound counts from the stop, or from `heal_at` if that is
+// later, and from the return of an owner or a worker that was down meanwhile.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <tuple>
+#include <utility>
+
+#include "checkers/job_name.hpp"
+#include "checkers/violation.hpp"
+#include "core/checker.hpp"
+#include "core/component.hpp"
+#include "core/fault_events.hpp"
+#include "core/units.hpp"
+#include "observe/work_account.hpp"
+#include "words/auction/events.hpp"
+#include "words/auction/task_queued.hpp"
+#include "words/hierarchy/events.hpp"
+#include "words/hierarchy/stop_events.hpp"
+#include "words/hierarchy/task_events.hpp"
+
+namespace conclave {
+namespace {
+
+class JobStop final : public Checker {
+ public:
+  struct Options {
+    Duration within = std::chrono::seconds(10);
+    static const ParamTable& params() {
+      static const auto table = Params<Options>().add(
+          "within", &Options::within, "time after the stop of a job in which all executions of its tasks must end");
+      return table;
+    }
+  };
+
+  JobStop(const Options& options, const RunFacts& facts)
+      : roster_(facts.roster), faults_(facts), heal_at_(facts.heal_at), within_(options.within) {}
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
+
+  void observe(const Event& event) override {
+    const FaultEffect effect = fault_effect(event);
+    if (effect == FaultEffect::crashed || effect == FaultEffect::host_off) end_all(event.agent, event.time);
+    if (faults_.observe(event) || event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
+    if (const auto* stopped = event.record->as<JobStopped>()) stops_.try_emplace(stopped->job, event);
+    follow_tasks(event);
+    follow_sales(event);
+  }
+
+  Verdict conclude(const RunEnd& end) override {
+    while (!running_.empty()) end_all(running_.begin()->first, end.at);
+    if (violation_) return violation_.verdict(stops_.size());
+    if (stops_.empty()) return {false, "no job was cancelled, expired or refused", 0};
+    return {true,
+            fmt::format("{} jobs were stopped, and their tasks ran for at most {} longer", stops_.size(),
+                        rounded(longest_)),
+            stops_.size()};
+  }
+
+ private:
+  /// A task of a job, with kNobody as its seller; or a sale, with 0 as its job.
+  using Key = std::tuple<AgentId, std::uint64_t, std::uint64_t>;
+  using Sale = std::pair<AgentId, std::uint64_t>;
+  struct Execution {
+    std::uint64_t job;
+    EventPlace since;
+  };
+  struct Seller {
+    Time at;
+    std::deque<std::uint64_t> unsold;  ///< the jobs of the tasks that it has started at that time
+  };
+
+  void follow_tasks(const Event& event) {
+    dispatch<TaskStarted, TaskResumed>(*event.record, [&](const auto& task) {
+      running_[event.agent].insert_or_assign({kNobody, task.job, task.task}, Execution{task.job, event});
+      Seller& seller = sellers_[event.agent];
+      if (std::exchange(seller.at, event.time) != event.time) seller.unsold.clear();
+      seller.unsold.push_back(task.job);
+    });
+    dispatch<TaskFinished, TaskPreempted, TaskStopped>(*event.record, [&](const auto& task) {
+      end_execution(event, {kNobody, task.job, task.task});
+    });
+  }
+
+  void follow_sales(const Event& event) {
+    dispatch<AuctionOpened, TaskQueued, TaskClosed, TaskBegun, TaskLeft>(
+        *event.record, Overload{
+                           [&](const AuctionOpened& opened) {
+                             for (const AuctionTask& task : opened.tasks) note_sale(event, task.number);
+                           },
+                           [&](const TaskQueued& queued) { note_sale(event, queued.task); },
+                           [&](const TaskClosed& closed) { note_closed(event.agent, closed); },
+                           [&](const TaskBegun& begun) {
+                             if (const auto sale = sales_.find({begun.auctioneer, begun.task}); sale != sales_.end())
+                               running_[event.agent].insert_or_assign({begun.auctioneer, 0, begun.task},
+                                                                      Execution{sale->second, event});
+                           },
+                           [&](const TaskLeft& left) {
+                             end_execution(event, {left.auctioneer, 0, left.task});
+                           },
+                       });
+  }
+
+  void note_sale(const Event& event, std::uint64_t task) {
+    const auto seller = sellers_.find(event.agent);
+    if (seller == sellers_.end() || seller->second.unsold.empty()) return;
+    std::deque<std::uint64_t>& unsold = seller->second.unsold;
+    if (sales_.try_emplace({event.agent, task}, unsold.front()).second) unsold.pop_front();
+  }
+
+  /// A sale that has failed may be repeated under another number.
+  void note_closed(AgentId seller, const TaskClosed& closed) {
+    const auto sale = sales_.find({seller, closed.task});
+    if (sale == sales_.end() || closed.withdrawn) return;
+    closed.done ? void(sales_.erase(sale)) : sellers_[seller].unsold.push_back(sale->second);
+  }
+
+  void end_execution(const Event& event, const Key& key) {
+    if (const auto execution = running_[event.agent].extract(key)) judge(execution.mapped(), event.time);
+  }
+
+  void end_all(AgentId worker, Time at) {
+    if (const auto own = running_.extract(worker))
+      for (const auto& [key, execution] : own.mapped()) judge(execution, at);
+  }
+
+  void judge(const Execution& execution, Time ended) {
+    const auto known = stops_.find(execution.job);
+    if (known == stops_.end()) return;
+    const EventPlace& stop = known->second;
+    const AgentId worker = execution.since.agent;
+    longest_ = std::max(longest_, ended - stop.time);
+    const Time due = work_deadline({.owner = stop.agent, .offered = stop.time}, within_, heal_at_, faults_, worker);
+    if (ended <= due || violation_) return;
+    violation_.note(
+        fmt::format("{} still worked for {} at {:.6f} s, although that job was stopped at {:.6f} s",
+                    roster_.name(worker), job_name(roster_, execution.job), seconds(ended), seconds(stop.time)),
+        {{worker, stop.agent}, {{"job", execution.job}}, {execution.since, stop}});
+  }
+
+  const Roster& roster_;
+  FaultTimeline faults_;
+  const Time heal_at_;
+  const Duration within_;
+  std::map<std::uint64_t, EventPlace> stops_;            ///< by job
+  std::map<AgentId, std::map<Key, Execution>> running_;  ///< by worker
+  std::map<AgentId, Seller> sellers_;
+  std::map<Sale, std::uint64_t> sales_;  ///< their jobs
+  Duration longest_{};
+  Violation violation_;
+};
+
+const bool registered = CheckerCatalog::add<JobStop>(
+    {.name = "job_stop",
+     .family = "hierarchy",
+     .summary = "nothing computes for long for a job that is cancelled, expired or refused",
+     .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
+
+}  // namespace
+}  // namespace conclave

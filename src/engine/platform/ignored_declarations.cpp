@@ -1,0 +1,65 @@
+#include "engine/platform/ignored_declarations.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <simgrid/s4u.hpp>
+#include <span>
+#include <string>
+
+#include "core/join_text.hpp"
+#include "engine/platform/host_meter.hpp"
+
+namespace conclave {
+
+namespace {
+
+std::string first_names(const std::vector<std::string>& names) {
+  constexpr std::size_t kNamesListed = 3;
+  const std::size_t listed = std::min(names.size(), kNamesListed);
+  const std::string text = join_text(std::span(names).first(listed), ", ");
+  return listed == names.size() ? text : fmt::format("{} and {} more", text, names.size() - listed);
+}
+
+}  // namespace
+
+std::vector<Advisory> ignored_declarations(const simgrid::s4u::Engine& engine,
+                                           const std::vector<simgrid::s4u::Host*>& hosts, bool energy) {
+  std::map<std::string, std::vector<std::string>> owners;  // by declaration
+  std::vector<std::string> unmetered;
+  for (const simgrid::s4u::Host* host : hosts) {
+    for (const simgrid::s4u::Disk* disk : host->get_disks())
+      owners[fmt::format("the disk `{}`", disk->get_name())].push_back(host->get_name());
+    if (host->get_pstate_count() > 1) owners["the further power states"].push_back(host->get_name());
+    const bool metered = energy && host->get_property(kWattages);
+    if (energy && !metered) unmetered.push_back(host->get_name());
+    if (const auto* properties = host->get_properties())
+      for (const auto& [key, value] : *properties)
+        if (!metered || (key != kWattages && key != kWattageOff))
+          owners[fmt::format("the property `{}`", key)].push_back(host->get_name());
+  }
+  std::vector<simgrid::s4u::Link*> links = engine.get_all_links();
+  std::erase_if(links, [](const auto* link) { return !link->get_properties() || link->get_properties()->empty(); });
+  std::ranges::sort(links, {}, [](const auto* link) { return link->get_name(); });
+  for (const simgrid::s4u::Link* link : links)
+    for (const auto& [key, value] : *link->get_properties())
+      owners[fmt::format("the link property `{}`", key)].push_back(link->get_name());
+  std::vector<std::string> ignored;
+  ignored.reserve(owners.size());
+  for (const auto& [declaration, names] : owners)
+    ignored.push_back(fmt::format("{} of {}", declaration, first_names(names)));
+  std::vector<Advisory> notes;
+  if (!ignored.empty())
+    notes.push_back(
+        {"ignored_by_run",
+         fmt::format("the run does not use these declarations of the platform file: {}", join_text(ignored, "; ")),
+         {{"declarations", ignored}}});
+  if (!unmetered.empty())
+    notes.push_back({"unmetered_hosts",
+                     fmt::format("the energy leaves out the hosts without `{}`: {}", kWattages, first_names(unmetered)),
+                     {{"count", unmetered.size()}}});
+  return notes;
+}
+
+}  // namespace conclave

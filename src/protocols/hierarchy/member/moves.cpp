@@ -1,0 +1,107 @@
+// Tasks that move before they start: back to a manager that has an idle worker for them (team_balance.cpp), and between
+// the leaders of teams (exchange.hpp).
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "protocols/hierarchy/member/member.hpp"
+
+namespace conclave {
+
+/// Called at each heartbeat.
+void HierarchyMember::move_waiting_tasks(const View& view, Outbox& out) {
+  if (team_.empty() || (rooted() && place_.new_term())) return;
+  if (team_.take_stranded() && !rooted()) give_back(view, team_.take_hopeless(), out);
+  team_.balance(view, place_.epoch(), out);
+  if (!exchange_.has_peers()) return;
+  exchange_.on_beat(team_.has_waiting(), place_.epoch(), out);
+  seek_work(out);
+}
+
+void HierarchyMember::on_reclaim(const View& view, AgentId from, const HierarchyReclaim& request, Outbox& out) {
+  if (from != place_.manager() && !exchange_.has(from)) return;
+  const auto named = [&](const HierarchyDelegate& order) {
+    return std::ranges::binary_search(request.names, order.name);
+  };
+  const std::vector<OrderPtr> orders =
+      team_.empty() ? labour_.release(view, request, out) : team_.take_waiting(named, request.most);
+  give_back(view, orders, out);
+  auto missing = static_cast<std::uint32_t>(request.most - orders.size());
+  missing -= team_.forward_reclaim(request, missing, out);
+  exchange_.forward_reclaim(request, missing, out);
+}
+
+/// False if the task has to go on to whoever gave it to this member.
+bool HierarchyMember::on_returned(const View& view, AgentId from, TaskName name, Outbox& out) {
+  if (const OrderPtr loan = exchange_.loan_to(from, name); loan && team_.has_worker_for(*loan)) {
+    exchange_.settle(from, name);
+    exchange_.note_loan();
+    team_.enqueue(loan);
+    return true;
+  }
+  const Team::Returned returned = team_.note_returned(view, from, name);
+  if (returned.loan) {
+    const bool may_lend = exchange_.has(returned.peer) && !exchange_.loan_to(returned.peer, name);
+    may_lend ? lend(view, returned.peer, returned.loan, out) : team_.enqueue(returned.loan);
+  }
+  return returned.handled;
+}
+
+/// A task that goes to the peer that it came from ends that loan, so that it can move again.
+void HierarchyMember::lend(const View& view, AgentId peer, const OrderPtr& order, Outbox& out) {
+  if (exchange_.last_creditor(order->name) == peer) return give_back(view, {order}, out);
+  exchange_.lend(view, peer, order, place_.epoch(), out);
+}
+
+/// An order never leads here: while a job is being shared out, a leader is idle only until its own share arrives.
+void HierarchyMember::seek_work(Outbox& out) {
+  if (!exchange_.may_seek()) return;
+  const Team::IdleCores idle = team_.idle_cores();
+  exchange_.seek(place_.epoch(), idle.skills, idle.cores, idle.speed, out);
+}
+
+void HierarchyMember::on_steal(const View& view, AgentId from, const HierarchySteal& steal, Outbox& out) {
+  if (!exchange_.has(from) || steal.epoch.term != place_.epoch().term) return;
+  const auto is_new_there = [&](TaskName name) { return !exchange_.loan_to(from, name); };
+  const auto suits = [&](const HierarchyDelegate& order) {
+    return Team::can_lend(order, steal.skills) && is_new_there(order.name);
+  };
+  const auto share_of_kind = [&](std::uint32_t kind) { return exchange_.share_for(steal, kind); };
+  std::vector<OrderPtr> orders = team_.give_away_half(steal.skills, is_new_there, share_of_kind);
+  const auto missing = [&] {
+    return steal.idle - static_cast<std::uint32_t>(std::min<std::size_t>(steal.idle, orders.size()));
+  };
+  if (exchange_.is_fast_enough(steal))
+    for (OrderPtr& order : team_.take_waiting(suits, missing())) orders.push_back(std::move(order));
+  HierarchyNothing answer;
+  answer.epoch = place_.epoch();
+  answer.loans =
+      static_cast<std::uint32_t>(orders.size()) + team_.reclaim_for(view, from, steal, suits, missing(), out);
+  answer.others_wait = answer.loans == 0 && team_.has_waiting();
+  if (answer.loans == 0) exchange_.note_refused(from, answer.others_wait);
+  out.send(from, share(std::move(answer)));
+  for (const OrderPtr& order : orders) lend(view, from, order, out);
+}
+
+/// False if the message is of another kind.
+bool HierarchyMember::hear_moves(const View& view, const Message& message, Outbox& out) {
+  const AgentId from = message.from;
+  return dispatch<HierarchyReclaim, HierarchySteal, HierarchyNothing, HierarchySpare>(
+      *message.body, Overload{
+                         [&](const HierarchyReclaim& request) { on_reclaim(view, from, request, out); },
+                         [&](const HierarchySteal& steal) { on_steal(view, from, steal, out); },
+                         [&](const HierarchyNothing& answer) {
+                           if (!exchange_.has(from)) return;
+                           exchange_.note_answer(from, answer);
+                           seek_work(out);
+                         },
+                         [&](const HierarchySpare&) {
+                           if (!exchange_.has(from)) return;
+                           exchange_.note_spare(from);
+                           seek_work(out);
+                         },
+                     });
+}
+
+}  // namespace conclave

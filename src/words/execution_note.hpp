@@ -1,0 +1,28 @@
+// What an agent tells the outcome about an execution, outside the events (core/work_control.hpp).
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <utility>
+
+#include "core/outbox.hpp"
+#include "core/record.hpp"
+#include "core/work_control.hpp"
+
+namespace conclave {
+
+struct ExecutionNote : RecordOf<ExecutionNote> {
+  static constexpr std::string_view kName = "execution_note";
+  RecordPtr started;  ///< the very TaskStarted or TaskBegun that was emitted
+  std::uint32_t cores = 1;
+  bool computes = true;    ///< on its own host, unlike a conversation or sold work
+  bool withdrawn = false;  ///< by its manager, just now
+  static void fields(auto&, auto&) {}
+};
+
+/// The computations that follow in this step count for the note's execution.
+inline void annotate_execution(ExecutionNote note, Outbox& out) {
+  out.emit(WorkControl{.action = WorkControl::Action::annotate, .note = share(std::move(note))});
+}
+
+}  // namespace conclave
