@@ -129,6 +129,8 @@ def hierarchy(faults=(), member=None, job=None, count=7, stop_at="3s", requests=
                      group("owner", 1, "job_owner", requests, "700ms", job_owner={"job": job})], faults, stop_at, **sections)
 
 
+STOPPED = hierarchy(job={"tasks": 12, "work": "1Gf"}, requests=4)
+STOPPED["agents"][1]["job_owner"].update(deadline="900ms", cancel_after="300ms", cancel_share="50%")
 TWO_KINDS = {"tasks": 12, "kinds": 2, "work": "100Mf"}
 TWO_ROLES = {**ROLES, "profiles": [{"first": 0, "count": 3, "abilities": [80, 80, 80], "roles": 2}]}
 UNFILLED = {"roles": [{"skill": "a"}, {"skill": "b", "least": 100, "needs": 100}],
@@ -350,7 +352,7 @@ OF_COMPONENT = {
                   hierarchy(member=ROLES, job={"graph": GRAPH}), with_twin(hierarchy(), "member"),
                   hierarchy([crash("member", "0s")], star={"bandwidth": "1kbps"}, stop_at="10min"),
                   hierarchy(job={"file": WORKFLOWS[0]}, requests=1), *CHANGING, *CALLING,
-                  hierarchy(member={"job_order": "fair_share"})],
+                  hierarchy(member={"job_order": "fair_share"}), STOPPED],
     **{layer: [gossip(layer), overtaken(layer)] for layer in ("flood", "forward_once", "push", "pull", "push_pull", "rumour")},
     "gossipsub": [gossip("gossipsub"), overtaken("gossipsub"), gossip("gossipsub", [], {"validation_delay": "100ms"}),
                   gossip("gossipsub", [], payload="300kB", star={"bandwidth": "20Mbps"}, stop_at="6s"),
@@ -375,6 +377,7 @@ OF_COMPONENT = {
     "maelstrom": [programs("echo")],
     "operations": [store(LOSS, timeout="20ms")],
     "completion": [hierarchy(), hierarchy(member={**UNFILLED, "fallback": "report"}, job=TWO_KINDS)],
+    "job_stop": [STOPPED],
     "job_finality": [hierarchy([{"behaviour": "pause", "agents": "member[4]", "from": "100ms", "until": "2s"}], {"span": 0})],
     "reorganisations": [growing(), with_check(TROUBLED, "reorganisations", most=1)],
     "tree": [hierarchy([crash("member[1..2]", "200ms")], {"heartbeat": "0s", "electors": 1}),
@@ -498,6 +501,10 @@ VALUES = {
     "cost_most": [70],
     "job_owner.electors": [7],
     "job_owner.weight": [3],
+    "job_owner.deadline": ["10ms"],
+    "job_owner.cancel_after": ["10ms"],
+    "job_limit": [1],
+    "job_stop.within": ["1ns"],
     "topology": ["line"],
     "maelstrom_client.workload": ["echo"],
     "maelstrom.program": [[NODE, "echo"], [NODE, "unique-ids"]],

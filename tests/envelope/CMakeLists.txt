@@ -23,6 +23,8 @@ add_test(NAME "envelope: late protocols"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 6)
 add_test(NAME "envelope: stops"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stops.py $<TARGET_FILE:conclave> --count 18)
+add_test(NAME "envelope: idle workers"
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave> --count 12 --members 30)
 set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws" "envelope: sustained load"
                      "envelope: lasting faults" "envelope: outages" "envelope: replacement" "envelope: zones"
                      PROPERTIES ENVIRONMENT "${environment}")
@@ -33,5 +35,7 @@ if(NOT CONCLAVE_SANITIZE)
                    --totals ${CMAKE_CURRENT_SOURCE_DIR}/totals.json --jobs 1)
   add_test(NAME "envelope: late protocols, in full"
            COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 30)
-  conclave_label_slow("envelope: scenarios, in full" "envelope: late protocols, in full")
+  add_test(NAME "envelope: idle workers, in full"
+           COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave> --first 13 --count 50)
+  conclave_label_slow("envelope: idle workers, in full" "envelope: scenarios, in full" "envelope: late protocols, in full")
 endif()

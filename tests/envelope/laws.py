@@ -33,7 +33,7 @@ class Run:
     rate: float
     bytes_sent: int
     timers: dict[str, float] = dataclasses.field(default_factory=dict)  # that expired, by option, in seconds
-    busy: Optional[float] = None  # of all members of a hierarchy that computes its own tasks, in seconds
+    busy: Optional[float] = None  # of all members of a hierarchy, bidders or agents of CBBA, in seconds
     computing: float = 0  # of all hosts
 
     def completions(self) -> list[float]:
@@ -120,7 +120,7 @@ def rate(system: System, run: Run) -> Optional[str]:
 
 
 def accounted(run: Run) -> Optional[str]:
-    """The members of a hierarchy are busy for as long as their hosts compute."""
+    """Members and bidders are busy for as long as their hosts compute."""
     if run.busy is not None and abs(run.busy - run.computing) > 1e-3:
         return f"members are busy for {run.busy:.3f} s, but hosts compute for {run.computing:.3f} s"
     return None

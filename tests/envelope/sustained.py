@@ -47,9 +47,10 @@ def execute(program: pathlib.Path, scenario: Json, kind: str) -> laws.Run:
         raise NoResult(f"the ledger has no {kind}")
     failed = {check["name"]: check["detail"] for check in report["checks"] if check["verdict"] == "fail"}
     timers = {timer["option"]: timer["value_ns"] / 1e9 for timer in report["outcome"].get("consensus", {}).get("timers", [])}
-    members = [] if "auction" in report["outcome"] else report["outcome"].get("hierarchy", {}).get("profiles", [])
-    busy = sum(member["busy_ns"] for member in members) / 1e9 if members else None
-    computing = sum(host["computing"] for host in report["metrics"]["hosts"]) * report["sim_time_s"]
+    # The members of a pipeline only wait while bidders compute.
+    workers = next((report["outcome"][name] for name in ("auction", "bundles", "hierarchy") if name in report["outcome"]), None)
+    busy = workers["busy_ns"] / 1e9 if workers else None
+    computing = sum(host["computing_ns"] for host in report["metrics"]["hosts"]) / 1e9
     return laws.Run(failed, units, report["work_timing"][kind]["completed_per_s"], report["metrics"]["bytes_sent"], timers,
                     busy, computing)
 

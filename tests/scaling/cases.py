@@ -291,7 +291,15 @@ def hierarchy(data: str, **options: object) -> Callable[[int, int], dict]:
         6000 * length + 2000, checks)
 
 
+def expiring_jobs(size: int, length: int) -> dict:
+    content = hierarchy("1kB")(size, length)
+    content["agents"][1]["job_owner"]["deadline"] = "300ms"
+    return {**content, "checks": ["completion", "job_stop"]}
+
+
 CASES["hierarchy/tree"] = Case(hierarchy("1kB"), (75, 300), (20, 2))
+CASES["hierarchy/teams"] = Case(hierarchy("1kB", structure="teams", span=0), (75, 300), (20, 2))
+CASES["hierarchy/deadline"] = Case(expiring_jobs, (75, 300), (20, 2))
 CASES["hierarchy/data"] = Case(hierarchy("100kB"), (75, 300), (20, 2))
 for each in ("earliest_finish", "heft", "least_loaded", "shortest_job"):
     CASES[f"hierarchy/{each}"] = Case(hierarchy("1kB", scheduler=each), (75, 300), (20, 2))

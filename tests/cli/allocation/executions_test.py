@@ -19,7 +19,7 @@ class ExecutionsTest(CliTest):
                        {"group": "owner", "count": 1, "stack": ["job_owner"], "job_owner": {"job": job},
                         "workload": {"requests": requests, "every": "5s"}}], **sections})), "--tables", "--no-trace")
         outcome = report["outcome"]["hierarchy"]
-        hosts = {each["host"]: each["computing"] * cores * report["sim_time_s"] for each in report["metrics"]["hosts"]}
+        hosts = {each["host"]: each["computing_ns"] / 1e9 for each in report["metrics"]["hosts"]}
         for number, profile in enumerate(outcome["profiles"]):
             self.assertAlmostEqual(hosts[f"host-{number}"], profile["busy_ns"] / 1e9, 3)
         self.assertEqual(*(sum(each["busy_ns"] for each in outcome[key]) for key in ("profiles", "executions")))

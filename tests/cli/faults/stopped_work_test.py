@@ -111,7 +111,7 @@ class StoppedWorkTest(PythonTest):
         return [(round(line["t"] / 1e9, 1), line["record"]["text"]) for line in self.emitted("noted")]
 
     def computing(self):
-        return {each["host"]: each["computing"] * self.report["sim_time_s"] for each in self.report["metrics"]["hosts"]}
+        return {each["host"]: each["computing_ns"] / 1e9 for each in self.report["metrics"]["hosts"]}
 
     def test_every_stop_frees_the_processor(self):
         outage = {"outages": [{"host": "host-0", "at": "5s", "until": "7s"}]}

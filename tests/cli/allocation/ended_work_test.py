@@ -1,0 +1,138 @@
+"""Work that nobody wants any more stops: contracts that end, recalled sales, and jobs that expire, are cancelled or refused."""
+
+import math
+import unittest
+
+from allocation_support import AllocationTest, auction, computing_s, group, hierarchy, latency_s, pipeline, scenario
+from sizes import count, in_both_sizes
+from support import CHECK_FAILED
+
+PROMPT = ("completion", "job_finality", {"job_stop": {"within": "100ms"}})
+LONG_JOB = {"tasks": 60, "work": "30Gf"}
+EXPONENTIAL = {"variation": {"distribution": "exponential"}}
+
+
+class ContractsTest(AllocationTest):
+    def assert_unpaid(self, seconds, report):
+        outcome = report["outcome"]["auction"]
+        self.assertAlmostEqual(seconds, outcome["waste"]["unpaid_ns"] / 1e9, delta=0.06)
+        self.assertAlmostEqual(computing_s(report), outcome["busy_ns"] / 1e9, 3)
+
+    def test_a_computation_ends_with_its_contract(self):
+        options = {"mechanism": "first_price", "tasks": [{"operations": "100Gf"}]}
+        self.assert_unpaid(15.1, self.run_document(auction(options, [{"cost": 10, "speed": "10Gf"}, {"cost": 20}])))
+
+    def test_a_crash_leaves_only_the_time_before_it_unpaid(self):
+        options = {"mechanism": "first_price", "tasks": [{"operations": "20Gf"}]}
+        crash = {"behaviour": "crash", "agents": "bidder[0]", "at": "1s"}
+        self.assert_unpaid(0.9, self.run_document(auction(options, [{"cost": 10}, {"cost": 20}], faults=[crash])))
+
+    def test_a_result_is_sent_again_after_its_transfer_has_failed(self):
+        options = {"mechanism": "first_price", "tasks": [{"operations": "5Gf", "result": "100MB"}]}
+        for lasts, latest in (("10ms", 6.8), ("3s", 11)):
+            cut = {"link": "partition", "between": ["auctioneer", "bidder"], "at": "5.5s", "lasts": lasts}
+            report = self.run_document(auction(options, [{"cost": 10}, {"cost": 20}], faults=[cut]))
+            self.assertLess(latency_s(report), latest)
+            self.assertEqual(["finished"], [each["end"] for each in report["outcome"]["auction"]["executions"]])
+
+    def test_a_recall_reaches_the_sale(self):
+        pause = {"behaviour": "pause", "agents": "member[3]", "at": "2s", "lasts": "1s"}
+        report = self.run_document(pipeline({"tasks": 3, "work": "60Gf"}, faults=[pause], checks=("completion", "auction_payments")))
+        outcome = report["outcome"]["auction"]
+        self.assertEqual((3, 1, 270, 270), (outcome["done"], outcome["withdrawn"], outcome["welfare"], outcome["optimum"]))
+        self.assertAlmostEqual(computing_s(report), outcome["busy_ns"] / 1e9, 3)
+
+    def test_an_agent_of_cbba_stops_a_task_that_it_releases(self):
+        robots = group("robot", 3, "cbba", {"operations": "20Gf"}, workload={"requests": 1})
+        cut = {"link": "partition", "between": ["robot[0]", "robot[1..2]"], "at": "0s", "until": "10s"}
+        report = self.run_document(scenario([robots], [], faults=[cut], stop_at="100s"))
+        outcome = report["outcome"]["bundles"]
+        self.assertAlmostEqual(computing_s(report), outcome["busy_ns"] / 1e9, 3)
+        released = [each["busy_ns"] for each in outcome["executions"] if each["end"] == "recalled"]
+        self.assertTrue(released and max(released) < 15e9, outcome["executions"])
+
+    def test_the_calibration_follows_the_formula_of_the_reference(self):
+        report = self.run_document(auction({"tasks": [{"operations": "1Mf"}]}, [{"cost": 10}], {"requests": 2, "every": "5s"}))
+        strength, prior, memory = 2, 0.9, 0.95
+        self.assertAlmostEqual((strength * prior + 1 + memory) / (strength + 1 + memory),
+                               report["outcome"]["auction"]["auctions"][1]["bids"][0]["assessment"]["quality_calibration"], 5)
+
+    def test_a_cost_with_many_decimals_is_rounded(self):
+        values = [self.run_document(scenario([group("robot", 2, "cbba", {"tasks": 2, "costs": [[cost, 20], [30, 8]]})], []))
+                  for cost in (5.6899999999999995, 5.69)]
+        self.assertEqual(values[0]["fingerprint"], values[1]["fingerprint"])
+
+
+class JobsTest(AllocationTest):
+    def test_an_expired_job_stops_in_every_structure(self):
+        for structure in ("flat", "deep", "teams", "hybrid"):
+            with self.subTest(structure):
+                report = self.run_document(hierarchy(16, LONG_JOB, {"structure": structure}, {"deadline": "2s"}, checks=PROMPT), "--strict")
+                self.assertEqual({"offered": 1, "completed": 0, "failed": 0, "open": 0, "cancelled": 0, "expired": 1, "refused": 0},
+                                 report["work"]["jobs"])
+                self.assertEqual(60, report["work"]["job_tasks"]["expired"])
+                self.assertLess(max(host["computing_ns"] for host in report["metrics"]["hosts"]), 2e9)
+
+    def test_a_cancelled_job_withdraws_its_sales_at_every_stage(self):
+        for after in ("70ms", "90ms", "2s"):
+            for sale in ({}, {"mechanism": "first_price", "close_early": False}):
+                with self.subTest(after=after, sale=sale):
+                    report = self.run_document(pipeline(LONG_JOB, 2, sale, owner={"cancel_after": after},
+                                                        workload={"requests": 2, "every": "5s"}, checks=PROMPT))
+                    tasks = report["work"]["auctioned_tasks"]
+                    self.assertEqual((2, 0, 0), (report["work"]["jobs"]["cancelled"], tasks["open"], tasks["completed"]))
+                    self.assertGreater(tasks["cancelled"], 0)
+                    self.assertLess(computing_s(report), 8)
+
+    def test_a_stop_survives_loss_and_a_change_of_root(self):
+        faults = [{"link": "loss", "kinds": ["hierarchy_cancel", "hierarchy_recall"], "from": "0s", "until": "3s"},
+                  {"behaviour": "crash", "agents": "member[0]", "at": "1.9s"}]
+        for fault in faults:
+            with self.subTest(fault):
+                report = self.run_document(hierarchy(10, LONG_JOB, {"structure": "teams"}, {"deadline": "2s"}, faults=[fault],
+                                                     checks=("completion", "job_stop")))
+                self.assertLess(max(host["computing_ns"] for host in report["metrics"]["hosts"]), 5e9)
+
+    def test_the_checker_fails_if_recalls_never_arrive(self):
+        loss = {"link": "loss", "kinds": ["hierarchy_recall"]}
+        report = self.run_document(hierarchy(4, LONG_JOB, owner={"deadline": "2s"}, faults=[loss], checks=["job_stop"], heal_at="0s"),
+                                   code=CHECK_FAILED)
+        self.assertIn("although that job was stopped at 2.0", report["checks"][0]["detail"])
+
+    def test_a_deadline_without_expiry_only_counts(self):
+        stream = {"requests": 10, "every": "500ms", "start": "1s"}
+        outcomes = [self.run_document(hierarchy(2, {"tasks": 1, "work": "1Gf"}, owner={"deadline": "2.2s", "expire": expire},
+                                                workload=stream))["outcome"]["hierarchy"] for expire in (False, True)]
+        self.assertEqual([10, 3], [outcome["job_ends"]["completed"] for outcome in outcomes])
+        self.assertEqual([0.3, 0.3], [outcome["deadlines"]["met_share"] for outcome in outcomes])
+
+    def test_a_share_of_the_jobs_is_cancelled(self):
+        report = self.run_document(hierarchy(2, {"tasks": 1, "work": "50Mf"}, owner={"cancel_after": "10ms", "cancel_share": "25%"},
+                                             workload={"requests": 200, "every": "100ms", "start": "1s"}, checks=PROMPT))
+        jobs = report["work"]["jobs"]
+        self.assertEqual(200, jobs["completed"] + jobs["cancelled"])
+        self.assertAlmostEqual(50, jobs["cancelled"], delta=20)
+
+    def refused_share(self, workers, limit, load, job):
+        """For Poisson arrivals that offer `load` Erlangs, and a mean service time of 10 s."""
+        options = {"structure": "flat", "job_limit": limit, "speculate": False, "heartbeat": "0s", "electors": 1, "window": 1}
+        workload = {"requests": count(2000, 20000), "every": f"{10 / load}s", "arrivals": "poisson"}
+        report = self.run_document(hierarchy(workers + 1, {"tasks": 1, "work": "10Gf", **job}, options, {"electors": 1, "retry": "1h"},
+                                             workload, checks=[], stop_at="100h"), "--strict")
+        jobs = report["work"]["jobs"]
+        self.assertEqual(jobs["offered"], jobs["completed"] + jobs["refused"])
+        return jobs["refused"] / jobs["offered"]
+
+    @in_both_sizes
+    def test_a_limit_without_a_queue_gives_erlang_b(self):
+        terms = [4**busy / math.factorial(busy) for busy in range(5)]
+        self.assertAlmostEqual(terms[-1] / sum(terms), self.refused_share(4, 4, 4, {}), delta=count(0.035, 0.012))
+
+    @in_both_sizes
+    def test_a_limit_with_one_worker_gives_the_loss_of_m_m_1_k(self):
+        terms = [1.25**jobs for jobs in range(4)]
+        self.assertAlmostEqual(terms[-1] / sum(terms), self.refused_share(1, 3, 1.25, EXPONENTIAL), delta=count(0.045, 0.015))
+
+
+if __name__ == "__main__":
+    unittest.main()
