@@ -37,7 +37,8 @@ class ContractsTest(AllocationTest):
 
     def test_a_recall_reaches_the_sale(self):
         pause = {"behaviour": "pause", "agents": "member[3]", "at": "2s", "lasts": "1s"}
-        report = self.run_document(pipeline({"tasks": 3, "work": "60Gf"}, faults=[pause], checks=("completion", "auction_payments")))
+        checks = ("completion", "auction_payments")
+        report = self.run_document(pipeline({"tasks": 3, "work": "60Gf"}, faults=[pause], checks=checks))
         outcome = report["outcome"]["auction"]
         self.assertEqual((3, 1, 270, 270), (outcome["done"], outcome["withdrawn"], outcome["welfare"], outcome["optimum"]))
         self.assertAlmostEqual(computing_s(report), outcome["busy_ns"] / 1e9, 3)
@@ -67,7 +68,8 @@ class JobsTest(AllocationTest):
     def test_an_expired_job_stops_in_every_structure(self):
         for structure in ("flat", "deep", "teams", "hybrid"):
             with self.subTest(structure):
-                report = self.run_document(hierarchy(16, LONG_JOB, {"structure": structure}, {"deadline": "2s"}, checks=PROMPT), "--strict")
+                document = hierarchy(16, LONG_JOB, {"structure": structure}, {"deadline": "2s"}, checks=PROMPT)
+                report = self.run_document(document, "--strict")
                 self.assertEqual({"offered": 1, "completed": 0, "failed": 0, "open": 0, "cancelled": 0, "expired": 1, "refused": 0},
                                  report["work"]["jobs"])
                 self.assertEqual(60, report["work"]["job_tasks"]["expired"])
@@ -95,8 +97,8 @@ class JobsTest(AllocationTest):
 
     def test_the_checker_fails_if_recalls_never_arrive(self):
         loss = {"link": "loss", "kinds": ["hierarchy_recall"]}
-        report = self.run_document(hierarchy(4, LONG_JOB, owner={"deadline": "2s"}, faults=[loss], checks=["job_stop"], heal_at="0s"),
-                                   code=CHECK_FAILED)
+        document = hierarchy(4, LONG_JOB, owner={"deadline": "2s"}, faults=[loss], checks=["job_stop"], heal_at="0s")
+        report = self.run_document(document, code=CHECK_FAILED)
         self.assertIn("although that job was stopped at 2.0", report["checks"][0]["detail"])
 
     def test_a_deadline_without_expiry_only_counts(self):
@@ -117,8 +119,9 @@ class JobsTest(AllocationTest):
         """For Poisson arrivals that offer `load` Erlangs, and a mean service time of 10 s."""
         options = {"structure": "flat", "job_limit": limit, "speculate": False, "heartbeat": "0s", "electors": 1, "window": 1}
         workload = {"requests": count(2000, 20000), "every": f"{10 / load}s", "arrivals": "poisson"}
-        report = self.run_document(hierarchy(workers + 1, {"tasks": 1, "work": "10Gf", **job}, options, {"electors": 1, "retry": "1h"},
-                                             workload, checks=[], stop_at="100h"), "--strict")
+        document = hierarchy(workers + 1, {"tasks": 1, "work": "10Gf", **job}, options, {"electors": 1, "retry": "1h"}, workload,
+                             checks=["completion"], stop_at="100h")
+        report = self.run_document(document, "--strict")
         jobs = report["work"]["jobs"]
         self.assertEqual(jobs["offered"], jobs["completed"] + jobs["refused"])
         return jobs["refused"] / jobs["offered"]

@@ -67,7 +67,8 @@ class WaitingTasksTest(AllocationTest):
         for scheduler, is_marked in (("least_loaded", True), ("earliest_finish", False)):
             outcome = self.run_document(hierarchy(4, {}, {"scheduler": scheduler, "window": 3}))["outcome"]["hierarchy"]
             self.assertEqual(is_marked, "assumes" in outcome["jobs"][0]["predicted"])
-            self.assertEqual([scheduler, "3", "100ms"], [outcome["coordination"][key] for key in ("scheduler", "window", "heartbeat")])
+            settings = [outcome["coordination"][key] for key in ("scheduler", "window", "heartbeat")]
+            self.assertEqual([scheduler, "3", "100ms"], settings)
 
 
 if __name__ == "__main__":

@@ -102,7 +102,8 @@ class PeriodTest(AllocationTest):
 
     def test_energy_follows_the_wattages(self):
         """A host of 4 cores takes 90 W when idle, and 100 W plus 25 W for each busy core."""
-        document = hierarchy(2, {"tasks": 2, "work": "3Gf"}, {"all_cores": True}, workload={"requests": 3, "every": "10s", "start": "5s"})
+        workload = {"requests": 3, "every": "10s", "start": "5s"}
+        document = hierarchy(2, {"tasks": 2, "work": "3Gf"}, {"all_cores": True}, workload=workload)
         for outages, off_s in (([], 0), ([{"host": "b", "at": "10s", "until": "10.2s"}], 0.2)):
             report = self.run_document({**self.on_three_hosts(document, WATTAGES, cores=4), "outages": outages})
             period, energy = report["metrics"]["period"], report["metrics"]["energy"]
