@@ -26,6 +26,7 @@
 #include "engine/platform/simgrid_engine.hpp"
 #include "engine/platform/unshared_world.hpp"
 #include "engine/platform/world.hpp"
+#include "engine/process_reuse.hpp"
 #include "engine/tcp/tcp_network.hpp"
 #include "engine/windowed/windowed.hpp"
 #include "observe/movement_log.hpp"
@@ -177,6 +178,7 @@ Run::Run(const Scenario& scenario) {
     warnings = probe_in_child([&scenario] { Parts trial(scenario, false, kWarningsToo); });
     energy = profiles_of(*file).wattages;
   }
+  if (energy) require_own_process();  // here, because the probe would take that for an error of the file
   try {
     if (energy) probe_in_child([&scenario] { Parts trial(scenario, true); });
   } catch (const PlatformError& error) {
