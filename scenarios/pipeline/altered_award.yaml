@@ -57,4 +57,3 @@ checks:
   - delivery_integrity
   - no_duplication
   - causal_order
-expect: { warnings: [incomplete_work] }

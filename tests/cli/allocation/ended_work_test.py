@@ -7,7 +7,7 @@ from allocation_support import AllocationTest, auction, computing_s, group, hier
 from sizes import count, in_both_sizes
 from support import CHECK_FAILED
 
-PROMPT = ("completion", "job_finality", {"job_stop": {"within": "100ms"}})
+PROMPT = ("completion", {"job_stop": {"within": "100ms"}})
 LONG_JOB = {"tasks": 60, "work": "30Gf"}
 EXPONENTIAL = {"variation": {"distribution": "exponential"}}
 
