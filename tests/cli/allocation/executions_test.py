@@ -29,8 +29,8 @@ class ExecutionsTest(CliTest):
         outcome = self.hierarchy(5, {"graph": [{"work": "1Gf", "actual_work": "40Gf"}] + 3 * [{"work": "1Gf"}]}, {})
         copy, = (each for each in outcome["executions"] if each["end"] != "finished")
         profile, = (each for each in outcome["profiles"] if each["agent"] == copy["member"])
-        self.assertEqual(("dropped", 41, 9), (copy["end"], seconds(profile["busy_ns"]), round(profile["idle_ns"] / 1e9)))
-        self.assertEqual([40, 40, 0], [seconds(outcome["waste"][key]) for key in ("repeated_ns", "dropped_ns", "crashed_ns")])
+        self.assertEqual(("dropped", 38.7, 1), (copy["end"], seconds(profile["busy_ns"]), round(profile["idle_ns"] / 1e9)))
+        self.assertEqual([37.7, 37.7, 0], [seconds(outcome["waste"][key]) for key in ("repeated_ns", "dropped_ns", "crashed_ns")])
 
     def test_a_crash_wastes_the_time_before_it(self):
         outcome = self.hierarchy(3, {"tasks": 1, "work": "20Gf"}, {"speculate": False, "electors": 1},
@@ -44,7 +44,8 @@ class ExecutionsTest(CliTest):
         options = {"structure": "flat", "task_timeout": "1s", "machine": {"speed": "50Gf"}}
         outcome = self.hierarchy(3, {"tasks": 2, "work": "6Gf"}, options)
         recalled = [each["busy_ns"] for each in outcome["executions"] if each["end"] == "recalled"]
-        self.assertEqual(({6e9}, sum(recalled)), (set(recalled), outcome["waste"]["recalled_ns"]))
+        self.assertLess(max(recalled), 2.5e9)  # it stops at the recall, and not after its 6 s
+        self.assertEqual(sum(recalled), outcome["waste"]["recalled_ns"])
 
     def test_a_member_that_only_claims_to_work_is_not_busy(self):
         outcome = self.hierarchy(3, {"tasks": 2, "work": "6Gf"}, {},

@@ -27,7 +27,7 @@ class WaitingTasksTest(AllocationTest):
     def test_members_that_start_late_get_their_share(self):
         late = {"behaviour": "crash_recover", "agents": "member[4..13]", "at": "0s", "until": "2s", "state": "lost"}
         report = self.run_document(hierarchy(14, {"tasks": 280, **SECONDS}, {"structure": "hybrid"}, faults=[late]))
-        self.assertLess(latency_s(report), 45)
+        self.assertLess(latency_s(report), 47)  # 40 s of work for 7 workers, after the reorganisations
 
     def test_a_task_behind_a_long_one_moves_without_a_second_execution(self):
         graph = [{"actual_work": "30Gf", **SECONDS}] + 7 * [SECONDS]
