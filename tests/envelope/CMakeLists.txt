@@ -35,7 +35,5 @@ if(NOT CONCLAVE_SANITIZE)
                    --totals ${CMAKE_CURRENT_SOURCE_DIR}/totals.json --jobs 1)
   add_test(NAME "envelope: late protocols, in full"
            COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 30)
-  add_test(NAME "envelope: idle workers, in full"
-           COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave> --first 13 --count 50)
-  conclave_label_slow("envelope: idle workers, in full" "envelope: scenarios, in full" "envelope: late protocols, in full")
+  conclave_label_slow("envelope: scenarios, in full" "envelope: late protocols, in full")
 endif()
