@@ -45,7 +45,8 @@ class ContractsTest(AllocationTest):
         self.assertAlmostEqual(computing_s(report), outcome["busy_ns"] / 1e9, 3)
 
     def test_an_agent_of_cbba_stops_a_task_that_it_releases(self):
-        robots = group("robot", 3, "cbba", {"operations": "20Gf", "tasks": 2, "costs": [[1, 20], [2, 20], [20, 1]]}, workload={"requests": 1})
+        robots = group("robot", 3, "cbba", {"operations": "20Gf", "tasks": 2, "costs": [[1, 20], [2, 20], [20, 1]]},
+                       workload={"requests": 1})
         cut = {"link": "partition", "between": ["robot[0]", "robot[1..2]"], "at": "0s", "until": "10s"}
         report = self.run_document(scenario([robots], [], faults=[cut], stop_at="100s"))
         outcome = report["outcome"]["bundles"]

@@ -92,7 +92,8 @@ class PeriodTest(AllocationTest):
         report = self.run_document(auction(sales, [{}, {}], {"requests": 80, "every": "400ms"}))
         self.assertAlmostEqual(0.98, busiest(report, "computing"), delta=0.02)
         agents = [group("replica", 1, "raft", handling="20ms"),
-                  group("client", 1, "consensus_client", {"outstanding": 50}, workload={"requests": 300, "every": "10ms", "start": "20s"})]
+                  group("client", 1, "consensus_client", {"outstanding": 50},
+                        workload={"requests": 300, "every": "10ms", "start": "20s"})]
         self.assertAlmostEqual(1, busiest(self.run_document(scenario(agents, [])), "handling"), delta=0.03)
 
     def test_a_host_that_its_profile_slows_is_the_bottleneck(self):
