@@ -23,6 +23,8 @@ add_test(NAME "envelope: late protocols"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 6)
 add_test(NAME "envelope: stops"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stops.py $<TARGET_FILE:conclave> --count 18)
+add_test(NAME "envelope: idle workers"
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave> --count 12 --members 30)
 set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws" "envelope: sustained load"
                      "envelope: lasting faults" "envelope: outages" "envelope: replacement" "envelope: zones"
                      PROPERTIES ENVIRONMENT "${environment}")
