@@ -7,26 +7,26 @@ platform: { star: { hosts: 20, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
 agents:
   - group: owner
     count: 1
-    stack: [exactly_once, causal, witness, job_owner]
+    stack: [exactly_once, fifo, witness, job_owner]
     exactly_once: { timeout: 10ms }
     job_owner: { job: { tasks: 24, layers: 3, work: 100Mf, spread: 50% } }
     workload: { requests: 2, every: 4s }
   - group: member
     count: 7
-    stack: [exactly_once, causal, witness, committed, auctioned, hierarchy_member]
+    stack: [exactly_once, fifo, witness, committed, auctioned, hierarchy_member]
     exactly_once: { timeout: 10ms }
     hierarchy_member: { span: 2, task_timeout: 2s }
     auctioned: { auctioneer: { bidders: contractor, bid_window: 50ms, answer_within: 500ms, grace: 200ms } }
     committed: { messages: [award], consensus_client: { replicas: board } }
   - group: contractor
     count: 8
-    stack: [exactly_once, causal, witness, committed, bidder]
+    stack: [exactly_once, fifo, witness, committed, bidder]
     committed: { messages: [award], consensus_client: { replicas: board } }
     bidder: { capacity: 3 }
     exactly_once: { timeout: 10ms }
   - group: board
     count: 4
-    stack: [exactly_once, causal, witness, pbft]
+    stack: [exactly_once, fifo, witness, pbft]
     exactly_once: { timeout: 10ms }
 faults:
   - { link: loss, probability: 5% }
@@ -56,5 +56,5 @@ checks:
   # delivery
   - delivery_integrity
   - no_duplication
-  - causal_order
+  - fifo_order
 expect: { warnings: [incomplete_work] }

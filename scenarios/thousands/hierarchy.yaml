@@ -32,5 +32,6 @@ faults:
   - { behaviour: report_twice, agents: ["member[22..25]", "member[222..225]", "member[422..425]", "member[622..625]", "member[822..825]"] }
   - { behaviour: over_claim, agents: ["member[26..29]", "member[226..229]", "member[426..429]", "member[626..629]", "member[826..829]"] }
 stop_at: 60s
+stop_after_work: 5s
 checks: [tree, { completion: { within: 40s, failed_most: 0 } }, assignment_certificate, capacity, { role_holder: { exclusive: true } }]
 expect: { warnings: [] }

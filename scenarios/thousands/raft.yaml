@@ -18,5 +18,6 @@ faults:
   - { behaviour: crash, agents: "replica[100..199]", at: 4s }
   - { behaviour: crash, agents: "replica[leader]", at: 10s }
 stop_at: 40s
+stop_after_work: 5s
 checks: [agreement, validity, integrity, total_order, certificates, belief, { progress: { within: 20s } }]
 expect: { warnings: [] }

@@ -382,6 +382,7 @@ class RunSummary {
                              report_.wall_time_s));
     time.add(per_second(metrics.messages_delivered, report_.wall_time_s) + " deliveries/s");
     if (report_.result.settled_at != kNever) time.add_key("ended when all work had settled");
+    if (report_.result.end_moved) time.add_key("ended by `stop_after_work`");
     out += row("time", time);
     out += row("fingerprint", report_.result.fingerprint.text());
     return out + fmt::format("    {:<{}}  {}\n", "results", width_, as_typed(report_.folder));

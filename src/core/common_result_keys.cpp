@@ -129,6 +129,7 @@ std::vector<ResultKeys> run_keys() {
   return {
       {"sim_time_s", "simulated time of the last event"},
       {"settled_at_ns", "when all work had settled"},
+      {"stopped_at_ns", "when `stop_after_work` ended the run"},
       {"wall_time_s", "wall-clock time of the run"},
       {"verdict$ checks[]{name$ verdict$ state$ detail$ reworded$ kind$ judged values{...} subject{...}} "
        "expectations[]{name$ met detail$}",

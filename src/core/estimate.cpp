@@ -42,7 +42,7 @@ Duration exchange_time(const PathEstimate& path, MessageEstimate sent, std::uint
   const auto all_but_one = [](Duration each, std::uint64_t count) { return repeated(each, count > 0 ? count - 1 : 0); };
   const Duration queueing = all_but_one(uplink, out) + all_but_one(std::max(receiving, processing), in);
   const Duration unlimited = std::min(sending + path.worst + crossing + processing + queueing, kLongestDuration);
-  return std::min(unlimited + window_delay(path, sent.bytes), kLongestDuration);
+  return std::min(unlimited + window_delay(path, sent.bytes) + path.hold, kLongestDuration);
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include <simgrid/s4u.hpp>
 
 #include "core/diagnostics.hpp"
+#include "core/layer_holds.hpp"
 #include "core/relay_estimate.hpp"
 #include "core/stack.hpp"
 #include "core/verifying_absorber.hpp"
@@ -325,6 +326,7 @@ void derive_options(const std::vector<sg::Host*>& hosts, const std::vector<std::
       simulation.scenario, simulation.workloads, simulation.routes, std::move(machines), placed, std::move(sample),
       [options](std::string_view group, std::string_view component) { return options->find(group, component); });
   simulation.estimate = with_relays(simulation.estimate, simulation.scenario.roster);
+  simulation.estimate = with_holds(simulation.estimate, simulation.scenario.roster);
   options->derive(*simulation.estimate);
   simulation.options = options;
 }

@@ -10,6 +10,7 @@
 #include "core/derivation.hpp"
 #include "core/forwarding_estimate.hpp"
 #include "core/join_text.hpp"
+#include "core/layer_holds.hpp"
 #include "core/relay_estimate.hpp"
 
 namespace conclave {
@@ -77,7 +78,7 @@ std::vector<std::string> causes_of(const DerivedTimer& timer, const DeriveTimers
   std::vector<std::pair<Duration, TimerCause>> shorter;
   for (const TimerCause cause : kTimerCauses) {
     const std::vector<DerivedTimer> timers =
-        derive(*with_relays(std::make_shared<const EstimateWithout>(direct, cause), roster));
+        derive(*with_holds(with_relays(std::make_shared<const EstimateWithout>(direct, cause), roster), roster));
     const auto same = std::ranges::find(timers, timer.path, &DerivedTimer::path);
     const Duration value = same == timers.end() ? *timer.plain : same->value;
     if (value <= timer.value / 4 * 3) shorter.emplace_back(value, cause);

@@ -64,11 +64,11 @@ void PausingExecutor::look() {
   const Time now = simulation_.next_pause;
   simulation_.stream.settle(now);
   if (aside_) aside_->finish();
-  const std::optional<Time> next = rule_.look(now, pending_inputs(now));
+  const PendingInputs pending = pending_inputs(now);
+  const std::optional<Time> next = rule_.look(now, pending);
   pause_at(next ? std::max(*next, now + Duration(1)) : kNever);
   if (next) return;
-  simulation_.settled = {.at = now};
-  for (const Agent& agent : simulation_.agents) simulation_.settled.events += agent.log.events;
+  simulation_.settled = {.at = now, .events = pending.events};
   if (ends_) simulation_.early_end = {.at = now - Duration(1)};
 }
 
@@ -88,6 +88,7 @@ PendingInputs PausingExecutor::pending_inputs(Time now) const {
   pending.platform_changes = platform_changes_;
   Time until = kStartOfRun;
   for (const Agent& agent : simulation_.agents) {
+    pending.events += agent.log.events;
     if (const std::optional<Time> due = agent.timers.last_deadline(simulation_.stop_at))
       until = std::max({until, now, *due});
     if (const auto due = agent.process ? agent.process->last_timer(simulation_.stop_at) : std::nullopt)
@@ -97,7 +98,8 @@ PendingInputs PausingExecutor::pending_inputs(Time now) const {
   }
   if (pending.messages) {
     const AgentRange all{AgentId{0}, static_cast<std::uint32_t>(simulation_.agents.size())};
-    until = std::max(until, now + simulation_.estimate->between(all, all).message({simulation_.largest_message}));
+    const PathEstimate path = simulation_.estimate->unheld().between(all, all);
+    until = std::max(until, now + path.message({simulation_.largest_message}));
   }
   if (until > kStartOfRun) pending.until = until;
   return pending;

@@ -226,7 +226,13 @@ RunResult Run::start(const RunOptions& options) {
     report_idle_run(simulation, options.observers);
   }
   result.settled = simulation.settled;
-  if (options.end_rule_ends) result.settled_at = simulation.settled.at;
+  result.end_moved = simulation.settled.at != kNever && options.end_rule->moves_end() && !result.end.interrupted;
+  if (result.end_moved) {
+    // Steps that have begun before the end are completed.
+    result.end.at = std::max(simulation.settled.at, std::min(executor.last_event(), simulation.stop_at));
+  } else if (options.end_rule_ends) {
+    result.settled_at = simulation.settled.at;
+  }
   result.last_event = executor.last_event();
   std::vector<const EventLog*> logs;
   for (const Agent& agent : simulation.agents) {

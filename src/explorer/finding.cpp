@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "explorer/counterexample_file.hpp"
+#include "explorer/named_faults.hpp"
 #include "process/scratch.hpp"
 #include "process/shell_word.hpp"
 #include "report/causal_trace.hpp"
@@ -189,6 +190,7 @@ Value SearchedDocuments::of(const FaultCase& faults, Duration stop_at, std::opti
 
 Value SearchedDocuments::of(const FaultCase& faults, const std::vector<std::string>& set) const {
   Value document = own_document(request.file, set);
+  remove_key(document, "stop_after_work");  // the search has judged its executions at `stop_at`
   pin_stake(document, variant.quick);  // the file may get another seed
   document.set("seed", Value::scalar(fmt::format("{}", faults.seed)));
   document.set("faults", Value::list(faults.faults));

@@ -15,11 +15,12 @@ void apply_edition(Draft& draft) {
   scenario.signatures_given = crypto && crypto->is_map() && crypto->find("signatures");
   if (!scenario.signatures_given) section.crypto.signatures = default_crypto(scenario.edition).signatures;
   if (scenario.edition >= 2) {
-    section.stop_early = section.stop_early.value_or(true);
+    if (!section.stop_after_work) section.stop_early = section.stop_early.value_or(true);
     const ResultsSection given = section.results.value_or(ResultsSection());
     section.results = {given.trace.value_or(TraceKept::small), given.lists.value_or(ListLength::brief)};
   }
   scenario.stop_early = section.stop_early.value_or(false);
+  scenario.stop_after_work = section.stop_after_work;
   scenario.results = section.results.value_or(ResultsSection());
 }
 

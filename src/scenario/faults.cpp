@@ -264,7 +264,7 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
     return;
   if (!check_height(chosen, claims, at, draft)) return;
   assign_fault(chosen, moment, fault, draft);
-  fault.written = params_detail::inline_text(section.agents.written);
+  fault.written = summary_of_names(section.agents.written).value_or(params_detail::inline_text(section.agents.written));
 
   Value resolved = FaultSection::params().write(&section);
   for (const Value::Entry& option : fault.behaviour.options.entries) resolved.set(option.key, option.value);

@@ -361,6 +361,11 @@ const ParamTable& ScenarioSection::params() {
           .add("stop_early", &ScenarioSection::stop_early,
                "end the run before `stop_at` once all work and faults are over and only heartbeats remain, if all its "
                "components have the trait `idle_when_silent`; by default true in edition 2, and false in edition 1")
+          .only_if("stop_after_work is not given")
+          .add("stop_after_work", &ScenarioSection::stop_after_work,
+               "end the run this long after its last unit of work has ended, even if faults last; the checkers "
+               "conclude at that time instead of `stop_at`",
+               {.least = std::chrono::milliseconds(1)})
           .add("results", &ScenarioSection::results, "how much of the trace and of the outcome's lists a run keeps")
           .add("strict", &ScenarioSection::strict, "fail the run if it has any warning, such as for unfinished work")
           .add("over_time", &ScenarioSection::over_time,

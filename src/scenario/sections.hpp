@@ -157,6 +157,7 @@ struct ScenarioSection {
   Duration heal_at{};
   Duration stop_at{};
   std::optional<bool> stop_early;
+  std::optional<Duration> stop_after_work;
   std::optional<ResultsSection> results;
   std::optional<OverTimeSection> over_time;
   std::optional<std::string> measure;

@@ -95,4 +95,11 @@ std::vector<AgentRange> select_agents(const Value& written, const Roster& roster
   return merged;
 }
 
+std::optional<std::string> summary_of_names(const Value& written) {
+  constexpr std::size_t kListedNamesMax = 6;
+  if (written.items.size() <= kListedNamesMax || !std::ranges::all_of(written.items, &Value::is_scalar))
+    return std::nullopt;
+  return fmt::format("{} and {} others", written.items.front().text, written.items.size() - 1);
+}
+
 }  // namespace conclave

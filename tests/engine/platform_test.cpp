@@ -408,9 +408,10 @@ TEST_CASE("a trunk that is asked for more than it can carry is named") {
         .result.warnings;
   };
   const std::vector<Advisory> warnings = run_racks("2Gbps");
-  REQUIRE(warnings.size() == 2);
-  CHECK(warnings[0].text.find("`rack-0.uplink_UP` was asked for 2.0 times") != std::string::npos);
-  CHECK(warnings[1].text.find("`rack-1.uplink_DOWN`") != std::string::npos);
+  REQUIRE(warnings.size() == 1);  // for the uplink of one rack and the downlink of the other
+  CHECK(warnings[0].text.find("` was asked for 2.0 times") != std::string::npos);
+  CHECK(warnings[0].text.find("`rack-") != std::string::npos);
+  CHECK(warnings[0].text.find("1 other link was overloaded") != std::string::npos);
 }
 
 TEST_CASE("flows of several hosts share what lies between regions") {

@@ -3,11 +3,60 @@
 #include <algorithm>
 #include <cstdint>
 #include <iterator>
+#include <optional>
 
 #include "core/geography.hpp"
+#include "core/plane_grid.hpp"
 
 namespace conclave {
 namespace {
+
+/// The agents that a search without an overlay has not found yet. A link that stays uncut is within range at the last
+/// instant of the period, so under a range only the agents that are near at that instant need to be tried.
+class UnfoundAgents {
+ public:
+  /// `cuts` may be null. Borrows it.
+  UnfoundAgents(const std::vector<AgentId>& agents, const LinkCuts* cuts, Time instant)
+      : cuts_(cuts), instant_(instant) {
+    constexpr double kCellSideMin = 1e-6;
+    for (const AgentId id : agents) {
+      const std::optional<LinkCuts::Reach> reach = reach_of(id);
+      if (!reach) {
+        anywhere_.push_back(id);
+        continue;
+      }
+      if (!grid_) grid_.emplace(agents.size(), std::max(reach->range, kCellSideMin));
+      grid_->put(static_cast<std::uint32_t>(located_.size()), {reach->x, reach->y});
+      located_.push_back(id);
+    }
+  }
+
+  /// Calls visit() for each agent that can be a neighbour of `from`. It returns true if it has found the agent, and
+  /// must ignore those that it has found before.
+  template <class Visit>
+  void each_candidate(AgentId from, const Visit& visit) {
+    constexpr double kRoundingMargin = 1.000001;
+    std::erase_if(anywhere_, visit);
+    if (!grid_) return;
+    if (const std::optional<LinkCuts::Reach> reach = reach_of(from)) {
+      grid_->each_near({reach->x, reach->y}, reach->range * kRoundingMargin,
+                       [&](std::uint32_t number) { visit(located_[number]); });
+    } else {
+      for (const AgentId id : located_) visit(id);
+    }
+  }
+
+ private:
+  std::optional<LinkCuts::Reach> reach_of(AgentId id) const {
+    return cuts_ ? cuts_->reach(id, instant_) : std::nullopt;
+  }
+
+  const LinkCuts* cuts_;
+  Time instant_;
+  std::vector<AgentId> anywhere_;  ///< no range applies to them
+  std::vector<AgentId> located_;   ///< by their numbers in the grid
+  std::optional<PlaneGrid> grid_;
+};
 
 /// Searches the truthful agents that lack a message, starting from its holders.
 class PathSearch {
@@ -24,9 +73,13 @@ class PathSearch {
       if (receipt.time < period.until && roster.truthful(receipt.agent))
         holders.emplace_back(receipt.agent, receipt.time);
     for (const auto& [holder, since] : holders) found_[index(holder)] = true;
-    if (!overlay_)
+    if (!overlay_) {
+      std::vector<AgentId> lacking;
       for (const AgentId id : roster.group_of(publication.published->agent).agents)
-        if (!found(id) && relays(roster, id)) remaining_.push_back(id);
+        if (!found(id) && relays(roster, id)) lacking.push_back(id);
+      const bool has_instant = std::max(period.from, publication.published->time) < period.until;
+      remaining_.emplace(lacking, faults && has_instant ? faults->cuts : nullptr, period.until - Duration(1));
+    }
     // The latest holder comes first. Its period is the shortest, so no other holder gets further from the same agent.
     for (auto holder = holders.rbegin(); holder != holders.rend(); ++holder)
       search_from(roster, holder->first, {std::max(holder->second, period.from), period.until});
@@ -56,7 +109,7 @@ class PathSearch {
       if (overlay_) {
         for (const AgentId to : overlay_->neighbours(from)) visit(to);
       } else if (const std::uint32_t side = side_of(from); !searched_sides_.contains(side)) {
-        std::erase_if(remaining_, visit);
+        remaining_->each_candidate(from, visit);
         if (!blocked) searched_sides_.insert(side);
       }
     }
@@ -80,7 +133,7 @@ class PathSearch {
   bool through_byzantine_;
   std::vector<bool> found_;  ///< by agent
   // Without an overlay, all agents are neighbours. One agent of each side is enough, which avoids quadratic time.
-  std::vector<AgentId> remaining_;
+  std::optional<UnfoundAgents> remaining_;
   std::set<std::uint32_t> searched_sides_;
 };
 

@@ -52,6 +52,13 @@ class ScheduledCuts final : public CutSchedule {
            movement_->tracks[index(from)].strays_from(movement_->tracks[index(to)], range, during);
   }
 
+  std::optional<Reach> reach(AgentId id, Time at) const override {
+    const double range = places_[index(id)].range;
+    if (range <= 0) return std::nullopt;
+    const Point2 place = movement_->tracks[index(id)].at(at);
+    return Reach{place.x, place.y, range};
+  }
+
   std::vector<Cut> cuts(AgentId from, AgentId to, TimeWindow during) const override {
     std::vector<Cut> found;
     for (std::uint32_t i = 0; i < partitions_.size(); i++) {

@@ -6,6 +6,8 @@
 #include <limits>
 #include <numeric>
 
+#include "core/wording.hpp"
+
 namespace conclave {
 
 void TrunkLoads::add(const TrunkCrossing& crossing) {
@@ -97,31 +99,41 @@ std::vector<TrunkUse> TrunkLoads::uses(Time until) const {
   return uses;
 }
 
+/// One warning describes the link with the highest peak, and counts the others.
 void TrunkLoads::report(std::vector<Advisory>& warnings) const {
   constexpr double kFull = 1.001;  // a sender that queues there fills the link, to within rounding
   const std::vector<Trunk>& trunks = simulation_.routes.trunks;
+  std::vector<std::string> links;
+  std::size_t worst = 0;
+  double worst_wait_s = 0;
   for (std::size_t trunk = 0; trunk < loads_.size(); trunk++) {
     if (!loads_[trunk] || trunks[trunk].host != Trunk::kShared) continue;
     FluidQueue queue = loads_[trunk]->queue;
     queue.advance(std::numeric_limits<std::int64_t>::max(), capacity(trunk));
     const double wait_s = std::min(queue.most_bytes / trunks[trunk].bytes_per_second, seconds(kLongestDuration));
-    std::string overload;
-    if (peak(trunk) > kFull) {
-      overload = fmt::format("{:.1f} times what it can carry, within {}, and messages did not wait for it", peak(trunk),
-                             text(slice_));
-    } else if (wait_s >= seconds(kLoadSlice)) {
-      overload = fmt::format("more than it can carry, and messages would have waited up to {} for it",
-                             rounded(Duration(static_cast<std::int64_t>(wait_s * 1e9))));
-    } else {
-      continue;
+    if (peak(trunk) <= kFull && wait_s < seconds(kLoadSlice)) continue;
+    if (links.empty() || peak(trunk) > peak(worst)) {
+      worst = trunk;
+      worst_wait_s = wait_s;
     }
-    warnings.push_back(
-        {"overloaded_link",
-         fmt::format("link `{}` was asked for {}: with `network: {{ transport: tcp }}` or `network: {{ model: flow }}` "
-                     "they share it",
-                     trunks[trunk].link, overload),
-         {{"link", trunks[trunk].link}, {"peak_load", peak(trunk)}}});
+    links.push_back(trunks[trunk].link);
   }
+  if (links.empty()) return;
+  const std::string overload =
+      peak(worst) > kFull ? fmt::format("{:.1f} times what it can carry, within {}, and messages did not wait for it",
+                                        peak(worst), text(slice_))
+                          : fmt::format("more than it can carry, and messages would have waited up to {} for it",
+                                        rounded(Duration(static_cast<std::int64_t>(worst_wait_s * 1e9))));
+  const std::string others =
+      links.size() > 1
+          ? fmt::format("; {} overloaded too", counted(links.size() - 1, "other link was", "other links were"))
+          : "";
+  warnings.push_back(
+      {"overloaded_link",
+       fmt::format("link `{}` was asked for {}: with `network: {{ transport: tcp }}` or `network: {{ model: flow }}` "
+                   "they share it{}",
+                   trunks[worst].link, overload, others),
+       {{"link", trunks[worst].link}, {"peak_load", peak(worst)}, {"links", links}}});
 }
 
 }  // namespace conclave

@@ -335,7 +335,7 @@ std::uint32_t default_sessions(const Deployment& deployment, const Group& replic
 }
 
 PathEstimate without_latency(PathEstimate path) {
-  path.worst = path.typical = Duration::zero();
+  path.worst = path.typical = path.hold = Duration::zero();
   return path;
 }
 

@@ -10,10 +10,11 @@
 namespace conclave {
 
 /// A layer does not know whom the protocol inside will address, so all figures are for the worst peer of the run.
+/// They leave out the holds of layers, because a layer's own messages, such as acknowledgements, are not held.
 class LayerEstimate {
  public:
   explicit LayerEstimate(const Deployment& deployment)
-      : path_(deployment.estimate.between(deployment.group.agents, everyone(deployment))),
+      : path_(deployment.estimate.unheld().between(deployment.group.agents, everyone(deployment))),
         message_{.bytes = path_.receivers.payload_bytes + kHeaderBytes, .signatures = 1},
         burst_(burst_of(deployment)) {}
 

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "core/group_stack.hpp"
 #include "core/roster.hpp"
 #include "protocols/hierarchy/job_replay.hpp"
 #include "protocols/hierarchy/messages.hpp"
@@ -66,7 +65,7 @@ Duration burst_time(const MemberOptions& options, const PathEstimate& path, cons
   const MessageEstimate order{.bytes = kOrderBytes + job.data_bytes};
   const Duration outgoing = path.broadcast({.bytes = members * kNodeBytes}, copies) + path.broadcast(order, orders);
   const Duration incoming = path.message({.bytes = job.offer_bytes}) + path.fan_in(order, std::min(orders, members));
-  return std::max(outgoing, incoming) - 2 * path.worst;
+  return std::max(outgoing, incoming) - 2 * (path.worst + path.hold);
 }
 
 void derive_planning(MemberOptions& options, const PathEstimate& path, Derivation& derivation) {
@@ -75,7 +74,7 @@ void derive_planning(MemberOptions& options, const PathEstimate& path, Derivatio
   if (repeated(cost, kHeartbeatHeadroom * (path.senders.count - 1)) > MemberOptions().heartbeat)
     derivation.at_least("message_cost", options.message_cost, cost);
   // Late members are admitted afterwards, so a short time is no error, and the root may rely on a given latency.
-  const Duration queueing = path.fan_in(kSmallMessage) - path.worst;
+  const Duration queueing = path.fan_in(kSmallMessage) - path.worst;  // with the hold of the layers
   const Duration delay = derivation.given("latency") ? options.latency : 2 * path.worst;
   derivation.at_least("register_for", options.register_for, delay + 2 * queueing);
 }
@@ -96,12 +95,10 @@ void derive_heartbeat(MemberOptions& options, const PathEstimate& path, std::uin
                       fmt::format("a manager needs that long for the heartbeats of {} subordinates", span));
 }
 
-/// The time for which a lost message holds up the heartbeats and probes behind it, if the first repair is lost too. A
-/// layer that orders messages needs about two round trips for each repair. TCP doubles its timeout for the second.
-Duration ordering_stall(const Deployment& deployment, const PathEstimate& path, Duration round_trip) {
-  const bool orders = layer_with(deployment.estimate, deployment.group, StackRole::order) != nullptr;
-  const Duration in_layer = orders ? repeated(round_trip, 4) : Duration();
-  return std::max(in_layer, repeated(path.repair(), 3));
+/// The time for which a lost message holds up the heartbeats and probes behind it, if the first repair is lost too. TCP
+/// doubles its timeout for the second.
+Duration heartbeat_stall(const PathEstimate& path) {
+  return std::max(path.stall, repeated(path.repair(), 3));
 }
 
 void derive_failure_detection(MemberOptions& options, Duration round_trip, Duration burst, Duration stall,
@@ -149,7 +146,7 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
   const Duration placing = round_trip + commit_delay(deployment, HierarchyCharter::kName);
   if (options.heartbeat > Duration()) {
     derive_heartbeat(options, path, shape.span, derivation);
-    derive_failure_detection(options, placing, burst, ordering_stall(deployment, path, round_trip), derivation);
+    derive_failure_detection(options, placing, burst, heartbeat_stall(path), derivation);
   }
   derivation.at_least("answer_within", options.answer_within, 2 * round_trip,
                       options.electors > 1 ? round_trip : Duration(), "an elector's answer may take that long");

@@ -10,6 +10,7 @@
 #include "core/params.hpp"
 #include "core/units.hpp"
 #include "host/clock_options.hpp"
+#include "scenario/selection.hpp"
 #include "scenario/yaml.hpp"
 
 namespace conclave {
@@ -18,6 +19,7 @@ namespace {
 
 std::string plain_text(const Value& value, std::string_view separator) {
   if (!value.is_list()) return value.is_scalar() ? value.text : flow_text(value);
+  if (std::optional<std::string> summary = summary_of_names(value)) return std::move(*summary);
   std::vector<std::string> items;
   items.reserve(value.items.size());
   for (const Value& item : value.items) items.push_back(plain_text(item, ", "));

@@ -27,6 +27,7 @@
 #include "run/judge/long_timers.hpp"
 #include "run/judge/settled_end.hpp"
 #include "run/judge/streamed_run.hpp"
+#include "run/judge/work_end.hpp"
 #include "run/results/performance.hpp"
 #include "run/results/stall_traffic.hpp"
 #include "run/results/trace_recorder.hpp"
@@ -129,6 +130,20 @@ bool has_work_settled(const Scenario& scenario, const NamedOutcomes& outcomes, c
          std::ranges::none_of(counts, [](const WorkCount& count) { return count.open() > 0; });
 }
 
+/// When the last unit ended. Nothing unless the work has settled, or if only counts without times are known of it.
+std::optional<Time> last_work(const Scenario& scenario, const NamedOutcomes& outcomes, const UserWork& user_work) {
+  if (!has_work_settled(scenario, outcomes, user_work)) return std::nullopt;
+  std::vector<const WorkAccount*> accounts = user_work.accounts();
+  for (const auto& [name, outcome] : outcomes)
+    for (const WorkAccount* account : outcome->work_accounts()) accounts.push_back(account);
+  std::optional<Time> last;
+  for (const WorkAccount* account : accounts)
+    if (account->kind().role != WorkRole::auxiliary)
+      account->each(Time(scenario.stop_at),
+                    [&](const WorkUnit& unit) { last = std::max(last.value_or(unit.ended), unit.ended); });
+  return last;
+}
+
 /// Gives the sink the object of outcome.json.
 void write_outcomes(const NamedOutcomes& outcomes, const RunEnd& end, JsonSink& sink) {
   sink.begin_object();
@@ -214,12 +229,17 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   SettledEnd settled(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); });
   IdleDeclarations idle(scenario);
   for (const auto& [name, outcome] : outcomes) idle.add(OutcomeKind::kName, name);
-  if (scenario.stop_early ? !idle.refused() : finds_settled_point && idle.all_idle()) {
+  const bool settles = scenario.stop_early ? !idle.refused() : finds_settled_point && idle.all_idle();
+  if (settles && !scenario.stop_after_work) {
     for (const auto& [name, outcome] : outcomes) settled.consult(*outcome);
     options.observers.push_back(&settled);
     options.end_rule = &settled;
     options.end_rule_ends = scenario.stop_early && idle.all_idle();
   }
+  WorkEnd work_end(
+      scenario, run.estimate(), [&] { return last_work(scenario, outcomes, user_work); }, options.end_rule);
+  options.observers.push_back(&work_end);
+  if (options.end_rule || scenario.stop_after_work || !has_external_programs(scenario)) options.end_rule = &work_end;
 
   const std::uint64_t signed_before = ed25519_signatures_made();
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
@@ -247,6 +267,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   add_long_timers(run, ledger, report);
   if (auto note = stall.note(ledger, report.result)) report.notes.push_back(*note);
   if (auto note = idle.note(report.result, settled.last_event())) report.notes.push_back(*note);
+  if (auto note = work_end.note(ledger, report.result)) report.notes.push_back(*note);
   if (scenario.strict) report.checks.push_back(strict_check(report));
   return report;
 }

@@ -100,6 +100,7 @@ Json verdict_value(const Report& report) {
         {{"file", read.file}, {"column", read.column}, {"as", read.read_as}, {"unit", read.unit}});
   if (!report.input_copies.empty()) out[kInputCopies] = input_copies_value(report.input_copies);
   if (report.result.settled_at != kNever) out["settled_at_ns"] = nanoseconds(report.result.settled_at);
+  if (report.result.end_moved) out["stopped_at_ns"] = nanoseconds(report.result.end.at);
   if (report.result.trace_omitted) out["trace_omitted"] = true;
   if (!report.cause_test.is_null()) out["cause_test"] = report.cause_test;
   return out;

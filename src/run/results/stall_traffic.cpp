@@ -20,6 +20,8 @@ constexpr Duration kLinkSpanLength = std::chrono::milliseconds(250);
 /// Messages are sampled if the slowest link carries more of them in a second, so a full span has 1,000 samples or more.
 constexpr std::uint64_t kSampledPerSecond = 64'000;
 
+}  // namespace
+
 TimeWindow longest_stall(const WorkLedger& ledger) {
   std::vector<Time> ends;
   for (const WorkLedger::Entry& entry : ledger.entries())
@@ -34,8 +36,6 @@ TimeWindow longest_stall(const WorkLedger& ledger) {
       if (*end - from > longest.until - longest.from) longest = {from, *end};
   return longest;
 }
-
-}  // namespace
 
 StallTraffic::StallTraffic(const Scenario& scenario, const RunFacts& facts)
     : roster_(facts.roster), estimate_(facts.estimate) {
@@ -94,12 +94,16 @@ std::optional<Advisory> StallTraffic::note(const WorkLedger& ledger, const RunRe
   std::map<std::pair<std::size_t, std::string_view>, Share> totals;
   std::map<std::pair<std::size_t, std::string_view>, Duration> at_other_times;
   for (const auto& [link, window, share] : filled_) {
+    // A message that is still queued at the end of the run has not used the link beyond it.
+    const Time until = std::min(window.until, ledger.end());
+    const Duration busy = share.busy - (window.until - std::max(until, window.from));
+    if (busy <= Duration::zero()) continue;
     const Duration outside =
-        std::max(stall.from - window.from, Duration::zero()) + std::max(window.until - stall.until, Duration::zero());
-    at_other_times[{link, share.kind->name}] += std::min(outside, share.busy);
-    if (outside >= share.busy || share.busy < (window.until - window.from) / 10 * 9) continue;
+        std::max(stall.from - window.from, Duration::zero()) + std::max(until - stall.until, Duration::zero());
+    at_other_times[{link, share.kind->name}] += std::min(outside, busy);
+    if (outside >= busy || share.busy < (window.until - window.from) / 10 * 9) continue;
     Share& total = totals.try_emplace({link, share.kind->name}, Share{share.kind, share.sender, {}}).first->second;
-    total.busy += share.busy - outside;
+    total.busy += busy - outside;
   }
   // Traffic that takes half as much of the link at other times is the ordinary load.
   Duration other_time = stall.from - stall.until;

@@ -17,6 +17,9 @@
 
 namespace conclave {
 
+/// The longest time in which work was open and none ended.
+TimeWindow longest_stall(const WorkLedger& ledger);
+
 class StallTraffic final : public SendSampler {
  public:
   /// Watches only scenarios with faults, so that other runs need not build an event for each message.

@@ -33,7 +33,7 @@ def bad_links(draw):
 
 class Causal(DeliveryTest):
     def test_a_restart_costs_one_retransmission_timeout(self):
-        for algorithm in ("matrix", "acknowledged"):
+        for algorithm in ("matrix", "acknowledged", "hybrid"):
             scenario = peers(20, CAUSAL, 40, "500ms", causal={"algorithm": algorithm})
             self.simulate(scenario, faults=[wipe(2, "18200ms", "18700ms")], checks=["causal_order", complete("500ms")])
 
@@ -51,7 +51,7 @@ class Causal(DeliveryTest):
 
         def options():
             return {"exactly_once": {**reliable, "confirm": draw.random() < 0.5},
-                    "causal": {"algorithm": draw.choice(["matrix", "acknowledged", "acknowledged"]),
+                    "causal": {"algorithm": draw.choice(["matrix", "acknowledged", "hybrid"]),
                                "patience": draw.choice(["5ms", "100ms", "1s"]), "dependencies": draw.choice([0, 2, 16])}}
         traffic = {"pattern": "random", "answers": "50%", "generations": 4}
         scenario = peers(6, CAUSAL, 100, "100ms", traffic=traffic, **options())
@@ -84,7 +84,7 @@ class Causal(DeliveryTest):
         return report["metrics"]["bytes_sent"] / report["outcome"]["delivery"]["sent"]
 
     def test_the_default_header_does_not_grow_in_large_groups(self):
-        self.assertLess(self.bytes_per_message(200, 10), 1.1 * self.bytes_per_message(40, 10))
+        self.assertLess(self.bytes_per_message(400, 5), 1.1 * self.bytes_per_message(128, 5))
 
     def test_a_receiver_that_is_down_stops_nobody_else(self):
         self.bytes_per_message(40, 50, faults=[{"behaviour": "crash", "agents": "peer[3]", "at": "1050ms"}])

@@ -92,7 +92,8 @@ class Results(DeliveryTest):
     def test_carried_heartbeats_are_no_open_work(self):
         crash = "faults[+]={behaviour: crash, agents: 'member[6]', at: 9s}"
         report = self.run_json(PROJECT / "scenarios/pipeline/pipeline.yaml", "--no-trace", "--set", crash,
-                               "--set", "checks=[no_duplication]", "--set", "crypto.signatures=modelled")
+                               "--set", "checks=[no_duplication]", "--set", "crypto.signatures=modelled",
+                               "--set", "stop_after_work=1h")
         self.assertLess(report["outcome"]["delivery"]["delivered"], report["outcome"]["delivery"]["sent"])
         self.assertEqual(report["work"]["messages"]["offered"], report["work"]["messages"]["completed"])
 

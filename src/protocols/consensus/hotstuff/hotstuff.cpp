@@ -223,6 +223,7 @@ void HotStuff::accept(const View& view, const BlockName& name, const HotStuffBlo
   sent_vote_ = view.crypto.sign(HotStuffVote{.view = voted_, .block = name});
   if (view.disk) store_vote(view, out);
   Disk(view, out).emit_held(block->voted());
+  allow_for_slow_proposal(view, out);
   send_vote(view, out);
 }
 

@@ -86,6 +86,7 @@ class HotStuff final : public Protocol {
 
   // views.cpp
   void keep_time(Outbox& out);
+  void allow_for_slow_proposal(const View& view, Outbox& out) const;
   void enter(const View& view, std::uint64_t number, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
   void announce_view(const View& view, Outbox& out) const;
   void enter_after(const View& view, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
@@ -161,6 +162,7 @@ class HotStuff final : public Protocol {
   std::shared_ptr<const HotStuffTimeout> timeout_said_;  ///< for the current view
   std::uint64_t timeouts_sent_ = 0;                      ///< how often
   bool timer_running_ = false;
+  Time entered_at_{};  ///< the current view
   AbsentLeaders absent_;
   Service service_;
   Outbox answers_;  ///< what the execution of this step wants

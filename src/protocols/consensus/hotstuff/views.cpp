@@ -21,9 +21,17 @@ void HotStuff::keep_time(Outbox& out) {
                 : out.set_timer({kViewTimer}, pacemaker_.patience());
 }
 
+/// A replica usually enters a view with its proposal, and waits only for the next one. After a timeout certificate it
+/// waits for both. If the first has taken more than half of the timeout, the second would be late under a live leader.
+void HotStuff::allow_for_slow_proposal(const View& view, Outbox& out) const {
+  if (timer_running_ && pacemaker_.after() && view.now - entered_at_ > pacemaker_.patience() / 2)
+    out.set_timer({kViewTimer}, pacemaker_.patience());
+}
+
 void HotStuff::enter(const View& view, std::uint64_t number, const HotStuffTimeoutCertificatePtr& after, Outbox& out) {
   if (!pacemaker_.enter(number, after)) return;
   timeout_said_.reset();
+  entered_at_ = view.now;
   if (timer_running_) {
     out.set_timer({kResendTimer}, resend_);
     out.set_timer({kViewTimer}, pacemaker_.patience());

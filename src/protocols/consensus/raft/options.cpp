@@ -174,7 +174,8 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
       tick;
   const Duration sending = std::max(idle, options.heartbeat + repeated(append, 3) + tick);
   // No backoff corrects this timer, and under TCP heartbeats wait for lost entries, which can be lost twice.
-  const Duration repairs = load.open_loop ? repeated(peers.repair(), 3) : Duration::zero();
+  // They also wait while a layer stalls.
+  const Duration repairs = std::max(load.open_loop ? repeated(peers.repair(), 3) : Duration::zero(), peers.stall);
   const Duration wanted = std::max(sending, options.heartbeat + append + repairs);
 
   // A voter hears from the new leader one round trip after its vote. The random spread does not help: it can be zero.

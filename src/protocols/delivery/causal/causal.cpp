@@ -43,6 +43,7 @@ namespace conclave {
 CausalLayer::CausalLayer(const Options& options, const Deployment& deployment)
     : options_(options),
       counts_unicasts_(options.algorithm.value_or(default_causal_algorithm(deployment)) == CausalAlgorithm::matrix),
+      carries_unicasts_(options.algorithm.value_or(default_causal_algorithm(deployment)) == CausalAlgorithm::hybrid),
       audience_(deployment.instance > 0 ? causal_groups(deployment) : std::vector<AgentRange>()),
       knowledge_(deployment.self),
       high_water_("held for causes", options.buffer),
@@ -242,7 +243,8 @@ const bool registered = LayerCatalog::add<CausalLayer>(
               "they have been delivered. Dependencies are transitive, and unicasts and multicasts can be mixed. "
               "Broadcasts need a vector clock with one count per sender. Unicasts need one count per pair with "
               "`algorithm: matrix`; with `algorithm: acknowledged` their header is bounded, but a message may wait for "
-              "a round trip before it leaves. It does not tolerate loss, so use it inside `exactly_once`.",
+              "a round trip before it leaves; `algorithm: hybrid` waits only if its header is full. It does not "
+              "tolerate loss, so use it inside `exactly_once`.",
      .example = "- { group: peer, count: 5, stack: [exactly_once, causal, traffic], traffic: { answers: 50% } }",
      .traits = {
          .reads = "nothing", .stack = {.role = StackRole::order, .envelope = "causal"}, .idle_when_silent = true}});

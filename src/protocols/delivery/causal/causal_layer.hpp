@@ -118,6 +118,7 @@ class CausalLayer final : public Layer {
 
   const Options options_;
   const bool counts_unicasts_;              ///< `algorithm: matrix`
+  const bool carries_unicasts_;             ///< `algorithm: hybrid`
   const std::vector<AgentRange> audience_;  ///< of its announcement; empty for the first instance of an agent
   std::uint64_t epoch_ = 0;
   CausalKnowledge knowledge_;
@@ -132,7 +133,7 @@ class CausalLayer final : public Layer {
   HighWater high_water_;
   std::set<AgentId> unannounced_, unpermitted_;  ///< whose announcement or permit was given up
 
-  // `algorithm: acknowledged`.
+  // `algorithm: acknowledged` and `hybrid`.
   UnconfirmedUnicasts unicasts_;
   OverdueUnicasts overdue_;
   std::deque<OwedPermit> owed_;

@@ -1,5 +1,11 @@
 #include "protocols/delivery/causal/causal_options.hpp"
 
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/group_stack.hpp"
+#include "core/layer_holds.hpp"
 #include "core/roster.hpp"
 #include "core/setting_scope.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
@@ -9,9 +15,57 @@ namespace {
 
 /// A full matrix among this many agents has 20 kB.
 constexpr std::uint32_t kMatrixAgentsMax = 32;
+/// The default header of `hybrid` starts at the size of that matrix, and halves with every so many further agents. So
+/// messages begin to wait gradually, and no single agent more multiplies the latency.
+constexpr std::uint32_t kAgentsPerHalving = 16;
+/// From this size on, that header has no more room than the one of `acknowledged`.
+constexpr std::uint32_t kAcknowledgedAgentsMin = 128;
+/// With so many entries for each agent, a header has room for the unicasts that random traffic leaves unacknowledged.
+constexpr std::uint64_t kDependenciesPerAgent = 4;
+constexpr std::uint64_t kPatienceRoundTrips = 8;
+
+std::uint64_t causal_agents(const Deployment& deployment) {
+  std::uint64_t agents = 0;
+  for (const AgentRange group : causal_groups(deployment)) agents += group.count;
+  return agents;
+}
+
+/// A message can depend on one between any two agents, so the round trip is the longest of the run. A permit takes one.
+LayerHold causal_hold(const CausalOptions& options, const Deployment& deployment) {
+  const Duration round_trip = LayerEstimate(deployment).round_trip_behind(1);
+  const Duration repairs = repeated(round_trip, kPatienceRoundTrips);
+  const CausalAlgorithm algorithm = options.algorithm.value_or(default_causal_algorithm(deployment));
+  if (algorithm == CausalAlgorithm::matrix) return {.stall = repairs, .stall_round_trips = kRepairRoundTrips};
+  const std::uint64_t needed = kDependenciesPerAgent * causal_agents(deployment);
+  const bool plain = options.dependencies == CausalOptions().dependencies;
+  const std::uint64_t room = plain ? hybrid_dependencies(deployment) : options.dependencies;
+  const std::uint64_t lacking = algorithm == CausalAlgorithm::hybrid ? needed - std::min(needed, room) : needed;
+  return {.hold = repeated(round_trip, lacking) / static_cast<std::int64_t>(needed),
+          .stall = std::max(options.patience, repairs)};
+}
+
+LayerHold hold_of_causal(const Deployment& deployment) {
+  const auto options = stack_options<CausalOptions>(deployment.estimate, deployment.group.name, "causal");
+  return causal_hold(options.value_or(CausalOptions()), deployment);
+}
+
+LayerHold hold_of_conversations(const Deployment& deployment) {
+  const Value* written = deployment.estimate.options(deployment.group.name, "conversations");
+  const Value* orders = written ? written->find("orders") : nullptr;
+  const auto is_causal = [](const Value& order) { return order.text == "causal"; };
+  if (!orders || (!is_causal(*orders) && std::ranges::none_of(orders->items, is_causal)))
+    return {.stall_round_trips = kRepairRoundTrips};
+  CausalOptions options;
+  options.algorithm = option_in<CausalAlgorithm>(written, "algorithm");
+  options.patience = repeated(option_in<Duration>(written, "again").value_or(options.again), 4);
+  return causal_hold(options, deployment);
+}
+
+const bool registered =
+    declare_layer_hold("causal", hold_of_causal) && declare_layer_hold("conversations", hold_of_conversations);
 
 bool uses_acknowledgements(const SettingScope& scope) {
-  if (scope.holds("algorithm is given")) return scope.holds("algorithm is acknowledged");
+  if (scope.holds("algorithm is given")) return scope.holds("algorithm is acknowledged|hybrid");
   std::uint64_t agents = 0;
   for (const Value* group : scope.groups())
     if (SettingScope(*group).holds("stack is causal|conversations")) agents += std::stoull(group->find("count")->text);
@@ -33,27 +87,35 @@ const ParamTable& CausalOptions::params() {
                {.least = Duration(1)})
           .add("algorithm", &CausalOptions::algorithm,
                "matrix: headers count the unicasts of every pair, and messages leave at once; acknowledged: headers "
-               "are bounded, and a message leaves when the unicasts of others that precede it are acknowledged. If not "
-               "given: matrix for up to 32 agents with this layer, otherwise acknowledged")
+               "are bounded, and a message leaves when the unicasts of others that precede it are acknowledged; "
+               "hybrid: headers list the unacknowledged unicasts while they have room, and messages wait only for the "
+               "rest. If not given: matrix for up to 32 agents with this layer, hybrid for up to 127, otherwise "
+               "acknowledged")
           .add("patience", &CausalOptions::patience,
-               "with `acknowledged`: the longest wait for an acknowledgement; a unicast that takes longer is named in "
-               "headers until it is delivered. If not given, it is raised to 8 round trips",
+               "the longest wait for an acknowledgement; a unicast that takes longer is named in headers until it is "
+               "delivered. If not given, it is raised to 8 round trips",
                {.least = Duration(1)})
-          .only_if("the algorithm is `acknowledged`", uses_acknowledgements)
-          .add("dependencies", &CausalOptions::dependencies,
-               "with `acknowledged`: maximum number of the sender's unacknowledged unicasts that a header lists. If "
-               "there are more, a multicast waits, and the receiver of a unicast waits for the permit without a limit",
-               {.most = 65'536})
-          .only_if("the algorithm is `acknowledged`", uses_acknowledgements);
+          .only_if("the algorithm is `acknowledged` or `hybrid`", uses_acknowledgements)
+          .add(
+              "dependencies", &CausalOptions::dependencies,
+              "maximum number of the sender's unacknowledged unicasts that a header lists. If there are more, a "
+              "multicast waits, and the receiver of a unicast waits for the permit without a limit. With `hybrid`, "
+              "also the length of a header from which a new unicast needs a permit; it is then 1024 by default, halved "
+              "for every 16 agents above 32, and at least 16",
+              {.most = 65'536})
+          .only_if("the algorithm is `acknowledged` or `hybrid`", uses_acknowledgements);
   return table;
 }
 
 void CausalOptions::derive(const Deployment& deployment, Derivation& derivation) {
   derive_again(again, deployment, derivation);
-  if (!algorithm) algorithm = default_causal_algorithm(deployment);
+  derive_causal_algorithm(algorithm, deployment, derivation);
   if (algorithm == CausalAlgorithm::matrix) return;
+  if (algorithm == CausalAlgorithm::hybrid && !derivation.given("dependencies"))
+    dependencies = hybrid_dependencies(deployment);
   const LayerEstimate estimate(deployment);
-  derivation.at_least("patience", patience, repeated(estimate.round_trip_behind(1), 8), estimate.round_trip(),
+  derivation.at_least("patience", patience, repeated(estimate.round_trip_behind(1), kPatienceRoundTrips),
+                      estimate.round_trip(),
                       "an acknowledgement takes that long, so every unicast is added to the headers");
 }
 
@@ -68,9 +130,34 @@ std::vector<AgentRange> causal_groups(const Deployment& deployment) {
 }
 
 CausalAlgorithm default_causal_algorithm(const Deployment& deployment) {
-  std::uint64_t agents = 0;
-  for (const AgentRange group : causal_groups(deployment)) agents += group.count;
-  return agents <= kMatrixAgentsMax ? CausalAlgorithm::matrix : CausalAlgorithm::acknowledged;
+  const std::uint64_t agents = causal_agents(deployment);
+  if (agents <= kMatrixAgentsMax) return CausalAlgorithm::matrix;
+  return agents < kAcknowledgedAgentsMin ? CausalAlgorithm::hybrid : CausalAlgorithm::acknowledged;
+}
+
+void derive_causal_algorithm(std::optional<CausalAlgorithm>& algorithm, const Deployment& deployment,
+                             Derivation& derivation) {
+  if (algorithm) return;
+  algorithm = default_causal_algorithm(deployment);
+  if (algorithm == CausalAlgorithm::matrix || causal_groups(deployment).front().first != deployment.group.agents.first)
+    return;
+  const std::string name = ParamType<CausalAlgorithm>::write(*algorithm).text;
+  const std::uint64_t agents = causal_agents(deployment);
+  const Duration wait = LayerEstimate(deployment).round_trip_behind(1);
+  derivation.note(
+      "causal_algorithm", "algorithm",
+      fmt::format("is `{}`, because the headers of `matrix` are too large for {} agents; {}a message can "
+                  "wait {} before it leaves",
+                  name, agents, algorithm == CausalAlgorithm::hybrid ? "if its header is full, " : "", rounded(wait)),
+      {{"algorithm", name}, {"count", agents}, {"wait_ns", wait}});
+}
+
+std::uint32_t hybrid_dependencies(const Deployment& deployment) {
+  const std::uint64_t agents =
+      std::clamp<std::uint64_t>(causal_agents(deployment), kMatrixAgentsMax, kAcknowledgedAgentsMin);
+  const auto further = static_cast<std::uint32_t>(agents - kMatrixAgentsMax);
+  const std::uint32_t halved = (kMatrixAgentsMax * kMatrixAgentsMax) >> (further / kAgentsPerHalving);
+  return halved - halved / 2 * (further % kAgentsPerHalving) / kAgentsPerHalving;
 }
 
 }  // namespace conclave

@@ -11,11 +11,13 @@
 
 namespace conclave {
 
-enum class CausalAlgorithm { matrix, acknowledged };
+enum class CausalAlgorithm { matrix, acknowledged, hybrid };
 template <>
 struct Choices<CausalAlgorithm> {
   static constexpr std::pair<CausalAlgorithm, std::string_view> kNames[] = {
-      {CausalAlgorithm::matrix, "matrix"}, {CausalAlgorithm::acknowledged, "acknowledged"}};
+      {CausalAlgorithm::matrix, "matrix"},
+      {CausalAlgorithm::acknowledged, "acknowledged"},
+      {CausalAlgorithm::hybrid, "hybrid"}};
 };
 
 struct CausalOptions {
@@ -33,5 +35,12 @@ struct CausalOptions {
 std::vector<AgentRange> causal_groups(const Deployment& deployment);
 
 CausalAlgorithm default_causal_algorithm(const Deployment& deployment);
+
+/// Sets an absent algorithm to its default. Unless that is the matrix, the first of the groups adds a note.
+void derive_causal_algorithm(std::optional<CausalAlgorithm>& algorithm, const Deployment& deployment,
+                             Derivation& derivation);
+
+/// The default of `dependencies` with `algorithm: hybrid`.
+std::uint32_t hybrid_dependencies(const Deployment& deployment);
 
 }  // namespace conclave

@@ -15,6 +15,9 @@
 // A receiver that is down must not stop everybody else. A unicast that is not acknowledged within `patience` therefore
 // becomes overdue: it is passed on in all headers like a count of the matrix. B does the same with m1 if the permit is
 // late. An agent that knows that an overdue message has been delivered tells each sender that still names it.
+//
+// With `algorithm: hybrid` a new unicast is overdue at once, as long as the header has room for it. It then needs no
+// permit, so no message waits for it. Only the unicasts that find the header full are treated as above.
 
 #include <algorithm>
 #include <utility>
@@ -92,6 +95,7 @@ void CausalLayer::transmit_unicasts(const View& view, const Send& send, Outbox& 
   unicasts_.next_serial();
   send.to.each(view.self, [&](AgentId to, std::uint32_t) {
     counts_unicasts_ ? knowledge_.send({to, 1, view.self}, epoch_) : void(unicasts_.add(to, view.now, overdue_));
+    if (carries_unicasts_ && overdue_.all().size() < options_.dependencies) unicasts_.expire(to, overdue_);
   });
   send.to.each(view.self, [&](AgentId to, std::uint32_t) {
     const std::uint64_t number =

@@ -1,43 +1,53 @@
 #include "protocols/delivery/causal/causal_unicasts.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 namespace conclave {
 
-CausalCounts OverdueUnicasts::all() const {
+namespace {
+
+std::uint64_t pair_of(const CausalCount& count) {
+  return std::uint64_t{index(count.to)} << 32 | index(count.from);
+}
+
+}  // namespace
+
+CausalCounts OverdueUnicasts::sent_by(AgentId sender) const {
   CausalCounts counts;
-  counts.reserve(counts_.size());
-  for (const auto& [stream, count] : counts_)
-    counts.push_back({std::get<0>(stream), std::get<1>(stream), std::get<2>(stream), count});
+  std::ranges::copy_if(counts_, std::back_inserter(counts),
+                       [sender](const CausalCount& count) { return count.from == sender; });
   return counts;
 }
 
-CausalCounts OverdueUnicasts::sent_by(AgentId sender) const {
-  CausalCounts counts = all();
-  std::erase_if(counts, [sender](const CausalCount& count) { return count.from != sender; });
-  return counts;
+CausalCounts::iterator OverdueUnicasts::position_of(const CausalStream& stream) {
+  return std::ranges::lower_bound(counts_, stream, {}, &CausalCount::stream);
 }
 
 void OverdueUnicasts::add(const CausalCount& count) {
   if (retired(count)) return;
-  std::uint64_t& known = counts_[count.stream()];
-  known = std::max(known, count.count);
+  const auto known = position_of(count.stream());
+  if (known != counts_.end() && known->stream() == count.stream()) {
+    known->count = std::max(known->count, count.count);
+  } else {
+    counts_.insert(known, count);
+  }
 }
 
 void OverdueUnicasts::retire(const CausalCount& count) {
-  std::uint64_t& delivered = retired_[count.stream()];
+  std::uint64_t& delivered = retired_.get(pair_of(count), [] { return std::uint64_t{0}; });
   delivered = std::max(delivered, count.count);
-  const auto known = counts_.find(count.stream());
-  if (known != counts_.end() && known->second <= delivered) counts_.erase(known);
+  const auto known = position_of(count.stream());
+  if (known != counts_.end() && known->stream() == count.stream() && known->count <= delivered) counts_.erase(known);
 }
 
 bool OverdueUnicasts::retired(const CausalCount& count) const {
-  const auto delivered = retired_.find(count.stream());
-  return delivered != retired_.end() && count.count <= delivered->second;
+  const std::uint64_t* delivered = retired_.find(pair_of(count));
+  return delivered && count.count <= *delivered;
 }
 
 void OverdueUnicasts::forget_former_lives(const CausalKnowledge& knowledge) {
-  std::erase_if(counts_, [&](const auto& entry) { return entry.second <= knowledge.life(std::get<2>(entry.first)); });
+  std::erase_if(counts_, [&](const CausalCount& count) { return count.count <= knowledge.life(count.from); });
 }
 
 std::uint64_t UnconfirmedUnicasts::add(AgentId to, Time now, OverdueUnicasts& overdue) {

@@ -7,6 +7,7 @@
 
 #include "core/time.hpp"
 #include "protocols/delivery/causal/causal_counts.hpp"
+#include "protocols/delivery/flat_table.hpp"
 
 namespace conclave {
 
@@ -14,7 +15,7 @@ namespace conclave {
 class OverdueUnicasts {
  public:
   bool empty() const { return counts_.empty(); }
-  CausalCounts all() const;
+  const CausalCounts& all() const { return counts_; }
   CausalCounts sent_by(AgentId sender) const;
 
   /// Has no effect if the count is known to be delivered.
@@ -26,8 +27,10 @@ class OverdueUnicasts {
   void forget_former_lives(const CausalKnowledge& knowledge);
 
  private:
-  std::map<CausalStream, std::uint64_t> counts_;
-  std::map<CausalStream, std::uint64_t> retired_;
+  CausalCounts::iterator position_of(const CausalStream& stream);
+
+  CausalCounts counts_;
+  FlatTable<std::uint64_t> retired_;  ///< by receiver and sender
 };
 
 /// This agent's own unicasts. Each is open until it is confirmed or becomes overdue. Serial numbers count the sends.

@@ -89,6 +89,8 @@ class Conversations final : public Layer {
       if (kLayers[i] == "causal") {
         given.set("patience", ParamType<Duration>::write(repeated(options.again, 4)));
         if (options.algorithm) given.set("algorithm", ParamType<CausalAlgorithm>::write(*options.algorithm));
+        if (options.algorithm.value_or(default_causal_algorithm(deployment)) == CausalAlgorithm::hybrid)
+          given.set("dependencies", ParamType<std::uint32_t>::write(hybrid_dependencies(deployment)));
       }
       lines_[i].layer = LayerCatalog::configure(kLayers[i], given, none).make(deployment);
       const auto listen = [this, i](std::uint64_t) {
@@ -102,6 +104,8 @@ class Conversations final : public Layer {
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_again(options.again, deployment, derivation);
+    if (std::ranges::count(options.orders, ConversationOrder::causal) > 0)
+      derive_causal_algorithm(options.algorithm, deployment, derivation);
     if (!options.algorithm) options.algorithm = default_causal_algorithm(deployment);
   }
 

@@ -67,7 +67,7 @@ void SequencedLayer::resume(const DeliveryResumed& resumed) {
     const Lane name{range.peer, range.lane};
     if (range.set == StoredSet::numbered) outgoing_.get(packed(name), [] { return Outgoing(); }).last = range.below - 1;
     if (range.set != StoredSet::passed) continue;
-    if (!incoming_.find(packed(name))) lanes_[range.peer]++;
+    if (range.lane != 0 && !incoming_.find(packed(name))) lanes_[range.peer]++;
     Incoming& lane = incoming_.get(packed(name), [&] { return Incoming{.epoch = range.epoch}; });
     if (range.first <= lane.expected)
       lane.expected = range.below;
@@ -154,12 +154,12 @@ SequencedLayer::Incoming* SequencedLayer::enter(const Lane& name, std::uint64_t 
   const AgentId from = name.first;
   Incoming* known = incoming_.find(packed(name));
   if (!known) {
-    if (lanes_[from] >= kLanesMax) {
+    if (name.second != 0 && lanes_[from] + 1 >= kLanesMax) {
       out.emit(refusal(from, message, "its sender has too many lanes"));
       out.emit(violation("beyond_window", from, 0, 0, conversation_of(message)));
       return nullptr;
     }
-    lanes_[from]++;
+    if (name.second != 0) lanes_[from]++;
     known = &incoming_.get(packed(name), [&] { return Incoming{.epoch = epoch}; });
   }
   Incoming& lane = *known;

@@ -186,7 +186,7 @@ class SequencedLayer : public Layer {
   std::map<AgentId, Answers> answers_;
   std::map<Lane, Gap> gaps_;                ///< of lanes that wait for something
   std::map<AgentId, std::uint64_t> held_;   ///< messages of each sender that wait
-  std::map<AgentId, std::uint32_t> lanes_;  ///< of each sender
+  std::map<AgentId, std::uint32_t> lanes_;  ///< of each sender, apart from lane 0, which is all that most use
   std::map<AgentId, std::uint32_t> lives_;  ///< how often a receiver has lost its memory
   Departures departures_;
   Turns turns_;

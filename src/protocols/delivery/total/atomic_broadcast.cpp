@@ -14,6 +14,9 @@
 // A replica accepts a log entry only when its member has the bundle, so a majority has every ordered bundle. A member
 // that misses one fetches it. The order therefore does not depend on the layers outside: they only make it faster.
 //
+// A member reports its progress only to the authors of the bundles that it has delivered, and to a bounded number of
+// witnesses. So a bundle takes a number of messages that is linear in the size of the group.
+//
 // What is promised, as long as a majority of the group is up with its state and from heal_at on: total order without
 // duplicates, first in, first out included, and without gaps for a member that is at most `history` bundles behind.
 // Not promised: anything among Byzantine members (`pbft` orders for them).
@@ -32,6 +35,7 @@
 #include "core/backoff.hpp"
 #include "core/clock.hpp"
 #include "core/group_stack.hpp"
+#include "core/layer_holds.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/delivery/reports.hpp"
 
@@ -42,9 +46,11 @@ constexpr std::uint32_t kRetryDoublings = 2;
 /// After this many unanswered heartbeats and reports, a member gets only one per `retry`. A reliable layer would
 /// otherwise store them all and replay them when the member is back.
 constexpr std::uint32_t kUnansweredPeriodicMax = 32;
+/// In a group up to this size, all members are witnesses. In a larger one, a member has so many on either side.
+constexpr std::uint32_t kAllWitnessesMembersMax = 9, kWitnessesPerSide = 2;
 
 PathEstimate path_within(const Deployment& deployment) {
-  return deployment.estimate.between(deployment.group.agents, deployment.group.agents);
+  return deployment.estimate.unheld().between(deployment.group.agents, deployment.group.agents);
 }
 
 }  // namespace
@@ -58,7 +64,8 @@ AtomicBroadcast::AtomicBroadcast(const Options& options, const Deployment& deplo
       round_trip_(path_within(deployment).round_trip()),
       fetch_after_(options.election_timeout / 2 + repeated(path_within(deployment).repair(), 2)),
       reliable_(layer_with(deployment.estimate, deployment.group, StackRole::reliability) != nullptr),
-      replica_(make_replica(options, deployment)),
+      witnesses_(witnesses_of(deployment)),
+      replica_(make_replica(options, without_holds(deployment))),
       members_(deployment.group.agents.count),
       log_(options.history),
       receipts_(deployment.group.agents) {}
@@ -147,6 +154,7 @@ void AtomicBroadcast::on_own(const View& view, const Message& message, Outbox& o
   Member& receiver = member(view, notice->to);
   if (progress->position.delivered < receiver.reported) return;
   receiver.reported = 0;
+  unreported_.insert(notice->to);
   if (!std::exchange(report_armed_, true)) out.set_timer(timer(kReport), options_.heartbeat);
 }
 
@@ -216,6 +224,8 @@ void AtomicBroadcast::hand_over(const View& view, const OrderedBundle& ordered, 
   const Bundle& bundle = *ordered.bundle;
   log_.deliver(ordered);
   to_report_ = ordered.index;
+  unreported_.insert(witnesses_.begin(), witnesses_.end());
+  if (view.peers.contains(bundle.author)) unreported_.insert(bundle.author);
   if (!std::exchange(report_armed_, true)) out.set_timer(timer(kReport), options_.heartbeat);
   if (bundle.author != view.self) {
     for (const BundledMessage& message : bundle.messages)
@@ -227,18 +237,31 @@ void AtomicBroadcast::hand_over(const View& view, const OrderedBundle& ordered, 
   }
 }
 
-/// Tells the members how far this one has delivered. Authors confirm messages by it, members that are behind notice
-/// their gap, and this member learns from it where to continue if it loses its state.
+/// Neighbours by rank are each other's witnesses, so neither takes the other for silent.
+std::vector<AgentId> AtomicBroadcast::witnesses_of(const Deployment& deployment) {
+  const AgentRange members = deployment.group.agents;
+  const std::uint32_t n = members.count, rank = members.rank(deployment.self);
+  std::vector<AgentId> witnesses;
+  for (std::uint32_t step = 1; step < n; step++)
+    if (n <= kAllWitnessesMembersMax || std::min(step, n - step) <= kWitnessesPerSide)
+      witnesses.push_back(members[(rank + step) % n]);
+  return witnesses;
+}
+
+/// Says how far this member has delivered. Authors confirm messages by it, and the witnesses tell this member where to
+/// continue if it loses its state. A receiver that is behind also notices its gap.
 void AtomicBroadcast::report(const View& view, Outbox& out) {
   report_armed_ = false;
   if (log_.floor() > forgotten_) receipts_.forget(forgotten_ = log_.floor());
+  if (to_report_ == 0) return;
   std::vector<AgentId> receivers;
-  for (const AgentId id : view.peers) {
+  for (const AgentId id : std::exchange(unreported_, {})) {
     if (id == view.self || member(view, id).reported >= to_report_) continue;
     if (admits_periodic(view, id)) {
       member(view, id).reported = to_report_;
       receivers.push_back(id);
     } else {
+      unreported_.insert(id);
       report_armed_ = true;
     }
   }

@@ -98,6 +98,7 @@ class AtomicBroadcast final : public Layer {
   void on_message(const View& view, const Message& message, Outbox& out);
   void settle(const View& view, Outbox& out);
   void hand_over(const View& view, const OrderedBundle& ordered, Outbox& out);
+  static std::vector<AgentId> witnesses_of(const Deployment& deployment);
   void report(const View& view, Outbox& out);
   bool admits_periodic(const View& view, AgentId to);
   Member& member(const View& view, AgentId id) { return members_[view.peers.rank(id)]; }
@@ -148,6 +149,8 @@ class AtomicBroadcast final : public Layer {
   void apply(const View& view, const BundleHistory& history, Outbox& out);
   void ask_to_rejoin(const View& view, Outbox& out);
   void on_rejoin(AgentId from, const Rejoin& rejoin, Outbox& out) const;
+  bool has_heard_witnesses() const;
+  void owe_report_to_all(const View& view);
   void on_rejoin_answer(const View& view, AgentId from, const RejoinAnswer& answer);
   bool admits_while_rejoining(AgentId from, const Record& message, Outbox& out) const;
   void finish_rejoining();
@@ -159,6 +162,7 @@ class AtomicBroadcast final : public Layer {
   const Duration round_trip_;
   const Duration fetch_after_;  ///< a bundle that is missing for this long is requested
   const bool reliable_;         ///< a layer outside retransmits
+  const std::vector<AgentId> witnesses_;  ///< they get every report, and keep this member's position for it
   const std::unique_ptr<Protocol> replica_;
   Departures sizes_;
   std::vector<Member> members_;  ///< by rank
@@ -189,6 +193,7 @@ class AtomicBroadcast final : public Layer {
   AgentId informant_ = kNobody;  ///< who reported it
   std::uint64_t skipped_ = 0;    ///< see Position
   std::uint64_t to_report_ = 0;  ///< the index of the last bundle that was delivered or skipped
+  std::set<AgentId> unreported_;  ///< the members that need a report
   bool report_armed_ = false;
   CatchUp catch_up_;
   std::optional<Rejoining> rejoining_;

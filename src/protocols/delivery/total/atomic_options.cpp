@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/group_stack.hpp"
+#include "core/layer_holds.hpp"
 #include "protocols/delivery/total/atomic_broadcast.hpp"
 
 namespace conclave::atomic {
@@ -22,6 +24,20 @@ Duration time_in_spare_capacity(const PathEstimate& path) {
   return repeated(members.transmission(others * (kEntryBytes + kEntryReplyBytes + 2 * path.header_bytes)), percent) /
          100;
 }
+
+/// A message waits for its author's previous bundle and then for its own, each of which is ordered in two round trips
+/// and announced by a heartbeat. Without a leader, it waits for an election.
+LayerHold ordering_hold(const Deployment& deployment) {
+  const auto options =
+      stack_options<AtomicBroadcast::Options>(deployment.estimate, deployment.group.name, "atomic_broadcast")
+          .value_or(AtomicBroadcast::Options());
+  const Duration round_trip =
+      deployment.estimate.between(deployment.group.agents, deployment.group.agents).round_trip();
+  return {.hold = repeated(repeated(round_trip, 2) + options.heartbeat, 2),
+          .stall = repeated(std::max(options.election_timeout, repeated(round_trip, 4)), 2)};
+}
+
+const bool registered = declare_layer_hold("atomic_broadcast", ordering_hold);
 
 }  // namespace
 
@@ -60,7 +76,7 @@ void AtomicBroadcast::check(const Options& options, const Deployment&, const Val
 void AtomicBroadcast::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   constexpr std::uint64_t kOverheadBytes = 600;  // of a bundle, its log entry and their acknowledgements
   const AgentRange members = deployment.group.agents;
-  const PathEstimate path = deployment.estimate.between(members, members);
+  const PathEstimate path = deployment.estimate.unheld().between(members, members);
   // A heartbeat may queue behind one bundle of every member.
   const std::uint64_t bytes = path.senders.payload_bytes + kOverheadBytes;
   const Duration loaded = path.all_to_all({.bytes = bytes, .signatures = 1}) + path.message();

@@ -224,6 +224,7 @@ void AtomicBroadcast::skip_gap(const View& view, Outbox& out) {
   out.emit(std::move(gap));
   log_.skip_to(history->after);
   skipped_ = to_report_ = history->after;
+  owe_report_to_all(view);
   maybe_skipped_ = number_;
   report_armed_ = true;
   out.set_timer(timer(kReport), options_.heartbeat);
@@ -260,6 +261,21 @@ void AtomicBroadcast::on_rejoin(AgentId from, const Rejoin& rejoin, Outbox& out)
                                     .delivered = log_.delivered()}));
 }
 
+/// True if half of the witnesses have answered. A majority of a large group need not include any of them.
+bool AtomicBroadcast::has_heard_witnesses() const {
+  const auto answered = [this](AgentId id) {
+    const auto answer = rejoining_->positions.voters.find(id);
+    return answer != rejoining_->positions.voters.end() && answer->second;
+  };
+  return witnesses_.size() + 1 == members_.size() ||
+         2 * static_cast<std::size_t>(std::ranges::count_if(witnesses_, answered)) >= witnesses_.size();
+}
+
+/// This member has passed over bundles whose authors it does not know, and they may wait for its report.
+void AtomicBroadcast::owe_report_to_all(const View& view) {
+  for (const AgentId id : view.peers) unreported_.insert(id);
+}
+
 void AtomicBroadcast::on_rejoin_answer(const View& view, AgentId from, const RejoinAnswer& answer) {
   if (!rejoining_ || Time(answer.sent) < rejoining_->since) return;
   const auto count = [&](Census& census) {
@@ -272,7 +288,11 @@ void AtomicBroadcast::on_rejoin_answer(const View& view, AgentId from, const Rej
   note_committed(from, answer.delivered);
   if (!rejoining_->positions.complete) {
     if (answer.position.delivered > rejoining_->position.delivered) rejoining_->position = answer.position;
-    if (count(rejoining_->positions)) {
+    // Witnesses that are down are awaited only until the question is repeated.
+    const bool asked_again = Time(answer.sent) > rejoining_->since;
+    rejoining_->positions.complete = count(rejoining_->positions) && (asked_again || has_heard_witnesses());
+    if (rejoining_->positions.complete) {
+      owe_report_to_all(view);
       log_.skip_to(rejoining_->position.delivered);
       skipped_ = rejoining_->position.skipped;
     }

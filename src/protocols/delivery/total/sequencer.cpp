@@ -29,6 +29,7 @@
 
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
+#include "core/layer_holds.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/declarations.hpp"
 #include "protocols/delivery/gone_numbers.hpp"
@@ -446,6 +447,12 @@ class Sequencer final : public Layer {
   GoneNumbers given_up_;                              ///< told to be lost before they were ordered
   std::set<std::pair<std::uint64_t, AgentId>> told_;  ///< copies of whose end it was told, where that is only loss
 };
+
+/// The detour through the sequencer takes one more message.
+const bool sequencer_holds = declare_layer_hold("sequencer", [](const Deployment& deployment) {
+  const PathEstimate path = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
+  return LayerHold{.hold = path.message(), .stall_round_trips = kRepairRoundTrips};
+});
 
 const bool registered = LayerCatalog::add<Sequencer>(
     {.name = "sequencer",

@@ -1,0 +1,41 @@
+// How long the layers of a stack can hold a message. A layer whose wait is one of its options names that option in the
+// trait `holds_for`. A layer whose wait follows from the deployment declares a function instead:
+//
+//   const bool holds = declare_layer_hold("causal", [](const Deployment& deployment) { return LayerHold{…}; });
+//
+// `Deployment::estimate` then includes the waits in every path to or from the layer's group, so all derived timers
+// allow for them. The layer itself, and those outside it, derive their timers from NetworkEstimate::unheld().
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string_view>
+
+#include "core/component.hpp"
+#include "core/estimate.hpp"
+
+namespace conclave {
+
+/// A message waits behind a lost one for two repairs, each of which takes about two round trips. This is assumed of
+/// every layer with the role `order` that declares no function.
+inline constexpr std::uint32_t kRepairRoundTrips = 4;
+
+struct LayerHold {
+  Duration hold{};                      ///< see PathEstimate::hold
+  Duration stall{};                     ///< see PathEstimate::stall
+  std::uint32_t stall_round_trips = 0;  ///< the stall lasts at least so many round trips of the message's own path
+};
+
+/// `deployment.estimate` has no holds. While options are being derived, it has those from before the derivation.
+using HoldProfiler = LayerHold (*)(const Deployment& deployment);
+
+/// `layer` must live as long as the process.
+bool declare_layer_hold(std::string_view layer, HoldProfiler profiler);
+
+/// Adds the holds of the layers in the roster's stacks. Returns `unheld` itself if there are none. Borrows the roster.
+std::shared_ptr<const NetworkEstimate> with_holds(std::shared_ptr<const NetworkEstimate> unheld, const Roster& roster);
+
+/// The same deployment with an estimate that has no holds.
+Deployment without_holds(const Deployment& deployment);
+
+}  // namespace conclave
