@@ -38,6 +38,10 @@ void print(const ShrinkCommand& command, const ShrunkScenario& small) {
   std::vector<std::string> remarks{fmt::format("faults: {} before, {} after {} runs", before, faults, small.runs)};
   if (!small.complete)
     remarks.emplace_back("a limit of time or work ended the shrinking; shrink the result to continue");
+  if (small.bisected) {
+    json["bisected"] = true;
+    remarks.emplace_back("a fault with many agents was reduced by bisection, and not tried without each one of them");
+  }
   if (!small.repeats) remarks.emplace_back(kNotDeterministic);
   command.json ? fmt::print("{}\n", json_line(json)) : print_failure(small, remarks, command.out);
 }

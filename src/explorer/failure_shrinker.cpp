@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 
 #include "explorer/counterexample_file.hpp"
 #include "explorer/shrink_scenario.hpp"
 #include "process/jobs.hpp"
 #include "run/trials/trial.hpp"
+#include "scenario/fault_count.hpp"
 #include "scenario/link_loss.hpp"
 #include "scenario/yaml.hpp"
 
@@ -30,6 +32,29 @@ std::optional<Adversary> model_of_own_faults(const Scenario& scenario) {
   return model;
 }
 
+/// Replaces each `count` by the agents that it has sampled, because a change to any fault would sample others.
+void fix_victims(Value& document, const Scenario& scenario) {
+  Value* written = document.find("faults");
+  if (!written || std::ranges::none_of(written->items, has_agent_count)) return;
+  const Value& resolved = *scenario.resolved.find("faults");
+  const auto name_of_fault = [](const Value& entry) {
+    const Value* name = entry.find(entry.find("link") ? "link" : "behaviour");
+    return name && entry.find("agents") ? name->text : std::string();
+  };
+  const auto corresponds = [&](const Value& own, const Value& other) {
+    return !has_agent_count(own) || name_of_fault(own) == name_of_fault(other);
+  };
+  if (!std::ranges::equal(written->items, resolved.items, corresponds)) {  // the loader has split or dropped an entry
+    *written = resolved;
+    return;
+  }
+  for (std::size_t i = 0; i < resolved.items.size(); i++) {
+    if (!has_agent_count(written->items[i])) continue;
+    remove_key(written->items[i], "count");
+    written->items[i].set("agents", *resolved.items[i].find("agents"));
+  }
+}
+
 class FailureShrinker {
  public:
   FailureShrinker(const ShrinkOptions& options, const SearchControl& control) : options_(options), control_(control) {}
@@ -41,6 +66,7 @@ class FailureShrinker {
       std::erase_if(document.entries, [](const Value::Entry& entry) { return entry.key == "swarm"; });
       document.set("faults", *scenario.resolved.find("faults"));
     }
+    fix_victims(document, scenario);
     move_document(document, scenario, inputs, options_.out);
     RunVerdict original = run_one(document);
     control_.show_progress(++control_.schedules());
@@ -49,10 +75,10 @@ class FailureShrinker {
     failure_ = *first;
     ShrunkScenario shrunk;
     shrunk.faults_before = faults_in(document).size();
-    shrunk.document =
-        shrink_document(document, scenario.roster, options_.jobs, [this](const std::vector<Value>& batch) {
-          return control_.should_stop() ? std::nullopt : first_that_fails(batch);
-        });
+    shrunk.document = minimise_document(std::move(document), scenario.roster);
+    shrunk.bisected = std::ranges::any_of(faults_in(shrunk.document), [&](const Value& fault) {
+      return agents_of_fault(fault, scenario.roster).size() > kFewAgents;
+    });
     shrunk.check = failure_.name;
     shrunk.complete = !control_.should_stop();
     make_faults_exact(shrunk);
@@ -68,6 +94,20 @@ class FailureShrinker {
   }
 
  private:
+  /// Loss and delays often decide only which request is the first to get stuck, so they look necessary as long as the
+  /// subject must stay. Faults without which the check still fails are therefore removed, as `conclave run` calls them
+  /// redundant. Those that the original subject does not need go first, so that an unrelated failure does not win.
+  Value minimise_document(Value document, const Roster& roster) {
+    const FirstThatShows shows = [this](const std::vector<Value>& batch) {
+      return control_.should_stop() ? std::nullopt : first_that_fails(batch);
+    };
+    document = remove_needless_faults(std::move(document), roster, options_.jobs, shows);
+    any_subject_ = true;
+    document = remove_needless_faults(std::move(document), roster, options_.jobs, shows);
+    any_subject_ = false;
+    return shrink_document(std::move(document), roster, options_.jobs, shows);
+  }
+
   /// Changes nothing unless a timed run confirms the result.
   void make_faults_exact(ShrunkScenario& shrunk) {
     const Loaded loaded = load_scenario_text(write_yaml(shrunk.document), options_.out);
@@ -100,36 +140,49 @@ class FailureShrinker {
     return ended ? read_trial(*ended).verdict : RunVerdict();
   }
 
-  /// A vacuous check is chosen only if no other fails. A candidate must fail on the subject of the original.
+  /// A vacuous check is chosen only if no other fails. A candidate must fail on the subject of the last one.
   std::optional<CheckVerdict> wanted_failure(const RunVerdict& verdict) const {
     const auto subject = [](const CheckVerdict& check) { return std::tie(check.name, check.agents, check.things); };
+    const auto is_wanted = [&](const CheckVerdict& check) {
+      if (failure_.name.empty()) return options_.check.empty() || check.name == options_.check;
+      return subject(check) == subject(failure_) ||
+             (any_subject_ && check.name == failure_.name && check.state == failure_.state);
+    };
     for (const CheckVerdict& check : verdict.failures())
-      if (failure_.name.empty() ? options_.check.empty() || check.name == options_.check
-                                : subject(check) == subject(failure_))
-        return check;
+      if (is_wanted(check)) return check;
     return std::nullopt;
   }
 
-  /// Runs the candidates in parallel. The first in their order wins, so the number of jobs changes nothing.
+  /// Runs the new candidates in parallel. The first in their order wins, so the number of jobs changes nothing.
   std::optional<std::size_t> first_that_fails(const std::vector<Value>& documents) {
-    std::optional<std::size_t> first;
-    const auto job = [&](std::size_t number) { return output_of(documents[number]); };
-    run_jobs(documents.size(), {options_.jobs, options_.time_limit}, job, [&](JobResult&& ended) {
+    std::vector<std::string> texts;
+    std::vector<std::size_t> fresh;
+    for (const Value& document : documents) {
+      texts.push_back(write_yaml(document));
+      if (!verdicts_.contains(texts.back())) fresh.push_back(texts.size() - 1);
+    }
+    const auto job = [&](std::size_t number) { return output_of(documents[fresh[number]]); };
+    run_jobs(fresh.size(), {options_.jobs, options_.time_limit}, job, [&](JobResult&& ended) {
       control_.show_progress(++control_.schedules());
-      const RunVerdict verdict = read_trial(ended).verdict;
+      RunVerdict verdict = read_trial(ended).verdict;
       trials_.add(verdict.status);
-      if (first && *first < ended.tag) return;
-      if (std::optional<CheckVerdict> failure = wanted_failure(verdict)) {
-        first = ended.tag;
-        failure_ = std::move(*failure);
-      }
+      verdicts_.try_emplace(texts[fresh[ended.tag]], std::move(verdict));
     });
-    return first;
+    for (std::size_t i = 0; i < texts.size(); i++) {
+      const auto known = verdicts_.find(texts[i]);
+      std::optional<CheckVerdict> failure = known == verdicts_.end() ? std::nullopt : wanted_failure(known->second);
+      if (!failure) continue;
+      failure_ = std::move(*failure);
+      return i;
+    }
+    return std::nullopt;
   }
 
   const ShrinkOptions& options_;
   const SearchControl& control_;
   StatusCounts trials_;
+  std::map<std::string, RunVerdict> verdicts_;  ///< by the text of each candidate that has run
+  bool any_subject_ = false;                    ///< a candidate need only fail the same check
   CheckVerdict failure_;  ///< of the last accepted candidate; empty until the original scenario has failed
 };
 

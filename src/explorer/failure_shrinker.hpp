@@ -1,4 +1,4 @@
-// Minimises a failing scenario. The result fails the same check about the same subject.
+// Minimises a failing scenario. The result fails the same check. Its subject changes only if that removes a fault.
 #pragma once
 
 #include <chrono>
@@ -24,6 +24,7 @@ struct ShrinkOptions {
 struct ShrunkScenario : FailingScenario {
   std::size_t faults_before = 0;
   std::uint64_t runs = 0;
+  bool bisected = false;  ///< a fault is left with so many agents that it was not tried without each one
 };
 
 struct ShrinkResult {
