@@ -126,7 +126,13 @@ std::vector<Row> realistic_causal_rows() {
   const std::string causal = scenario_file("causal"),
                     pipeline = CONCLAVE_SOURCE_DIR "/scenarios/pipeline/pipeline.yaml";
   const auto contractors = [](std::uint32_t count) {
-    return sized("contractor", count, 12) + Settings{"crypto.signatures=modelled"};
+    return sized("contractor", count, 12) +
+           Settings{"crypto.signatures=modelled",
+                    "agents.owner.stack=[exactly_once, causal, witness, job_owner]",
+                    "agents.member.stack=[exactly_once, causal, witness, committed, auctioned, hierarchy_member]",
+                    "agents.contractor.stack=[exactly_once, causal, witness, committed, bidder]",
+                    "agents.board.stack=[exactly_once, causal, witness, pbft]",
+                    "checks.19=causal_order"};
   };
   const Settings unordered{"agents.owner.stack=[exactly_once, witness, job_owner]",
                            "agents.member.stack=[exactly_once, witness, committed, auctioned, hierarchy_member]",

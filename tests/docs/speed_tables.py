@@ -52,6 +52,14 @@ class Table:
 PHASES, WRITES = "peers/three phases", "peers/quorum writes"
 PROCESSES = "SimPy's processes"
 THOUSANDS = ("raft", "hierarchy", "hotstuff", "auction", "delivery", "tendermint", "pbft", "simplex")
+FAMILIES_ROW = "loaded/families"
+# The cases of that row, each with its agents and its load.
+LOADED = {"raft": ("1,000 Raft replicas", "20 requests per second"),
+          "hotstuff": ("1,000 HotStuff replicas", "20 requests per second"),
+          "contract_net": ("a contract net of 1,000 bidders", "10 tasks per second"),
+          "hierarchy": ("a hierarchy of 1,000 members", "200 tasks per second"),
+          "fifo": ("1,000 peers with exactly-once FIFO delivery", "10,000 messages per second"),
+          "pipeline": ("all four families in a pipeline of 1,005 agents", "5 tasks per second")}
 
 
 def readme(rows: Rows) -> str:
@@ -70,9 +78,9 @@ def readme(rows: Rows) -> str:
               "handling and signature costs, modelled signatures, no faults, no trace")
     table.add("GossipSub with 100,000 peers", f"{table.time('gossip/gossipsub')}, {table.memory('gossip/gossipsub')}",
               "ten messages of 1 kB, default options, no trace")
-    seconds, mib = ([table.figure(f"thousands/{name}.", each) for name in THOUSANDS] for each in ("seconds", "mib"))
-    table.add("1,000 agents with faults", f"{number(min(seconds))} to {number(max(seconds))} s, at most {max(mib):,.0f} MiB",
-              "`scenarios/thousands/`: several regions, 1% loss, 10% faulty agents, no timer set, no trace")
+    for position, (case, (agents, load)) in enumerate(LOADED.items()):
+        setting = "likewise" if position else "four regions, 1% loss, reordering, 10% faulty agents, no timer set"
+        table.add(agents, f"{table.time(FAMILIES_ROW, case)}, {table.memory(FAMILIES_ROW, case)}", f"{load} for 20 s; {setting}")
     table.add("the search for bugs", f"{number(table.rate('search'))} schedules per second", "4 PBFT replicas, `--requests 1`")
     return table.text()
 
@@ -94,6 +102,14 @@ def thousands(rows: Rows) -> str:
     table = Table(rows, "scenario | CPU time | memory", "---|--:|--:")
     for name in THOUSANDS:
         table.add(f"`{name}.yaml`", table.time(f"thousands/{name}."), table.memory(f"thousands/{name}."))
+    return table.text()
+
+
+def loaded(rows: Rows) -> str:
+    table = Table(rows, "agents | load | messages | CPU time | per message, against Raft", "---|---|--:|--:|--:")
+    for case, (agents, load) in LOADED.items():
+        table.add(agents, load, number(table.figure(FAMILIES_ROW, "amount", case)), table.time(FAMILIES_ROW, case),
+                  f"{number(table.rate(FAMILIES_ROW, 'raft') / table.rate(FAMILIES_ROW, case))} ×")
     return table.text()
 
 
@@ -196,5 +212,5 @@ def baselines(rows: Rows) -> str:
 
 
 BLOCKS: dict[str, Callable[[Rows], str]] = {
-    block.__name__: block for block in (readme, peers, thousands, large, search, steady, allocation, tcp, sweep,
+    block.__name__: block for block in (readme, peers, thousands, loaded, large, search, steady, allocation, tcp, sweep,
                                         coroutines, reports, decisions, layers, baselines)}

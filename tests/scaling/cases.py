@@ -208,7 +208,7 @@ CASES["delivery/per_key"] = Case(delivery(["exactly_once", "per_key"], [*RELIABL
 CASES["delivery/dag"] = Case(
     delivery(["exactly_once", "dag"], [*RELIABLE, "dependency_order"], 200, requires="50%"), (20, 160), (5, 8))
 CASES["delivery/causal"] = Case(
-    delivery(["exactly_once", "causal"], [*RELIABLE, "causal_order"], 50, answers="20%"), (40, 160), (5, 20))
+    delivery(["exactly_once", "causal"], [*RELIABLE, "causal_order"], 20, answers="20%"), (128, 512), (5, 50))
 CASES["delivery/causal_matrix"] = Case(delivery(["exactly_once", "causal"], RELIABLE, 100, answers="20%"), (8, 32), (5, 10))
 CASES["delivery/causal_broadcast"] = Case(
     delivery(["exactly_once", "causal"], [*RELIABLE, "causal_order"], 20, pattern="all"), (15, 45))
@@ -218,6 +218,11 @@ CASES["delivery/sequencer"] = Case(
     delivery(["exactly_once", "sequencer"], ["no_duplication", "common_order"], 20, pattern="all"), (15, 45), (5, 15))
 CASES["delivery/atomic_broadcast"] = Case(
     delivery(["exactly_once", "atomic_broadcast"], ["no_duplication", "common_order"], 20, pattern="all"), (12, 32), (5, 10))
+# The load does not grow with the group, so messages that no bundle needs are not hidden behind those that do.
+CASES["delivery/atomic_broadcast_sparse"] = Case(
+    lambda size, length: world([group("peer", size, "exactly_once", "atomic_broadcast", "traffic", traffic={"pattern": "all"},
+                                      workload={"arrivals": "poisson", "rate": "10/s", "duration": f"{3 * length}s"})],
+                               3000 * length + 1000, ["no_duplication", "common_order"], LOSSY), (25, 100))
 add_behaviours("delivery", "delivery/fifo", "peer", {
     "early_ack": {}, "false_ack": {"probability": "50%"},
     "replay_late": {"after": 20}, "sequence_jump": {"probability": "5%"}, "slot_equivocation": {"probability": "20%"},

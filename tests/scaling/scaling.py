@@ -3,7 +3,8 @@
 
 Each case of cases.py runs at two sizes, and at two lengths that differ by a factor of ten. A case is listed if an event
 of the larger run costs more than LIMIT times what an event of the smaller run costs. Events are messages sent and delivered,
-timers, requests and computations. The cost of starting the process is subtracted.
+timers, requests and computations. The cost of starting the process is subtracted. A case is also listed if its events per
+unit of work grow faster than complexity.py states.
 
 steady_memory.py describes the second part. The exit code is 1 if a case is listed that neither cases.INHERENT nor
 steady_memory.NEEDS explains, and 2 if a component has no case or a case cannot run.
@@ -18,6 +19,7 @@ import subprocess
 import sys
 
 import cases
+import complexity
 import steady_memory
 from measure import CaseError, Cost, measure
 
@@ -67,7 +69,7 @@ class Survey:
     def cost(self, scenario: dict) -> Cost:
         whole = measure(self.options.program, scenario, self.options.cpu_limit)
         return Cost(max(0.0, whole.seconds - self.start_up.seconds), max(0.0, whole.mebibytes - self.start_up.mebibytes),
-                    whole.events, whole.notes)
+                    whole.events, whole.notes, whole.work)
 
     def growth(self, small: dict, large: dict, expected: bool) -> Growth:
         first = self.cost(small)
@@ -88,7 +90,9 @@ class Survey:
         for dimension, growth in growths.items():
             for note in growth.large.notes if self.options.verbose else []:
                 print(f"    {dimension}: {note[:200]}")
-        return {dimension: growth.excesses() for dimension, growth in growths.items() if growth.excesses()}
+        found = {dimension: growth.excesses() for dimension, growth in growths.items()}
+        found["size, against its design"] = complexity.excesses(name, case.sizes, growths["size"].small, growths["size"].large)
+        return {dimension: excesses for dimension, excesses in found.items() if excesses}
 
 
 def without_case(program: str) -> list[str]:
