@@ -13,5 +13,6 @@ agents:
 faults:
   - { link: duplicate, kinds: [unison_result], probability: 20% }
 stop_at: 10s
+stop_after_work: 2s
 checks: [{ completion: { within: 5s, failed_most: 0 } }]
 expect: { verdict: pass }

@@ -12,6 +12,7 @@ agents:
     workload: { requests: 50, every: 500ms }
   - { group: bidder, count: 5, stack: [bidder], bidder: { cost_least: 0, cost_most: 60 } }
 stop_at: 40s
+stop_after_work: 2s
 checks: [auction_holders, auction_progress, auction_bids, auction_payments, auction_deletion, auction_permutation,
          auction_dominance, auction_trust]
 expect: { verdict: pass }
