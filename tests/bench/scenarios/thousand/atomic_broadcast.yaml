@@ -1,5 +1,7 @@
 include: regions.yaml
 title: 300 members, of which 30 restart, broadcast 10 messages per second in total order for 20 s
+strict: false  # a member loses the messages that are offered to it while it is down
+platform: { regions: { hosts: 76 } }
 agents:
   - group: peer
     count: 300

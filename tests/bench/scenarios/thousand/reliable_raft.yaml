@@ -1,5 +1,6 @@
 include: regions.yaml
 title: 300 Raft replicas under exactly_once, of which 30 restart, order 10 requests per second for 20 s
+platform: { regions: { hosts: 76 } }
 agents:
   - { group: replica, count: 300, stack: [exactly_once, raft] }
   - group: client
