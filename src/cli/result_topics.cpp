@@ -80,6 +80,11 @@ std::vector<ResultTopic> hierarchy_topics() {
        "The members without a role, and the roles without a holder, at the end of the run.",
        {"unassigned_agents", "unassigned_roles"}},
       {kOutcome,
+       {"coordination protocols", "coordination"},
+       "The scheduler, the election, the failure detector and the other settings by which the members coordinate, "
+       "including derived values.",
+       {"coordination"}},
+      {kOutcome,
        {"expected performance", "predicted performance"},
        "The makespan, messages and load that the root predicted for each job, and those that were measured. Times are "
        "in nanoseconds, and loads in thousandths.",

@@ -208,6 +208,40 @@ bool stores_on_disk(const GroupSection& group) {
   return group.disk && !traits_of(ProtocolKind::kName, group.protocol.name).own_files;
 }
 
+/// The rules that can end a run before `stop_at`: its settled point, and the end that the scenario states.
+class EarlyEnds {
+ public:
+  /// Adds the rules to the options. Borrows all other arguments.
+  EarlyEnds(const Scenario& scenario, const RunFacts& facts, CheckerSet& checkers, const NamedOutcomes& outcomes,
+            const UserWork& user_work, bool finds_settled_point, RunOptions& options)
+      : settled_(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); }),
+        idle_(scenario) {
+    for (const auto& [name, outcome] : outcomes) idle_.add(OutcomeKind::kName, name);
+    const bool settles = scenario.stop_early ? !idle_.refused() : finds_settled_point && idle_.all_idle();
+    if (settles && !scenario.stop_after_work) {
+      for (const auto& [name, outcome] : outcomes) settled_.consult(*outcome);
+      options.observers.push_back(&settled_);
+      options.end_rule = &settled_;
+      options.end_rule_ends = scenario.stop_early && idle_.all_idle();
+    }
+    work_end_ = std::make_unique<WorkEnd>(
+        scenario, facts.estimate, [&] { return last_work(scenario, outcomes, user_work); }, options.end_rule);
+    options.observers.push_back(work_end_.get());
+    if (options.end_rule || scenario.stop_after_work || !has_external_programs(scenario))
+      options.end_rule = work_end_.get();
+  }
+
+  void add_notes(const WorkLedger& ledger, Report& report) const {
+    if (auto note = idle_.note(report.result, settled_.last_event())) report.notes.push_back(*note);
+    if (auto note = work_end_->note(ledger, report.result)) report.notes.push_back(*note);
+  }
+
+ private:
+  SettledEnd settled_;
+  IdleDeclarations idle_;
+  std::unique_ptr<WorkEnd> work_end_;
+};
+
 /// `detail` and `files` are read again after the run, because an observer may give up the work table.
 Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail& detail,
                   const OutcomeFiles& files, bool finds_settled_point) {
@@ -242,20 +276,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   if (std::ranges::any_of(scenario.groups, stores_on_disk)) options.observers.push_back(&disks.emplace());
 
   PerformanceMeter performance(scenario, detail, options.observers);
-  SettledEnd settled(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); });
-  IdleDeclarations idle(scenario);
-  for (const auto& [name, outcome] : outcomes) idle.add(OutcomeKind::kName, name);
-  const bool settles = scenario.stop_early ? !idle.refused() : finds_settled_point && idle.all_idle();
-  if (settles && !scenario.stop_after_work) {
-    for (const auto& [name, outcome] : outcomes) settled.consult(*outcome);
-    options.observers.push_back(&settled);
-    options.end_rule = &settled;
-    options.end_rule_ends = scenario.stop_early && idle.all_idle();
-  }
-  WorkEnd work_end(
-      scenario, run.estimate(), [&] { return last_work(scenario, outcomes, user_work); }, options.end_rule);
-  options.observers.push_back(&work_end);
-  if (options.end_rule || scenario.stop_after_work || !has_external_programs(scenario)) options.end_rule = &work_end;
+  EarlyEnds early_ends(scenario, facts, checkers, outcomes, user_work, finds_settled_point, options);
 
   const std::uint64_t signed_before = ed25519_signatures_made();
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
@@ -285,8 +306,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   add_long_timers(run, ledger, report);
   add_advisories({.notes = session_limit_notes(ledger, scenario, run.estimate())}, report);
   if (auto note = stall.note(ledger, report.result)) report.notes.push_back(*note);
-  if (auto note = idle.note(report.result, settled.last_event())) report.notes.push_back(*note);
-  if (auto note = work_end.note(ledger, report.result)) report.notes.push_back(*note);
+  early_ends.add_notes(ledger, report);
   if (scenario.strict) report.checks.push_back(strict_check(report));
   return report;
 }
