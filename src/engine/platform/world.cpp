@@ -94,8 +94,17 @@ class World {
     std::uint32_t host = 0;                      ///< of a computation
   };
 
-  /// Of a flow, the bytes.
+  /// True if the activity has ended at this instant, and SimGrid has not reported that yet.
+  static bool has_just_finished(const sg::Activity& activity) {
+    for (simgrid::kernel::resource::Model* model : sg::Engine::get_instance()->get_all_models())
+      for (const simgrid::kernel::resource::Action& action : *model->get_finished_action_set())
+        if (action.get_activity() == activity.get_impl()) return true;
+    return false;
+  }
+
+  /// Of a flow, the bytes. SimGrid aborts if it is asked about a computation that has just finished.
   static std::uint64_t flops_left(const Live& live) {
+    if (live.computes && has_just_finished(*live.activity)) return 0;
     return static_cast<std::uint64_t>(std::min(live.activity->get_remaining() + 0.5, 1.8e19));
   }
 
