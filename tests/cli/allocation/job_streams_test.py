@@ -160,7 +160,8 @@ class KnownAnswers(StreamTest):
         self.assertAlmostEqual(5, self.latencies(self.on_hosts([1, 8, 8], document))[0], delta=0.1)
 
     def test_a_worker_with_several_cores_is_idle_while_it_has_no_task(self):
-        document = scenario(3, {"all_cores": True}, owner({"tasks": 40, "work": "1Gf"}), star={"cores": 4}, stop_at="10s")
+        document = scenario(3, {"all_cores": True}, owner({"tasks": 40, "work": "1Gf"}, requests=2, every="10s"),
+                            star={"cores": 4}, stop_at="20s")
         for worker in self.outcome(document)["profiles"][1:]:
             self.assertAlmostEqual(4.95, worker["idle_ns"] / 1e9, delta=0.02)
 

@@ -109,18 +109,18 @@ class Metrics(DiskTest):
         self.write("s.yaml", RAFT.replace("count: 3, stack: [raft]", "count: 4, stack: [pbft]").replace("hosts: 4", "hosts: 5"))
         disk = self.result('faults=[{behaviour: disk_stall, agents: "replica[3]", at: 1950ms}]', "stop_at=60s")["metrics"]["disk"]
         self.assertTrue(0 < disk["blocked_ns"] < 20 * MS, disk)  # the last request takes 20 ms from 1950 ms
-        self.assertLess(disk["utilisation"], 0.15)
+        self.assertLess(disk["utilisation"], 0.25)  # of the period of the work, which begins at 1 s
 
     def test_idle_time_does_not_hide_a_slow_disk(self):
         result = self.run_json("s.yaml", "--set", "agents.replica.disk.sync=100ms", "--set", "stop_at=60s",
                                "--set", "checks=[{progress: {within: 500ms}}]", code=CHECK_FAILED)
-        self.assertLess(result["metrics"]["disk"]["utilisation"], 0.1)
-        self.assertRegex(result["causes"][0], r"disk was syncing for \d+% of the time in which work was open")
+        self.assertGreater(result["metrics"]["disk"]["utilisation"], 0.9)
+        self.assertRegex(result["causes"][0], r"disk was saturated, busy for 9\d%")
 
     def test_a_sync_that_outlasts_the_run_counts(self):
         self.write("s.yaml", RAFT.replace("count: 3, stack: [raft]", "count: 4, stack: [pbft]").replace("hosts: 4", "hosts: 5"))
         result = self.run_json("s.yaml", "--set", "agents.replica.disk.sync=30s", "--set", "stop_at=20s", code=CHECK_FAILED)
-        self.assertAlmostEqual(19 / 20, result["metrics"]["disk"]["utilisation"], delta=0.001)
+        self.assertAlmostEqual(0.999, result["metrics"]["disk"]["utilisation"], delta=0.001)
         self.assertIn("replica[0]'s disk was saturated", result["causes"][0])
 
     def test_timers_allow_for_a_slow_disk(self):
