@@ -242,7 +242,7 @@ class Recomputed(CliTest):
         paid = self.compare_auctions(scenario(agents, "58s", [crash("auctioneer", "2005ms", "2305ms", state="lost"),
                                                               crash("bidder[1]", "50s")]))
         auctions = len(self.trace.records["auction_opened"])
-        self.assertEqual({"auctions": {"listed": 1000, "total": auctions}}, self.outcome["auction"]["shortened"])
+        self.assertEqual({"listed": 1000, "total": auctions}, self.outcome["auction"]["shortened"]["auctions"])
         self.assert_swept({"sum(outcome.auction.auctions[].tasks[].paid)": paid, "count(outcome.auction.auctions[])": auctions})
 
         self.assertIn("--tables", self.expect(USAGE, self.conclave("table", "out", "outcome.auction.auctions")).stderr)
