@@ -67,7 +67,8 @@ class GeneratorTest(unittest.TestCase):
             case = next(case for case in cases if {protocol, bottleneck, "80% load", "random phase", "lan"} <= case.features
                         and not case.scenario["faults"])
             report = judge.run(PROGRAM, case).report
-            busy = max(host[use] for host in report["metrics"]["hosts"]) * report["sim_time_s"]
+            period = report["metrics"]["period"]
+            busy = max(host[use] for host in report["metrics"]["hosts"]) * (period["until_ns"] - period["from_ns"]) / 1e9
             length = next(microseconds(group["workload"]["duration"]) for group in case.scenario["agents"] if "workload" in group)
             self.assertAlmostEqual(0.8, busy / length * 1e6, delta=0.1, msg=case.name)
 

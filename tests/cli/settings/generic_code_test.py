@@ -48,6 +48,7 @@ OTHER_MEANINGS = {
     "outcomes/models/conversation_log.cpp conversations": "a key of the results",
     "outcomes/models/models.cpp conversations": "a key of the results",
     "outcomes/outcome_keys.cpp conversations": "a key of the results",
+    "outcomes/task_executions.cpp auctioneer": "a key of the results",
     "report/explanation_plain.cpp auctioneer": "a field of events",
     "report/explanation_plain.cpp bidder": "a field of events",
     "run/judge/fault_log.cpp slow": "a word of a sentence",
