@@ -59,6 +59,36 @@ class Copies(conclave.Checker):
         shown = [repr((each.core.term, each.log, each.table, each.queue, sorted(each.seen))) for each in self.shown]
         self.require(shown == texts and len(texts) > 200, "the copies differ from the states")
 """
+# Mostly appends to a long log, which other watched values can hold too.
+LONG_CHANGES = """
+texts = []
+
+class Mine(Base):
+    async def main(self):
+        self.log, self.other = list(range(70)), None
+        for step in range(500):
+            last = self.log[-1]
+            self.random.choice([lambda: self.log.append((step, "x"))] * 14 + [
+                lambda: self.log.append(([], step)), lambda: type(last) is tuple and last[0] == [] and last[0].append(step),
+                lambda: self.log.__delitem__(slice(70, None)), lambda: self.log.__setitem__(3, step),
+                lambda: setattr(self, "other", self.random.choice([None, None, self.log, [self.log]])),
+                lambda: setattr(self, "log", self.log[:70])])()
+            if (text := repr((self.log, self.other))) not in texts[-1:]:
+                texts.append(text)
+            await asyncio.sleep(0.01)
+
+@conclave.checker("copies")
+class Copies(conclave.Checker):
+    def __init__(self):
+        self.shown = []
+
+    @conclave.invariant(Mine, "log", "other")
+    def watch(self, states):
+        self.shown.append(repr((states[0].log, states[0].other)))
+
+    def conclude(self):
+        self.require(self.shown == texts and len(texts) > 300, "the copies differ from the states")
+"""
 LOG = """
 class Mine(Base):
     async def main(self):
@@ -87,6 +117,10 @@ class Invariants(PythonTest):
         for cycle in ("False", "step == 550"):
             self.define(CHANGES.replace("CYCLE", cycle), "checks: [copies]", ALONE)
             self.simulate("--no-trace")
+
+    def test_a_long_log_is_shown_exactly_whatever_else_happens_to_it(self):
+        self.define(LONG_CHANGES, "checks: [copies]", ALONE)
+        self.simulate("--no-trace")
 
     def test_what_has_not_changed_is_not_copied_again(self):
         self.define_log("self.require(not self.last or log[0] is self.last[0], 'copied again')")

@@ -4,7 +4,7 @@ import collections
 import contextlib
 import operator
 import types
-from typing import Any, Callable, Mapping, NamedTuple
+from typing import Any, Callable, Mapping
 
 from .._declarations._registry import FunctionT
 from .._interpreter._warnings import note, remark
@@ -69,9 +69,10 @@ class _Invariant:
         return watch.snapshots.take([select(participant) for select in self.selectors], participant)
 
     def state_of(self, values: list[Any]) -> types.SimpleNamespace:
-        if self.is_flat:
-            return types.SimpleNamespace(**dict(zip(self.names, map(resolved, values))))
         state = types.SimpleNamespace()
+        if self.is_flat:
+            state.__dict__.update(zip(self.names, map(resolved, values)))
+            return state
         for name, value in zip(self.names, values):
             *outer, last = name.split(".")
             holder = state
@@ -91,10 +92,7 @@ class _Invariant:
         watch.while_spending.clear()
 
 
-class _Change(NamedTuple):
-    invariant: _Invariant
-    before: list[Any] | None
-    after: list[Any]
+_Change = tuple[_Invariant, list[Any] | None, list[Any]]  # with the values before and after
 
 
 class WatchedStates:
@@ -119,7 +117,7 @@ class WatchedStates:
                 if watch.while_spending:
                     each.report_unseen(watch, values)
                 if values is not watch.values and (watch.values is None or any(map(_differs, values, watch.values))):
-                    changes.append(_Change(each, watch.values, values))
+                    changes.append((each, watch.values, values))
                 watch.values = values
         if changes:
             self._changes[participant.id].append(changes)
@@ -130,6 +128,7 @@ class WatchedStates:
         for each, _, values in changes:
             if visible:
                 each.watches[agent].snapshots.restore()
+                each.states[agent] = None  # releases the earlier copy of a log, which can then be used again
                 each.states[agent] = each.state_of(values)
             else:
                 each.states.pop(agent, None)
@@ -149,13 +148,14 @@ class WatchedStates:
         """A sentence for each of the last steps that changed an attribute, up to the violation."""
         sentences = []
         for agent, time_ns, changes in self._latest:
-            if not changes[0].before and changes is not self._latest[-1][2]:  # an initial state explains little
+            is_initial = not changes[0][1]
+            if is_initial and changes is not self._latest[-1][2]:  # an initial state explains little
                 continue
             parts = {f"`{name}` {change_text(old, new)}" if before else f"`{name}` to {short_text(new)}": None
                      for each, before, after in changes
                      for name, old, new in zip(each.names, map(resolved, before or after), map(resolved, after))
                      if not before or _differs(new, old)}
-            verb = "changes" if changes[0].before else "sets"
+            verb = "sets" if is_initial else "changes"
             if parts:
                 sentences.append(f"At {time_ns / 1e9:.4g} s, {native.name(agent)} {verb} {', and '.join(parts)}.")
         return sentences

@@ -135,7 +135,7 @@ class Snapshots:
 
     def restore(self) -> None:
         """Undoes what a checker has done to the latest copies, because later ones share their parts."""
-        for node in native.changed_containers(self._copies):
+        for node in native.changed_containers(self._copies) if self._copies else ():
             shown, parts = self._copies[node]
             shown.clear()
             if isinstance(shown, dict):
@@ -146,12 +146,32 @@ class Snapshots:
     def _take_shared(self, values: list[Any]) -> list[Any]:
         root = self._root
         root.content[:] = values
-        for node in native.changed_containers(self._originals):
+        changed = native.changed_containers(self._originals)
+        if len(changed) == 1 and self._take_appended(changed[0]):
+            changed = ()
+        for node in changed:
             if node in self._originals:
                 self._read(node)
                 self._invalidate(node)
         taken: list[Any] = self._copy(root) if root.copy is _STALE else root.copy
         return taken
+
+    def _take_appended(self, node: _Node) -> bool:
+        """A shortcut for the most frequent change: a watched log has gained immutable entries. Returns whether that was so."""
+        root, earlier, shadow = self._root, node.copy, node.shadow
+        if type(earlier) is not LogVersion or len(node.parents) > 1 or root not in node.parents:
+            return False
+        start, parts = native.changed_parts(node.content, shadow)
+        if start < len(shadow):
+            return False
+        for part in parts:
+            if not (type(part) is tuple and _ATOMS.issuperset(map(type, part)) or self._is_immutable(part)):
+                return False
+        shadow += parts
+        earlier.log.entries += parts
+        version = node.copy = LogVersion(earlier.log)
+        root.copy = [version if each is earlier else each for each in root.copy]
+        return True
 
     def _invalidate(self, node: _Node) -> None:
         if node.copy is not _STALE:
