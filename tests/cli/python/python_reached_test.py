@@ -37,6 +37,7 @@ class Mistakes(PythonTest):
         self.assertRegex(self.advice(PING, "unhandled_message"), "^note: Mine received `mine_ping`")
         self.assertRegex(self.advice(PING + "    def on_ping(self, sender, message): pass", "unhandled_message"),
                          r"^warning: .*Mine.on_ping\(\) has no @conclave.on")
+        self.assertRegex(self.advice(PING + "    def add(self, a, b): return a + b", "unhandled_message"), "^note")
         self.assertEqual("", self.advice(PING + "    async def main(self): await self.receive()", "unhandled_message"))
 
     def test_a_checker_that_waits_for_a_message(self):

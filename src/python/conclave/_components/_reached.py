@@ -97,7 +97,8 @@ def report() -> None:
         else:
             _report_misplaced_invariants(used.component.python_class)
         if used.component.kind == "protocol":
-            _report_unhandled(used.component.python_class, sorted(kinds.keys() & _other_kinds(used).keys()))
+            unhandled = sorted(kinds.keys() & _other_kinds(used).keys())
+            _report_unhandled(used.component.python_class, {kind: kinds[kind] for kind in unhandled})
     names = [f"the counter `{each.name}`" if each.is_counter else each.name for each in reached_code()
              if not each.calls and not each.name.endswith(_NEED_FAULTS)]
     if names:
@@ -110,12 +111,21 @@ def _report_misplaced_invariants(cls: type) -> None:
         note("ignored_check", f"{place_of(getattr(cls, name))} is never called: an @invariant must be a method of a checker")
 
 
-def _report_unhandled(cls: Any, kinds: list[str]) -> None:
+def _is_written_for(method: Any, kind: type) -> bool:
+    """It takes a `sender`, names the kind in its signature or reads one of its fields, unlike any other unused helper."""
+    parameters = method.__code__.co_varnames[1:3]
+    signature = " ".join((method.__name__, *parameters, *map(str, method.__annotations__.values()))).replace("_", "").lower()
+    return (parameters[0] == "sender" or kind.__name__.lower() in signature
+            or not _source_facts.words_of_code(method.__code__).isdisjoint(getattr(kind, "_fields", ())))
+
+
+def _report_unhandled(cls: Any, kinds: dict[str, type]) -> None:
     if not kinds or hook(cls, "on_message") or "receive" in (words := _source_facts.facts().words):
         return
     text = f"{cls.__name__} received {', '.join(f'`{kind}`' for kind in kinds)}, but has no handler for that"
     forgotten = [each for each in _source_facts.own_methods(cls)
                  if each.__code__.co_argcount == 3 and not hasattr(each, "_handles") and each.__name__ not in words
+                 and any(_is_written_for(each, kind) for kind in kinds.values())
                  and not each.__name__.startswith("__") and not any(each.__name__ in vars(base) for base in cls.__mro__
                                                                     if base.__module__ not in finder.known)]
     if forgotten:
