@@ -32,6 +32,8 @@ constexpr std::int64_t kDelays[] = {3, 6, 20};
 
 /// Those that suit a field of any type.
 constexpr auto kPlainFalseWords = std::span(kFalseWords).first<3>();
+/// Those of them that need no earlier message.
+constexpr auto kConstantFalseWords = kPlainFalseWords.first<2>();
 
 /// Fields of a kind of message, and of the statements that travel in it.
 std::vector<std::string_view> fields_of(const InjectionPoint& injection_point) {
@@ -82,6 +84,41 @@ void add_single_alterations(const InjectionPoint& point, const Roster& roster, s
                      .slot = point.slot,
                      .field = FieldPath(field),
                      .says = says});
+}
+
+/// The first sender of each kind of message tells one peer, or half of them, another value of a field: in all its
+/// messages, as a consistent liar would, and in that kind alone. Their number does not grow with the group.
+std::vector<Deviation> single_equivocations(const Execution& execution, const Roster& roster,
+                                            const Adversary& adversary) {
+  std::vector<Deviation> all;
+  const auto add = [&](const InjectionPoint& point, const RecordType* kind) {
+    AgentSet half = set_of(adversary.group.agents) & ~only(point.from);
+    for (int left = std::popcount(half) / 2; left > 0; left--) half &= half - 1;
+    for (const std::string_view field : fields_of(point))
+      for (const AgentSet receivers : {std::bit_floor(half), half})
+        for (const std::string_view says : kConstantFalseWords) {
+          const Deviation lie{.act = Deviation::Act::alter,
+                              .agent = point.from,
+                              .others = receivers,
+                              .kind = kind,
+                              .field = FieldPath(field),
+                              .says = says};
+          if (receivers != 0 && std::ranges::count(all, lie) == 0) all.push_back(lie);
+        }
+  };
+  // Where there are views and clients, a twin that misses a request equivocates, and the methods by view aim it.
+  const auto has_view = [](const InjectionPoint& point) { return !point.view.any(); };
+  const bool has_clients = adversary.group.agents.count < roster.size();
+  if (adversary.byzantine == 0 || (has_clients && std::ranges::any_of(execution.injection_points, has_view)))
+    return all;
+  std::vector<const RecordType*> kinds;
+  for (const InjectionPoint& point : execution.injection_points) {
+    if (point.of_layer || !adversary.is_candidate(point.from) || std::ranges::count(kinds, point.kind) > 0) continue;
+    kinds.push_back(point.kind);
+    add(point, nullptr);
+    add(point, point.kind);
+  }
+  return all;
 }
 
 /// Draws deviations at the messages of an execution.
@@ -182,7 +219,8 @@ class MessageFaults : public Sampler {
 
 std::vector<Deviation> single_deviations(const Execution& execution, const Roster& roster, const Adversary& adversary,
                                          Duration hop) {
-  std::vector<Deviation> all = single_power_failures(execution.crash_points, roster, adversary, hop);
+  std::vector<Deviation> all = single_equivocations(execution, roster, adversary);
+  std::ranges::copy(single_power_failures(execution.crash_points, roster, adversary, hop), std::back_inserter(all));
   for (const InjectionPoint& point : execution.injection_points) {
     add_single_fates(point, execution, roster, std::max(hop, Duration(1)), all);
     if (adversary.byzantine > 0 && adversary.is_candidate(point.from) && !point.of_layer)

@@ -126,6 +126,22 @@ class Planned(conclave.Checker):
         self.assertIn("alters", self.expect(CHECK_FAILED, self.conclave(*search, "--byzantine=1")).stdout)
         self.expect(OK, self.conclave(*search))
 
+    @in_both_sizes
+    def test_a_short_search_tells_receivers_different_values(self):
+        same = """
+@conclave.checker("same", traits=conclave.Traits(checks="safety"))
+class Same(conclave.Checker):
+    @conclave.invariant(Mine, "adopted")
+    def check(self, states):
+        self.require(len({each.adopted for each in states.values()} - {None}) <= 1, "different values")
+"""
+        for form in count(["all"], FORMS):
+            with self.subTest(form):
+                self.members(signed=form in ("signed", "all"), more=same)
+                done = self.conclave("explore", "mine.yaml", "--schedules=30", "--jobs=1", "--byzantine=1", "--set=checks=[same]",
+                                     *(f"--set={each}" for each in FORMS[form]))
+                self.assertIn("alters", self.expect(CHECK_FAILED, done).stdout)
+
     def test_an_envelope_needs_a_field_that_holds_a_message(self):
         for field, problem in (("inner", "names no field"), ("number", "must be a message")):
             self.define(f"@conclave.message(envelope='{field}')\nclass Wrapped:\n    number: int\nclass Mine(Base): pass")
