@@ -83,6 +83,11 @@ struct Adversary {
   std::optional<Duration> link_faults_most;
   AgentSet loses_memory = 0;  ///< the agents of which confine() makes each restart one without memory
 
+  /// The leading groups of the family's other instances. Only their members from `group` to `plan` are set.
+  std::vector<Adversary> others;
+
+  /// The same faults, aimed at each instance in turn and within its own bounds. The first is aimed at `group`.
+  std::vector<Adversary> by_instance() const;
   bool allows(SearchedFault fault) const { return excluded[index(fault)].empty(); }
   /// Sets `with_streams`. Without any, kills and resets are not searched.
   void set_streams(AgentSet agents);

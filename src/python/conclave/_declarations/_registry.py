@@ -47,6 +47,11 @@ class Kind(NamedTuple):
     def converted(self) -> bool:
         return any(map(needs_conversion, typing.get_type_hints(self.written, include_extras=True).values()))
 
+    @property
+    def labels(self) -> tuple[str, ...]:
+        """The fields that say what a message is for. Faults select by them, and generic behaviours leave them alone."""
+        return tuple(vars(self.written).get("_labels", ()))
+
     def _field_type(self, position: int, annotation: object) -> FieldType:
         name = self.field_names[position]
         try:
@@ -129,6 +134,9 @@ def component(kind: str, base: type, name: str, family: str, traits: Traits | No
             flagged |= {"calls_models"}
             flagged |= {"relays_calls"} if getattr(cls, "_conclave_relays_calls", False) else set()
             own_traits = own_traits._with_token_counts()
+        if getattr(cls, "_conclave_submits", False):
+            flagged |= {"submits"}
+            own_traits = own_traits._replace(addresses_groups=True)
         note(Component(kind, name, cls, caller_place(), family, flagged, own_traits))
         return cls
     return declare
