@@ -17,6 +17,7 @@
 #include "behaviours/two_instances.hpp"
 #include "core/field_transplant.hpp"
 #include "core/message_parts.hpp"
+#include "words/field_leaves.hpp"
 
 namespace conclave {
 
@@ -68,12 +69,13 @@ struct Alteration : Part {
             .add("when", &Alteration::when, "only messages of this protocol step")
             .require("field", &Alteration::field,
                      "the field, as it is named in trace.jsonl; `proposals.digest` is `digest` in each record of "
-                     "`proposals`")
+                     "`proposals`, and `value[2]` is the third number, text or flag within `value`")
             .add(
                 "says", &Alteration::says,
                 "`nothing`: zero, or left out; `one`: the number, or a list with one empty entry; `next`: a number one "
                 "higher; `earlier`: what the agent's message of that kind before said; `invented`: an unknown digest "
-                "for each digest in the field. The last three leave a field alone if it has nothing to replace");
+                "for each digest in the field. The last three leave a field alone if it has nothing to replace. A "
+                "field with a position takes the first three, and `next` then also extends a text and inverts a flag");
     return table;
   }
 };
@@ -123,7 +125,13 @@ class SecondSelf final : public TwoInstances {
     if (options.alters.size() > kAlterationsMax)
       found.error(written.at,
                   fmt::format("`alters` has {} entries, {} at most", options.alters.size(), kAlterationsMax));
-    for (const Alteration& alteration : options.alters) check_field_path(alteration.field, found);
+    for (const Alteration& alteration : options.alters) {
+      const LeafName leaf(alteration.field);
+      check_field_path(std::string(leaf.field), found);
+      if (leaf.position && (alteration.says == FalseWord::earlier || alteration.says == FalseWord::invented))
+        found.error(written.at, fmt::format("`{}` cannot say `earlier` or `invented`", alteration.field),
+                    fmt::format("expected `nothing`, `one` or `next`, or else the whole field `{}`", leaf.field));
+    }
     const std::vector<Part> altered(options.alters.begin(), options.alters.end());
     for (const auto& [key, parts] : {std::pair("misses", &options.misses), std::pair("tells", &options.tells),
                                      std::pair("alters", &altered), std::pair("withholds", &options.withholds)}) {
@@ -215,7 +223,7 @@ class SecondSelf final : public TwoInstances {
   }
 
   static bool has_field(const Record& record, std::string_view name) {
-    return std::ranges::count(field_names(*record.type), name) > 0;
+    return std::ranges::count(field_names(*record.type), LeafName(name).field) > 0;
   }
 
   /// The innermost part that has the field. A path, such as `body.value`, begins at the outermost one instead.
@@ -283,6 +291,7 @@ class SecondSelf final : public TwoInstances {
   }
 
   RecordPtr altered(const Record& record, const std::string& field, FalseWord says) const {
+    if (const LeafName leaf(field); leaf.position) return with_altered_leaf(record, leaf, says);
     switch (says) {
       case FalseWord::nothing: return transplanted(record, *record.type->make(nullptr), field);
       case FalseWord::one: return with_field(record, field, std::string("\1", 1) + std::string(1000, '\0'));
@@ -292,6 +301,14 @@ class SecondSelf final : public TwoInstances {
     }
     const auto before = earlier_.find(record.type->tag);
     return before == earlier_.end() ? nullptr : transplanted(record, *before->second, field);
+  }
+
+  /// Returns nullptr if the field has no such leaf, or if that says the same already.
+  static RecordPtr with_altered_leaf(const Record& record, const LeafName& leaf, FalseWord says) {
+    const std::shared_ptr<Record> copy = record.type->make(&record);
+    if (const FieldReference field = find_field(*copy, leaf.field); field.type && leaf.position)
+      LeafEditor(*leaf.position, says == FalseWord::next, says != FalseWord::nothing).edit(field);
+    return copy->encode().bytes == record.encode().bytes ? nullptr : copy;
   }
 
   /// All agents invent the same digest. Returns nullptr if the field has none.

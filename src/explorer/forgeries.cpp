@@ -8,6 +8,7 @@
 #include "core/field_transplant.hpp"
 #include "explorer/sampler.hpp"
 #include "explorer/timed_faults.hpp"
+#include "words/field_leaves.hpp"
 
 namespace conclave {
 
@@ -42,10 +43,15 @@ void list_fields(const Record& record, const std::string& prefix, std::size_t de
     if (first && depth < kNestingMax) list_fields(*first, path + '.', depth + 1, fields);
   });
   record.type->show(*copy, list);
+  for (const std::string& leaf : searched_leaves(record).value_or(std::vector<std::string>()))
+    if (prefix.size() + leaf.size() <= FieldPath::kLengthMax)
+      fields.insert(fields.end(), std::size_t{1} << (kNestingMax - depth), {prefix + leaf, codec::FieldKind::custom});
 }
 
-std::vector<std::string_view> false_words(codec::FieldKind kind) {
+std::vector<std::string_view> false_words(const ForgedField& field) {
   using Kind = codec::FieldKind;
+  const Kind kind = field.kind;
+  if (LeafName(field.path).position) return {"nothing", "next"};
   if (kind == Kind::digest || kind == Kind::structure) return {"invented", "earlier"};
   if (kind == Kind::unsigned_integer || kind == Kind::signed_integer) return {"nothing", "next", "earlier"};
   if (kind == Kind::optional) return {"nothing", "one"};
@@ -86,7 +92,7 @@ std::vector<Schedule> each_forgery(const Schedule& parent, const InjectionPoint&
   const auto same_path = [](const ForgedField& a, const ForgedField& b) { return a.path == b.path; };
   fields.erase(std::unique(fields.begin(), fields.end(), same_path), fields.end());
   for (const ForgedField& field : fields) {
-    for (const std::string_view says : false_words(field.kind)) {
+    for (const std::string_view says : false_words(field)) {
       if (says == "earlier") continue;  // the first message of a kind has no predecessor
       all.emplace_back(parent).push_back({.act = Deviation::Act::alter,
                                           .agent = point.from,
@@ -118,7 +124,7 @@ std::optional<Schedule> with_forgery(const GeneratorInput& input) {
                        .kind = point->kind,
                        .view = sampler.chance(kForgesOneView) ? point->view : NumberFilter{},
                        .field = FieldPath(field.path),
-                       .says = sampler.any(false_words(field.kind))};
+                       .says = sampler.any(false_words(field))};
   const AgentSet receivers = sampler.chance(kForgesToAll) ? everybody(roster) : sampler.some(everybody(roster));
   AgentSet forgers = only(point->from);
   byzantine |= forgers;

@@ -11,6 +11,7 @@
 #include "scenario/draft.hpp"
 #include "scenario/selection.hpp"
 #include "words/consensus/events.hpp"
+#include "words/field_leaves.hpp"
 
 namespace conclave {
 
@@ -144,8 +145,20 @@ class CoverageObserver final : public Observer {
             mix(message.type->tag + mix(injection_point.view.number + mix(injection_point.slot.number)));
     } else {
       known->count++;
+      prefer_richer_sample(*known, event, message);
     }
     note(meaning, event.agent, message);
+  }
+
+  /// Messages of one kind can hold values of different shapes, as the calls of different methods do. The sample is
+  /// then the one with the most leaves among the first few.
+  void prefer_richer_sample(InjectionPoint& point, const Event& event, const Record& message) {
+    constexpr std::uint64_t kComparedMax = 16;
+    if (point.count > kComparedMax || std::ranges::count(plain_kinds_, point.kind) > 0) return;
+    const auto before = searched_leaves(*point.sample);
+    if (!before) return plain_kinds_.push_back(point.kind);
+    const auto now = searched_leaves(message);
+    if (now && now->size() > before->size()) point.sample = RecordPtr(event.record, &message);
   }
 
   void note(const Meaning& meaning, AgentId sender, const Record& message) {
@@ -197,7 +210,8 @@ class CoverageObserver final : public Observer {
   CrashPoints crash_points_;
   KindCounts sent_, emitted_;
   std::vector<InjectionPoint> injection_points_;
-  std::vector<std::uint64_t> said_;  ///< by agent: a sum over what is different in it
+  std::vector<const RecordType*> plain_kinds_;  ///< all messages of such a kind have the same leaves
+  std::vector<std::uint64_t> said_;             ///< by agent: a sum over what is different in it
   std::vector<std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t>> firsts_;  ///< proposals, by agent
   std::vector<Log> logs_;
   std::vector<Time> moments_;

@@ -10,6 +10,7 @@
 #include "explorer/power_failures.hpp"
 #include "explorer/sampler.hpp"
 #include "explorer/timed_faults.hpp"
+#include "words/field_leaves.hpp"
 
 namespace conclave {
 
@@ -71,17 +72,30 @@ void add_single_fates(const InjectionPoint& point, const Execution& execution, c
   for (const Duration by : {hop, late.back()}) add(Deviation::Act::duplicate, others, by);
 }
 
-void add_single_alterations(const InjectionPoint& point, const Roster& roster, std::vector<Deviation>& all) {
+Deviation single_alteration(const InjectionPoint& point, const Roster& roster, std::string_view field,
+                            std::string_view says) {
+  return {.act = Deviation::Act::alter,
+          .agent = point.from,
+          .others = everybody(roster) & ~only(point.from),
+          .kind = point.kind,
+          .view = point.view,
+          .slot = point.slot,
+          .field = FieldPath(field),
+          .says = says};
+}
+
+/// A value that is wrong but has the right shape is the plainest lie, so the first such lies in each kind of message
+/// go to the front. `leading_kinds` has the kinds that are there already.
+void add_single_alterations(const InjectionPoint& point, const Roster& roster,
+                            std::vector<const RecordType*>& leading_kinds, std::vector<Deviation>& all) {
   for (const std::string_view field : fields_of(point))
-    for (const std::string_view says : kPlainFalseWords)
-      all.push_back({.act = Deviation::Act::alter,
-                     .agent = point.from,
-                     .others = everybody(roster) & ~only(point.from),
-                     .kind = point.kind,
-                     .view = point.view,
-                     .slot = point.slot,
-                     .field = FieldPath(field),
-                     .says = says});
+    for (const std::string_view says : kPlainFalseWords) all.push_back(single_alteration(point, roster, field, says));
+  std::vector<Deviation> lies;
+  for (const std::string& leaf : searched_leaves(*point.sample).value_or(std::vector<std::string>()))
+    lies.push_back(single_alteration(point, roster, leaf, "next"));
+  const bool leads = !lies.empty() && std::ranges::count(leading_kinds, point.kind) == 0;
+  if (leads) leading_kinds.push_back(point.kind);
+  all.insert(leads ? all.begin() : all.end(), lies.begin(), lies.end());
 }
 
 /// Draws deviations at the messages of an execution.
@@ -183,10 +197,11 @@ class MessageFaults : public Sampler {
 std::vector<Deviation> single_deviations(const Execution& execution, const Roster& roster, const Adversary& adversary,
                                          Duration hop) {
   std::vector<Deviation> all = single_power_failures(execution.crash_points, roster, adversary, hop);
+  std::vector<const RecordType*> leading_kinds;
   for (const InjectionPoint& point : execution.injection_points) {
     add_single_fates(point, execution, roster, std::max(hop, Duration(1)), all);
     if (adversary.byzantine > 0 && adversary.is_candidate(point.from) && !point.of_layer)
-      add_single_alterations(point, roster, all);
+      add_single_alterations(point, roster, leading_kinds, all);
   }
   std::ranges::copy(single_timed_faults(execution, adversary, hop), std::back_inserter(all));
   for (const AgentId id : AgentRange{agent(0), roster.size()})

@@ -146,12 +146,19 @@ class Faults(RemoteTest):
         self.assertEqual(["[1] shop[0] has not answered within 1 s"], self.notes())
 
     def test_behaviours_alter_the_values_and_keep_their_types(self):
-        raises = {"behaviour": "second_self", "alters": [{"field": "value", "says": "next"}]}
+        def leaf(field, says):
+            return {"behaviour": "second_self", "alters": [{"field": field, "says": says}]}
+
+        raises = leaf("value", "next")
         for fault, value, expected in (
                 ({"behaviour": "equivocate", "share": "100%"}, "Order('a', 2)", "Order(item='a!', count=2)"),
                 ({"behaviour": "equivocate", "share": "100%", "agents": "client"}, "{'b': 2, 'a': 4}", "{'b': 3, 'a': 5}"),
                 ({"behaviour": "equivocate", "share": "100%"}, "datetime.date(2000, 1, 1)", "2000-01-02"),
                 (raises, "Order('a', 2)", "Order(item='a', count=3)"),
+                (leaf("value[0]", "nothing"), "Order('a', 2)", "Order(item='a', count=0)"),
+                (leaf("value[1]", "next"), "Order('a', 2)", "Order(item='a!', count=2)"),
+                (leaf("value[1]", "next"), "[0.5, 0.5, True]", "[0.5, 1.5, True]"),
+                (leaf("value[2]", "next"), "[0.5, 0.5, True]", "[0.5, 0.5, False]"),
                 ({"behaviour": "doubles"}, "Order('a', 2)", "Order(item='a', count=4)"),
                 (raises, "datetime.time(23)", "the answer of shop[0] to echo() is malformed")):
             with self.subTest(fault=fault, value=value):
@@ -162,6 +169,32 @@ class Faults(RemoteTest):
                             self.forward(conclave.replace(result, value=Order(result.value.item, 2 * result.value.count)))
                     """, [{"agents": "shop", **fault}])
                 self.assertEqual([expected], self.notes())
+
+
+class Search(RemoteTest):
+    """The honest side validates the class and the count of an order, but not its item."""
+    CODE = """
+        def examine(order):
+            assert not isinstance(order, Order) or order.count != 2 or order.item == "a", order
+
+        Shop.greet = lambda self: None
+        Shop.offer = lambda self: Order("a", 2)
+        Shop.take = lambda self, order=None: examine(order)
+        """
+
+    def found(self, body, counts):
+        """The larger group is the one that may lie."""
+        self.call(f"shop = self.proxy(self.group('shop')[0])\nwith contextlib.suppress(Exception):\n    await shop.greet()\n{body}",
+                  "import contextlib\n" + textwrap.dedent(self.CODE))
+        search = self.conclave("explore", "mine.yaml", "--byzantine=1", "--schedules=30", "--jobs=1", "--set=platform.star.hosts=3",
+                               f"--set=agents.{counts}.count=2")
+        return self.expect(CHECK_FAILED, search).stdout
+
+    def test_it_alters_one_part_of_a_result(self):
+        self.assertIn("Order(item='a!', count=2)", self.found("examine(await shop.offer())", "shop"))
+
+    def test_it_alters_one_part_of_an_argument(self):
+        self.assertIn("Order(item='a!', count=2)", self.found("await shop.take(Order('a', 2))", "client"))
 
 
 class Example(PythonTest):

@@ -67,7 +67,7 @@ def report(waits: Iterable[Wait], names: dict[int, str], may_lack_messages: bool
         if wait.agent in names:
             found[wait.kind].setdefault(wait.stack, []).append(names[wait.agent])
     explained = _lines(_EXPLAINED_MAIN, found.pop("stuck_main")) if may_lack_messages else []
-    return [[line, "waiting_tasks"] for line in explained] + [
+    return [[f"{line}; to make this a failure, list the check `main_returns`", "waiting_tasks"] for line in explained] + [
         [line, kind] for kind, stacks in found.items() for line in _lines(_HEADINGS[kind], stacks)]
 
 
