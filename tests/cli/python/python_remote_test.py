@@ -76,7 +76,8 @@ class Calls(RemoteTest):
                           datetime.datetime.now(), datetime.datetime.now(zone), datetime.datetime.now(datetime.timezone.utc),
                           datetime.date.today(), datetime.timedelta(1, 2), uuid.uuid4(), decimal.Decimal("-1.50"), Colour.BLUE,
                           collections.defaultdict(list, a=[1]), collections.deque([1], 5), collections.Counter("aab"), Order,
-                          pathlib.PurePath("a/b"), range(3), Noted("a message"), Model(name="a", order=[1])]:
+                          pathlib.PurePath("a/b"), range(3), Noted("a message"), Model(name="a", order=[1]),
+                          Access.READ, Access.READ | Access.WRITE, Parsed(1), Parsed("1")]:
                 echoed = await shop.echo(value=value)
                 assert (echoed, type(echoed), repr(echoed)) == (value, type(value), repr(value)), (value, echoed)
             mine = [1]
@@ -85,6 +86,19 @@ class Calls(RemoteTest):
             """, """
             import pydantic
             Point, Colour = collections.namedtuple("Point", "x y"), enum.Enum("Colour", "RED BLUE")
+
+            Access = enum.Flag("Access", "READ WRITE")
+
+            @dataclasses.dataclass
+            class Parsed:
+                source: object
+
+                @classmethod
+                def from_text(cls, text):
+                    return cls(text)
+
+                def __reduce__(self):
+                    return Parsed.from_text if isinstance(self.source, str) else Parsed, (self.source,)
 
             @dataclasses.dataclass(frozen=True, slots=True)
             class Slotted:
@@ -124,6 +138,10 @@ class Calls(RemoteTest):
             self.note(asyncio.run(both()), round(self.now, 1))
             """, main="def", host="def main")
         self.assertEqual(["done 1.0", "['done', 'done', 1] 2.0"], self.notes("--strict"))
+
+    def test_a_plain_method_may_return_a_future(self):
+        self.call("self.note(await shop.later())", "Shop.later = lambda self: asyncio.gather(self.echo(1), self.echo(2))")
+        self.assertEqual(["[1, 2]"], self.notes())
 
     def test_async_methods_need_a_loop(self):
         self.call("pass", host="def __init__")

@@ -1,6 +1,6 @@
 """Remote objects: each call of a proxy's method is an ask() to the agent that serves the object."""
 
-import types
+from collections.abc import Awaitable
 from typing import Any, Callable, NoReturn
 
 from .._declarations._records import message
@@ -78,7 +78,7 @@ def take_call(agent: Any, caller: int, call: RemoteCall) -> Any:
         result = method(*call.arguments, **call.keywords)
     except Exception as error:
         return _failure(agent.id, caller, call, error)
-    return _finish(agent.id, caller, call, result) if isinstance(result, types.CoroutineType) else RemoteResult(call.method, result)
+    return _finish(agent.id, caller, call, result) if isinstance(result, Awaitable) else RemoteResult(call.method, result)
 
 
 async def _finish(server: int, caller: int, call: RemoteCall, result: Any) -> Any:

@@ -81,7 +81,9 @@ def _parts_of(value: Any) -> tuple[Any, ...]:
     cls: Any = type(value)
     if special := _SPECIAL.get(_name(cls)):
         return special[1], special[0](value)
-    if isinstance(value, enum.Enum) and not isinstance(value, enum.Flag):
+    if isinstance(value, enum.Flag):
+        return _Calling(cls), [value.value]
+    if isinstance(value, enum.Enum):
         return _member, [list(cls).index(value)]
     if isinstance(value, BaseException) and isinstance(cls.__init__, types.FunctionType) and not any(
             isinstance(getattr(cls, name), types.FunctionType) for name in ("__reduce__", "__reduce_ex__")):
@@ -108,9 +110,13 @@ def _itself(cls: type) -> type:
 
 
 def _key_of(name: str, cls: type, maker: Callable[..., Any]) -> str:
-    if makers.setdefault(f"${name}", (cls, maker)) != (cls, maker):
-        raise TypeError(f"found two classes with the name {_name(cls)}, expected one that is defined at the top of a module")
-    return f"${name}"
+    """The instances of one class can have different makers. Each further one adds a `'` to the key."""
+    key = f"${name}"
+    while (known := makers.setdefault(key, (cls, maker))) != (cls, maker):
+        if known[0] is not cls:
+            raise TypeError(f"found two classes with the name {_name(cls)}, expected one that is defined at the top of a module")
+        key += "'"
+    return key
 
 
 def _has_plain_keys(value: Any) -> bool:

@@ -52,7 +52,7 @@ class _Snapshot:
     def _add(self, prefix: str, variables: Any, module: str | None) -> None:
         for name, value in list(variables.items()):
             self.values += 1
-            if name.startswith(("__", "_conclave", "_abc_")):
+            if name.startswith(("__", "_conclave", "_abc_", "_value2member_map_")):  # a Flag caches its combinations
                 continue
             if not issubclass(type(value), _CODE):
                 self._seen.clear()
