@@ -192,6 +192,8 @@ class Faults(RemoteTest):
 class Search(RemoteTest):
     """The honest side validates the class and the count of an order, but not its item."""
     CODE = """
+        import contextlib
+
         def examine(order):
             assert not isinstance(order, Order) or order.count != 2 or order.item == "a", order
 
@@ -202,8 +204,12 @@ class Search(RemoteTest):
 
     def found(self, body, counts):
         """The larger group is the one that may lie."""
-        self.call(f"shop = self.proxy(self.group('shop')[0])\nwith contextlib.suppress(Exception):\n    await shop.greet()\n{body}",
-                  "import contextlib\n" + textwrap.dedent(self.CODE))
+        self.call(f"""
+            shop = self.proxy(self.group("shop")[0])
+            with contextlib.suppress(conclave.RemoteError):
+                await shop.greet()
+                {body}
+            """, self.CODE)
         search = self.conclave("explore", "mine.yaml", "--byzantine=1", "--schedules=30", "--jobs=1", "--set=platform.star.hosts=3",
                                f"--set=agents.{counts}.count=2")
         return self.expect(CHECK_FAILED, search).stdout
