@@ -76,7 +76,8 @@ class Calls(RemoteTest):
                           datetime.datetime.now(), datetime.datetime.now(zone), datetime.datetime.now(datetime.timezone.utc),
                           datetime.date.today(), datetime.timedelta(1, 2), uuid.uuid4(), decimal.Decimal("-1.50"), Colour.BLUE,
                           collections.defaultdict(list, a=[1]), collections.deque([1], 5), collections.Counter("aab"), Order,
-                          pathlib.PurePath("a/b"), range(3), Noted("a message"), Model(name="a", order=[1])]:
+                          pathlib.PurePath("a/b"), range(3), Noted("a message"), Model(name="a", order=[1]),
+                          Access.READ, Access.READ | Access.WRITE, Parsed(1), Parsed("1")]:
                 echoed = await shop.echo(value=value)
                 assert (echoed, type(echoed), repr(echoed)) == (value, type(value), repr(value)), (value, echoed)
             mine = [1]
@@ -85,6 +86,19 @@ class Calls(RemoteTest):
             """, """
             import pydantic
             Point, Colour = collections.namedtuple("Point", "x y"), enum.Enum("Colour", "RED BLUE")
+
+            Access = enum.Flag("Access", "READ WRITE")
+
+            @dataclasses.dataclass
+            class Parsed:
+                source: object
+
+                @classmethod
+                def from_text(cls, text):
+                    return cls(text)
+
+                def __reduce__(self):
+                    return Parsed.from_text if isinstance(self.source, str) else Parsed, (self.source,)
 
             @dataclasses.dataclass(frozen=True, slots=True)
             class Slotted:
@@ -125,6 +139,10 @@ class Calls(RemoteTest):
             """, main="def", host="def main")
         self.assertEqual(["done 1.0", "['done', 'done', 1] 2.0"], self.notes("--strict"))
 
+    def test_a_plain_method_may_return_a_future(self):
+        self.call("self.note(await shop.later())", "Shop.later = lambda self: asyncio.gather(self.echo(1), self.echo(2))")
+        self.assertEqual(["[1, 2]"], self.notes())
+
     def test_async_methods_need_a_loop(self):
         self.call("pass", host="def __init__")
         self.assertIn("Shop.echo() needs an event loop", self.failure())
@@ -146,12 +164,19 @@ class Faults(RemoteTest):
         self.assertEqual(["[1] shop[0] has not answered within 1 s"], self.notes())
 
     def test_behaviours_alter_the_values_and_keep_their_types(self):
-        raises = {"behaviour": "second_self", "alters": [{"field": "value", "says": "next"}]}
+        def leaf(field, says):
+            return {"behaviour": "second_self", "alters": [{"field": field, "says": says}]}
+
+        raises = leaf("value", "next")
         for fault, value, expected in (
                 ({"behaviour": "equivocate", "share": "100%"}, "Order('a', 2)", "Order(item='a!', count=2)"),
                 ({"behaviour": "equivocate", "share": "100%", "agents": "client"}, "{'b': 2, 'a': 4}", "{'b': 3, 'a': 5}"),
                 ({"behaviour": "equivocate", "share": "100%"}, "datetime.date(2000, 1, 1)", "2000-01-02"),
                 (raises, "Order('a', 2)", "Order(item='a', count=3)"),
+                (leaf("value[0]", "nothing"), "Order('a', 2)", "Order(item='a', count=0)"),
+                (leaf("value[1]", "next"), "Order('a', 2)", "Order(item='a!', count=2)"),
+                (leaf("value[1]", "next"), "[0.5, 0.5, True]", "[0.5, 1.5, True]"),
+                (leaf("value[2]", "next"), "[0.5, 0.5, True]", "[0.5, 0.5, False]"),
                 ({"behaviour": "doubles"}, "Order('a', 2)", "Order(item='a', count=4)"),
                 (raises, "datetime.time(23)", "the answer of shop[0] to echo() is malformed")):
             with self.subTest(fault=fault, value=value):
@@ -162,6 +187,38 @@ class Faults(RemoteTest):
                             self.forward(conclave.replace(result, value=Order(result.value.item, 2 * result.value.count)))
                     """, [{"agents": "shop", **fault}])
                 self.assertEqual([expected], self.notes())
+
+
+class Search(RemoteTest):
+    """The honest side validates the class and the count of an order, but not its item."""
+    CODE = """
+        import contextlib
+
+        def examine(order):
+            assert not isinstance(order, Order) or order.count != 2 or order.item == "a", order
+
+        Shop.greet = lambda self: None
+        Shop.offer = lambda self: Order("a", 2)
+        Shop.take = lambda self, order=None: examine(order)
+        """
+
+    def found(self, body, counts):
+        """The larger group is the one that may lie."""
+        self.call(f"""
+            shop = self.proxy(self.group("shop")[0])
+            with contextlib.suppress(conclave.RemoteError):
+                await shop.greet()
+                {body}
+            """, self.CODE)
+        search = self.conclave("explore", "mine.yaml", "--byzantine=1", "--schedules=30", "--jobs=1", "--set=platform.star.hosts=3",
+                               f"--set=agents.{counts}.count=2")
+        return self.expect(CHECK_FAILED, search).stdout
+
+    def test_it_alters_one_part_of_a_result(self):
+        self.assertIn("Order(item='a!', count=2)", self.found("examine(await shop.offer())", "shop"))
+
+    def test_it_alters_one_part_of_an_argument(self):
+        self.assertIn("Order(item='a!', count=2)", self.found("await shop.take(Order('a', 2))", "client"))
 
 
 class Example(PythonTest):
