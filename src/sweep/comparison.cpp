@@ -168,6 +168,7 @@ class SweepComparison {
   /// For each metric, a row for each sampled parameter and a column for each design.
   std::string correlation_tables(Metrics metrics) {
     std::string out;
+    bool has_gaps = false;
     for (const MetricSamples* metric : metrics) {
       TextRows rows{{""}};
       for (const std::string& path : plan_.sampled) rows.push_back({statistics_.label(path, plan_.paths)});
@@ -176,10 +177,13 @@ class SweepComparison {
         const std::size_t row = i % plan_.sampled.size();
         if (row == 0) rows.front().push_back(effects[i].group.name);
         rows[row + 1].push_back(estimate_text(effects[i].correlation, 1, true));
+        has_gaps = has_gaps || effects[i].correlation.values == 0;
       }
       out += fmt::format("\nrank correlation of {} with each sampled parameter\n{}", metric->label, aligned_rows(rows));
     }
-    return out + "\nSpearman's coefficients with 95% confidence intervals; `report` draws the scatter plots\n";
+    out += "\nSpearman's coefficients with 95% confidence intervals; `report` draws the scatter plots\n";
+    return has_gaps ? out + "  –  no coefficient: the parameter is not a number, or it or the metric does not vary\n"
+                    : out;
   }
 
   void place(std::size_t point) {

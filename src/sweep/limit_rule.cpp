@@ -7,6 +7,7 @@
 
 #include "sweep/design.hpp"
 #include "sweep/paths.hpp"
+#include "sweep/presentation.hpp"
 #include "sweep/run_record.hpp"
 #include "sweep/unit_conversion.hpp"
 
@@ -62,6 +63,9 @@ std::optional<LimitRule::Bound> read_limit_bound(const Value::Entry& entry, cons
   if (!factor)
     diagnostics.error(entry.value.at, fmt::format("`{}` has no unit that can be converted to {}, the unit of `{}`",
                                                   entry.value.text, metric->unit, entry.key));
+  if (plain && quantity->number() > 1 && is_share_metric(*metric))
+    diagnostics.error(entry.value.at, fmt::format("`{}` is a share, so it is never above 1", entry.key),
+                      fmt::format("did you mean `{}%`?", entry.value.text));
   return LimitRule::Bound{entry.key, relation, quantity->number() / factor.value_or(1)};
 }
 
@@ -93,6 +97,10 @@ LimitRule read_limit(const LimitSection& section, const Value& written, const Sw
     diagnostics.error(name.at, unknown_parameter(name.text, sweep.paths), "list its values under `parameters`");
   else if (unordered != sweep.points.end())
     diagnostics.error(name.at, fmt::format("`{}` is not a number at the point {}", name.text, unordered->text()));
+  if (sweep.sampled.size() > 1 && std::ranges::count(sweep.sampled, rule.parameter) > 0)
+    diagnostics.error(name.at,
+                      fmt::format("`{}` is sampled together with other parameters, so it has no limit", name.text),
+                      "list its values in a `grid`");
   if (rule.share == 0) diagnostics.error(written.find("share")->at, "`share` must be more than 0%");
   if (sweep.until)
     diagnostics.error(written.at, "`limit` needs the same seeds at every value, which `until` would not give it",

@@ -10,6 +10,7 @@
 
 #include "core/assert.hpp"
 #include "sweep/intervals.hpp"
+#include "sweep/paths.hpp"
 
 namespace conclave {
 
@@ -97,13 +98,15 @@ std::vector<Limit> find_limits(const SweepPlan& plan, const MetRuns& met) {
   std::vector<Limit> limits;
   if (!plan.limit) return limits;
   const LimitRule& rule = *plan.limit;
-  const auto hardness = [&](std::size_t point) {
-    const std::string* value = plan.points[point].find(rule.parameter);
-    return parse_quantity(value ? *value : "").value_or(Quantity{}).number() * (rule.lowest ? -1 : 1);
-  };
+  std::vector<double> hardness;
+  hardness.reserve(plan.points.size());
+  for (const Point& point : plan.points) {
+    const std::string* value = point.find(rule.parameter);
+    hardness.push_back(parse_quantity(value ? *value : "").value_or(Quantity{}).number() * (rule.lowest ? -1 : 1));
+  }
   const std::vector<std::size_t> all = all_points(plan.points.size());
   for (PointSelection::Group& group : PointSelection{plan.points, plan.paths, all}.groups({rule.parameter})) {
-    std::ranges::stable_sort(group.points, {}, hardness);
+    std::ranges::stable_sort(group.points, {}, [&](std::size_t point) { return hardness[point]; });
     LimitBisection(limits.emplace_back(Limit{std::move(group)}), met).run(plan.repetitions, rule.share);
   }
   return limits;
@@ -131,6 +134,15 @@ std::string limit_interval_text(const SweepPlan& plan, const Limit& limit) {
 
 std::vector<std::string> limit_remarks(const SweepPlan& plan, const std::vector<Limit>& limits) {
   std::vector<std::string> remarks;
+  for (const std::string& path : plan.paths) {
+    const auto varies = [&](const Limit& limit) {
+      return PointSelection{plan.points, plan.paths, limit.group.points}.combinations({path}) > 1;
+    };
+    if (std::ranges::any_of(limits, varies) && path != limit_rule_in(plan).parameter)
+      remarks.push_back(fmt::format("`{}` changes together with `{}`, so its values share one limit",
+                                    short_parameter_name(path, plan.paths),
+                                    short_parameter_name(limit_rule_in(plan).parameter, plan.paths)));
+  }
   for (const Limit& limit : limits)
     if (limit.dip)
       remarks.push_back(fmt::format("the response{}{} is not monotonic: {} misses the target, but {} meets it",

@@ -47,7 +47,14 @@ PointEstimate MetricSamples::difference(std::size_t point, std::size_t baseline)
     binary = binary && is_extreme(value) && is_extreme(other->second);
   }
   if (median) return median_estimate(std::move(differences));
-  return binary ? share_difference_estimate(differences, all) : mean_estimate(differences);
+  if (binary) return share_difference_estimate(differences, all);
+  PointEstimate estimate = mean_estimate(differences);
+  const bool of_shares = std::ranges::all_of(differences, [all](double each) { return std::abs(each) <= all; });
+  if (!of_shares || !estimate.interval || (estimate.interval->low >= -all && estimate.interval->high <= all))
+    return estimate;
+  estimate.half_width.reset();
+  estimate.interval = {std::max(estimate.interval->low, -all), std::min(estimate.interval->high, all)};
+  return estimate;
 }
 
 std::pair<std::string, double> MetricSamples::display_unit() const {

@@ -80,12 +80,6 @@ std::string default_label(const MetricSpec& metric) {
   return metric.name;
 }
 
-/// Whether its values lie between 0 and 1, and are shown as percentages.
-bool is_share_metric(const MetricSpec& metric) {
-  const bool flag = metric.shape == MetricShape::verdict || metric.path.ends_with(".saturated");
-  return !metric.arithmetic && metric.unit == "1" && (flag || metric.path.ends_with("_share"));
-}
-
 class PresentationReader {
  public:
   using Tree = nlohmann::ordered_json;
@@ -185,6 +179,8 @@ class PresentationReader {
     if (of_numbers && sweep_.paths.empty()) return error("a figure needs `designs` or `parameters`", "");
     if (of_numbers && !has_numbers) error("the figure needs a metric that is a single number", "");
     if (!of_numbers && figure.contains("along")) error("`along` has no effect, because the figure draws series", "");
+    if ((shapes.contains(steps) || shapes.contains(histogram)) && figure.contains("marks"))
+      error("`marks` has no effect, because a curve has no markers", "");
     if (ys.empty() && shapes.contains(steps) && std::ranges::count(sweep_.metrics, steps, &MetricSpec::shape) < 2)
       error("a timeline needs a second time series as its `y`", "add one to `metrics`");
   }
@@ -202,6 +198,8 @@ class PresentationReader {
         if ((key == std::string_view("x") ? x : ys.front()).contains(option))
           diagnostics_.error(written.find(key)->at,
                              fmt::format("`{}` has no effect, because a heat map has a cell for each value", option));
+    if (figure.at("colour").contains("target"))
+      diagnostics_.error(written.find("colour")->at, "`target` has no effect, because a colour has no line");
     if (figure.contains("series"))
       diagnostics_.error(written.find("series")->at, "a heat map has no `series`", "use `panels`");
     std::vector<std::string> cell{x.at("parameter"), ys.front().at("parameter")};
@@ -302,6 +300,7 @@ class PresentationReader {
     if (section.max && section.min.value_or(Factor{}) >= *section.max)
       error("`max` must be above `min` and above 0", "");
     if (section.log == true && section.min == Factor{}) error("a logarithmic axis cannot begin at 0", "");
+    if (section.log == true && section.target == Factor{}) error("a logarithmic axis has no `target` at 0", "");
     if (section.label) out["label"] = *section.label;
     if (section.log) out["log"] = *section.log;
     if (section.min) out["min"] = section.min->value();
@@ -324,6 +323,11 @@ std::string read_presentation(const Value& document, const std::vector<FigureSec
   for (std::size_t i = 0; i < figures.size(); i++)
     out["figures"].push_back(reader.figure(figures[i], document.find("figures")->items[i]));
   return json_line(out);
+}
+
+bool is_share_metric(const MetricSpec& metric) {
+  const bool flag = metric.shape == MetricShape::verdict || metric.path.ends_with(".saturated");
+  return !metric.arithmetic && metric.unit == "1" && (flag || metric.path.ends_with("_share"));
 }
 
 bool converts_units(const std::string& presentation) {

@@ -10,6 +10,7 @@
 
 namespace conclave {
 
+struct MetricSpec;
 struct Sweep;
 
 struct AxisSection {
@@ -53,6 +54,9 @@ struct FigureSection {
 ///   figures   as written, with whole paths; an axis has `metric` or `parameter`, and the `factor` of its `unit`
 std::string read_presentation(const Value& document, const std::vector<FigureSection>& figures, const Sweep& sweep,
                               Diagnostics& diagnostics);
+
+/// Whether its values lie between 0 and 1, and are shown as percentages.
+bool is_share_metric(const MetricSpec& metric);
 
 /// Whether the values of some metric are converted to its `unit`. Earlier versions only renamed the unit.
 bool converts_units(const std::string& presentation);

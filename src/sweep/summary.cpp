@@ -2,6 +2,7 @@
 
 #include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 
 namespace conclave {
 
@@ -74,6 +75,14 @@ SweepSummary::SweepSummary(const Store& store, const SweepPlan& its_plan, const 
   for (std::size_t point = 0; point < plan.points.size(); point++)
     if (where.has(plan.points[point], point)) points.push_back(point);
   limits = progress.limits(plan, where);
+  // A selection takes whole searches, so it need not contain the point of a limit.
+  std::set<std::size_t> unselected;
+  for (const Limit& limit : limits)
+    if (limit.found && !where.has(plan.points[*limit.found], *limit.found)) unselected.insert(*limit.found);
+  if (unselected.empty()) return;
+  store.each_run([&](RunRecord&& run) {
+    if (plan.includes(run) && unselected.contains(run.point)) statistics.add(run);
+  });
 }
 
 SummaryJson SweepSummary::estimates_json(bool all) const {

@@ -84,6 +84,12 @@ class Shares(Study):
         [row] = self.status()["estimates"]
         self.assertTrue(row["low"] < row["estimate"] < row["high"] == 1, row)
 
+    def test_a_difference_of_fractions_stays_within_all(self) -> None:
+        self.study(set={"agents.a.workload.requests": 10}, designs={"whole": {}, "lossy": {LOSS: "50%"}}, repetitions=2,
+                   metrics=["performance.completed_share"])
+        row = self.status()["estimates"][1]
+        self.assertTrue(-1 == row["difference_low"] < row["difference"] < row["difference_high"], row)
+
     def test_medians_and_paired_differences_are_exported(self) -> None:
         self.study(set={"faults": FLOW["faults"]}, designs={"near": {}, "far": {LATENCY: "6ms"}}, repetitions=9,
                    metrics={"delay": {"path": DELAY["delay"], "unit": "ms", "summary": "median"}})
@@ -148,6 +154,18 @@ class Limits(Study):
                    limit={"highest": "latency"})
         self.assertEqual("7ms", self.status()["limits"][0]["limit"])
 
+    def test_a_parameter_that_follows_the_searched_one_is_named(self) -> None:
+        for second, named in ((["2ms", "3ms"], False), (["3ms", "4ms"], True)):
+            variants = [{"stop_at": "5s", LATENCY: ["1ms", "2ms"]}, {"stop_at": "6s", LATENCY: second}]
+            said = self.study(parameters=[{"variants": variants}], metrics=DELAY, limit={"highest": "latency"})
+            self.assertEqual(named, "`stop_at` changes together with `latency`" in said)
+            self.assertEqual(1 if named else 2, len(self.status()["limits"]))
+
+    def test_a_selection_shows_the_metrics_at_a_limit_outside_it(self) -> None:
+        said = self.study("--where", "latency > 50ms", parameters=self.STEPS, metrics=DELAY,
+                          limit={"highest": "latency", "target": {"delay": "< 15ms"}})
+        self.assertRegex(said, r"7ms .* 1 of 1 +14")
+
     @sizes.in_both_sizes
     def test_the_load_at_which_a_queue_reaches_a_mean_wait(self) -> None:
         """In M/D/1 the mean wait is S load / (2 (1 - load)). With S = 10 ms, it is 5 ms at 50 arrivals per second."""
@@ -167,6 +185,10 @@ class Limits(Study):
                                ({"highest": "latency", "target": {"delay": "1s"}}, "a bound such as"),
                                ({"highest": "latency", "target": {"delay": "< 5kB"}}, "can be converted")):
             self.assert_rejected(problem, designs={"a": {}}, parameters=self.STEPS, metrics=DELAY, limit=limit)
+        self.assert_rejected("did you mean `>= 99%`?", parameters=self.STEPS, metrics={"done": "performance.completed_share"},
+                             limit={"highest": "latency", "target": {"done": ">= 99"}})
+        self.assert_rejected("is sampled together", limit={"highest": "latency"},
+                             parameters=[{"sobol": {"points": 4, "over": {LATENCY: "1ms..9ms", "stop_at": "1s..2s"}}}])
 
 
 class Figures(Study):
@@ -232,6 +254,14 @@ class Figures(Study):
         self.assertEqual((3, 0, 96), tuple(len(drawing.findall(f".//{what}"))
                                            for what in ("*[@class='frame']", "{*}polyline", "*[@class='point']")))
 
+    def test_a_logarithmic_axis_loses_nothing_in_silence(self) -> None:
+        self.study(set={**FLOW, "faults": [{"link": "loss", "from": "0.5s", "until": "2.5s"}]}, metrics=SERIES,
+                   figures=[{"x": "time", "y": {"of": "done", "log": True}}])
+        self.assertIn("1 curve has steps at or below zero", self.conclave("report", "sweep.yaml", "-o", "figure.svg").stderr)
+        self.study(parameters=grid({LATENCY: ["1ms", "100ms"]}), metrics=DELAY,
+                   figures=[{"y": {"of": "delay", "unit": "ms", "target": 0}}])
+        self.assertNotIn("NaN", ElementTree.tostring(self.figure(), encoding="unicode"))
+
     def test_marks_can_be_hidden(self) -> None:
         for marks, shown in (({}, True), ({"marks": ["failed"]}, False)):
             self.study(parameters=grid({LOSS: ["0%", "100%"]}), metrics=["performance.offered"], figures=[marks])
@@ -246,6 +276,10 @@ class Figures(Study):
                                 ({"x": "latency", "y": "delay", "colour": "delay"}, "two parameters"),
                                 ({"x": "latency", "y": "stop_at", "colour": "delay"}, "differ in `faults[0].mean`"),
                                 ({"y": {"of": "delay", "target": 5}}, "needs a `unit`"),
+                                ({"y": {"of": "delay", "unit": "ms", "log": True, "target": 0}}, "no `target` at 0"),
+                                ({"x": "latency", "y": "stop_at", "colour": {"of": "delay", "unit": "ms", "target": 5},
+                                  "panels": "mean"}, "a colour has no line"),
+                                ({"x": "all", "marks": []}, "a curve has no markers"),
                                 ({"marks": ["faild"]}, "did you mean `failed`?")):
             self.assert_rejected(problem, set=FLOW, metrics=metrics, parameters=parameters, figures=[figure])
         self.assert_rejected("a single number", set=FLOW, metrics=SERIES, parameters=parameters, figures=[{"x": "latency"}])

@@ -78,9 +78,9 @@ export const axesOf = ({ points, parameters, metrics, correlations, has_named_me
   series: grouped(metrics.filter((metric) => metric.entry_of), (metric) => metric.entry_of).map(seriesOf),
 });
 
-export function suitsLogarithm({ numeric, estimates, min }, points) {
+export function suitsLogarithm({ numeric, estimates, min, target }, points) {
   let [low, high] = [Infinity, 0];
   for (const { mean } of points.map((point) => estimates[point]))
     if (mean !== null) [low, high] = [Math.min(low, mean), Math.max(high, mean)];
-  return numeric && min !== 0 && low > 0 && high >= LOGARITHMIC_RATIO_LEAST * low;
+  return numeric && min !== 0 && target !== 0 && low > 0 && high >= LOGARITHMIC_RATIO_LEAST * low;
 }

@@ -52,7 +52,7 @@ export function curveChoices(sweep, x, ys, points) {
   }
   const ends = points.flatMap((point) => pooled(x, point)).map(([end]) => end).sort((a, b) => a - b);
   const { unit, factor } = inSuitableUnit({ value: ends[ends.length >> 1], unit: "ns", factor: 1 });
-  const log = x.log ?? (x.min !== 0 && ends[ends.length - 1] >= 50 * ends[0]);
+  const log = x.log ?? (x.min !== 0 && x.target !== 0 && ends[ends.length - 1] >= 50 * ends[0]);
   return {
     kind: "distribution", curveOf: distributionCurve, x: axis({ ...x, log, ...(!x.unit && { unit: unit.replace("us", "µs"), factor }) }),
     ys: [axis({ label: "share that took longer", unit: "%", log: true })],
@@ -67,12 +67,14 @@ export function faultsOf(sweep, points, x) {
 }
 
 /** A curve has no markers, so the sentences carry the caveats of its point. */
-export function curveOmissions(sweep, points, x) {
-  const having = (test) => points.filter((point) => test(sweep.points[point])).length;
+export function curveOmissions(sweep, points, x, ys) {
+  const having = (test) => points.filter((point) => test(sweep.points[point], point)).length;
+  const losesSteps = (y, point) => y.log && y.entries && entriesAt(y, point).estimates.some(({ mean }) => mean !== null && mean <= 0);
   return [
     [having((point) => point.failed), "failed runs"],
     [having((point) => point.saturated), "a growing backlog"],
     [having((point) => point.incomplete), "work left undone, which latencies omit"],
+    [having((_, point) => ys.some((y) => losesSteps(y, point))), "steps at or below zero, which a logarithmic axis omits"],
     [x.isTime && having(({ faults }) => !faults || faults.some((fault) => !("from_s" in fault))),
       "faults that are not marked, because their times are not known"],
   ].filter(([count]) => count).map(([count, what]) => `${counted(count, "curve")} ${count === 1 ? "has" : "have"} ${what}.`);

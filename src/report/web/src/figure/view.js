@@ -119,7 +119,7 @@ export function viewOf(sweep, choices) {
     parts.length > PANEL_VALUES_MAX && `The panels show ${PANEL_VALUES_MAX} of ${count(parts.length)} values of ${panels.label}.`,
     omittedMetrics > 0 && `Not drawn: ${counted(omittedMetrics, "further metric")}.`,
     points.some((point) => sweep.points[point].planned) && "Some runs of these points are not done yet.",
-    ...(curveOf ? curveOmissions(sweep, points, x) : []),
+    ...(curveOf ? curveOmissions(sweep, points, x, ys) : []),
   ].filter(Boolean);
   const caption = [
     meansSentence(drawn, choices),
