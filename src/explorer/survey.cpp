@@ -166,11 +166,11 @@ std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversar
   for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
     if (state.tried[i] == 0 && could_apply(i))
       all.emplace_back(kSearchedFaults[i], adversary.excluded[i].empty() ? "too few schedules" : adversary.excluded[i]);
-  std::stable_partition(all.begin(), all.end(), [](const auto& each) {
-    return each.first == kSearchedFaults[index(SearchedFault::permanent_crashes)];
-  });
-  for (const char* fault : {"lost_state", "corrupted_messages"})
-    all.emplace_back(fault, "only from `faults` or `swarm`");
+  // These come first, because they find many bugs and need an option.
+  for (const SearchedFault first : {SearchedFault::permanent_crashes, SearchedFault::lost_state})
+    std::stable_partition(all.begin(), all.end(),
+                          [first](const auto& each) { return each.first == kSearchedFaults[index(first)]; });
+  all.emplace_back("corrupted_messages", "only from `faults` or `swarm`");
   return all;
 }
 
@@ -186,13 +186,15 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
                                          const SearchResult& result) {
   std::vector<std::string> warnings = survey.warnings;
   const bool byzantine = !result.found || byzantine_agents(result.found->schedule) != 0;
-  if (const auto& stake = adversary.stake;
-      stake && stake->faulty + (byzantine ? stake->byzantine : 0) > stake->tolerated)
-    warnings.push_back(fmt::format("a stake of up to {} of `{}` is faulty, and its protocol tolerates only {}",
-                                   stake->faulty + stake->byzantine, adversary.group.name, stake->tolerated));
-  if (!adversary.stake && adversary.f && adversary.faulty + (byzantine ? adversary.byzantine : 0) > *adversary.f)
-    warnings.push_back(fmt::format("up to {} agents of `{}` are faulty, and its protocol tolerates only f = {}",
-                                   adversary.faulty + adversary.byzantine, adversary.group.name, *adversary.f));
+  for (const Adversary& target : adversary.by_instance()) {
+    if (const auto& stake = target.stake;
+        stake && stake->faulty + (byzantine ? stake->byzantine : 0) > stake->tolerated)
+      warnings.push_back(fmt::format("a stake of up to {} of `{}` is faulty, and its protocol tolerates only {}",
+                                     stake->faulty + stake->byzantine, target.group.name, stake->tolerated));
+    if (!target.stake && target.f && target.faulty + (byzantine ? target.byzantine : 0) > *target.f)
+      warnings.push_back(fmt::format("up to {} agents of `{}` are faulty, and its protocol tolerates only f = {}",
+                                     target.faulty + target.byzantine, target.group.name, *target.f));
+  }
   const std::vector<CrashBudget> tolerated = adversary_of(scenario, {}, survey.hosts_down).crashes;
   for (const CrashBudget& budget : adversary.crashes) {
     const auto allows = [&](const CrashBudget& each) {

@@ -14,6 +14,7 @@
 namespace conclave::python {
 
 struct Component;
+class ConsensusClients;
 class EventLoop;
 class ModelCalls;
 class OpenQuestions;
@@ -25,6 +26,8 @@ class LayerPassage {
   virtual void deliver(AgentId from, const RecordPtr& body) = 0;
   /// To the receivers of the message that is being sent.
   virtual void forward(RecordPtr body) = 0;
+  /// Whether the option `kinds` lists this kind.
+  virtual bool names_kind(std::string_view kind) const = 0;
 
  protected:
   ~LayerPassage() = default;
@@ -51,6 +54,7 @@ struct Context {
   LayerPassage* passage = nullptr;
   std::shared_ptr<void>* family_state = nullptr;  ///< what a family's helpers keep for this agent
   ModelCalls* model_calls = nullptr;
+  ConsensusClients* clients = nullptr;
   OpenQuestions* questions = nullptr;
   EventLoop* loop = nullptr;
   KnownRecord input{};

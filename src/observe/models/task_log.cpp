@@ -7,12 +7,13 @@
 namespace conclave {
 
 TaskLog::TaskLog(const RunFacts& facts, const OfferLog& offers) : roster_(facts.roster), offers_(offers) {
+  owners_.resize(roster_.size());
   for (const Group& group : roster_.groups()) {
     const std::string_view kind = served_by(group);
     const bool client = kind == kModelRequestsWork;
     if (client) serving_.push_back(&group);
     const bool listed = kind != kJobsWork && kind != kPollsWork && kind != kAuctionedWork;
-    for (std::uint32_t rank = 0; rank < group.agents.count; rank++) owners_.push_back({rank, listed, client, client});
+    for (const AgentId id : group.agents) owners_[index(id)] = {group.agents.rank(id), listed, client, client};
   }
 }
 
@@ -115,6 +116,9 @@ void TaskLog::on_began(const Event& event, const TrackedConversation& conversati
   if (conversation.slot >= task_of_slot_.size()) task_of_slot_.resize(conversation.slot + std::size_t{1}, kNoTask);
   const std::uint64_t task = task_of_slot_[conversation.slot] = task_for(event, *conversation.began);
   Row* row = rows_.find(task);
+  if (!row) unattributed_++;
+  const AgentId owner = conversation.began->part_of.owner;
+  if (row && row->ended != kNever && owner != kNobody && owner != event.agent && in_ledger(owner)) late_++;
   if (!row || row->caller != index(kNobody)) return;
   row->caller = index(event.agent);
   row->event = event.number;

@@ -8,11 +8,13 @@ import importlib
 from typing import TYPE_CHECKING, Any
 
 from ._components._agent import Agent, InvalidSignature, protocol
+from ._components._counters import Counter
 from ._components._disk import Disk
 from ._components._invariants import invariant
 from ._components._layer import Behaviour, Layer, behaviour, layer
 from ._components._movement import AgentMoved
 from ._components._observers import Checker, Outcome, checker, outcome
+from ._components._remote import RemoteCall, RemoteError, RemoteFailure, RemoteResult
 from ._components._work import WorkUnitEnded, WorkUnitStarted
 from ._declarations._conversions import plain
 from ._declarations._options import option
@@ -20,6 +22,7 @@ from ._declarations._records import Record, built_in, digest, event, kind_of, me
 from ._declarations._registry import on
 from ._declarations._traits import Traits
 from ._declarations._types import AgentId, Digest, Duration, Json, Payload, Signature, Unsigned
+from ._net._packets import HttpRequest, HttpResponse
 
 if TYPE_CHECKING:
     from ._commands import explore, run, sweep
@@ -33,7 +36,8 @@ __all__ = [
     "Unsigned", "behaviour", "built_in", "checker", "digest", "event", "explore", "kind_of", "layer", "message", "on", "option",
     "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits", "WorkUnitEnded", "WorkUnitStarted", "Json", "plain",
     "AgentMoved", "Expectation",
-    "History", "Operation", "invariant",
+    "History", "Operation", "invariant", "Counter",
+    "RemoteCall", "RemoteError", "RemoteFailure", "RemoteResult", "HttpRequest", "HttpResponse",
 ]
 
 # Imported at their first use, so that a simulation does not pay for them.

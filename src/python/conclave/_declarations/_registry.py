@@ -47,12 +47,19 @@ class Kind(NamedTuple):
     def converted(self) -> bool:
         return any(map(needs_conversion, typing.get_type_hints(self.written, include_extras=True).values()))
 
+    @property
+    def labels(self) -> tuple[str, ...]:
+        """The fields that say what a message is for. Faults select by them, and generic behaviours leave them alone."""
+        return tuple(vars(self.written).get("_labels", ()))
+
     def _field_type(self, position: int, annotation: object) -> FieldType:
         name = self.field_names[position]
         try:
             found = FieldType(Form.SIGNATURE) if name == "signature" and self.signed else field_type(annotation)
             if found.form is Form.SIGNATURE and name != "signature":  # another agent's, which does not cover this message
                 return FieldType(Form.OPTIONAL, (found,))
+            if name != "body" and name == getattr(self.python_class, "_body_field") and found.form is not Form.RECORD:
+                raise TypeError("the body of an envelope must be a message")
             if position in (self.view.field, self.slot.field) and found.form not in (Form.INTEGER, Form.UNSIGNED):
                 raise TypeError("the view and the slot of a message with a role must be ints")
         except TypeError as error:
@@ -127,6 +134,9 @@ def component(kind: str, base: type, name: str, family: str, traits: Traits | No
             flagged |= {"calls_models"}
             flagged |= {"relays_calls"} if getattr(cls, "_conclave_relays_calls", False) else set()
             own_traits = own_traits._with_token_counts()
+        if getattr(cls, "_conclave_submits", False):
+            flagged |= {"submits"}
+            own_traits = own_traits._replace(addresses_groups=True)
         note(Component(kind, name, cls, caller_place(), family, flagged, own_traits))
         return cls
     return declare
