@@ -1,12 +1,13 @@
 // Capacity: in one epoch nobody holds more roles than it may, or roles that together demand more of a resource than it
 // has, or the same role twice, or two that `exclusive` names; nobody both manages and works; no role has more holders
 // than are wanted of it, and none fewer than it must have unless that has been said. What agents have is what they have
-// declared.
+// declared. The roles that a Byzantine root gives are judged when a truthful member takes its place with them.
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 
 #include "checkers/violation.hpp"
@@ -34,7 +35,12 @@ class Capacity final : public Checker {
     if (violation_) return;
     if (const auto* profile = event.record->as<ProfileDeclared>())
       profiles_[event.agent] = {profile->capacity, profile->roles_max};
-    if (!roster_.truthful(event.agent)) return;
+    if (!roster_.truthful(event.agent)) {
+      if (const auto* given = event.record->as<RoleAssigned>(); given && roster_.truthful(given->holder))
+        offered_[given->holder][given->epoch].insert_or_assign(given->role, *given);
+      return;
+    }
+    if (const auto* joined = event.record->as<MemberJoined>()) on_joined(event, *joined);
     if (const auto* certified = event.record->as<AssignmentCertified>()) on_certified(event, *certified);
     dispatch<RoleAssigned, RoleUnassigned>(*event.record, [&](const auto& record) { roles_.insert(record.role); });
     if (const auto* given = event.record->as<RoleAssigned>()) on_assigned(event, *given);
@@ -79,7 +85,7 @@ class Capacity final : public Checker {
   };
 
   struct Hierarchy {
-    Epoch epoch;
+    std::optional<Epoch> epoch;
     std::map<AgentId, Load> loads;                       ///< of the newest epoch
     std::set<std::pair<Epoch, std::string>> left_empty;  ///< roles of which it was said
   };
@@ -106,27 +112,45 @@ class Capacity final : public Checker {
   void on_assigned(const Event& event, const RoleAssigned& given) {
     if (hierarchy_.epoch != given.epoch) hierarchy_.loads.clear();
     hierarchy_.epoch = given.epoch;
+    if (const std::string problem = add_role(hierarchy_.loads[given.holder], given); !problem.empty())
+      fail(event, problem);
+  }
+
+  void on_joined(const Event& event, const MemberJoined& joined) {
+    const auto offers = offered_.find(event.agent);
+    if (offers == offered_.end()) return;
+    const auto taken = offers->second.extract(joined.epoch);
+    if (!taken || hierarchy_.epoch == joined.epoch) return;  // in a truthful root's epoch, only its own roles count
+    Load load;
+    for (const auto& [role, given] : taken.mapped()) {
+      roles_.insert(role);
+      if (const std::string problem = add_role(load, given); !problem.empty())
+        fail(event, fmt::format("follows a Byzantine root that {}", problem));
+    }
+  }
+
+  /// Returns what the root does wrong by giving the role; empty if nothing.
+  std::string add_role(Load& load, const RoleAssigned& given) {
     given_++;
     const Limits& limits = profiles_[given.holder];
-    Load& load = hierarchy_.loads[given.holder];
     const bool manages = given.role == "root" || given.role.starts_with("manager");
     const std::string holder = roster_.name(given.holder);
-    if (!load.roles.insert(given.role).second)
-      fail(event, fmt::format("gives {} the role `{}` twice", holder, given.role));
-    if (load.roles.size() > 1 && (manages || load.manages)) fail(event, fmt::format("has {} manage and work", holder));
+    if (!load.roles.insert(given.role).second) return fmt::format("gives {} the role `{}` twice", holder, given.role);
+    if (load.roles.size() > 1 && (manages || load.manages)) return fmt::format("has {} manage and work", holder);
     if (exclude_each_other(load.roles))
-      fail(event, fmt::format("gives {} the role `{}` beside one that excludes it", holder, given.role));
+      return fmt::format("gives {} the role `{}` beside one that excludes it", holder, given.role);
     load.manages = manages;
     several_ += load.roles.size() > 1;
     if (load.roles.size() > limits.roles_max)
-      fail(event, fmt::format("gives {} {} roles, where {} are the most", holder, load.roles.size(), limits.roles_max));
+      return fmt::format("gives {} {} roles, where {} are the most", holder, load.roles.size(), limits.roles_max);
     load.demand.resize(std::max(load.demand.size(), given.demand.size()));
     for (std::size_t k = 0; k < given.demand.size(); k++) {
       load.demand[k] += given.demand[k];
       const std::uint64_t has = k < limits.capacity.size() ? limits.capacity[k] : 0;
       if (load.demand[k] > has)
-        fail(event, fmt::format("asks {} of resource {} of {}, which has {}", load.demand[k], k, holder, has));
+        return fmt::format("asks {} of resource {} of {}, which has {}", load.demand[k], k, holder, has);
     }
+    return {};
   }
 
   void fail(const Event& event, const std::string& what) { violation_.note(roster_, event, what); }
@@ -135,6 +159,8 @@ class Capacity final : public Checker {
   const std::vector<std::vector<std::string>> exclusive_;
   std::map<AgentId, Limits> profiles_;
   Hierarchy hierarchy_;
+  /// The roles from Byzantine agents that their holders have not taken, by holder, epoch and name.
+  std::map<AgentId, std::map<Epoch, std::map<std::string, RoleAssigned>>> offered_;
   std::uint64_t given_ = 0;
   std::uint64_t several_ = 0;
   std::set<std::string> roles_;  ///< that were assigned or left empty

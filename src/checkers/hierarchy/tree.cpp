@@ -9,6 +9,8 @@
 // role for the member, or has dismissed it. The time does not run while the member is cut off from the root.
 //
 // Only a root gives out places, so neither time runs while too few electors are up to elect one.
+//
+// A Byzantine root's claim to have an organisation counts only if a truthful member has taken a place in it.
 
 #include <fmt/format.h>
 
@@ -70,9 +72,8 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
     // Whoever has designed it: honest managers are held to what they were told.
     if (const auto* designed = event.record->as<StructureDesigned>()) span_ = std::max(span_, designed->span);
     note_membership(event);
+    if (const auto* ready = event.record->as<StructureReady>(); ready && ready->members > 0) on_ready(event, *ready);
     if (!roster_.truthful(event.agent)) return;
-    if (const auto* ready = event.record->as<StructureReady>(); ready && ready->members > 0)
-      ready_since_ = std::min(ready_since_, event.time);
     if (const auto* joined = event.record->as<MemberJoined>()) on_joined(event, *joined);
   }
 
@@ -82,7 +83,7 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
  private:
   Verdict judge_end(const RunEnd& end) const {
     if (violation_) return violation_.verdict(places_.size());
-    if (ready_since_ == kNever) return {false, "no organisation was ever in place", 0};
+    if (in_place_since() == kNever) return {false, "no organisation was ever in place", 0};
     repairable_since_ = std::max(heal_at_, root_possible_since(end.at));
     std::size_t inside = 0;
     for (const auto& [agent, place] : places_) {
@@ -111,6 +112,19 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
     EventPlace left;  ///< its place; or its start
     Time cut_off{};   ///< when a message between it and the root last met a partition or a link that was off
   };
+
+  void on_ready(const Event& event, const StructureReady& ready) {
+    if (roster_.truthful(event.agent)) {
+      ready_since_ = std::min(ready_since_, event.time);
+      return;
+    }
+    const auto follows = [&](const auto& member) { return member.second.epoch.term == ready.epoch.term; };
+    if (ready_since_ != kNever || ready.epoch < newest_ || std::ranges::none_of(places_, follows)) return;
+    followed_since_ = std::min(followed_since_, event.time);
+    newest_ = ready.epoch, root_ = event.agent;
+  }
+
+  Time in_place_since() const { return ready_since_ != kNever ? ready_since_ : followed_since_; }
 
   void on_dropped(const Event& event) {
     const auto reason = static_cast<DropReason>(event.amount);
@@ -179,11 +193,12 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
 
   /// Why a member should have a place at the end; empty if it need not.
   std::string judge_outside(AgentId agent, const Outside& outside, Time end) const {
-    if (root_ == kNobody || !truthful_root_ || !faults_.live(agent, end) || unwanted_.contains(agent)) return {};
+    if (root_ == kNobody || !faults_.live(agent, end) || unwanted_.contains(agent)) return {};
+    if (!truthful_root_ && roster_.truthful(root_)) return {};  // a Byzantine member has taken its office
     const Group& group = roster_.group_of(root_);
     if (!group.agents.contains(agent)) return {};
-    Time since =
-        std::max({outside.left.time, outside.cut_off, repairable_since_, ready_since_, faults_.up_since(agent, end)});
+    Time since = std::max(
+        {outside.left.time, outside.cut_off, repairable_since_, in_place_since(), faults_.up_since(agent, end)});
     if (since < end && agent != root_) since = std::max(since, stalled_until(root_, agent, {since, end}));
     if (since == kNever) return {};
     if (outside_.contains(root_) || faults_.down(root_, end)) {
@@ -265,7 +280,8 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
   bool truthful_root_ = true;
   std::uint32_t span_ = 0;
   std::uint32_t most_reports_ = 0;
-  Time ready_since_ = kNever;
+  Time ready_since_ = kNever;     ///< under a truthful root
+  Time followed_since_ = kNever;  ///< under a Byzantine one
   Epoch newest_;
   AgentId root_ = kNobody;
   Violation violation_;
