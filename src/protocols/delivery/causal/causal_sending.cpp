@@ -95,7 +95,7 @@ void CausalLayer::transmit_unicasts(const View& view, const Send& send, Outbox& 
   unicasts_.next_serial();
   send.to.each(view.self, [&](AgentId to, std::uint32_t) {
     counts_unicasts_ ? knowledge_.send({to, 1, view.self}, epoch_) : void(unicasts_.add(to, view.now, overdue_));
-    if (carries_unicasts_ && overdue_.all().size() < options_.dependencies) unicasts_.expire(to, overdue_);
+    if (carries_unicasts_ && overdue_.size() < options_.dependencies) unicasts_.expire(to, overdue_);
   });
   send.to.each(view.self, [&](AgentId to, std::uint32_t) {
     const std::uint64_t number =

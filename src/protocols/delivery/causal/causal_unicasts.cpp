@@ -35,15 +35,15 @@ void OverdueUnicasts::add(const CausalCount& count) {
 }
 
 void OverdueUnicasts::retire(const CausalCount& count) {
-  std::uint64_t& delivered = retired_.get(pair_of(count), [] { return std::uint64_t{0}; });
+  std::uint64_t& delivered = retired_[pair_of(count)];
   delivered = std::max(delivered, count.count);
   const auto known = position_of(count.stream());
   if (known != counts_.end() && known->stream() == count.stream() && known->count <= delivered) counts_.erase(known);
 }
 
 bool OverdueUnicasts::retired(const CausalCount& count) const {
-  const std::uint64_t* delivered = retired_.find(pair_of(count));
-  return delivered && count.count <= *delivered;
+  const auto delivered = retired_.find(pair_of(count));
+  return delivered != retired_.end() && count.count <= delivered->second;
 }
 
 void OverdueUnicasts::forget_former_lives(const CausalKnowledge& knowledge) {

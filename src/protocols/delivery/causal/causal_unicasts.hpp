@@ -1,13 +1,14 @@
 // What `causal` with `algorithm: acknowledged` knows about unicasts that may not have been delivered yet.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <unordered_map>
 
 #include "core/time.hpp"
 #include "protocols/delivery/causal/causal_counts.hpp"
-#include "protocols/delivery/flat_table.hpp"
 
 namespace conclave {
 
@@ -15,7 +16,8 @@ namespace conclave {
 class OverdueUnicasts {
  public:
   bool empty() const { return counts_.empty(); }
-  const CausalCounts& all() const { return counts_; }
+  std::size_t size() const { return counts_.size(); }
+  CausalCounts all() const { return counts_; }
   CausalCounts sent_by(AgentId sender) const;
 
   /// Has no effect if the count is known to be delivered.
@@ -30,7 +32,7 @@ class OverdueUnicasts {
   CausalCounts::iterator position_of(const CausalStream& stream);
 
   CausalCounts counts_;
-  FlatTable<std::uint64_t> retired_;  ///< by receiver and sender
+  std::unordered_map<std::uint64_t, std::uint64_t> retired_;  ///< by receiver and sender
 };
 
 /// This agent's own unicasts. Each is open until it is confirmed or becomes overdue. Serial numbers count the sends.
