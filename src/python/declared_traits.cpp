@@ -55,7 +55,8 @@ DeclaredTraits::DeclaredTraits(const Object& declared, const ParamTable& options
                        .needs_dissemination = flag("needs_dissemination"),
                        .receivers = option("receivers"),
                        .needs_reliability = option("needs_reliability"),
-                       .suspects_after = option("suspects_after")},
+                       .suspects_after = option("suspects_after"),
+                       .holds_for = option("holds_for")},
              .checker = {.property = static_cast<PropertyKind>(choice("checks")),
                          .searched = flag("searched"),
                          .search_options = kept("search_options")}};

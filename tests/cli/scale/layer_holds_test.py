@@ -6,6 +6,15 @@ import unittest
 import yaml
 from scale_support import LOSS, ScaleTest, advisories, regions, star
 
+BATCHING = """
+import conclave
+
+
+@conclave.layer("batching", traits=conclave.Traits(holds_for="window"))
+class Batching(conclave.Layer):
+    window: conclave.Duration = conclave.option(0.3, "longest wait for a batch")
+"""
+
 
 def seconds(text):
     number, unit = re.fullmatch(r"([\d.]+)(\w+)", text).groups()
@@ -35,12 +44,13 @@ def unicasts(peers, **causal):
 
 
 class DerivedTimers(ScaleTest):
-    def timer(self, protocol, option, layers, **options):
+    def timer(self, protocol, option, layers, python=(), **options):
         """The derived value in seconds, in a group of five with a one-way delay of 100 ms."""
         groups = [{"group": "node", "count": 5, "stack": [*layers, protocol], **options}]
         if protocol == "auctioneer":
             groups.append({"group": "bidder", "count": 2, "stack": [*layers, "bidder"], **options})
-        self.simulate({"platform": star(7, "50ms"), "agents": groups, "stop_at": "1ms"})
+        self.simulate({"platform": star(7, "50ms"), "agents": groups, "stop_at": "1ms"},
+                      **({"python": python} if python else {}))
         recorded = yaml.load((self.folder / "run/scenario.yaml").read_text(), yaml.BaseLoader)["agents"][0]
         component, _, name = option.rpartition(".")
         return seconds(recorded[component or protocol][name])
@@ -55,6 +65,15 @@ class DerivedTimers(ScaleTest):
     def test_a_layer_outside_does_not(self):
         held = self.timer("raft", "exactly_once.timeout", ["exactly_once", "causal"], causal={"algorithm": "acknowledged"})
         self.assertEqual(self.timer("raft", "exactly_once.timeout", ["exactly_once"]), held)
+
+    def test_a_layer_of_the_user_declares_its_hold_with_an_option(self):
+        self.write("batching.py", BATCHING)
+        plain = self.timer("pbft", "view_timeout", [])
+        none, default, long = (self.timer("pbft", "view_timeout", ["batching"], ["batching.py"], batching=options)
+                               for options in ({"window": "0s"}, {}, {"window": "2s"}))
+        self.assertEqual(plain, none)
+        self.assertGreater(default, plain + 0.3)
+        self.assertGreater(long, default + 1.7)
 
     def test_total_order_takes_longer_than_a_direct_message(self):
         windows = [self.timer("pbft", "view_timeout", ["exactly_once", *layers])

@@ -54,6 +54,7 @@ class Traits(NamedTuple):
     joins: str = ""
     addresses_groups: bool = False
     per_instance: bool = False
+    holds_for: str = ""
 
     def _check(self) -> None:
         for name, value in self._asdict().items():
