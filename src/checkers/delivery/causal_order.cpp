@@ -21,7 +21,7 @@ namespace conclave {
 namespace {
 
 /// A clock has an entry for each agent, and each message in flight has a clock.
-constexpr std::uint32_t kAgentsMax = 2'000;
+constexpr std::uint32_t kAgentsMax = 10'000;
 
 class CausalOrder final : public DeliveryChecker {
  public:

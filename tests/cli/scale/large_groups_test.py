@@ -107,6 +107,14 @@ class Reading(ScaleTest):
         self.assertIn("11 other links", warning["text"])
 
 
+class CausalOrder(ScaleTest):
+    def test_it_checks_three_thousand_agents(self):
+        report = self.simulate({"platform": star(3000), "stop_at": "1s", "checks": ["causal_order"],
+                                "agents": [{"group": "peer", "count": 3000, "stack": ["exactly_once", "causal", "traffic"],
+                                            "traffic": {"pattern": "random"}, "workload": {"requests": 1}}]})
+        self.assertEqual(3000, report["checks"][0]["judged"])
+
+
 class Thousand(ScaleTest):
     @in_both_sizes
     def test_each_family_completes_its_work_at_default_options(self):
