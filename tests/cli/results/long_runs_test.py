@@ -28,7 +28,8 @@ class LongRuns(CliTest):
         idle = self.write("idle.yaml", SMALL.replace("pbft", "raft").replace("stop_at: 10s", "stop_at: 4h"))
         (note,) = self.run_json(idle, "--no-trace")["notes"]
         self.assertRegex(note, r"about \d+ times as fast: it ends when all work has settled\. ")
-        self.assertEqual([], self.run_json(idle, "--no-trace", "--set", "edition=1")["notes"])
+        named = self.run_json(idle, "--no-trace", "--set", "edition=1")
+        self.assertEqual(["events_after_work"], [each["kind"] for each in named["advisories"]])
 
     def test_a_large_trace_gets_a_note_that_is_no_part_of_the_results(self):
         def printed(requests):
