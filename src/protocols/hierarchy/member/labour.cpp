@@ -49,6 +49,12 @@ std::vector<OrderPtr> Labour::queued() const {
   return orders;
 }
 
+std::vector<OrderPtr> Labour::orders() const {
+  std::vector<OrderPtr> all;
+  for (const Item& item : queue_) all.push_back(item.order);
+  return all;
+}
+
 bool Labour::ready(const Item& item) const {
   if (item.computation != 0 || !missing_inputs(*item.order).empty()) return false;
   const TaskName before = item.order->follows();

@@ -76,6 +76,8 @@ class Labour {
   void receive(const View& view, TaskName result, Outbox& out);
   /// The tasks that are not under way.
   std::vector<OrderPtr> queued() const;
+  /// Those that wait and those that are under way.
+  std::vector<OrderPtr> orders() const;
   bool idle() const { return queue_.empty(); }
 
  private:

@@ -78,6 +78,7 @@ class HierarchyMember final : public Protocol {
   void take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                   std::vector<AgentId> peers, Outbox& out);
   void keep_one_window();
+  void drop_waiting_tasks();
   void take_own_tasks(const View& view, Outbox& out);
   std::set<AgentId> unchanged_since(const std::vector<std::vector<OrgNode>>& before) const;
   void send_charter(const View& view, const std::vector<OrgNode>& branch, Outbox& out);
@@ -112,6 +113,7 @@ class HierarchyMember final : public Protocol {
 
   // moves.cpp
   void move_waiting_tasks(const View& view, Outbox& out);
+  void state_load(Outbox& out);
   void on_reclaim(const View& view, AgentId from, const HierarchyReclaim& request, Outbox& out);
   bool on_returned(const View& view, AgentId from, TaskName name, Outbox& out);
   void lend(const View& view, AgentId peer, const OrderPtr& order, Outbox& out);
@@ -204,6 +206,8 @@ class HierarchyMember final : public Protocol {
   const std::unique_ptr<ModelCaller> caller_;  ///< null without the option `caller`
   Labour labour_;
   OutgoingResults outgoing_;
+  std::vector<TaskName> brought_;  ///< the tasks that it has from an earlier manager, ascending
+  bool load_stated_ = false;       ///< its manager believes that it has hidden load (team/load.hpp)
   Time idle_since_;  ///< when it last had work, or may have missed an order
 
   // Care and discipline.

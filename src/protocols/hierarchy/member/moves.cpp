@@ -6,17 +6,38 @@
 #include <vector>
 
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/team/load.hpp"
 
 namespace conclave {
 
 /// Called at each heartbeat.
 void HierarchyMember::move_waiting_tasks(const View& view, Outbox& out) {
+  state_load(out);
   if (team_.empty() || (rooted() && place_.new_term())) return;
   if (team_.take_stranded() && !rooted()) give_back(view, team_.take_hopeless(), out);
   team_.balance(view, place_.epoch(), out);
   if (!exchange_.has_peers()) return;
   exchange_.on_beat(team_.has_waiting(), place_.epoch(), out);
   seek_work(out);
+}
+
+/// Tells the manager the true load while it may differ from what the manager has given, and once more afterwards.
+void HierarchyMember::state_load(Outbox& out) {
+  if (place_.manager() == kNobody) return;
+  const bool hides = !brought_.empty() || exchange_.has_loans() || team_.hides_load();
+  if (!std::exchange(load_stated_, hides) && !hides) return;
+  HierarchyLoad load;
+  load.epoch = place_.epoch();
+  load.names = team_.held();
+  for (const std::vector<TaskName>& more : {labour_.held(), exchange_.all_lent()})
+    load.names.insert(load.names.end(), more.begin(), more.end());
+  std::ranges::sort(load.names);
+  load.names.erase(std::unique(load.names.begin(), load.names.end()), load.names.end());
+  team_.add_load(load);
+  if (team_.empty())
+    for (const OrderPtr& order : labour_.orders()) load.add(order->task);
+  std::erase_if(brought_, [&](TaskName name) { return !std::ranges::binary_search(load.names, name); });
+  out.send(place_.manager(), share(std::move(load)));
 }
 
 void HierarchyMember::on_reclaim(const View& view, AgentId from, const HierarchyReclaim& request, Outbox& out) {
@@ -34,7 +55,7 @@ void HierarchyMember::on_reclaim(const View& view, AgentId from, const Hierarchy
 
 /// False if the task has to go on to whoever gave it to this member.
 bool HierarchyMember::on_returned(const View& view, AgentId from, TaskName name, Outbox& out) {
-  if (const OrderPtr loan = exchange_.loan_to(from, name); loan && team_.has_worker_for(*loan)) {
+  if (const OrderPtr loan = exchange_.loan_to(from, name); loan && team_.has_idle_core_for(*loan)) {
     exchange_.settle(from, name);
     exchange_.note_loan();
     team_.enqueue(loan);
@@ -87,7 +108,7 @@ void HierarchyMember::on_steal(const View& view, AgentId from, const HierarchySt
 /// False if the message is of another kind.
 bool HierarchyMember::hear_moves(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
-  return dispatch<HierarchyReclaim, HierarchySteal, HierarchyNothing, HierarchySpare>(
+  return dispatch<HierarchyReclaim, HierarchySteal, HierarchyNothing, HierarchySpare, HierarchyLoad>(
       *message.body, Overload{
                          [&](const HierarchyReclaim& request) { on_reclaim(view, from, request, out); },
                          [&](const HierarchySteal& steal) { on_steal(view, from, steal, out); },
@@ -95,6 +116,9 @@ bool HierarchyMember::hear_moves(const View& view, const Message& message, Outbo
                            if (!exchange_.has(from)) return;
                            exchange_.note_answer(from, answer);
                            seek_work(out);
+                         },
+                         [&](const HierarchyLoad& load) {
+                           if (team_.note_load(from, load)) state_load(out);  // a heartbeat for each level is too slow
                          },
                          [&](const HierarchySpare&) {
                            if (!exchange_.has(from)) return;

@@ -78,7 +78,8 @@ bool HierarchyMember::entitled(const View& view, AgentId from, const HierarchyCh
 void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                                  std::vector<AgentId> peers, Outbox& out) {
   known_ = epoch;
-  if (manager != place_.manager()) contact_.on_new_manager(view.now);
+  const bool new_manager = manager != place_.manager();
+  if (new_manager) contact_.on_new_manager(view.now);
   out.cancel_timer({.name = kOrphan});
   const bool new_root = epoch.term != place_.epoch().term;
   const MemberPlace::Branches before = place_.take(manager, epoch, std::move(nodes));
@@ -94,6 +95,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   if (team_.empty() && manager != kNobody) keep_one_window();
   if (!team_.empty())  // a root that began a job alone has taken all of it
     for (const OrderPtr& order : labour_.shed(std::size_t{options_.window} * labour_.cores())) team_.enqueue(order);
+  if (new_manager && manager != kNobody) drop_waiting_tasks();
   labour_.renew(manager, epoch);
   out.emit(MemberJoined{.epoch = epoch,
                         .position = place_.nodes()[0].position,
@@ -116,6 +118,14 @@ void HierarchyMember::keep_one_window() {
   std::vector<OrderPtr> orders = team_.give_away_all();
   orders.resize(std::min<std::size_t>(orders.size(), std::size_t{options_.window} * labour_.cores()));
   for (const OrderPtr& order : orders) team_.enqueue(order);
+}
+
+/// The former manager gives this member's tasks to others, and the new one has no orders for them. If the member kept a
+/// long queue, two branches would work through it, or nobody could move it to idle workers.
+void HierarchyMember::drop_waiting_tasks() {
+  team_.give_away_all();
+  labour_.shed(std::size_t{options_.window} * labour_.cores());
+  brought_ = held();
 }
 
 /// A manager finishes what it had begun as a worker, and so do its subordinates, so nobody else gets that. The root

@@ -203,7 +203,7 @@ std::vector<TaskName> HierarchyMember::held() const {
   for (const std::vector<TaskName>& more : {labour_.held(), exchange_.all_lent()})
     all.insert(all.end(), more.begin(), more.end());
   outgoing_.append_reports(all);
-  std::sort(all.begin(), all.end());
+  if (!std::ranges::is_sorted(all)) std::ranges::sort(all);
   return all;
 }
 

@@ -74,6 +74,16 @@ void Exchange::seek(Epoch epoch, std::uint32_t skills, std::uint32_t idle, std::
   out.send(asked_, share(std::move(steal)));
 }
 
+void Exchange::seek(Epoch epoch, std::uint32_t skills, Outbox& out) {
+  if (std::exchange(was_busy_, false)) promising_.insert(peers_.begin(), peers_.end()), waiting_ = false;
+  seek(epoch, skills, promised_ + 1, core_speed_, out);
+}
+
+void Exchange::refused(Epoch epoch, std::uint32_t skills, Outbox& out) {
+  note_answer(asked_, {});
+  seek(epoch, skills, out);
+}
+
 void Exchange::note_answer(AgentId peer, const HierarchyNothing& answer) {
   if (peer == asked_) waiting_ = false;
   promised_ += std::min(answer.loans, UINT32_MAX - promised_);
@@ -84,6 +94,7 @@ void Exchange::note_answer(AgentId peer, const HierarchyNothing& answer) {
 
 /// One more peer is asked in any case, because its announcement may have been lost.
 void Exchange::busy() {
+  was_busy_ = true;
   promising_.merge(mismatched_);
   mismatched_.clear();
   if (!peers_.empty()) promising_.insert(peers_[next_++ % peers_.size()]);

@@ -42,6 +42,10 @@ class Exchange {
   bool may_seek() const { return !waiting_ && !promising_.empty(); }
   /// Asks the next such peer, unless the promised loans are enough for the idle cores.
   void seek(Epoch epoch, std::uint32_t skills, std::uint32_t idle, std::uint64_t idle_speed, Outbox& out);
+  /// Asks the next peer for one task or more, if there is one that has not refused since the last call of busy().
+  void seek(Epoch epoch, std::uint32_t skills, Outbox& out);
+  /// The peer that was asked has nothing either, so it asks the next one.
+  void refused(Epoch epoch, std::uint32_t skills, Outbox& out);
   void note_answer(AgentId peer, const HierarchyNothing& answer);
   /// A peer says that tasks wait there.
   void note_spare(AgentId peer) { promising_.insert(peer); }
@@ -87,6 +91,7 @@ class Exchange {
   void busy();
   bool lent(TaskName name) const;
   std::vector<TaskName> all_lent() const;
+  bool has_loans() const { return !lent_.empty() || !borrowed_.empty(); }
 
  private:
   struct Loan {
@@ -116,6 +121,7 @@ class Exchange {
   AgentId asked_ = kNobody;               ///< last
   std::size_t next_ = 0;                  ///< in `peers_`: the one that busy() makes promising
   bool waiting_ = false;                  ///< for an answer
+  bool was_busy_ = false;                 ///< since the last seek() that names no idle cores
   std::uint32_t promised_ = 0;            ///< loans that have not arrived
   std::uint32_t silent_beats_ = 0;        ///< since it last asked
   std::set<AgentId> refused_, unsuited_;  ///< see note_refused()

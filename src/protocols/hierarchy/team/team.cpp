@@ -159,15 +159,24 @@ void Team::adopt_inherited(const View& view) {
 void Team::note_held(AgentId agent, const std::vector<TaskName>& held) {
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return;
-  known->second.inherited = held;
-  std::erase_if(known->second.inherited, [&](TaskName name) { return held_.contains(name); });
+  Report& report = known->second;
+  report.inherited.clear();
+  auto given = report.given.begin();  // nearly all are among these, so walking both lists saves a search for each
+  for (const TaskName name : held) {
+    while (given != report.given.end() && given->first < name) ++given;
+    const bool is_given = given != report.given.end() && given->first == name && !given->second.over;
+    if (!is_given && !held_.contains(name)) report.inherited.push_back(name);
+  }
 }
 
 std::vector<TaskName> Team::held() const {
-  std::set<TaskName> all = held_;
+  std::vector<TaskName> all(held_.begin(), held_.end());
   for (const auto& [agent, report] : reports_)
-    if (report.joined) all.insert(report.inherited.begin(), report.inherited.end());
-  return {all.begin(), all.end()};
+    if (report.joined) all.insert(all.end(), report.inherited.begin(), report.inherited.end());
+  if (all.size() == held_.size()) return all;
+  std::ranges::sort(all);
+  all.erase(std::unique(all.begin(), all.end()), all.end());
+  return all;
 }
 
 std::map<TaskName, Team::Progress> Team::progress(Time now) const {

@@ -41,6 +41,8 @@
 
 namespace conclave {
 
+struct HierarchyLoad;
+
 class Team {
  public:
   struct Rules {
@@ -188,6 +190,14 @@ class Team {
   };
   /// A report returns a task untried.
   Returned note_returned(const View& view, AgentId report, TaskName name);
+  /// Whether a worker below could start the task at once.
+  bool has_idle_core_for(const HierarchyDelegate& order) const;
+  /// A report states its true load (load.hpp). True if that changes what this manager knows.
+  bool note_load(AgentId report, const HierarchyLoad& load);
+  /// Adds the tasks that wait here, and the load of each report.
+  void add_load(HierarchyLoad& load) const;
+  /// True if that load may differ from the tasks that this manager was given.
+  bool hides_load() const;
 
  private:
   struct Given {
@@ -246,7 +256,19 @@ class Team {
     Time newest_settled{};              ///< the latest `at` of the tasks that it has reported
     bool several_roles = false;         ///< of one of its workers
     std::uint32_t idle_beats = 0;       ///< heartbeats in a row at which it had an idle worker
+    std::int64_t hidden_cores = 0;      ///< by which its load exceeds what it was given (load.hpp)
+    std::vector<std::int64_t> hidden_by_kind;
+    std::vector<TaskName> borrowed;  ///< that it has, although this manager has given them to another report
+    std::uint32_t load_age = 0;      ///< heartbeats since it has stated its load
 
+    bool hides_load() const { return hidden_cores != 0 || !hidden_by_kind.empty(); }
+    std::int64_t free_cores() const {
+      return std::int64_t{workers} - static_cast<std::int64_t>(given_cores) - hidden_cores;
+    }
+    std::int64_t free_cores(std::uint32_t kind) const {
+      const std::int64_t hidden = kind < hidden_by_kind.size() ? hidden_by_kind[kind] : 0;
+      return std::int64_t{count_at(by_kind, kind)} - count_at(given_by_kind, kind) - hidden;
+    }
     bool accepts(TaskName name) const {
       return joined && !missed.contains(name) && overdue.size() < std::max(1u, workers);
     }
@@ -347,6 +369,8 @@ class Team {
   Opening opening_for(const View& view, const HierarchyDelegate& order, std::uint32_t idle_beats) const;
   std::uint32_t reclaim(AgentId claimant, const GivenFilter& wanted, const GivenFilter& take_place, Epoch epoch,
                         Outbox& out);
+  std::vector<Given*> tasks_in(Report& report);
+  Workforce::Choice or_idle(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best) const;
   void drop_outdated_plans();
 
   Rules rules_;

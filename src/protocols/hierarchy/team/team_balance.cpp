@@ -9,7 +9,7 @@
 //
 // A manager counts cores: a branch has an idle worker if it has fewer tasks of a kind than workers for it, and a
 // waiting task if it has more. A task stays if the idle worker would end it later, because it is slow or lacks the
-// data.
+// data. A branch whose load differs from what it was given says so (load.hpp).
 
 #include <algorithm>
 #include <chrono>
@@ -17,6 +17,7 @@
 #include <utility>
 #include <vector>
 
+#include "protocols/hierarchy/team/load.hpp"
 #include "protocols/hierarchy/team/team.hpp"
 
 namespace conclave {
@@ -25,6 +26,12 @@ namespace {
 
 /// A worker that is idle at only one heartbeat may be about to get a task anyway.
 constexpr std::uint32_t kIdleBeatsUntilReclaim = 2;
+
+/// A load that is not stated again for this many heartbeats has ended, and the message that said so was lost.
+constexpr std::uint32_t kLoadBeatsMax = 3;
+
+/// Of two ends of a task, the later one is as good if it is within this part of the task's time.
+constexpr std::int64_t kTolerance = 8;
 
 bool needs_role(const HierarchyDelegate& order) {
   return order.kind == OrderKind::by_role && order.task.kind != kNoSkill;
@@ -42,23 +49,66 @@ OrderPtr without_plan(const OrderPtr& order) {
 }  // namespace
 
 std::int64_t Team::free_cores(const Report& report, const HierarchyDelegate& order) {
-  const std::int64_t all = std::int64_t{report.workers} - static_cast<std::int64_t>(report.given_cores);
+  const std::int64_t all = report.free_cores();
   if (!needs_role(order)) return all;
-  const std::uint32_t kind = order.task.kind;
-  const std::int64_t own = std::int64_t{count_at(report.by_kind, kind)} - count_at(report.given_by_kind, kind);
+  const std::int64_t own = report.free_cores(order.task.kind);
   return report.several_roles ? std::min(all, own) : own;
 }
 
 bool Team::has_idle_worker(const Report& report) {
   for (std::uint32_t kind = 0; !report.several_roles && kind < report.by_kind.size(); kind++)
-    if (count_at(report.given_by_kind, kind) < report.by_kind[kind]) return true;
-  return report.given_cores < report.workers;
+    if (report.free_cores(kind) > 0) return true;
+  return report.free_cores() > 0;
 }
 
 bool Team::has_excess(const Report& report) {
   for (std::uint32_t kind = 0; kind < report.by_kind.size(); kind++)
-    if (report.by_kind[kind] > 0 && count_at(report.given_by_kind, kind) > report.by_kind[kind]) return true;
-  return report.given_cores > report.workers;
+    if (report.by_kind[kind] > 0 && report.free_cores(kind) < 0) return true;
+  return report.free_cores() < 0;
+}
+
+bool Team::note_load(AgentId from, const HierarchyLoad& load) {
+  const auto known = reports_.find(from);
+  if (known == reports_.end()) return false;
+  Report& report = known->second;
+  HierarchyLoad counted;
+  report.borrowed.clear();
+  for (const TaskName name : load.names) {
+    if (const auto given = report.given.find(name); given != report.given.end()) {
+      counted.add(given->second.order->task);
+    } else if (held_.contains(name)) {
+      report.borrowed.push_back(name);
+    }
+  }
+  std::vector<std::int64_t> by_kind(kKinds);
+  for (std::uint32_t kind = 0; kind < kKinds; kind++)
+    by_kind[kind] = std::int64_t{count_at(load.by_kind, kind)} - count_at(counted.by_kind, kind);
+  while (!by_kind.empty() && by_kind.back() == 0) by_kind.pop_back();
+  const std::int64_t cores = static_cast<std::int64_t>(std::min<std::uint64_t>(load.cores, UINT32_MAX)) -
+                             static_cast<std::int64_t>(counted.cores);
+  const bool changed = cores != report.hidden_cores || by_kind != report.hidden_by_kind;
+  report.hidden_cores = cores, report.hidden_by_kind = std::move(by_kind), report.load_age = 0;
+  return changed;
+}
+
+void Team::add_load(HierarchyLoad& load) const {
+  for (const auto& [rank, order] : queue_) load.add(order->task);
+  for (const auto& [agent, report] : reports_) {
+    load.cores += static_cast<std::uint64_t>(std::max<std::int64_t>(0, report.workers - report.free_cores()));
+    load.by_kind.resize(std::max({load.by_kind.size(), report.given_by_kind.size(), report.hidden_by_kind.size()}));
+    for (std::uint32_t kind = 0; kind < load.by_kind.size(); kind++)
+      load.by_kind[kind] += static_cast<std::uint32_t>(
+          std::max<std::int64_t>(0, count_at(report.by_kind, kind) - report.free_cores(kind)));
+  }
+}
+
+bool Team::hides_load() const {
+  return !doubled_.empty() || std::ranges::any_of(reports_, [](const auto& each) { return each.second.hides_load(); });
+}
+
+bool Team::has_idle_core_for(const HierarchyDelegate& order) const {
+  const auto is_idle = [&](const auto& each) { return each.second.joined && free_cores(each.second, order) > 0; };
+  return has_worker_for(order) && std::ranges::any_of(reports_, is_idle);
 }
 
 bool Team::has_waiting() const {
@@ -68,8 +118,8 @@ bool Team::has_waiting() const {
 Team::IdleCores Team::idle_cores() const {
   IdleCores idle;
   for (const auto& [agent, report] : reports_) {
-    if (!report.joined || report.given_cores >= report.workers || !workforce_.has(agent)) continue;
-    const auto cores = static_cast<std::uint32_t>(report.workers - report.given_cores);
+    if (!report.joined || report.free_cores() <= 0 || !workforce_.has(agent)) continue;
+    const auto cores = static_cast<std::uint32_t>(report.free_cores());
     idle.skills |= workforce_.kind(agent).skills;
     idle.cores += cores;
     idle.speed += workforce_.kind(agent).speed * cores;
@@ -114,35 +164,67 @@ Team::Opening Team::opening_for(const View& view, const HierarchyDelegate& order
   return opening;
 }
 
+/// The estimates name a worker of the branch, but the branch decides for itself, and may have work that they lack. So
+/// they can show an idle worker in a branch that has none, and the count of cores has the last word.
+Workforce::Choice Team::or_idle(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best) const {
+  if (best.worker == kNobody || order.kind == OrderKind::by_manager || follows_plan(order)) return best;
+  const Report& report = reports_.at(agent(best.branch));
+  if ((report.members == 1 && !report.hides_load()) || free_cores(report, order) > 0) return best;
+  const AgentId worker = opening_for(view, order, 0).worker;
+  if (worker == kNobody) return best;
+  const Time arrival = arrival_time(view, missing_bytes(order, agent(workforce_.kind(worker).branch)));
+  const Workforce::Choice idle = workforce_.of(worker, work_of(order), arrival);
+  return arrival + idle.takes <= best.done + best.takes / kTolerance && has_room_for(idle, order) ? idle : best;
+}
+
 /// A task that has not started needs all its time from now on, and one that is late may be as late again.
 bool Team::ends_no_later(const View& view, const Given& given, Time done) const {
-  constexpr std::int64_t kTolerance = 8;  // as a part of the task's time
   const Duration left = std::max(std::chrono::abs(given.due - view.now), rules_.latency + given.takes);
   return done - view.now <= left + given.takes / kTolerance;
 }
 
+/// Those that it was given, and those that it has borrowed from another report.
+std::vector<Team::Given*> Team::tasks_in(Report& report) {
+  std::vector<Given*> tasks;
+  for (auto& [name, given] : report.given) tasks.push_back(&given);
+  for (const TaskName name : report.borrowed) {
+    const auto lender = std::ranges::find_if(reports_, [&](auto& each) { return each.second.given.contains(name); });
+    if (lender != reports_.end() && !report.given.contains(name)) tasks.push_back(&lender->second.given.at(name));
+  }
+  std::ranges::sort(tasks, {}, [](const Given* given) { return given->order->name; });
+  return tasks;
+}
+
 /// Asks each branch with waiting tasks for those that are `wanted`, one class at a time. `take_place` is called once
 /// for each task that is asked for, and returns false if there is no place for it.
+///
+/// This manager has no orders for the tasks that a branch has brought from an earlier organisation, so it cannot move
+/// them. It asks for all that wait, and they go up to a manager that can.
 std::uint32_t Team::reclaim(AgentId claimant, const GivenFilter& wanted, const GivenFilter& take_place, Epoch epoch,
                             Outbox& out) {
   std::uint32_t total = 0;
   for (auto& [agent, report] : reports_) {
     if (!report.joined || !has_excess(report)) continue;
-    std::map<PlacementClass, HierarchyReclaim> requests;
-    for (const auto& [name, given] : report.given) {
+    if (const auto most = static_cast<std::uint32_t>(report.inherited.size()); most > 0 && report.hides_load())
+      out.send(agent, share(HierarchyReclaim{.epoch = epoch, .names = report.inherited, .most = most}));
+    std::map<PlacementClass, std::pair<HierarchyReclaim, std::vector<Given*>>> requests;
+    for (Given* task : tasks_in(report)) {
+      const Given& given = *task;
       const HierarchyDelegate& order = *given.order;
       const TaskDetails& details = details_of(order.task);
       const bool there = !given.waits && given.transfer == 0 && !given.finished && !given.over;
-      const bool bound = order.kind == OrderKind::by_manager || details.previous != kNoTask || doubled_.contains(name);
+      const bool bound = order.kind == OrderKind::by_manager || details.previous != kNoTask;
       const std::int64_t waiting = -free_cores(report, order);
       if (!there || bound || waiting <= 0 || !wanted(given)) continue;
-      HierarchyReclaim& request = requests[placement_class(order)];
-      request.names.push_back(name);
+      auto& [request, tasks] = requests[placement_class(order)];
+      request.names.push_back(order.name);
+      tasks.push_back(task);
       if (std::int64_t{request.most} * details.cores < waiting && take_place(given)) request.most++;
     }
-    for (auto& [what, request] : requests) {
+    for (auto& [what, entry] : requests) {
+      auto& [request, tasks] = entry;
       if (request.most == 0) continue;
-      for (const TaskName name : request.names) report.given.at(name).claimant = claimant;
+      for (Given* task : tasks) task->claimant = claimant;
       total += request.most;
       request.epoch = epoch;
       out.send(agent, share(std::move(request)));
@@ -160,6 +242,7 @@ void Team::balance(const View& view, Epoch epoch, Outbox& out) {
   const Time last_beat = std::exchange(balanced_at_, view.now);
   bool idle = false;
   for (auto& [agent, report] : reports_) {
+    if (++report.load_age > kLoadBeatsMax) report.hidden_cores = 0, report.hidden_by_kind = {}, report.borrowed = {};
     report.idle_beats = report.joined && has_idle_worker(report) ? report.idle_beats + 1 : 0;
     idle = idle || report.idle_beats >= kIdleBeatsUntilReclaim;
   }

@@ -191,7 +191,7 @@ Workforce::Choice Team::choose(const View& view, const HierarchyDelegate& order)
   // Without a window a team holds whole jobs, and its leader decides what goes first.
   if (priority_of(order) > lowest_priority_ && rules_.window < kTasksMax && !follows_plan(order))
     if (const Workforce::Choice chosen = soonest_overtaking(view, order); chosen.worker != kNobody) return chosen;
-  const Workforce::Choice best = soonest(view, order, kNobody, false);
+  const Workforce::Choice best = or_idle(view, order, soonest(view, order, kNobody, false));
   return has_room_for(best, order) ? best : or_now(view, order, best);
 }
 
@@ -280,6 +280,7 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
     if (under_way && loads_[choice.worker].tasks >= workforce_.cores(choice.worker)) continue;
     const AgentId to = agent(choice.branch);
     if (!has_room(reports_.at(to), *order) || reports_.at(to).given.contains(name)) continue;
+    if (reports_.at(to).hides_load() && free_cores(reports_.at(to), *order) <= 0) continue;
     doubled_.insert(name);
     give(view, to, order, choice);
   }

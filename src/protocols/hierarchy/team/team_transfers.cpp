@@ -123,9 +123,10 @@ void Team::replace_lost(const View& view, AgentId agent, const std::vector<TaskN
                         Outbox& out) {
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return;
+  auto listed = held.begin();
   for (auto& [name, given] : known->second.given) {
-    if (given.transfer > 0 || given.waits || given.at >= before || std::binary_search(held.begin(), held.end(), name))
-      continue;
+    while (listed != held.end() && *listed < name) ++listed;
+    if ((listed != held.end() && *listed == name) || given.transfer > 0 || given.waits || given.at >= before) continue;
     // No speculative copy rescues such a task from a subordinate that drops its results, so its deadline runs on.
     if (details_of(given.order->task).calls) given.resent_for += view.now - given.at;
     given.at = view.now;
