@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "cli/instance_summary.hpp"
 #include "cli/style.hpp"
 #include "core/join_text.hpp"
 #include "core/units.hpp"
@@ -382,6 +383,7 @@ class RunSummary {
     for (const WorkCount& work : report_.work)
       out += row(!full_ ? kind_in_words(work.kind) : out.empty() ? "work" : "", work_figures(report_, work));
     for (const OutcomeResult& outcome : report_.outcomes) out += row(outcome.family, outcome.summary);
+    for (const InstanceLine& line : instance_lines(report_.instances, full_)) out += row(line.name, line.text);
     std::string series_lines;
     for (const auto& [work, series] : report_.over_time.items())
       if (full_ && !series.contains("same_as"))
@@ -398,6 +400,7 @@ class RunSummary {
                              report_.wall_time_s));
     time.add(per_second(metrics.messages_delivered, report_.wall_time_s) + " deliveries/s");
     if (report_.result.settled_at != kNever) time.add_key("ended when all work had settled");
+    if (report_.result.end_moved) time.add_key("ended by `stop_after_work`");
     out += row("time", time);
     out += row("fingerprint", report_.result.fingerprint.text());
     return out + fmt::format("    {:<{}}  {}\n", "results", width_, as_typed(report_.folder));

@@ -22,7 +22,8 @@ struct AdversaryOptions {
   std::vector<std::string> without;  ///< names of kSearchedFaults
   std::vector<std::string> without_generators;
 
-  std::vector<std::string> crashes;  ///< each is `GROUP=N`
+  std::vector<std::string> crashes;       ///< each is `GROUP=N`
+  std::vector<std::string> lost_state{};  ///< groups whose restarts lose their memory
   bool leaves_out(SearchedFault fault) const;
 };
 
@@ -80,7 +81,13 @@ struct Adversary {
   RelayGraph relays{};
   /// For all link faults of a schedule together, if a protocol must not suspect a running peer.
   std::optional<Duration> link_faults_most;
+  AgentSet loses_memory = 0;  ///< the agents of which confine() makes each restart one without memory
 
+  /// The leading groups of the family's other instances. Only their members from `group` to `plan` are set.
+  std::vector<Adversary> others;
+
+  /// The same faults, aimed at each instance in turn and within its own bounds. The first is aimed at `group`.
+  std::vector<Adversary> by_instance() const;
   bool allows(SearchedFault fault) const { return excluded[index(fault)].empty(); }
   /// Sets `with_streams`. Without any, kills and resets are not searched.
   void set_streams(AgentSet agents);

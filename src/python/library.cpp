@@ -160,10 +160,12 @@ Component::Component(Library& owner, const Object& declared)
       flags(declared["flags"].as<std::vector<std::string>>()),
       uses_host(has_flag("uses_host")),
       options(elements_of(declared["options"].get()), kind == BehaviourKind::kName, has_flag("calls_models"),
-              has_flag("relays_calls")),
+              has_flag("relays_calls"), has_flag("submits")),
       traits(declared["traits"], options) {}
 
 ComponentInfo Component::info() const {
+  Traits declared = traits.traits();
+  declared.own_files = has_flag("application");
   return {.name = name,
           .family = family,
           .summary = summary,
@@ -172,7 +174,7 @@ ComponentInfo Component::info() const {
           .crash_faults_only = has_flag("crash_faults_only"),
           .persists = has_flag("persists"),
           .source = source,
-          .traits = traits.traits()};
+          .traits = declared};
 }
 
 bool Component::has_flag(std::string_view flag) const {

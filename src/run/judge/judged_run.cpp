@@ -27,15 +27,17 @@
 #include "run/judge/long_timers.hpp"
 #include "run/judge/settled_end.hpp"
 #include "run/judge/streamed_run.hpp"
+#include "run/judge/work_end.hpp"
+#include "run/results/instance_outcomes.hpp"
 #include "run/results/measurement_period.hpp"
 #include "run/results/performance.hpp"
+#include "run/results/session_limit.hpp"
 #include "run/results/stall_traffic.hpp"
 #include "run/results/trace_recorder.hpp"
 #include "run/results/work_ledger.hpp"
 #include "run/results/work_summary.hpp"
 #include "run/results/work_table.hpp"
 #include "run/trials/code_gate.hpp"
-#include "scenario/python_application.hpp"
 #include "trace/output.hpp"
 #include "trace/run_folder.hpp"
 
@@ -137,15 +139,33 @@ bool has_work_settled(const Scenario& scenario, const NamedOutcomes& outcomes, c
          std::ranges::none_of(counts, [](const WorkCount& count) { return count.open() > 0; });
 }
 
+/// Requires the report's instances.
+nlohmann::ordered_json totals_of(const std::string& name, const Outcome& outcome, const Report& report) {
+  nlohmann::ordered_json totals = outcome.value(report.result.end);
+  InstanceOutcomes::add_up(name, report, totals);
+  return totals;
+}
+
+/// When the last unit ended. Nothing unless the work has settled, or if only counts without times are known of it.
+std::optional<Time> last_work(const Scenario& scenario, const NamedOutcomes& outcomes, const UserWork& user_work) {
+  if (!has_work_settled(scenario, outcomes, user_work)) return std::nullopt;
+  std::optional<Time> last;
+  for (const WorkAccount* account : all_accounts(outcomes, user_work))
+    if (account->kind().role != WorkRole::auxiliary)
+      account->each(Time(scenario.stop_at),
+                    [&](const WorkUnit& unit) { last = std::max(last.value_or(unit.ended), unit.ended); });
+  return last;
+}
+
 /// Gives the sink the object of outcome.json.
-void write_outcomes(const NamedOutcomes& outcomes, const RunEnd& end, JsonSink& sink) {
+void write_outcomes(const NamedOutcomes& outcomes, const Report& report, JsonSink& sink) {
   sink.begin_object();
   for (const auto& [name, outcome] : outcomes) {
     if (const auto* streamed = dynamic_cast<const StreamedOutcome*>(outcome.get())) {
       if (streamed->empty()) continue;
       sink.key(name);
-      streamed->write(end, sink);
-    } else if (nlohmann::ordered_json value = outcome->value(end); !value.is_null()) {
+      streamed->write(report.result.end, sink);
+    } else if (nlohmann::ordered_json value = totals_of(name, *outcome, report); !value.is_null()) {
       sink.member(name, std::move(value));
     }
   }
@@ -156,13 +176,14 @@ void write_outcomes(const NamedOutcomes& outcomes, const RunEnd& end, JsonSink& 
 void add_outcomes(const NamedOutcomes& outcomes, Output* file, Report& report) {
   const RunEnd& end = report.result.end;
   if (file) {
-    stream_json([&](JsonSink& sink) { write_outcomes(outcomes, end, sink); },
+    stream_json([&](JsonSink& sink) { write_outcomes(outcomes, report, sink); },
                 [&](std::string_view piece) { file->write(piece); });
     file->write("\n");
   }
   for (const auto& [name, outcome] : outcomes)
     report.outcomes.push_back(
-        {name, file ? nlohmann::ordered_json() : outcome->value(end), outcome->summary_figures(end)});
+        {name, file ? nlohmann::ordered_json() : totals_of(name, *outcome, report),
+         InstanceOutcomes::is_summed(name, report) ? SummaryFigures() : outcome->summary_figures(end)});
 }
 
 /// Those of the scenario, its options, the engine and the faults. Requires the report's result.
@@ -184,8 +205,42 @@ struct OutcomeFiles {
 
 /// The files of an application do not pass through its disk.
 bool stores_on_disk(const GroupSection& group) {
-  return group.disk && group.protocol.name != kPythonApplication;
+  return group.disk && !traits_of(ProtocolKind::kName, group.protocol.name).own_files;
 }
+
+/// The rules that can end a run before `stop_at`: its settled point, and the end that the scenario states.
+class EarlyEnds {
+ public:
+  /// Adds the rules to the options. Borrows all other arguments.
+  EarlyEnds(const Scenario& scenario, const RunFacts& facts, CheckerSet& checkers, const NamedOutcomes& outcomes,
+            const UserWork& user_work, bool finds_settled_point, RunOptions& options)
+      : settled_(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); }),
+        idle_(scenario) {
+    for (const auto& [name, outcome] : outcomes) idle_.add(OutcomeKind::kName, name);
+    const bool settles = scenario.stop_early ? !idle_.refused() : finds_settled_point && idle_.all_idle();
+    if (settles && !scenario.stop_after_work) {
+      for (const auto& [name, outcome] : outcomes) settled_.consult(*outcome);
+      options.observers.push_back(&settled_);
+      options.end_rule = &settled_;
+      options.end_rule_ends = scenario.stop_early && idle_.all_idle();
+    }
+    work_end_ = std::make_unique<WorkEnd>(
+        scenario, facts.estimate, [&] { return last_work(scenario, outcomes, user_work); }, options.end_rule);
+    options.observers.push_back(work_end_.get());
+    if (options.end_rule || scenario.stop_after_work || !has_external_programs(scenario))
+      options.end_rule = work_end_.get();
+  }
+
+  void add_notes(const WorkLedger& ledger, Report& report) const {
+    if (auto note = idle_.note(report.result, settled_.last_event())) report.notes.push_back(*note);
+    if (auto note = work_end_->note(ledger, report.result)) report.notes.push_back(*note);
+  }
+
+ private:
+  SettledEnd settled_;
+  IdleDeclarations idle_;
+  std::unique_ptr<WorkEnd> work_end_;
+};
 
 /// `detail` and `files` are read again after the run, because an observer may give up the work table.
 Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail& detail,
@@ -205,6 +260,8 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
       run.estimate(), &recorder,     &work};
   CheckerSet checkers(scenario, facts);
   const NamedOutcomes outcomes = make_outcomes(scenario, facts, detail);
+  InstanceOutcomes instances(checkers.instances(), detail);
+  for (const auto& [name, outcome] : outcomes) instances.add(name);
   checkers.subscribe(options.observers);
   for (const auto& [name, outcome] : outcomes) options.observers.push_back(outcome.get());
   const FaultLog faults(roster, recorder.timeline());
@@ -219,15 +276,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   if (std::ranges::any_of(scenario.groups, stores_on_disk)) options.observers.push_back(&disks.emplace());
 
   PerformanceMeter performance(scenario, detail, options.observers);
-  SettledEnd settled(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); });
-  IdleDeclarations idle(scenario);
-  for (const auto& [name, outcome] : outcomes) idle.add(OutcomeKind::kName, name);
-  if (scenario.stop_early ? !idle.refused() : finds_settled_point && idle.all_idle()) {
-    for (const auto& [name, outcome] : outcomes) settled.consult(*outcome);
-    options.observers.push_back(&settled);
-    options.end_rule = &settled;
-    options.end_rule_ends = scenario.stop_early && idle.all_idle();
-  }
+  EarlyEnds early_ends(scenario, facts, checkers, outcomes, user_work, finds_settled_point, options);
 
   const std::uint64_t signed_before = ed25519_signatures_made();
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
@@ -241,6 +290,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   add_absent_families(report);
   add_checker_advisories(checkers, report.checks, report.warnings, report.notes);
   apply_measurement_period(all_accounts(outcomes, user_work), report.result);
+  instances.conclude(report);
   add_outcomes(outcomes, files.outcome, report);
   std::vector<const Outcome*> observed;
   for (const auto& [name, outcome] : outcomes) observed.push_back(outcome.get());
@@ -254,8 +304,9 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   for (const auto& [name, outcome] : outcomes) performance.add_cost(name, *outcome, end);
   performance.conclude(ledger, report);
   add_long_timers(run, ledger, report);
+  add_advisories({.notes = session_limit_notes(ledger, scenario, run.estimate())}, report);
   if (auto note = stall.note(ledger, report.result)) report.notes.push_back(*note);
-  if (auto note = idle.note(report.result, settled.last_event())) report.notes.push_back(*note);
+  early_ends.add_notes(ledger, report);
   if (scenario.strict) report.checks.push_back(strict_check(report));
   return report;
 }

@@ -52,9 +52,18 @@ export function parseQuantity(text) {
   return typeof UNITS[unit] === "number" ? { value: Number(number) * UNITS[unit], unit, factor: UNITS[unit] } : null;
 }
 
+const UNIT_SCALES = [["ns", "us", "ms", "s"], ["B", "kB", "MB", "GB"], ["bps", "kbps", "Mbps", "Gbps"], ["f", "kf", "Mf", "Gf"]];
+
+/** The quantity in the largest unit of its kind that it reaches. */
+export function inSuitableUnit(given) {
+  const unit = UNIT_SCALES.find((scale) => scale.includes(given.unit))?.filter((each) => UNITS[each] <= given.value).pop();
+  return unit ? { ...given, unit, factor: UNITS[unit] } : given;
+}
+
 export const quantity = (text) => parseQuantity(text)?.value ?? null;
 
 export const counted = (number, noun) => `${count(number)} ${noun}${number === 1 ? "" : "s"}`;
 
-/** `4.029 ± 0.12` */
-export const estimateText = ({ mean, half }) => (mean === null ? "–" : rounded(mean, 4) + (half ? ` ± ${rounded(half, 3)}` : ""));
+/** `4.029 ± 0.12`, or `96.67 [83.33, 99.41]` if the interval is not symmetric. */
+export const estimateText = ({ mean, half, low, high }) =>
+  (mean === null ? "–" : rounded(mean, 4) + (half ? ` ± ${rounded(half, 3)}` : low < high ? ` [${rounded(low, 4)}, ${rounded(high, 4)}]` : ""));
