@@ -126,6 +126,21 @@ TEST_CASE("hierarchy parts: the result of a loan that came back finds its way") 
   CHECK_FALSE(first.lent(name));
 }
 
+TEST_CASE("hierarchy parts: a leader that names no idle cores asks each peer once, and again after work") {
+  Outbox out;
+  Exchange exchange;
+  exchange.reset({agent(1), agent(2)});
+  for (const std::size_t asked : {2U, 4U}) {
+    exchange.seek({}, 1, out);
+    exchange.seek({}, 1, out);  // an answer is outstanding
+    CHECK(out.effects().size() == asked - 1);
+    exchange.refused({}, 1, out);
+    exchange.refused({}, 1, out);
+    CHECK(out.effects().size() == asked);
+    exchange.busy();
+  }
+}
+
 TEST_CASE("hierarchy parts: what was lent and not heard of is lent again, and counts once") {
   const AgentId a = agent(1), b = agent(2);
   const TaskName name{1, 0};

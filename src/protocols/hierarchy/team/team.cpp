@@ -7,7 +7,7 @@ namespace conclave {
 
 void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
   std::map<AgentId, Report> before = std::exchange(reports_, {});
-  workers_ = 0;
+  const std::size_t workers_before = std::exchange(workers_, 0);
   plans_outdated_ = !queue_.empty() || given_ > 0;
   workforce_.clear(), loads_.clear(), queued_.clear();
   leaving_.invalidate_all();
@@ -64,6 +64,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
       still->second.given.emplace(name, std::move(given));
     }
   }
+  if (workers_ > workers_before) drop_plans_of_open_jobs();
 }
 
 void Team::note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch) {

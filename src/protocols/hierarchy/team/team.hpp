@@ -311,10 +311,7 @@ class Team {
   using PlacementClass =
       std::tuple<OrderKind, std::uint32_t, std::uint32_t, std::uint64_t, std::optional<std::uint64_t>, AgentId>;
   static PlacementClass placement_class(const HierarchyDelegate& order);
-  void wait(const OrderPtr& order) {
-    queue_.emplace(rank_of(*order), order);
-    classes_.insert(placement_class(*order));
-  }
+  void wait(const OrderPtr& order);
   bool full() const { return given_ >= std::size_t{rules_.window} * workers_; }
 
   bool has_room(const Report& report, const HierarchyDelegate& order) const;
@@ -372,6 +369,7 @@ class Team {
   std::vector<Given*> tasks_in(Report& report);
   Workforce::Choice or_idle(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best) const;
   void drop_outdated_plans();
+  void drop_plans_of_open_jobs();
 
   Rules rules_;
   std::uint32_t transfer_;
@@ -403,6 +401,8 @@ class Team {
   std::uint32_t highest_priority_ = 0;          ///< likewise
   bool stranded_ = false;
   bool plans_outdated_ = false;  ///< the team has changed since tasks in the queue were planned
+  std::set<std::uint64_t> unplanned_jobs_;  ///< that were open when the team last grew
+  bool reclaimed_ = false;       ///< at the last heartbeat
   Time balanced_at_;             ///< the last heartbeat
   std::size_t given_ = 0;
   std::size_t workers_ = 0;

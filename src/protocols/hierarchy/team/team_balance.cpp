@@ -238,6 +238,18 @@ void Team::drop_outdated_plans() {
   plans_outdated_ = false;
 }
 
+/// A static schedule has no work for workers that have come since, and the managers below cannot tell how old it is.
+void Team::drop_plans_of_open_jobs() {
+  unplanned_jobs_.clear();
+  for (const TaskName name : held_) unplanned_jobs_.insert(name.job);
+  for (auto& [rank, order] : queue_) order = without_plan(order);
+}
+
+void Team::wait(const OrderPtr& order) {
+  queue_.emplace(rank_of(*order), unplanned_jobs_.contains(order->name.job) ? without_plan(order) : order);
+  classes_.insert(placement_class(*order));
+}
+
 void Team::balance(const View& view, Epoch epoch, Outbox& out) {
   const Time last_beat = std::exchange(balanced_at_, view.now);
   bool idle = false;
@@ -247,7 +259,7 @@ void Team::balance(const View& view, Epoch epoch, Outbox& out) {
     idle = idle || report.idle_beats >= kIdleBeatsUntilReclaim;
   }
   if (given_ == 0 && queue_.empty()) plans_outdated_ = false;
-  if (!idle) return;
+  if (std::exchange(reclaimed_, false) || !idle) return;  // reclaimed tasks need time to return
   if (plans_outdated_) drop_outdated_plans();
   std::map<PlacementClass, Opening> openings;
   const auto opening_of = [&](const HierarchyDelegate& order) -> Opening& {
@@ -266,8 +278,7 @@ void Team::balance(const View& view, Epoch epoch, Outbox& out) {
   const auto take_place = [&](const Given& given) {
     return (opening_of(*given.order).cores -= details_of(given.order->task).cores) >= 0;
   };
-  if (reclaim(view.self, gains, take_place, epoch, out) == 0) return;
-  for (auto& [agent, report] : reports_) report.idle_beats = 0;  // the tasks need time to return
+  reclaimed_ = reclaim(view.self, gains, take_place, epoch, out) > 0;
 }
 
 std::uint32_t Team::forward_reclaim(const HierarchyReclaim& request, std::uint32_t most, Outbox& out) {
@@ -305,8 +316,10 @@ Team::Returned Team::note_returned(const View& view, AgentId from, TaskName name
     return {true, order, given.claimant};
   }
   // The estimates do not show which worker of a branch is idle, so they could choose a branch that has none.
-  if (const AgentId worker = report->second.members > 1 ? opening_for(view, *order, 0).worker : kNobody;
-      worker != kNobody) {
+  // The branches that the task was reclaimed for come first, or those that became idle later could take every task.
+  for (const std::uint32_t idle_beats : {kIdleBeatsUntilReclaim, 0U}) {
+    const AgentId worker = report->second.members > 1 ? opening_for(view, *order, idle_beats).worker : kNobody;
+    if (worker == kNobody) continue;
     const AgentId to = agent(workforce_.kind(worker).branch);
     const Time arrival = arrival_time(view, missing_bytes(*order, to));
     if (to != from && ends_no_later(view, given, arrival + workforce_.time_on(worker, work_of(*order)))) {
