@@ -27,6 +27,9 @@ add_test(NAME "envelope: idle workers"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave> --count 12 --members 30)
 add_test(NAME "envelope: a task is recalled at the instant of its end"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave> --first 5143 --count 1)
+add_test(NAME "envelope: idle workers after reorganisations, loans and copies"
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave>
+                 --seeds 5019 5058 5101 5147 5149 6113 6239)
 set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws" "envelope: sustained load"
                      "envelope: lasting faults" "envelope: outages" "envelope: replacement" "envelope: zones"
                      PROPERTIES ENVIRONMENT "${environment}")
@@ -37,5 +40,7 @@ if(NOT CONCLAVE_SANITIZE)
                    --totals ${CMAKE_CURRENT_SOURCE_DIR}/totals.json --jobs 1)
   add_test(NAME "envelope: late protocols, in full"
            COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 30)
-  conclave_label_slow("envelope: scenarios, in full" "envelope: late protocols, in full")
+  add_test(NAME "envelope: idle workers, in full"
+           COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave> --first 13 --count 50)
+  conclave_label_slow("envelope: idle workers, in full" "envelope: scenarios, in full" "envelope: late protocols, in full")
 endif()

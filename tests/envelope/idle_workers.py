@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Generates hierarchies with roles, direct data, late members and crashes, and requires that no worker idles beside work.
 
-    idle_workers.py PROGRAM [--first SEED] [--count N] [--members MOST] [--keep DIR]
+    idle_workers.py PROGRAM [--first SEED] [--count N] [--seeds SEED...] [--members MOST] [--keep DIR]
 
   done    Every check passes, and the job completes.
   busy    No worker is idle for more than IDLE_BEATS heartbeats while a task waits that it could run. The time in which a
@@ -196,11 +196,13 @@ def main() -> int:
     parser.add_argument("program")
     parser.add_argument("--first", type=int, default=1)
     parser.add_argument("--count", type=int, default=300)
+    parser.add_argument("--seeds", type=int, nargs="+", help="these seeds instead of a range")
     parser.add_argument("--members", type=int, default=60, help="the largest number of members")
     parser.add_argument("--keep", type=pathlib.Path, help="a folder for the scenarios that break a law")
     options = parser.parse_args()
     broken = 0
-    for seed in range(options.first, options.first + options.count):
+    seeds = options.seeds or range(options.first, options.first + options.count)
+    for seed in seeds:
         case = draw_case(seed, options.members)
         with tempfile.TemporaryDirectory() as folder:
             problem = judge(options.program, case, pathlib.Path(folder))
@@ -211,7 +213,7 @@ def main() -> int:
         if options.keep:
             options.keep.mkdir(parents=True, exist_ok=True)
             (options.keep / f"{seed}.yaml").write_text(json.dumps(case.scenario))
-    print(f"the laws hold for {options.count - broken} of {options.count} scenarios")
+    print(f"the laws hold for {len(seeds) - broken} of {len(seeds)} scenarios")
     return int(broken > 0)
 
 
