@@ -274,10 +274,11 @@ class Recovery(StreamTest):
         self.assertEqual(0, self.outcome(document)["suspicions"])
 
     def test_a_manager_may_report_the_same_idle_worker_twice(self):
-        jobs = owner({"tasks": 32, "work": "300Mf"}, requests=3, every="20s")
+        # The jobs are so long that no worker idles before the deadline, or the waiting task would move away and be no offence.
+        jobs = owner({"tasks": 64, "work": "300Mf"}, requests=3, every="20s")
         document = scenario(16, {"structure": "deep", "enforce_deadlines": True}, jobs, star={"latency": "500us"},
-                            faults=[{"behaviour": "claim_and_idle", "agents": "member[14]"}])
-        self.assertEqual([("member[14]", 2)], [(each["agent"], each["times"]) for each in self.outcome(document)["accusations"]])
+                            faults=[{"behaviour": "claim_and_idle", "agents": "member[12]"}])
+        self.assertEqual([("member[12]", 2)], [(each["agent"], each["times"]) for each in self.outcome(document)["accusations"]])
 
 
 if __name__ == "__main__":

@@ -77,7 +77,8 @@ class Metrics(DiskTest):
         self.assertEqual((len(written), sum(each["bytes"] for each in written)), (disk["writes"], disk["bytes_written"]))
         self.assertEqual(disk["writes"], disk["writes_synced"])
         self.assertEqual((5 * MS, 5 * MS), (disk["sync_ns"]["mean"], disk["sync_ns"]["max"]))
-        self.assertFalse(disk["bottleneck"])
+        self.assertAlmostEqual(20 * 5 / 959, disk["utilisation"], delta=0.001)  # the work takes 959 ms
+        self.assertFalse(self.result("agents.client.workload.every=100ms")["metrics"]["disk"]["bottleneck"])
 
     def test_every_number_is_explained(self):
         explained = self.expect(OK, self.conclave("explain", "metrics")).stdout
