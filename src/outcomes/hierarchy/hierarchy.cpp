@@ -85,9 +85,10 @@ class Attendance {
   void go(AgentId agent, Time now) {
     if (since_.erase(agent) > 0) end_period(agent, now);
   }
-  void all_go(Time now) {
-    for (const auto& [agent, since] : since_) end_period(agent, now);
-    since_.clear();
+  template <class Predicate>
+  void go_if(const Predicate& goes, Time now) {
+    for (const auto& [agent, total] : total_)
+      if (goes(agent)) go(agent, now);
   }
   Duration of(AgentId agent, Time now) const {
     const auto known = total_.find(agent);
@@ -255,9 +256,9 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
     if (tasks.failed > 0) done += fmt::format(" ({} of {} failed)", tasks.failed, counted(tasks.offered, "task"));
     const StructureDesigned* design = designed_ ? designed_->as<StructureDesigned>() : nullptr;
     if (design)
-      structure = fmt::format("{}{} of {}, span {}, {}", design->structure,
-                              design->structure == "tree" ? "" : " structure", counted(design->members, "member"),
-                              design->span, counted(design->levels, "level"));
+      structure =
+          fmt::format("{}{} of {}, span {}, {}", design->structure, design->structure == "tree" ? "" : " structure",
+                      counted(design->members, "member"), design->span, counted(design->levels, "level"));
     SummaryFigures figures;
     figures.add(design ? fmt::format("{} by a {}", done, structure) : done, structure);
     figures.add_key(job_changes_.summary());
@@ -475,7 +476,14 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
     designed_ = event.record;
     designs_++;
     roles_.clear(), removed_.clear(), unassigned_.clear(), weights_.clear(), designed_roles_.clear();
-    attendance_.all_go(event.time);
+    // The totals see several hierarchies, and a design does not dismiss the members of another.
+    const Group* own = &roster_.group_of(event.agent);
+    designing_groups_.insert(own);
+    const auto is_dismissed = [&](AgentId agent) {
+      const Group* group = &roster_.group_of(agent);
+      return group == own || !designing_groups_.contains(group);
+    };
+    attendance_.go_if(is_dismissed, event.time);
     design_ = designed.epoch;
     certifying_ = true;
   }
@@ -675,6 +683,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
   std::map<AgentId, RecordPtr> members_;  ///< with their profiles
   std::set<AgentId> off_;
   Attendance attendance_;
+  std::set<const Group*> designing_groups_;  ///< only looked up
   JobChanges job_changes_;
   std::map<std::uint64_t, Job> jobs_;
   Places places_;

@@ -1,11 +1,13 @@
 #include "run/results/instance_outcomes.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <span>
 #include <utility>
 
 #include "core/metric_catalogue.hpp"
 #include "observe/served_work.hpp"
+#include "run/results/measurement_period.hpp"
 #include "run/results/work_ledger.hpp"
 #include "run/results/work_summary.hpp"
 
@@ -103,17 +105,18 @@ void InstanceOutcomes::add(const std::string& name) {
   }
 }
 
-void InstanceOutcomes::add_figures(const Entry& entry, const RunEnd& end, InstanceResult& result) {
+void InstanceOutcomes::add_figures(const Entry& entry, RunEnd end, InstanceResult& result) {
   nlohmann::ordered_json& groups = result.value["groups"][std::string(entry.family)];
   for (const Group& group : entry.part->facts().roster.groups()) groups.push_back(group.name);
+  std::vector<const WorkAccount*> accounts;
+  for (const auto& [name, outcome] : entry.outcomes)
+    std::ranges::copy(outcome->work_accounts(), std::back_inserter(accounts));
+  if (entry.own_work) std::ranges::copy(entry.own_work->accounts(), std::back_inserter(accounts));
+  end.measured = period_of_work(accounts, end.at, end.measured);
   WorkLedger ledger(end.at);
+  for (const WorkAccount* account : accounts)
+    if (account->kind().role != WorkRole::auxiliary) ledger.add(*account);
   std::vector<WorkCount> counts;
-  const auto add_accounts = [&](const std::vector<const WorkAccount*>& accounts) {
-    for (const WorkAccount* account : accounts)
-      if (account->kind().role != WorkRole::auxiliary) ledger.add(*account);
-  };
-  for (const auto& [name, outcome] : entry.outcomes) add_accounts(outcome->work_accounts());
-  if (entry.own_work) add_accounts(entry.own_work->accounts());
   for (const WorkLedger::Entry& kind : ledger.entries()) counts.push_back(kind.count);
   for (const auto& [name, outcome] : entry.outcomes) {
     for (WorkCount& count : outcome->work(end))

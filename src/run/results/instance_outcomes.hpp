@@ -26,7 +26,7 @@ class InstanceOutcomes {
 
   /// Makes this outcome for each instance of its family, if there are several.
   void add(const std::string& name);
-  /// Requires the report's checks.
+  /// Requires the report's checks, and the run's measurement period.
   void conclude(Report& report) const;
   /// Replaces those totals of an outcome that the metric catalogue declares as sums of the instances' values.
   static void add_up(std::string_view name, const Report& report, nlohmann::ordered_json& totals);
@@ -47,7 +47,8 @@ class InstanceOutcomes {
   };
 
   Entry& entry_of(std::string_view family, const RunPart& part);
-  static void add_figures(const Entry& entry, const RunEnd& end, InstanceResult& result);
+  /// Its shares refer to the period of its own work.
+  static void add_figures(const Entry& entry, RunEnd end, InstanceResult& result);
 
   RunInstances& instances_;
   const ResultDetail& detail_;

@@ -8,9 +8,11 @@
 
 namespace conclave {
 
-/// Sets the period in the result's end, and makes the usage in its metrics refer to it. The period lasts from the first
-/// offer to the end of the last unit of a workload, or to the run's last activity if one is still open. It is the whole
-/// run if there is no such work, or if the work takes no time.
+/// From the first offer to the end of the last unit of a workload, or to the end of `whole` if one is still open. It is
+/// `whole` if there is no such work, or if the work takes no time.
+TimeWindow period_of_work(std::span<const WorkAccount* const> accounts, Time end, TimeWindow whole);
+
+/// Sets the period of the work in the result's end, and makes the usage in its metrics refer to it.
 void apply_measurement_period(std::span<const WorkAccount* const> accounts, RunResult& result);
 
 }  // namespace conclave
