@@ -125,8 +125,9 @@ void TaskExecutions::computed(Time at, const Record& note, Duration core_time) {
 }
 
 TaskExecutions::Measured TaskExecutions::measure(Execution execution, Time end) const {
-  const auto known = usage_.find(execution.started.get());
-  const Usage usage = known == usage_.end() ? Usage() : known->second;
+  const auto& usages = lender_ ? lender_->usage_ : usage_;
+  const auto known = usages.find(execution.started.get());
+  const Usage usage = known == usages.end() ? Usage() : known->second;
   const auto result = finished_.find(execution.task);
   stop(execution, usage.withdrawn,
        result != finished_.end() && result->second <= usage.withdrawn ? End::dropped : End::recalled);

@@ -30,6 +30,8 @@ class TaskExecutions {
   /// As in ComputationReader.
   void annotated(Time at, const Record& note);
   void computed(Time at, const Record& note, Duration core_time);
+  /// As in ComputationBorrower.
+  void borrow_usage(const TaskExecutions& totals) { lender_ = &totals; }
 
   /// The executions by honest members, as an auxiliary kind of work.
   const WorkAccount& account() const { return account_; }
@@ -97,7 +99,8 @@ class TaskExecutions {
   std::map<AgentId, std::map<Task, std::size_t>> running_;  ///< positions in executions_
   std::map<Task, Time> finished_;
   std::map<std::uint64_t, Time> jobs_ended_;
-  std::map<const Record*, Usage> usage_;  ///< by the event of the start; only looked up
+  std::map<const Record*, Usage> usage_;    ///< by the event of the start; only looked up
+  const TaskExecutions* lender_ = nullptr;  ///< has the usage, if this one does not
   WorkAccount account_;
 };
 

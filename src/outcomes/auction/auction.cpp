@@ -31,6 +31,7 @@
 #include "core/units.hpp"
 #include "core/wording.hpp"
 #include "core/work_control.hpp"
+#include "observe/computation_borrower.hpp"
 #include "outcomes/auction/auction_ledger.hpp"
 #include "outcomes/auction/auction_waste.hpp"
 #include "outcomes/values.hpp"
@@ -51,7 +52,7 @@ constexpr std::size_t kOptimumBids = 20'000;
 
 using Name = std::pair<AgentId, std::uint64_t>;
 
-class AuctionOutcome final : public StreamedOutcome, public ComputationReader {
+class AuctionOutcome final : public StreamedOutcome, public ComputationReader, public ComputationBorrower {
  public:
   AuctionOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -111,6 +112,9 @@ class AuctionOutcome final : public StreamedOutcome, public ComputationReader {
 
   void annotated(Time at, const Record& note) override { executions_.annotated(at, note); }
   void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
+  void borrow_computations(const Outcome& totals) override {
+    executions_.borrow_usage(dynamic_cast<const AuctionOutcome&>(totals).executions_);
+  }
 
   bool empty() const override { return auctions_.empty(); }
 

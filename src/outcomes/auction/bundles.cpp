@@ -16,6 +16,7 @@
 #include "core/units.hpp"
 #include "core/wording.hpp"
 #include "core/work_control.hpp"
+#include "observe/computation_borrower.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/keyed_units.hpp"
 #include "observe/work_account.hpp"
@@ -29,7 +30,7 @@
 namespace conclave {
 namespace {
 
-class Bundles final : public Outcome, public ComputationReader {
+class Bundles final : public Outcome, public ComputationReader, public ComputationBorrower {
  public:
   Bundles(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -55,6 +56,9 @@ class Bundles final : public Outcome, public ComputationReader {
 
   void annotated(Time at, const Record& note) override { executions_.annotated(at, note); }
   void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
+  void borrow_computations(const Outcome& totals) override {
+    executions_.borrow_usage(dynamic_cast<const Bundles&>(totals).executions_);
+  }
 
   void observe(const Event& event) override {
     executions_.observe(event);
@@ -83,15 +87,10 @@ class Bundles final : public Outcome, public ComputationReader {
   OrderedJson value(const RunEnd& end) const override {
     if (members_.empty()) return {};
     const Totals totals = count(end.at);
-    OrderedJson out{{"tasks", totals.tasks},
-                    {"taken", totals.taken},
-                    {"taken_twice", totals.twice},
-                    {"agents", members_.size()},
-                    {"agreed", totals.agreed},
-                    {"rounds", totals.rounds},
-                    {"value", units(totals.value)},
-                    {"done", totals.done},
-                    {"done_value", units(totals.done_value)}};
+    OrderedJson out{
+        {"tasks", totals.tasks},        {"taken", totals.taken},   {"taken_twice", totals.twice},
+        {"agents", members_.size()},    {"agreed", totals.agreed}, {"rounds", totals.rounds},
+        {"value", units(totals.value)}, {"done", totals.done},     {"done_value", units(totals.done_value)}};
     if (!stream_.empty()) {
       out["reallocated"] = totals.reallocated;
       out["repeated_executions"] = totals.repeated_executions;
@@ -179,8 +178,8 @@ class Bundles final : public Outcome, public ComputationReader {
     std::shared_ptr<const BundlesBegun> begun;
     std::shared_ptr<const BundleAgreed> agreed;
     Time begun_at = kNever, agreed_at{};
-    std::set<std::size_t> done;  ///< positions of the tasks that it has executed
-    std::vector<Work> work;      ///< in order
+    std::set<std::size_t> done;      ///< positions of the tasks that it has executed
+    std::vector<Work> work;          ///< in order
     std::vector<std::uint64_t> won;  ///< the tasks, if it allocates continuously; then it has no `begun`
 
     bool has_agreed() const { return agreed || !won.empty(); }

@@ -19,6 +19,7 @@
 #include "core/units.hpp"
 #include "core/wording.hpp"
 #include "core/work_control.hpp"
+#include "observe/computation_borrower.hpp"
 #include "outcomes/hierarchy/hierarchy_waste.hpp"
 #include "outcomes/hierarchy/job_changes.hpp"
 #include "outcomes/hierarchy/job_progress.hpp"
@@ -147,7 +148,7 @@ OrderedJson coordination_of(const Value* options) {
   return out;
 }
 
-class HierarchyOutcome final : public Outcome, public ComputationReader {
+class HierarchyOutcome final : public Outcome, public ComputationReader, public ComputationBorrower {
  public:
   HierarchyOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -203,6 +204,9 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
 
   void annotated(Time at, const Record& note) override { executions_.annotated(at, note); }
   void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
+  void borrow_computations(const Outcome& totals) override {
+    executions_.borrow_usage(dynamic_cast<const HierarchyOutcome&>(totals).executions_);
+  }
 
   OrderedJson value(const RunEnd& end) const override {
     if (jobs_.empty() && !designed_) return {};

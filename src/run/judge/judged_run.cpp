@@ -255,13 +255,18 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   FaultRecorder recorder(roster);
   WorkRecorder work;
   options.observers.insert(options.observers.begin(), {&recorder, &work});
-  const RunFacts facts{
-      roster,         scenario.seed, Time(scenario.heal_at), Time(scenario.stop_at), scenario.crypto.signatures,
-      run.estimate(), &recorder,     &work};
+  const RunFacts facts{roster,
+                       scenario.seed,
+                       Time(scenario.heal_at),
+                       Time(scenario.stop_at),
+                       scenario.crypto.signatures,
+                       run.estimate(),
+                       &recorder,
+                       &work};
   CheckerSet checkers(scenario, facts);
   const NamedOutcomes outcomes = make_outcomes(scenario, facts, detail);
   InstanceOutcomes instances(checkers.instances(), detail);
-  for (const auto& [name, outcome] : outcomes) instances.add(name);
+  for (const auto& [name, outcome] : outcomes) instances.add(name, *outcome);
   checkers.subscribe(options.observers);
   for (const auto& [name, outcome] : outcomes) options.observers.push_back(outcome.get());
   const FaultLog faults(roster, recorder.timeline());

@@ -7,6 +7,7 @@
 #include "core/assert.hpp"
 #include "core/fault_events.hpp"
 #include "core/group_addressed.hpp"
+#include "observe/computation_borrower.hpp"
 
 namespace conclave {
 
@@ -36,7 +37,8 @@ void EventRouter::prepare() {
       interests_ = interests_ | kinds;
       for (std::size_t kind = 0; kind < part.interested_.size(); kind++)
         if (kinds.contains(static_cast<EventKind>(kind))) part.interested_[kind].push_back(observer);
-      if (auto* reader = dynamic_cast<ComputationReader*>(observer)) computation_readers_.push_back(reader);
+      auto* reader = dynamic_cast<ComputationReader*>(observer);
+      if (reader && !dynamic_cast<ComputationBorrower*>(observer)) computation_readers_.push_back(reader);
     }
   }
 }

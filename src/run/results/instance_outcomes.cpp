@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/metric_catalogue.hpp"
+#include "observe/computation_borrower.hpp"
 #include "observe/served_work.hpp"
 #include "run/results/measurement_period.hpp"
 #include "run/results/work_ledger.hpp"
@@ -86,7 +87,7 @@ InstanceOutcomes::Entry& InstanceOutcomes::entry_of(std::string_view family, con
   return entry;
 }
 
-void InstanceOutcomes::add(const std::string& name) {
+void InstanceOutcomes::add(const std::string& name, const Outcome& totals) {
   const ComponentInfo& info = *find_component(OutcomeKind::kName, name);
   if (judged_part(info) == JudgedPart::run) return;
   const std::vector<RunPart*> parts = instances_.parts(info.family, JudgedPart::instance);
@@ -101,6 +102,7 @@ void InstanceOutcomes::add(const std::string& name) {
     Outcome& outcome =
         *entry_of(info.family, *part).outcomes.emplace_back(Named{name, chosen.make(part->facts())}).outcome;
     outcome.set_result_detail(detail);
+    if (auto* borrower = dynamic_cast<ComputationBorrower*>(&outcome)) borrower->borrow_computations(totals);
     part->add(outcome);
   }
 }

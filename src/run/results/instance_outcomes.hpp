@@ -24,8 +24,8 @@ class InstanceOutcomes {
   InstanceOutcomes(const InstanceOutcomes&) = delete;
   InstanceOutcomes& operator=(const InstanceOutcomes&) = delete;
 
-  /// Makes this outcome for each instance of its family, if there are several.
-  void add(const std::string& name);
+  /// Makes this outcome for each instance of its family, if there are several. Borrows the one of the whole run.
+  void add(const std::string& name, const Outcome& totals);
   /// Requires the report's checks, and the run's measurement period.
   void conclude(Report& report) const;
   /// Replaces those totals of an outcome that the metric catalogue declares as sums of the instances' values.
