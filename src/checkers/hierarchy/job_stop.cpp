@@ -3,6 +3,8 @@
 // An execution is that of a task by an honest member, or that of a sold task by an honest bidder. A sale belongs to the
 // task that its seller has started last and not sold yet. The bound counts from the stop, or from `heal_at` if that is
 // later, and from the return of an owner or a worker that was down meanwhile.
+//
+// It sees the whole run, because bidders belong to no hierarchy's instance, and can work for several.
 
 #include <fmt/format.h>
 
@@ -160,7 +162,9 @@ const bool registered = CheckerCatalog::add<JobStop>(
     {.name = "job_stop",
      .family = "hierarchy",
      .summary = "nothing computes for long for a job that is cancelled, expired or refused",
-     .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
+     .traits = {.checker = {.property = PropertyKind::liveness},
+                .idle_when_silent = true,
+                .instance = {.part = JudgedPart::run}}});
 
 }  // namespace
 }  // namespace conclave

@@ -10,11 +10,14 @@ function checksText(checks) {
   return problems.join(", ") || (Object.keys(checks).length ? "all pass" : "");
 }
 
+const marked = (value, bad) => h("span", { class: bad ? "bad wraps" : null }, String(value ?? ""));
+
 /** One row for each kind of work of each instance. Null for a run without instances. */
 export function instancesSection(instances) {
   if (!instances) return null;
   const rows = Object.entries(instances).flatMap(([name, { groups, checks, work, work_timing: timing }]) => {
-    const common = { name, groups: [...new Set(Object.values(groups).flat())].join(", "), checks: checksText(checks) };
+    const failing = Object.values(checks).some(({ state }) => STATES[state]);
+    const common = { name, groups: [...new Set(Object.values(groups).flat())].join(", "), checks: checksText(checks), failing };
     const kinds = Object.entries(work).map(([kind, counts]) => ({ ...common, kind, ...counts, timing: timing[kind] }));
     return kinds.length ? kinds : [common];
   });
@@ -27,10 +30,10 @@ export function instancesSection(instances) {
     table([
       { name: "instance", value: (row) => row.name },
       { name: "groups", value: (row) => row.groups },
-      { name: "checks", value: (row) => row.checks },
+      { name: "checks", value: (row) => row.checks, show: (row) => marked(row.checks, row.failing) },
       { name: "work", value: (row) => row.kind?.replaceAll("_", " ") },
       { name: "offered", value: (row) => row.offered },
-      { name: "completed", value: (row) => row.completed },
+      { name: "completed", value: (row) => row.completed, show: (row) => marked(row.completed, row.completed < row.offered) },
       latency("median latency", "p50"),
       latency("worst latency", "max"),
     ], rows, "instances"));
