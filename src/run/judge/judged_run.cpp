@@ -255,14 +255,9 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   FaultRecorder recorder(roster);
   WorkRecorder work;
   options.observers.insert(options.observers.begin(), {&recorder, &work});
-  const RunFacts facts{roster,
-                       scenario.seed,
-                       Time(scenario.heal_at),
-                       Time(scenario.stop_at),
-                       scenario.crypto.signatures,
-                       run.estimate(),
-                       &recorder,
-                       &work};
+  const RunFacts facts{
+      roster,         scenario.seed, Time(scenario.heal_at), Time(scenario.stop_at), scenario.crypto.signatures,
+      run.estimate(), &recorder,     &work};
   CheckerSet checkers(scenario, facts);
   const NamedOutcomes outcomes = make_outcomes(scenario, facts, detail);
   InstanceOutcomes instances(checkers.instances(), detail);
