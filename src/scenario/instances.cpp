@@ -184,13 +184,26 @@ std::vector<FamilyInstance> InstanceFinder::collect(std::string_view family, con
     return members[group].belongs && roster_.groups()[group].agents.count > 0 &&
            (!has_leaders || members[group].leads || members[group].serves);
   };
+  const auto protocol = [&](std::size_t group) -> std::string_view { return roster_.groups()[group].protocol; };
+  std::set<std::string_view> servers;  // protocols that work for groups of another protocol
+  for (const auto& [first, groups] : sets) {
+    const auto differs = [&, own = protocol(first)](std::size_t other) { return protocol(other) != own; };
+    if (std::ranges::none_of(groups, differs)) continue;
+    for (const std::size_t group : groups)
+      if (!offering_.contains(group)) servers.insert(protocol(group));
+  }
+  // A server that nobody names, such as a backup provider, cannot give a check a case.
+  const auto is_spare = [&](std::size_t group) {
+    return !members[group].declared && !offering_.contains(group) && servers.contains(protocol(group));
+  };
   std::vector<FamilyInstance> all;
   for (auto& [first, groups] : sets) {
     if (std::ranges::none_of(groups, is_active)) continue;
     FamilyInstance instance{roster_.groups()[*std::ranges::max_element(groups, {}, rank)].name, std::move(groups)};
+    const bool spare = instance.groups.size() == 1 && is_spare(first);
     for (const std::size_t group : instance.groups)
       for (const auto& [info, options] : stacks_[group]) {
-        if (info->family != family) continue;
+        if (spare || info->family != family) continue;
         add_listed_checks(info->traits.instance.own_checks, instance.own_checks);
         instance.only_own_checks = instance.only_own_checks && info->traits.instance.only_own_checks;
       }
