@@ -16,6 +16,7 @@
 #include "core/units.hpp"
 #include "core/wording.hpp"
 #include "core/work_control.hpp"
+#include "observe/computation_borrower.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/keyed_units.hpp"
 #include "observe/work_account.hpp"
@@ -29,7 +30,7 @@
 namespace conclave {
 namespace {
 
-class Bundles final : public Outcome, public ComputationReader {
+class Bundles final : public Outcome, public ComputationReader, public ComputationBorrower {
  public:
   Bundles(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -55,6 +56,9 @@ class Bundles final : public Outcome, public ComputationReader {
 
   void annotated(Time at, const Record& note) override { executions_.annotated(at, note); }
   void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
+  void borrow_computations(const Outcome& totals) override {
+    executions_.borrow_usage(dynamic_cast<const Bundles&>(totals).executions_);
+  }
 
   void observe(const Event& event) override {
     executions_.observe(event);

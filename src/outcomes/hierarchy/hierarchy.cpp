@@ -19,6 +19,7 @@
 #include "core/units.hpp"
 #include "core/wording.hpp"
 #include "core/work_control.hpp"
+#include "observe/computation_borrower.hpp"
 #include "outcomes/hierarchy/hierarchy_waste.hpp"
 #include "outcomes/hierarchy/job_changes.hpp"
 #include "outcomes/hierarchy/job_progress.hpp"
@@ -85,9 +86,10 @@ class Attendance {
   void go(AgentId agent, Time now) {
     if (since_.erase(agent) > 0) end_period(agent, now);
   }
-  void all_go(Time now) {
-    for (const auto& [agent, since] : since_) end_period(agent, now);
-    since_.clear();
+  template <class Predicate>
+  void go_if(const Predicate& goes, Time now) {
+    for (const auto& [agent, total] : total_)
+      if (goes(agent)) go(agent, now);
   }
   Duration of(AgentId agent, Time now) const {
     const auto known = total_.find(agent);
@@ -146,7 +148,7 @@ OrderedJson coordination_of(const Value* options) {
   return out;
 }
 
-class HierarchyOutcome final : public Outcome, public ComputationReader {
+class HierarchyOutcome final : public Outcome, public ComputationReader, public ComputationBorrower {
  public:
   HierarchyOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -202,6 +204,9 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
 
   void annotated(Time at, const Record& note) override { executions_.annotated(at, note); }
   void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
+  void borrow_computations(const Outcome& totals) override {
+    executions_.borrow_usage(dynamic_cast<const HierarchyOutcome&>(totals).executions_);
+  }
 
   OrderedJson value(const RunEnd& end) const override {
     if (jobs_.empty() && !designed_) return {};
@@ -475,7 +480,14 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
     designed_ = event.record;
     designs_++;
     roles_.clear(), removed_.clear(), unassigned_.clear(), weights_.clear(), designed_roles_.clear();
-    attendance_.all_go(event.time);
+    // The totals see several hierarchies, and a design does not dismiss the members of another.
+    const Group* own = &roster_.group_of(event.agent);
+    designing_groups_.insert(own);
+    const auto is_dismissed = [&](AgentId agent) {
+      const Group* group = &roster_.group_of(agent);
+      return group == own || !designing_groups_.contains(group);
+    };
+    attendance_.go_if(is_dismissed, event.time);
     design_ = designed.epoch;
     certifying_ = true;
   }
@@ -675,6 +687,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader {
   std::map<AgentId, RecordPtr> members_;  ///< with their profiles
   std::set<AgentId> off_;
   Attendance attendance_;
+  std::set<const Group*> designing_groups_;  ///< only looked up
   JobChanges job_changes_;
   std::map<std::uint64_t, Job> jobs_;
   Places places_;

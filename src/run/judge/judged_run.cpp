@@ -261,7 +261,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   CheckerSet checkers(scenario, facts);
   const NamedOutcomes outcomes = make_outcomes(scenario, facts, detail);
   InstanceOutcomes instances(checkers.instances(), detail);
-  for (const auto& [name, outcome] : outcomes) instances.add(name);
+  for (const auto& [name, outcome] : outcomes) instances.add(name, *outcome);
   checkers.subscribe(options.observers);
   for (const auto& [name, outcome] : outcomes) options.observers.push_back(outcome.get());
   const FaultLog faults(roster, recorder.timeline());
