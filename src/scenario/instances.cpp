@@ -212,6 +212,13 @@ std::vector<FamilyInstance> InstanceFinder::collect(std::string_view family, con
   return all;
 }
 
+bool InstanceFinder::knows_joins(std::string_view family) const {
+  for (const std::vector<Stacked>& stack : stacks_)
+    for (const auto& [info, options] : stack)
+      if (!options && info->family == family && joining_option(info->traits) != kJoinsNothing) return false;
+  return true;
+}
+
 FamilyInstances InstanceFinder::of(std::string_view family) const {
   if (family == "any") return {};
   Links links(stacks_.size());
@@ -223,12 +230,13 @@ FamilyInstances InstanceFinder::of(std::string_view family) const {
     all_declared = all_declared && (!members[group].belongs || members[group].declared || links.is_joined(group));
   if (!all_declared) link_named_groups(links);
   FamilyInstances found{collect(family, members, links)};
-  const Group* user = found.has_several() ? undeclared_user(family, members, links) : nullptr;
-  if (!user) return found;
+  if (!found.has_several()) return found;
+  const Group* user = undeclared_user(family, members, links);
+  if (!user && knows_joins(family)) return found;
   const auto is_declared = [&](const FamilyInstance& instance) {
     return std::ranges::any_of(instance.groups, [&](std::size_t group) { return members[group].declared; });
   };
-  const bool loses_instances = std::ranges::count_if(found.all, is_declared) > 1;
+  const bool loses_instances = user && std::ranges::count_if(found.all, is_declared) > 1;
   for (std::size_t group = 1; group < members.size(); group++) links.link(0, group);
   return {collect(family, members, links), loses_instances ? user->name : ""};
 }

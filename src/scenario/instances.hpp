@@ -7,6 +7,7 @@
 //   - A built-in component, such as a delivery layer, carries whatever its group sends. Its group is joined with every
 //     group that an option of its stack names, and with those of its overlay.
 //   - A user's component can send to anybody, so its family has one instance.
+//   - The same holds for a component whose options are not known, as in a driver without a scenario.
 #pragma once
 
 #include <cstddef>
@@ -66,6 +67,8 @@ class InstanceFinder {
   void link_named_groups(Links& links) const;
   /// The first group that may use any instance of the family; null if there is none.
   const Group* undeclared_user(std::string_view family, const std::vector<Member>& members, const Links& links) const;
+  /// False if a driver has not given the options that would name the other groups of an instance.
+  bool knows_joins(std::string_view family) const;
   std::vector<FamilyInstance> collect(std::string_view family, const std::vector<Member>& members, Links& links) const;
 
   const Roster& roster_;

@@ -8,6 +8,7 @@
 #include "core/join_text.hpp"
 #include "core/params.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "words/hierarchy/replayed_jobs.hpp"
 #include "words/hierarchy/stop_events.hpp"
 
@@ -318,8 +319,8 @@ void JobProgress::explain_organisation(const RunEnd& end, std::vector<std::strin
     causes.push_back(fmt::format("no root has been elected since {} (`electors`, `election`, `answer_within`)",
                                  rounded(*electing_since_ - kStartOfRun)));
   if (live_suspects_ > 0)
-    causes.push_back(fmt::format("{} of {} suspicions concerned members that were up (`timeout`, `heartbeat`)",
-                                 live_suspects_, suspicions_));
+    causes.push_back(fmt::format("{} of {} concerned members that were up (`timeout`, `heartbeat`)", live_suspects_,
+                                 counted(suspicions_, "suspicion")));
   const auto outside = std::count_if(placed_.begin(), placed_.end(), [&](const auto& member) {
     return !member.second && timeline().live(member.first, end.at);
   });
