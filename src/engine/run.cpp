@@ -167,6 +167,18 @@ std::optional<Advisory> crashed_sender_note(const Simulation& simulation) {
                   {{"agents", std::vector{name}}, {"queued_ns", worst->queued_at_crash}});
 }
 
+/// Requires the result's end and last event.
+void apply_end_rule(const Simulation& simulation, const RunOptions& options, RunResult& result) {
+  result.settled = simulation.settled;
+  result.end_moved = simulation.settled.at != kNever && options.end_rule->moves_end() && !result.end.interrupted;
+  if (result.end_moved) {
+    // Steps that have begun before the end are completed.
+    result.end.at = std::max(simulation.settled.at, std::min(result.last_event, simulation.stop_at));
+  } else if (options.end_rule_ends) {
+    result.settled_at = simulation.settled.at;
+  }
+}
+
 }  // namespace
 
 Run::Run(const Scenario& scenario) {
@@ -251,15 +263,8 @@ RunResult Run::start(const RunOptions& options) {
   } else if (!executor.interrupted() && !executor.has_activities()) {
     report_idle_run(simulation, options.observers);
   }
-  result.settled = simulation.settled;
-  result.end_moved = simulation.settled.at != kNever && options.end_rule->moves_end() && !result.end.interrupted;
-  if (result.end_moved) {
-    // Steps that have begun before the end are completed.
-    result.end.at = std::max(simulation.settled.at, std::min(executor.last_event(), simulation.stop_at));
-  } else if (options.end_rule_ends) {
-    result.settled_at = simulation.settled.at;
-  }
   result.last_event = executor.last_event();
+  apply_end_rule(simulation, options, result);
   std::vector<const EventLog*> logs;
   for (const Agent& agent : simulation.agents) {
     logs.push_back(&agent.log);
