@@ -29,6 +29,7 @@ IDLE_BEATS = 6
 RECOVERY = 2.5  # a timeout, an election, and `join_within`
 STEP = HEARTBEAT / 2
 TASK_TIME = 2
+MEMBERS_PER_GBIT = 60
 STRUCTURES = ["flat", "tree", "deep", "teams", "teams", "hybrid", "hybrid"]
 SKILLS = "abc"
 
@@ -91,8 +92,11 @@ def draw_case(seed: int, members_most: int) -> Case:
     agents = [{"group": "member", "count": members, "stack": ["hierarchy_member"], "hierarchy_member": options},
               {"group": "owner", "count": 1, "stack": ["job_owner"], "job_owner": {"job": {"graph": tasks}},
                "workload": {"requests": 1}}]
+    star: Json = {"hosts": members + 1}
+    if members > MEMBERS_PER_GBIT:  # otherwise tasks wait for their data at the root's link, where no idle worker can help
+        star["bandwidth"] = f"{math.ceil(members / MEMBERS_PER_GBIT)}Gbps"
     scenario = {"edition": 2, "seed": seed, "title": f"{options['structure']}, {members} members, {roles} roles, {fault}",
-                "platform": {"star": {"hosts": members + 1}}, "crypto": {"signatures": "modelled"}, "agents": agents,
+                "platform": {"star": star}, "crypto": {"signatures": "modelled"}, "agents": agents,
                 "faults": faults, "stop_at": "10min", "checks": ["tree", "completion"]}
     return Case(scenario, tasks, is_equal, downtimes)
 
