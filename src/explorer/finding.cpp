@@ -191,7 +191,7 @@ Value SearchedDocuments::of(const FaultCase& faults, Duration stop_at, std::opti
 Value SearchedDocuments::of(const FaultCase& faults, const std::vector<std::string>& set) const {
   Value document = own_document(request.file, set);
   remove_key(document, "stop_after_work");  // the search has judged its executions at `stop_at`
-  pin_stake(document, variant.quick);  // the file may get another seed
+  pin_stake(document, variant.quick);       // the file may get another seed
   document.set("seed", Value::scalar(fmt::format("{}", faults.seed)));
   document.set("faults", Value::list(faults.faults));
   move_document(document, variant.quick, inputs, request.out);

@@ -114,7 +114,7 @@ class StateCoverage final : public Observer {
   /// By the instance and the tag of the event.
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::vector<EventContent>> contents_;
   std::map<std::pair<std::uint32_t, std::uint64_t>, std::vector<Rival>> slots_;  ///< by the instance and the slot
-  std::map<std::uint32_t, Senders> senders_;  ///< by the tag of the message
+  std::map<std::uint32_t, Senders> senders_;                                     ///< by the tag of the message
   ReachedStates reached_;
 };
 

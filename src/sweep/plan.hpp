@@ -31,7 +31,7 @@ struct SweepPlan {
   std::string folder{};              ///< of the sweep file, from which a parameter `scenario` starts
   std::vector<std::string> notes{};  ///< advice about the design as a whole
   std::vector<Variant> variants{};
-  std::string presentation{};  ///< see sweep/presentation.hpp; earlier versions stored none
+  std::string presentation{};          ///< see sweep/presentation.hpp; earlier versions stored none
   std::vector<std::string> sampled{};  ///< as in Sweep; a part of `presentation`
   std::optional<LimitRule> limit{};    ///< likewise
 

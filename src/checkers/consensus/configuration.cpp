@@ -80,7 +80,7 @@ class ConfigurationOrder final : public Checker {
                              consider({Act::reaches, event, used, change.sequence});
                            },
                            [&](const Proposed& proposed) {
-      if (traits.rotates_leader && !traits.every_replica_proposes) on_proposed(event, proposed);
+                             if (traits.rotates_leader && !traits.every_replica_proposes) on_proposed(event, proposed);
                            },
                        });
   }

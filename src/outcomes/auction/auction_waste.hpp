@@ -74,7 +74,7 @@ class AuctionWaste {
   std::uint64_t fallback_awards_ = 0;
   std::uint64_t repeated_executions_ = 0;
   std::vector<std::size_t> unpaid_;  ///< positions in TaskExecutions, of closed tasks
-  double fastest_ = 0;  ///< of all machines
+  double fastest_ = 0;               ///< of all machines
 
   // Of the tasks that were computed and done.
   Time first_call_ = kNever;

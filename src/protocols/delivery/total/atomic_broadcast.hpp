@@ -160,8 +160,8 @@ class AtomicBroadcast final : public Layer {
   const std::uint64_t batch_bytes_;  ///< that the link sends in a third of an election timeout
   const std::uint64_t full_bytes_;   ///< a bundle of this size does not wait until earlier ones are ordered
   const Duration round_trip_;
-  const Duration fetch_after_;  ///< a bundle that is missing for this long is requested
-  const bool reliable_;         ///< a layer outside retransmits
+  const Duration fetch_after_;            ///< a bundle that is missing for this long is requested
+  const bool reliable_;                   ///< a layer outside retransmits
   const std::vector<AgentId> witnesses_;  ///< they get every report, and keep this member's position for it
   const std::unique_ptr<Protocol> replica_;
   Departures sizes_;
@@ -189,10 +189,10 @@ class AtomicBroadcast final : public Layer {
   AgentId last_asked_ = kNobody;  ///< for bundles that their sender did not supply
 
   // As a receiver.
-  std::uint64_t committed_ = 0;  ///< the highest index that is known to be committed
-  AgentId informant_ = kNobody;  ///< who reported it
-  std::uint64_t skipped_ = 0;    ///< see Position
-  std::uint64_t to_report_ = 0;  ///< the index of the last bundle that was delivered or skipped
+  std::uint64_t committed_ = 0;   ///< the highest index that is known to be committed
+  AgentId informant_ = kNobody;   ///< who reported it
+  std::uint64_t skipped_ = 0;     ///< see Position
+  std::uint64_t to_report_ = 0;   ///< the index of the last bundle that was delivered or skipped
   std::set<AgentId> unreported_;  ///< the members that need a report
   bool report_armed_ = false;
   CatchUp catch_up_;

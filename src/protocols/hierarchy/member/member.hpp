@@ -208,7 +208,7 @@ class HierarchyMember final : public Protocol {
   OutgoingResults outgoing_;
   std::vector<TaskName> brought_;  ///< the tasks that it has from an earlier manager, ascending
   bool load_stated_ = false;       ///< its manager believes that it has hidden load (team/load.hpp)
-  Time idle_since_;  ///< when it last had work, or may have missed an order
+  Time idle_since_;                ///< when it last had work, or may have missed an order
 
   // Care and discipline.
   Oversight oversight_;

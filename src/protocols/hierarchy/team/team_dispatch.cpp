@@ -204,7 +204,7 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     entry = queue_.erase(entry);
   };
   std::set<PlacementClass> hopeless, seen;
-  std::vector<Workforce::Choice> reserved;  // workers for whom something waits, and when they are free
+  std::vector<Workforce::Choice> reserved;          // workers for whom something waits, and when they are free
   std::map<std::uint32_t, std::uint64_t> blocking;  // by kind: the job whose wide task waits for enough free cores
   const auto is_blocked = [&](const HierarchyDelegate& order) {
     const auto first = blocking.find(order.task.kind);
