@@ -61,6 +61,7 @@ bool HierarchyMember::on_returned(const View& view, AgentId from, TaskName name,
     team_.enqueue(loan);
     return true;
   }
+  if (team_.has_returned(from, name)) out.send(from, share(HierarchyRecall{.epoch = place_.epoch(), .names = {name}}));
   const Team::Returned returned = team_.note_returned(view, from, name);
   if (returned.loan) {
     const bool may_lend = exchange_.has(returned.peer) && !exchange_.loan_to(returned.peer, name);

@@ -188,6 +188,9 @@ class Team {
     OrderPtr loan{};       ///< for `peer`; it is gone from here
     AgentId peer = kNobody;
   };
+  /// True if the report has returned this task before and was given it again. A further return may then be a copy of
+  /// the first, while the report still has the task.
+  bool has_returned(AgentId report, TaskName name) const;
   /// A report returns a task untried.
   Returned note_returned(const View& view, AgentId report, TaskName name);
   /// Whether a worker below could start the task at once.
@@ -233,10 +236,10 @@ class Team {
   };
   struct Report {
     AgentId agent = kNobody;
-    std::uint32_t members = 0;           ///< below it and itself, as planned
-    std::uint32_t workers = 0;           ///< likewise
-    std::uint64_t link = 0;              ///< bits a second; 0 if unknown
-    std::vector<std::uint32_t> by_kind;  ///< workers for each kind of task
+    std::uint32_t members = 0;                 ///< below it and itself, as planned
+    std::uint32_t workers = 0;                 ///< likewise
+    std::uint64_t link = 0;                    ///< bits a second; 0 if unknown
+    std::vector<std::uint32_t> by_kind;        ///< workers for each kind of task
     std::vector<std::uint32_t> given_by_kind;  ///< in cores
     std::uint64_t given_cores = 0;
     /// In cores, by priority and kind, for priorities above 0.
@@ -244,6 +247,7 @@ class Team {
     std::map<TaskName, Given> given;
     std::set<TaskName> missed;                   ///< that it has kept too long
     std::vector<TaskName> inherited;             ///< that it has by the order of somebody else
+    std::set<TaskName> returned;                 ///< on request, since it last had no task
     std::map<TaskName, std::uint32_t> obsolete;  ///< of those: heartbeats that have listed them since
     Duration had{};                              ///< work that it has been given so far
     Duration over{};                             ///< of that, what it has no more
@@ -394,16 +398,16 @@ class Team {
   std::map<TaskName, AgentId> brought_;                  ///< by a report when it joined, and not enqueued yet
   std::vector<std::pair<AgentId, OrderPtr>> adoptable_;  ///< of those, the ones that have been enqueued since
   Overrun overrun_;
-  std::optional<Time> calls_seen_;           ///< when a subordinate last had a task with model calls
-  Duration longest_{};                       ///< that a task was expected to take, or has taken
-  std::uint64_t slowest_link_ = UINT64_MAX;  ///< in the team, in bits a second
+  std::optional<Time> calls_seen_;              ///< when a subordinate last had a task with model calls
+  Duration longest_{};                          ///< that a task was expected to take, or has taken
+  std::uint64_t slowest_link_ = UINT64_MAX;     ///< in the team, in bits a second
   std::uint32_t lowest_priority_ = UINT32_MAX;  ///< of all that has ever been given out
   std::uint32_t highest_priority_ = 0;          ///< likewise
   bool stranded_ = false;
-  bool plans_outdated_ = false;  ///< the team has changed since tasks in the queue were planned
+  bool plans_outdated_ = false;             ///< the team has changed since tasks in the queue were planned
   std::set<std::uint64_t> unplanned_jobs_;  ///< that were open when the team last grew
-  bool reclaimed_ = false;       ///< at the last heartbeat
-  Time balanced_at_;             ///< the last heartbeat
+  bool reclaimed_ = false;                  ///< at the last heartbeat
+  Time balanced_at_;                        ///< the last heartbeat
   std::size_t given_ = 0;
   std::size_t workers_ = 0;
   std::uint64_t to_move_ = 0;  ///< bytes that travel for all that has ever been given out

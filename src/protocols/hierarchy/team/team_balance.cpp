@@ -302,6 +302,11 @@ std::uint32_t Team::reclaim_for(const View& view, AgentId peer, const HierarchyS
       peer, gains, [&](const Given&) { return asked++ < most; }, steal.epoch, out);
 }
 
+bool Team::has_returned(AgentId from, TaskName name) const {
+  const auto report = reports_.find(from);
+  return report != reports_.end() && report->second.returned.contains(name) && report->second.given.contains(name);
+}
+
 Team::Returned Team::note_returned(const View& view, AgentId from, TaskName name) {
   const auto report = reports_.find(from);
   if (report == reports_.end()) return {};
@@ -310,6 +315,7 @@ Team::Returned Team::note_returned(const View& view, AgentId from, TaskName name
   const Given given = entry->second;
   if (given.claimant == kNobody || given.over || doubled_.contains(name)) return {};
   take(view, report->second, entry);
+  report->second.returned.insert(name);
   const OrderPtr order = without_plan(given.order);
   if (given.claimant != view.self) {
     held_.erase(name);

@@ -149,6 +149,7 @@ Team::GivenTasks::iterator Team::take(const View& view, Report& report, GivenTas
   given_--, moved_ += volume(*given->second.order);
   unload(view, given->second);
   leaving_.invalidate(report.agent, given->first);
+  if (report.given.size() == 1) report.returned.clear();
   return report.given.erase(given);
 }
 
