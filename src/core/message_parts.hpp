@@ -36,7 +36,8 @@ inline std::vector<const Record*> parts_of(const Record& message) {
 
 /// Moves the parts of these kinds to the front. A fault that names an envelope's kind means that envelope's fields.
 inline void prefer_kinds(std::vector<const Record*>& parts, const std::vector<const RecordType*>& kinds) {
-  std::ranges::stable_partition(parts, [&](const Record* part) { return std::ranges::count(kinds, part->type) > 0; });
+  std::stable_partition(parts.begin(), parts.end(),
+                        [&](const Record* part) { return std::ranges::count(kinds, part->type) > 0; });
 }
 
 /// A copy of the envelope with another body, and with the old signature. Requires a body_field().

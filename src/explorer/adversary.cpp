@@ -539,7 +539,7 @@ Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options
   for (const GroupSection* group : attacked_groups(scenario, options.group))
     targets.push_back(bounds_of(scenario, *group, options, hosts_down));
   // The search is planned for the first, so that must admit Byzantine agents if any does.
-  std::ranges::stable_partition(targets, [](const Adversary& target) { return target.byzantine > 0; });
+  std::stable_partition(targets.begin(), targets.end(), [](const Adversary& target) { return target.byzantine > 0; });
   Adversary adversary = targets.front();
   adversary.others.assign(targets.begin() + 1, targets.end());
   adversary.layered = std::ranges::any_of(targets, &Adversary::layered);

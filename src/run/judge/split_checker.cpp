@@ -55,7 +55,8 @@ Verdict verdict_of_first(const PartVerdicts& parts) {
 
 /// A part whose verdict has a subject has something to show, such as whom it convicts, so it comes first.
 Verdict verdict_of_all(PartVerdicts parts) {
-  std::ranges::stable_partition(parts, [](const PartVerdict* part) { return !part->verdict.subject.events.empty(); });
+  std::stable_partition(parts.begin(), parts.end(),
+                        [](const PartVerdict* part) { return !part->verdict.subject.events.empty(); });
   const auto text = [&](bool reworded) {
     std::vector<std::string> texts;
     for (std::size_t i = 0; i < std::min(parts.size(), kPartsNamed); i++)
