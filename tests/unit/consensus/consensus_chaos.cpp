@@ -409,7 +409,7 @@ TEST_CASE("chaos: bracha") {
     Rehearsal rehearsal(seed);
     rehearsal.set_network(network(seed, false));  // reliable links, as the paper demands
     const AgentRange members = rehearsal.add("replica", 3 * f + 1, "bracha");
-    rehearsal.add("client", 2, "bracha");  // idle outsiders, which some behaviours address
+    rehearsal.add("client", 2, "traffic");  // idle outsiders, which some behaviours address
     corrupt(rehearsal, members, f, false, random);
     rehearsal.start();
     for (int i = 0; i < 4; i++)
