@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <deque>
 #include <map>
-#include <unordered_map>
 
 #include "core/time.hpp"
 #include "protocols/delivery/causal/causal_counts.hpp"
@@ -32,7 +31,7 @@ class OverdueUnicasts {
   CausalCounts::iterator position_of(const CausalStream& stream);
 
   CausalCounts counts_;
-  std::unordered_map<std::uint64_t, std::uint64_t> retired_;  ///< by receiver and sender
+  std::map<std::uint64_t, std::uint64_t> retired_;  ///< by receiver and sender
 };
 
 /// This agent's own unicasts. Each is open until it is confirmed or becomes overdue. Serial numbers count the sends.
