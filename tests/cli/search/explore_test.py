@@ -9,6 +9,9 @@ from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 CONSENSUS = PROJECT / "scenarios/consensus"
 
+# Examples whose run passes, and whose bug a search is meant to find.
+PLANTED = {"transactions_hasty.yaml"}
+
 
 class Quiet(CliTest):
     @in_both_sizes
@@ -46,7 +49,7 @@ class Quiet(CliTest):
             schedules = count(2, 4) if folder.name in ("hierarchy", "pipeline", "programs") else count(4, 13)
             options = ["--reliable"] if folder.name == "programs" else []  # these nodes never retransmit
             records = [line.split() for line in listing.read_text().splitlines() if ".yaml " in line]
-            for name in sample((name for name, verdict, *_ in records if verdict == "pass"), 40):
+            for name in sample((name for name, verdict, *_ in records if verdict == "pass" and name not in PLANTED), 40):
                 with self.subTest(f"{folder.name}/{name}"):
                     result = self.conclave("explore", folder / name, "--method", "timed", "--schedules", schedules, *options)
                     if "a search at most 64" not in result.stderr and "has no `checks`" not in result.stderr:
