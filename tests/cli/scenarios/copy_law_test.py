@@ -30,6 +30,9 @@ def can_be_copied(scenario):
     star = isinstance(scenario["platform"], dict) and scenario["platform"].get("star")
     is_placed = any(group["hosts"] or "program" in group for group in scenario["agents"])
     is_named = all("agents" in fault or "between" in fault or "senders" in fault for fault in scenario["faults"])
+    has_edge_list = any("file" in (group.get("overlay") or {}) for group in scenario["agents"])
+    if has_edge_list:  # its file names the agents
+        return False
     return star and is_named and not is_placed and not scenario["outages"] and not {"python", "overlays"} & set(scenario)
 
 
@@ -40,11 +43,13 @@ class CopyLaw(CliTest):
         self.assertIn(result.returncode, (OK, CHECK_FAILED), result.stderr)
         return json.loads(result.stdout)["checks"]
 
-    def is_untested_by_chance(self, folder, scenario, copy, check):
-        """The copy has other random numbers, so it may draw only reads, for example. Then it must be untested alone as well."""
+    def is_untested_by_chance(self, folder, scenario, second, check):
+        """The second instance has other random numbers, so it may draw only reads, for example. It must then be untested
+        alone as well, behind idle agents that keep its numbers."""
         if check["state"] != "vacuous" or scenario["faults"]:
             return False
-        alone = self.verdicts(folder, {**scenario, "agents": copy})
+        idle = {"group": "idle", "count": sum(group["count"] for group in second), "stack": ["traffic"]}
+        alone = self.verdicts(folder, {**scenario, "agents": [idle, *second]})
         return any(each["name"] == check["name"] and each["state"] == "vacuous" for each in alone)
 
     @in_both_sizes
@@ -67,7 +72,7 @@ class CopyLaw(CliTest):
                     doubled = self.verdicts(folder, {**scenario, "agents": agents})
                     # A check that had nothing to examine can find something in the copy.
                     for alone, beside in zip(shipped.report(file)["checks"], doubled):
-                        if alone.get("judged") and not self.is_untested_by_chance(folder, scenario, copy, beside):
+                        if alone.get("judged") and not self.is_untested_by_chance(folder, scenario, agents[len(own):], beside):
                             self.assertEqual(alone["state"], beside["state"], f"{alone['name']}: {beside['detail']}")
         self.assertGreater(compared, len(sample(files, 8)) // 2)
 
