@@ -60,7 +60,8 @@ class Coordinator:
         self.attesters, self.keys, self.quorum, self.timeout = attesters, keys, quorum, timeout
 
     async def decide(self, proposal: Proposal) -> Decision:
-        calls = (asyncio.wait_for(attester.attest(proposal), self.timeout) for attester in self.attesters.values())
+        tasks = [asyncio.create_task(attester.attest(proposal)) for attester in self.attesters.values()]
+        calls = (asyncio.wait_for(task, self.timeout) for task in tasks)
         answers = dict(zip(self.attesters, await asyncio.gather(*calls, return_exceptions=True)))
         given = {name: answer for name, answer in answers.items() if not isinstance(answer, (SlotTaken, asyncio.TimeoutError))}
         liars = [name for name in given if given[name] != Attestation.signed(proposal.slot, proposal.plan, self.keys[name])]
