@@ -5,6 +5,8 @@
 #include <limits>
 #include <simgrid/s4u.hpp>
 
+#include "engine/platform/flow_corrections.hpp"
+
 namespace conclave {
 
 namespace {
@@ -95,7 +97,21 @@ bool FlowLinks::look(Time now) {
   return !untold_.empty();
 }
 
+void FlowLinks::show_own_bandwidths(const Places& places) {
+  const FixedFlowWeights fixed;
+  telling_ = true;
+  for (const std::uint32_t place : places) {
+    Link& link = links_[place];
+    if (link.link->get_bandwidth() == link.own) continue;
+    link.link->set_bandwidth(link.own);
+    want_told(place);
+  }
+  telling_ = false;
+}
+
 void FlowLinks::tell() {
+  if (untold_.empty()) return;
+  const FixedFlowWeights fixed;
   telling_ = true;
   for (const std::uint32_t place : std::exchange(untold_, {})) {
     Link& link = links_[place];

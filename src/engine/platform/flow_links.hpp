@@ -41,6 +41,8 @@ class FlowLinks {
   Time next_look() const { return looks_.empty() ? kNever : looks_.begin()->first; }
   /// Goes on to the next slice where one has ended. True if SimGrid is to be told something at this instant.
   bool look(Time now);
+  /// Until the next tell(), SimGrid sees these links without limits and messages.
+  void show_own_bandwidths(const Places& places);
   /// Tells SimGrid, whose clock must be there.
   void tell();
 

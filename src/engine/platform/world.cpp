@@ -7,6 +7,7 @@
 #include <simgrid/kernel/resource/Model.hpp>
 #include <simgrid/s4u.hpp>
 
+#include "engine/platform/flow_corrections.hpp"
 #include "engine/platform/flow_links.hpp"
 #include "engine/platform/graph_platform.hpp"
 #include "engine/platform/platform.hpp"
@@ -38,6 +39,7 @@ class World {
       : hosts_(hosts), executor_(executor), meter_(simulation.host_meter), links_(simulation) {}
 
   FlowLinks& links() { return links_; }
+  FlowCorrections& corrections() { return corrections_; }
   void read_energy(const sg::Host& host) { meter_.read_energy(host, simgrid_time()); }
 
   /// What is still going on when the run is over is called off. True if there was anything.
@@ -143,7 +145,8 @@ class World {
   void start(const StartFlow& wanted) {
     sg::Host* from = hosts_[wanted.from];
     sg::Host* to = hosts_[wanted.to];
-    const std::vector<sg::Link*> links = route(from, to);
+    double latency = 0;
+    const std::vector<sg::Link*> links = route(from, to, latency);
     // SimGrid would let a flow over a link that is off wait for ever, even when the link comes back.
     if (!from->is_on() || !to->is_on() ||
         !std::all_of(links.begin(), links.end(), [](const sg::Link* link) { return link->is_on(); })) {
@@ -151,13 +154,16 @@ class World {
     }
     const sg::CommPtr comm = sg::Comm::sendto_init(from, to);
     comm->set_payload_size(wanted.bytes);
-    remember(wanted.ticket, {comm, false, links_.take(links, wanted, executor_.now()), links});
+    const FlowLinks::Places places = links_.take(links, wanted, executor_.now());
+    remember(wanted.ticket, {comm, false, places, links});
+    if (FixedFlowWeights::needed()) links_.show_own_bandwidths(places);  // the flow keeps the weight that it gets now
     comm->start();
+    corrections_.lift_initial_limit(*comm, latency);
+    links_.tell();
   }
 
-  static std::vector<sg::Link*> route(const sg::Host* from, const sg::Host* to) {
+  static std::vector<sg::Link*> route(const sg::Host* from, const sg::Host* to, double& latency) {
     std::vector<sg::Link*> links;
-    double latency = 0;
     prepare_flow(*from, *to);
     from->route_to(to, links, &latency);
     if (links.empty() && !(latency > 0)) {
@@ -187,6 +193,7 @@ class World {
   Executor& executor_;
   HostMeter& meter_;
   FlowLinks links_;
+  FlowCorrections corrections_;
   std::map<Ticket, Live> live_;
   std::map<const sg::Activity*, Ticket> tickets_;  // only looked up
   std::vector<sg::ActivityPtr> ended_;
@@ -257,6 +264,7 @@ void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Sim
     });
     sg::Engine::on_time_advance_cb([](double) {
       if (!current) return;
+      current->corrections().resume_after_latency();
       current->links().tell();
       current->carry_out_requests();
     });
@@ -264,7 +272,9 @@ void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Sim
       if (current) current->read_energy(host);
     });
     sg::Link::on_bandwidth_change_cb([](const sg::Link& link) {
-      if (current) current->links().note_bandwidth(link);
+      if (!current) return;
+      current->corrections().note_bandwidth_change();
+      current->links().note_bandwidth(link);
     });
   }
   try {

@@ -5,7 +5,7 @@ import json
 import re
 import unittest
 
-from support import USAGE, CliTest
+from support import PROJECT, USAGE, CliTest
 
 MS = 1_000_000
 # Two hosts are 10 ms apart on each platform. 1 MB takes 1 s at 8 Mbit/s.
@@ -45,6 +45,23 @@ class AccessLinks(CliTest):
     def test_one_message_travels_at_the_slower_of_upload_and_download(self):
         self.assert_last_arrival("upload: 8Mbps, download: 32Mbps", 1, 1)
         self.assert_last_arrival("upload: 32Mbps, download: 4Mbps", 1, 2)
+
+    def test_a_flow_gets_its_full_rate_when_a_limit_from_its_start_ends(self):
+        """The limit ends within the flow's latency, before any byte has left."""
+        self.write("s.yaml", UPLOADS.format(platform=PLATFORMS["star"].format("bandwidth: 8Mbps"), producers=1))
+        limit = "faults=[{link: bandwidth, agents: producer, limit: 1Mbps, until: 1ms}]"
+        for fluid in ("CM02", "LV08"):
+            with self.subTest(fluid):
+                flow = ("s.yaml", "--no-trace", "--set", "network.model=flow", "--set", f"network.fluid={fluid}")
+                free, limited = (self.run_json(*flow, *more)["metrics"]["latency_ns"]["max"] for more in ((), ("--set", limit)))
+                self.assertEqual(free, limited)
+
+    def test_lv08_completes_transfers_that_share_their_links_with_messages(self):
+        """LV08 multiplies latencies by 13, so the job cannot take longer than 13 times as long as under CM02."""
+        deep = (PROJECT / "scenarios/hierarchy/deep.yaml", "--no-trace", "--set", "checks=[completion]")
+        plain, lv08 = (self.run_json(*deep, "--set", f"network.fluid={fluid}")["work_timing"]["jobs"]["latency_ns"]["max"]
+                       for fluid in ("CM02", "LV08"))
+        self.assertTrue(plain < lv08 < 13 * plain, (plain, lv08))
 
     def test_a_fast_download_receives_from_several_slow_uploads_at_once(self):
         self.assert_last_arrival("upload: 8Mbps, download: 32Mbps", 4, 1)
