@@ -40,6 +40,21 @@ class AbsentLeaders(ConsensusTest):
             with self.subTest(protocol):
                 self.assertEqual([1], self.waits(with_fault(protocol, CRASH, True)))
 
+    def test_hotstuff_clears_a_backlog_of_full_blocks_without_skipping_live_leaders(self):
+        """A leader's last block and its successor's first one together take longer than the derived timeout."""
+        workload = {"arrivals": "poisson", "rate": "12.5/s", "duration": "100s", "payload": "51kB"}
+        clients = {"group": "client", "count": 4, "stack": ["consensus_client"], "workload": workload}
+        content = {"edition": 2, "seed": 1, "platform": {"star": {"hosts": 8, "latency": "20ms", "bandwidth": "20Mbps"}},
+                   "agents": [{"group": "replica", "count": 4, "stack": ["hotstuff"], "hotstuff": {"skip_absent_leaders": True}},
+                              clients],
+                   "faults": [{"behaviour": "pause", "agents": "replica[3]", "at": "12s", "lasts": "4s"},
+                              {"behaviour": "crash", "agents": "replica[1]", "at": "31s"}],
+                   "stop_at": "200s"}
+        self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--out", self.folder / "out")
+        with open(self.folder / "out/trace.jsonl") as file:
+            skips = [json.loads(line) for line in file if '"leader_skipped"' in line]
+        self.assertEqual({1}, {skip["record"]["leader"] for skip in skips if skip["t"] > 40e9})
+
     def test_a_leader_that_comes_back_leads_again(self):
         for protocol in ROTATING:
             with self.subTest(protocol):

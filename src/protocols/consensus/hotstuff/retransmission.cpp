@@ -12,7 +12,8 @@ namespace conclave {
 
 void HotStuff::broadcast_proposal(const View& view, const HotStuffBlockPtr& block, Outbox& out) {
   const std::uint64_t bytes = proposals_short_ ? block->batch->requests.size() * sizeof(Digest) : block->batch->bytes();
-  const Duration sending = view.backlog() + repeated(pacing_.transmission(bytes), n_ - 1);
+  // One more copy allows for the other traffic on the last receiver's link.
+  const Duration sending = view.backlog() + repeated(pacing_.transmission(bytes), n_);
   sent_proposal_ = {.message = proposals_short_ ? RecordPtr(shortened(*block, pacemaker_.after()))
                                                 : share(HotStuffProposal{.block = block, .after = pacemaker_.after()}),
                     .bytes = bytes,

@@ -21,11 +21,17 @@ void HotStuff::keep_time(Outbox& out) {
                 : out.set_timer({kViewTimer}, pacemaker_.patience());
 }
 
-/// A replica usually enters a view with its proposal, and waits only for the next one. After a timeout certificate it
-/// waits for both. If the first has taken more than half of the timeout, the second would be late under a live leader.
+/// A replica usually enters a view with its proposal, and waits only for the next one. In two cases it waits for both,
+/// and the second would be late under a live leader if the first is slow. Its timeout then starts after the first.
 void HotStuff::allow_for_slow_proposal(const View& view, Outbox& out) const {
-  if (timer_running_ && pacemaker_.after() && view.now - entered_at_ > pacemaker_.patience() / 2)
-    out.set_timer({kViewTimer}, pacemaker_.patience());
+  if (!timer_running_) return;
+  const Duration patience = pacemaker_.patience();
+  // After a timeout certificate, both come from one leader and take about equally long.
+  if (pacemaker_.after() && view.now - entered_at_ > patience / 2) out.set_timer({kViewTimer}, patience);
+  // In the last view of its own reign, the second is its successor's. A full block takes 3/4 of a derived timeout.
+  if (proposed_ != pacemaker_.view() || leader(view, proposed_ + 1) == view.self) return;
+  const Duration sending = sent_proposal_.in_flight_until - round_trip_ - view.now;
+  if (sending > patience / 4) out.set_timer({kViewTimer}, sending + patience);
 }
 
 void HotStuff::enter(const View& view, std::uint64_t number, const HotStuffTimeoutCertificatePtr& after, Outbox& out) {
