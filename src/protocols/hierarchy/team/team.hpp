@@ -273,9 +273,8 @@ class Team {
       const std::int64_t hidden = kind < hidden_by_kind.size() ? hidden_by_kind[kind] : 0;
       return std::int64_t{count_at(by_kind, kind)} - count_at(given_by_kind, kind) - hidden;
     }
-    bool accepts(TaskName name) const {
-      return joined && !missed.contains(name) && overdue.size() < std::max(1u, workers);
-    }
+    bool accepts_tasks() const { return joined && overdue.size() < std::max(1u, workers); }
+    bool accepts(TaskName name) const { return accepts_tasks() && !missed.contains(name); }
   };
   /// By how much completed tasks have exceeded their estimates.
   struct Overrun {

@@ -43,7 +43,7 @@ bool Team::has_room(const Report& report, const HierarchyDelegate& order) const 
 }
 
 bool Team::anybody_has_room(const HierarchyDelegate& order) {
-  const auto room = [&](const Report& report) { return report.joined && has_room(report, order); };
+  const auto room = [&](const Report& report) { return report.accepts_tasks() && has_room(report, order); };
   if (!details_of(order.task).constrained()) {
     if (const auto last = reports_.find(last_with_room_); last != reports_.end() && room(last->second)) return true;
     const auto found = std::ranges::find_if(reports_, [&](const auto& each) { return room(each.second); });
