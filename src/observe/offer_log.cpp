@@ -22,17 +22,15 @@ void OfferLog::observe(const Event& event) {
   const FaultEffect effect = fault_effect(event);
   if (effect != FaultEffect::crashed && !is_process_restart(effect)) return;
   // The step that reports a crash or a restart may be the one that was given the request.
-  const auto known = workloads_.find(event.agent);
-  if (known != workloads_.end() && known->second.last_event + 1 == event.number)
-    known->second.taken_up.back() = effect != FaultEffect::crashed;
+  const auto& known = workloads_[event.agent];
+  if (known && known->last_event + 1 == event.number) known->taken_up.back() = effect != FaultEffect::crashed;
 }
 
 void OfferLog::on_requested(const Event& event) {
   if (event.message == 0) return;
-  auto known = workloads_.find(event.agent);
-  if (known == workloads_.end())
-    known = workloads_.emplace(event.agent, Workload{offer_schedule(estimate_, event.agent)}).first;
-  Workload& workload = known->second;
+  auto& known = workloads_[event.agent];
+  if (!known) known = std::make_unique<Workload>(Workload{offer_schedule(estimate_, event.agent)});
+  Workload& workload = *known;
   if (event.message <= workload.taken_up.size()) return;
   // Crashes can overlap, so the one that lasts need not be the latest.
   const bool crashed = std::ranges::any_of(faults_.downtimes(event.agent), [&](const Downtime& one) {
@@ -48,16 +46,16 @@ void OfferLog::on_requested(const Event& event) {
 }
 
 bool OfferLog::has(AgentId id, std::uint64_t number) const {
-  const auto known = workloads_.find(id);
-  return known != workloads_.end() && number > 0 && number <= known->second.taken_up.size();
+  const auto& known = workloads_[id];
+  return known && number > 0 && number <= known->taken_up.size();
 }
 
 bool OfferLog::taken_up(AgentId id, std::uint64_t number) const {
-  return has(id, number) && workloads_.at(id).taken_up[number - 1];
+  return has(id, number) && workloads_[id]->taken_up[number - 1];
 }
 
 Time OfferLog::offered(AgentId id, std::uint64_t number) const {
-  const Workload& workload = workloads_.at(id);
+  const Workload& workload = *workloads_[id];
   return is_scheduled(workload.schedule) ? workload.schedule.at(number) : workload.times[number - 1];
 }
 
@@ -65,7 +63,7 @@ void OfferLog::each_unserved(AgentId id, const ServedRequests& served, std::uint
                              const WorkAccount::Visit& visit) const {
   if (size == 0) return;
   std::uint64_t number = 1;
-  for (const std::uint64_t seen = has(id, 1) ? workloads_.at(id).taken_up.size() : 0; number <= seen; number++)
+  for (const std::uint64_t seen = has(id, 1) ? workloads_[id]->taken_up.size() : 0; number <= seen; number++)
     if (!served.contains(id, number))
       visit({.owner = id,
              .number = number,

@@ -3,11 +3,12 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
+#include <memory>
 #include <vector>
 
 #include "core/checker.hpp"
 #include "core/offers.hpp"
+#include "observe/agent_table.hpp"
 #include "observe/work_account.hpp"
 
 namespace conclave {
@@ -28,7 +29,8 @@ class OfferLog {
   static constexpr EventKinds kInterests = FaultTimeline::kInterests | EventKinds{EventKind::requested};
 
   /// Borrows the estimate and the timeline.
-  OfferLog(const RunFacts& facts, const FaultTimeline& faults) : estimate_(facts.estimate), faults_(faults) {}
+  OfferLog(const RunFacts& facts, const FaultTimeline& faults)
+      : estimate_(facts.estimate), faults_(faults), workloads_(facts.roster) {}
 
   /// Takes the events of kInterests, after the timeline has seen them.
   void observe(const Event& event);
@@ -58,7 +60,7 @@ class OfferLog {
 
   const NetworkEstimate& estimate_;
   const FaultTimeline& faults_;
-  std::map<AgentId, Workload> workloads_;
+  AgentTable<std::unique_ptr<Workload>> workloads_;  ///< null before an agent's first request
 };
 
 }  // namespace conclave

@@ -2,27 +2,27 @@
 // with this content. It holds between all who have not lied, also if they have crashed and forgotten.
 
 #include <map>
-#include <set>
 
 #include "checkers/delivery_checker.hpp"
 #include "core/fault_events.hpp"
 #include "core/packed_table.hpp"
+#include "observe/agent_table.hpp"
 
 namespace conclave {
 namespace {
 
 class DeliveryIntegrity final : public DeliveryChecker {
  public:
-  DeliveryIntegrity(const NoOptions&, const RunFacts& facts) : DeliveryChecker({}, facts) {}
+  DeliveryIntegrity(const NoOptions&, const RunFacts& facts) : DeliveryChecker({}, facts), authors_(facts.roster) {}
 
   void observe(const Event& event) override {
     if (const auto* fault = event.record->as<FaultInjected>()) {
-      if (fault_class_of(fault->behaviour) == FaultClass::byzantine) liars_.insert(event.agent);
+      if (fault_class_of(fault->behaviour) == FaultClass::byzantine) authors_[event.agent].lies = true;
     } else if (const auto* submitted = event.record->as<MessageSubmitted>()) {
-      PackedTable<Written>& all = written_[{event.agent, submitted->life}];
+      PackedTable<Written>& all = authors_[event.agent].written[submitted->life];
       if (submitted->number == all.size() + 1) all.push_back(written_of(*submitted));
     } else if (const auto* received = event.record->as<MessageReceived>()) {
-      if (liars_.contains(event.agent) || liars_.contains(received->message.author)) return;
+      if (author(event.agent).lies || author(received->message.author).lies) return;
       received_++;
       judge(event, *received);
     }
@@ -38,6 +38,13 @@ class DeliveryIntegrity final : public DeliveryChecker {
     std::uint64_t first, count;  ///< of the range of its receivers, or of their positions in listed_
     std::uint64_t is_list;
   };
+
+  struct Author {
+    bool lies = false;                                      ///< it may write anything
+    std::map<std::uint64_t, PackedTable<Written>> written;  ///< by life
+  };
+
+  const Author& author(AgentId id) const { return authors_[id]; }
 
   Written written_of(const MessageSubmitted& submitted) {
     const Addressees& to = submitted.to;
@@ -56,22 +63,22 @@ class DeliveryIntegrity final : public DeliveryChecker {
 
   void judge(const Event& event, const MessageReceived& received) {
     const MessageName& name = received.message;
-    const auto author = written_.find({name.author, name.life});
+    const auto& lives = author(name.author).written;
+    const auto life = lives.find(name.life);
     const auto what = [&](std::string_view wrong) {
       fail(fmt::format("{} was handed {} at {:.6f} s, {}", roster().name(event.agent), text(name), seconds(event.time),
                        wrong),
            about(event, name));
     };
-    if (author == written_.end() || name.number == 0 || name.number > author->second.size())
+    if (life == lives.end() || name.number == 0 || name.number > life->second.size())
       return what("which its author never wrote");
-    const Written written = *author->second.get(name.number - 1);
+    const Written written = *life->second.get(name.number - 1);
     if (written.content != received.content) return what("but with another content than its author wrote");
     if (!is_for(written, event.agent)) return what("which was not for it");
   }
 
-  std::map<std::pair<AgentId, std::uint64_t>, PackedTable<Written>> written_;
+  AgentTable<Author> authors_;
   PackedTable<std::uint64_t> listed_;
-  std::set<AgentId> liars_;  ///< they may write anything
   std::uint64_t received_ = 0;
 };
 

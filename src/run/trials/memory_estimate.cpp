@@ -180,6 +180,8 @@ std::optional<MemoryEstimate> estimate_memory(const GivenScenario& given, const 
   for (std::size_t i = 0; i < bytes.size(); i++) {
     const auto found = sample(given, overrides, scenario, large, scale * static_cast<double>(1u << i), until_ns);
     if (!found) return std::nullopt;
+    // The run fits even if all its memory grows with the square of its size.
+    if (i == 0 && found->bytes * scale * scale <= static_cast<double>(free)) return std::nullopt;
     bytes[i] = found->bytes;
     until_ns = std::min(until_ns, found->until_ns);
   }
