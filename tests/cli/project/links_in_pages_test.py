@@ -12,7 +12,8 @@ from navigation import reading_path  # noqa: E402
 from pages import all_pages  # noqa: E402
 
 # Files that the reader is told to create.
-EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "assessment.py", "test_account.py"}
+EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "assessment.py", "test_account.py", "store.py",
+                 "counter.py", "visitor.py"}
 PATH_WORDS_MAX = 27_000  # as `wc -w` counts them, with the code and the output of the examples
 CODE_COLUMNS_MAX = 102  # what the site shows without scrolling
 
