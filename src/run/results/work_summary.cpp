@@ -66,6 +66,11 @@ BusiestResource busiest_resource(const Report& report) {
   return busiest;
 }
 
+bool has_flows(const Report& report) {
+  const NetworkSection& network = report.scenario.network;
+  return network.model == NetworkModel::flow || network.flow_above || report.result.metrics.transfers > 0;
+}
+
 /// Also names the bottleneck in `work_timing`. Kinds with the same bottleneck share the note of the first.
 /// An outcome that has seen a limit of its protocol at work names it in one of its `notes`.
 void note_saturation(const WorkLedger& ledger, std::span<const Advisory> notes, Report& report) {
@@ -82,12 +87,14 @@ void note_saturation(const WorkLedger& ledger, std::span<const Advisory> notes, 
     report.work_timing[entry.name]["bottleneck"] = bottleneck;
     if (!noted.insert(bottleneck).second) continue;
     const double growth = entry.backlog.growth_per_s;
-    const std::string reason =
+    std::string reason =
         busy ? fmt::format("The bottleneck is {}, busy for {:.0f}% of the time", bottleneck, busiest.share * 100)
              : fmt::format(
                    "No link, processor or disk was busy for more than {:.0f}% of the time, so the bottleneck "
                    "is probably {}",
                    std::ceil(busiest.share * 100), bottleneck);
+    if (!busy && has_flows(report))
+      reason += ". It can also be a link in the network's core, because the load of flows on those is not measured";
     report.notes.push_back(
         {"saturated",
          fmt::format("the backlog of {} kept growing, by {} per second, so the latencies depend on the length of "
