@@ -250,17 +250,43 @@ bool fit_link_fault(Deviation& fault, Time heal_at, Duration& left) {
   return true;
 }
 
-/// The attacked group, and without a name also the leading group of every other instance of its family.
-std::vector<const GroupSection*> attacked_groups(const Scenario& scenario, const std::string& name) {
-  const GroupSection& first = attacked_group(scenario, name);
-  std::vector<const GroupSection*> all{&first};
-  if (!name.empty()) return all;
+/// Whether a group that the family's instances do not tell from the first may still be an instance of its own. Replicas
+/// have their own log and fault bound in any case, and a user's protocol need not say which groups it joins.
+bool may_stand_alone(const GroupSection& group, const GroupSection& first, const AdversaryOptions& options) {
+  const ComponentInfo& protocol = protocol_info(group);
+  if (group.count == 0 || protocol.traits.client || protocol.family != protocol_info(first).family) return false;
+  if (declares_quorum(group)) return true;
+  return group.protocol.name == first.protocol.name && !protocol.built_in && protocol.traits.instance.joins.empty() &&
+         (is_consensus(group) || options.byzantine.value_or(0) > 0);
+}
+
+struct AttackedInstance {
+  const GroupSection* group;  ///< the leading one
+  AgentSet agents;
+};
+
+/// The attacked group's instance, and without `--group` every other one.
+std::vector<AttackedInstance> attacked_instances(const Scenario& scenario, const AdversaryOptions& options) {
+  const auto agents_of = [&](const GroupSection& group) { return set_of(scenario.roster.find(group.name)->agents); };
+  const GroupSection& first = attacked_group(scenario, options.group);
+  std::vector<AttackedInstance> all{{&first, agents_of(first)}};
+  if (!options.group.empty()) return all;
   const auto is_first = [&](std::size_t group) { return &scenario.groups[group] == &first; };
   const auto precedence = [&](std::size_t group) { return attack_precedence(scenario.groups[group]); };
   const FamilyInstances instances = InstanceFinder(scenario).of(protocol_info(first).family);
-  for (const FamilyInstance& instance : instances.all)
-    if (instances.has_several() && std::ranges::none_of(instance.groups, is_first))
-      all.push_back(&scenario.groups[std::ranges::max(instance.groups, {}, precedence)]);
+  for (const FamilyInstance& instance : instances.all) {
+    if (!instances.has_several()) break;
+    const bool has_first = std::ranges::any_of(instance.groups, is_first);
+    if (!has_first) all.push_back({&scenario.groups[std::ranges::max(instance.groups, {}, precedence)], 0});
+    for (const std::size_t group : instance.groups)
+      (has_first ? all.front() : all.back()).agents |= agents_of(scenario.groups[group]);
+  }
+  for (const GroupSection& group : scenario.groups) {
+    if (std::ranges::count(all, &group, &AttackedInstance::group) > 0 || !may_stand_alone(group, first, options))
+      continue;
+    for (AttackedInstance& other : all) other.agents &= ~agents_of(group);
+    all.push_back({&group, agents_of(group)});
+  }
   return all;
 }
 
@@ -432,6 +458,7 @@ std::vector<Adversary> Adversary::by_instance() const {
     Adversary& aimed = all.emplace_back(alone);
     std::tie(aimed.group, aimed.f, aimed.faulty, aimed.byzantine, aimed.candidates, aimed.stake, aimed.plan) =
         std::tie(other.group, other.f, other.faulty, other.byzantine, other.candidates, other.stake, other.plan);
+    aimed.foreign = other.foreign;
   }
   return all;
 }
@@ -522,9 +549,9 @@ std::optional<std::string> plan_may_stall(const Scenario& scenario, const Advers
   for (const Group& group : scenario.roster.groups()) {
     if (!group.plan) continue;
     const PlanBudget budget = plan_budget(scenario, group, hosts_down);
-    const bool attacked =
-        std::ranges::count(attacked_groups(scenario, options.group), group.name, &GroupSection::name) > 0 &&
-        !options.leaves_out(SearchedFault::byzantine);
+    const auto leads = [&](const AttackedInstance& instance) { return instance.group->name == group.name; };
+    const bool attacked = std::ranges::any_of(attacked_instances(scenario, options), leads) &&
+                          !options.leaves_out(SearchedFault::byzantine);
     const std::uint32_t stated = std::max(crashes[group.name], attacked ? options.byzantine.value_or(0) : 0);
     if (!budget.tolerates(0, stated))
       return fmt::format("the lasting faults can exceed the bound of a configuration of `{}`", group.name);
@@ -536,8 +563,11 @@ std::optional<std::string> plan_may_stall(const Scenario& scenario, const Advers
 
 Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options, AgentSet hosts_down) {
   std::vector<Adversary> targets;
-  for (const GroupSection* group : attacked_groups(scenario, options.group))
-    targets.push_back(bounds_of(scenario, *group, options, hosts_down));
+  const std::vector<AttackedInstance> instances = attacked_instances(scenario, options);
+  for (const auto& [group, agents] : instances) {
+    Adversary& target = targets.emplace_back(bounds_of(scenario, *group, options, hosts_down));
+    for (const AttackedInstance& other : instances) target.foreign |= other.agents & ~agents;
+  }
   // The search is planned for the first, so that must admit Byzantine agents if any does.
   std::stable_partition(targets.begin(), targets.end(), [](const Adversary& target) { return target.byzantine > 0; });
   Adversary adversary = targets.front();

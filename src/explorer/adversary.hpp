@@ -83,7 +83,9 @@ struct Adversary {
   std::optional<Duration> link_faults_most;
   AgentSet loses_memory = 0;  ///< the agents of which confine() makes each restart one without memory
 
-  /// The leading groups of the family's other instances. Only their members from `group` to `plan` are set.
+  AgentSet foreign = 0;  ///< the agents of the other attacked instances
+
+  /// The leading groups of the other instances. Only `foreign` and their members from `group` to `plan` are set.
   std::vector<Adversary> others;
 
   /// The same faults, aimed at each instance in turn and within its own bounds. The first is aimed at `group`.

@@ -35,13 +35,15 @@ constexpr std::int64_t kSuspicionMargin = 4;
 SearchName name_of_search(const ExplorationOptions& request, const Scenario& scenario, const Adversary& adversary) {
   std::string groups = adversary.group.name;
   for (const Adversary& other : adversary.others) groups += "," + other.group.name;
-  const std::string settings =
-      fmt::format("{} {} {} {} {} {}", write_yaml(scenario.resolved), static_cast<int>(adversary.links), request.method,
-                  groups, join_text(adversary.excluded, ","), join_text(adversary.without_generators, ","));
-  return {CONCLAVE_VERSION, adversary.byzantine, request.seed,
-          hash128(settings + join_text(request.faults.crashes, ",") + join_text(request.faults.lost_state, ",") +
-                  scenario.python_hash)
-              .text()};
+  const auto hash_for = [&](const std::string& attacked) {
+    const std::string settings = fmt::format(
+        "{} {} {} {} {} {}", write_yaml(scenario.resolved), static_cast<int>(adversary.links), request.method, attacked,
+        join_text(adversary.excluded, ","), join_text(adversary.without_generators, ","));
+    return hash128(settings + join_text(request.faults.crashes, ",") + join_text(request.faults.lost_state, ",") +
+                   scenario.python_hash)
+        .text();
+  };
+  return {CONCLAVE_VERSION, adversary.byzantine, request.seed, hash_for(groups), hash_for(adversary.group.name)};
 }
 
 /// A state of another version is copied first, because the search will replace it.

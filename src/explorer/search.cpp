@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t kJobs = 16;
 constexpr std::uint64_t kParentsGrowth = 2;  ///< of a job, from one generation to the next
 constexpr std::uint64_t kParentsMax = 20;
-/// If the budget ends within a generation, its jobs get this many schedules in turn.
+/// If the budget ends within a generation, its jobs get this many schedules in turn, for each instance.
 constexpr std::uint64_t kTurn = 6;
 
 /// An execution that takes this long is stuck.
@@ -68,7 +68,11 @@ class Search {
         options_(options),
         control_(context.control),
         state_(options.known ? *options.known : SearchState{}),
-        corpus_(state_) {}
+        corpus_(state_) {
+    // A position in the list for another number of instances would skip deviations that were never tried.
+    const std::uint64_t instances = 1 + context.adversary.others.size();
+    if (std::exchange(state_.instances, instances) != instances) state_.next_single = 0;
+  }
 
   SearchResult run() {
     begin();
@@ -127,7 +131,8 @@ class Search {
 
   std::vector<SearchJob> plan() const {
     const Stream draws = Stream(options_.seed, "explore").child(state_.generation);
-    const std::uint64_t parents = std::min(kParentsMax, kParentsGrowth * (state_.generation + 1));
+    // Every job has as many schedules for each instance as it would have for that one alone.
+    const std::uint64_t parents = state_.instances * std::min(kParentsMax, kParentsGrowth * (state_.generation + 1));
     const SearchMethod chosen = options_.method;
     const bool early = state_.generation < kEarlyGenerations || !state_.all_single;
     const std::span<const SearchMethod> methods =
@@ -213,7 +218,7 @@ class Search {
     cut_short();
     std::vector<std::uint64_t> shares(jobs.size());
     for (std::size_t i = 0; left > 0; i = (i + 1) % jobs.size()) {
-      const std::uint64_t more = std::min({kTurn, left, jobs[i].schedules - shares[i]});
+      const std::uint64_t more = std::min({kTurn * state_.instances, left, jobs[i].schedules - shares[i]});
       shares[i] += more;
       left -= more;
     }

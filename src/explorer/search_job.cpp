@@ -3,13 +3,12 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <span>
 #include <utility>
 
 #include "explorer/generators.hpp"
+#include "explorer/instance_parts.hpp"
 #include "explorer/lasting_faults.hpp"
 #include "explorer/sampler.hpp"
-#include "explorer/variations.hpp"
 #include "explorer/walk.hpp"
 
 namespace conclave {
@@ -18,6 +17,8 @@ namespace {
 
 // The chances of `clock_skew`.
 constexpr Chance kLeavesClocks = 50;
+/// With several instances, some schedules take their faults from all, because a client or a bug may span them.
+constexpr Chance kSpansInstances = 20;
 
 class JobRun {
  public:
@@ -71,24 +72,17 @@ class JobRun {
     return nullptr;
   }
 
-  /// A schedule goes on against the instance of its Byzantine agents, and otherwise against any.
+  /// A schedule goes on against the instance of its Byzantine agents, or else that of its first faulty agent, or any.
   const Adversary& choose_target(const Schedule& parent) {
-    const Adversary* begun = target_of(parent);
-    return begun ? *begun : targets_[target_draws_.below(targets_.size())];
-  }
-
-  std::vector<Deviation> singles_of(const Execution& baseline) const {
-    const Roster& roster = variant_.quick.roster;
-    std::vector<Deviation> all = single_deviations(baseline, roster, adversary_, runner_.hop());
-    for (const Adversary& target : std::span(targets_).subspan(1))
-      for (const Deviation& deviation : single_deviations(baseline, roster, target, runner_.hop()))
-        if (deviation.byzantine()) all.push_back(deviation);
-    return all;
+    if (const Adversary* begun = target_of(parent)) return *begun;
+    for (const Deviation& deviation : parent)
+      if (const auto position = instance_of(deviation.agent, targets_)) return targets_[*position];
+    return targets_[target_draws_.below(targets_.size())];
   }
 
   void try_singles() {
     const Execution baseline = runner_.run_with_timers({});
-    const std::vector<Deviation> all = singles_of(baseline);
+    const std::vector<Deviation> all = singles_in_turn(baseline, variant_.quick.roster, targets_, runner_.hop());
     result_.singles = all.size();
     if (job_.schedules == 0) return note({}, baseline.failure ? runner_.run({}) : baseline, {});
     for (std::uint64_t i = job_.first_single; i < all.size() && !done(); i++) {
@@ -105,7 +99,11 @@ class JobRun {
       Random random(job_.draws.child(i));
       for (std::size_t child = 0; (child < kChildren || job_.parents.empty()) && !done(); child++) {
         const Adversary& target = choose_target(parent);
-        const GeneratorInput input{parent, execution, variant_.quick.roster, target, runner_.hop(), random};
+        std::optional<Execution> part;
+        if (target.foreign != 0 && !has_lasting_faults(job_.method) && !Sampler(target_draws_).chance(kSpansInstances))
+          part = part_of(execution, target);
+        const GeneratorInput input{parent, part ? *part : execution, variant_.quick.roster, target, runner_.hop(),
+                                   random};
         Generated generated = with_clocks(generate(mix(target), input));
         try_out(generated);
       }
@@ -125,13 +123,18 @@ class JobRun {
     }
   }
 
+  /// Each instance has its own walks, and they take turns.
   void try_walks() {
-    Walks walks(runner_.run_with_timers({}), state_, variant_.quick.roster, choose_target({}), runner_.hop(),
-                job_.draws);
-    while (!done()) {
-      Generated next = with_clocks(walks.next());
+    const Execution baseline = runner_.run_with_timers({});
+    std::vector<Walks> walks;
+    walks.reserve(targets_.size());
+    for (std::size_t i = 0; i < targets_.size(); i++)
+      walks.emplace_back(part_of(baseline, targets_[i]), state_, variant_.quick.roster, targets_[i], runner_.hop(),
+                         i == 0 ? job_.draws : job_.draws.child(i));
+    for (std::size_t turn = 0; !done(); turn = (turn + 1) % walks.size()) {
+      Generated next = with_clocks(walks[turn].next());
       Execution execution = try_out(next);
-      walks.advance(next.schedule, std::move(execution));
+      walks[turn].advance(next.schedule, part_of(std::move(execution), targets_[turn]));
     }
   }
 

@@ -79,8 +79,8 @@ SearchState::Entry read_entry(const StateJson& json, std::uint32_t agents) {
   return entry;
 }
 
-std::string full_name(const SearchName& search) {
-  return fmt::format("{} {} liars, seed {}, {}", search.version, search.byzantine, search.seed, search.hash);
+std::string full_name(const SearchName& search, const std::string& hash) {
+  return fmt::format("{} {} liars, seed {}, {}", search.version, search.byzantine, search.seed, hash);
 }
 
 }  // namespace
@@ -97,7 +97,8 @@ std::string write_state(const SearchState& state, const SearchName& search) {
   for (const auto& [name, executions, count, is_counter] : state.reached.all)
     reached.push_back(StateJson::array({name, executions, count, is_counter}));
   return json_line(StateJson{{"conclave_search", kStateFormat},
-                             {"search", full_name(search)},
+                             {"search", full_name(search, search.hash)},
+                             {"instances", state.instances},
                              {"schedules", state.schedules},
                              {"single", state.single},
                              {"next_single", state.next_single},
@@ -118,7 +119,7 @@ SavedSearch read_state(const std::string& text, const SearchName& search, std::u
     throw std::runtime_error(fmt::format("it has format {}, and this version reads up to {}", format, kStateFormat));
   const std::string name = json.at("search"), version = name.substr(0, name.find(' '));
   const bool comparable = version == search.version && format == kStateFormat;
-  if (comparable ? name != full_name(search)
+  if (comparable ? name != full_name(search, search.hash) && name != full_name(search, search.first_hash)
                  : name.find(fmt::format(" liars, seed {}, ", search.seed)) == std::string::npos)
     throw std::runtime_error("it belongs to another search");
   SearchState state{.schedules = json.at("schedules"),
@@ -134,6 +135,7 @@ SavedSearch read_state(const std::string& text, const SearchName& search, std::u
     for (std::size_t i = 0; i < std::min(tried.size(), state.tried.size()); i++) state.tried[i] = tried[i];
     json.at("hits").get_to(state.hits);
   }
+  state.instances = json.value("instances", std::uint64_t{1});
   state.longest_outage = Duration(json.value("longest_outage_ns", Duration::rep{0}));
   for (const StateJson& entry : json.value("reached", StateJson::array()))
     state.reached.merge({entry.at(0).get<std::string>(), entry.at(1).get<std::uint64_t>(),

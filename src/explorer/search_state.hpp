@@ -38,6 +38,7 @@ struct SearchState {
   std::map<StateFeature, std::uint64_t> hits{};         ///< executions that reached each feature
   Duration longest_outage{};  ///< of the long outages whose executions were checked to their end
   ReachedTally reached{};
+  std::uint64_t instances = 1;  ///< that are attacked; the list of single deviations depends on them
 };
 
 /// Identifies the search that a saved state belongs to.
@@ -45,7 +46,8 @@ struct SearchName {
   std::string version;  ///< of Conclave
   std::uint32_t byzantine = 0;
   std::uint64_t seed = 0;
-  std::string hash;  ///< of the resolved scenario and the method; comparable only within one version
+  std::string hash;          ///< of the resolved scenario and the method; comparable only within one version
+  std::string first_hash{};  ///< that of a search of the first instance alone, which this one can continue
 };
 
 struct SavedSearch {

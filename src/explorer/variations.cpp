@@ -122,7 +122,7 @@ std::vector<Deviation> single_equivocations(const Execution& execution, const Ro
   };
   // Where there are views and clients, a twin that misses a request equivocates, and the methods by view aim it.
   const auto has_view = [](const InjectionPoint& point) { return !point.view.any(); };
-  const bool has_clients = adversary.group.agents.count < roster.size();
+  const bool has_clients = (everybody(roster) & ~adversary.foreign) != set_of(adversary.group.agents);
   if (adversary.byzantine == 0 || (has_clients && std::ranges::any_of(execution.injection_points, has_view)))
     return all;
   std::vector<const RecordType*> kinds;
