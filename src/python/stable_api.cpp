@@ -91,6 +91,7 @@ void start_interpreter() {
                     "build that is not free-threaded",
                     program, version));
   api.layouts_are_known = is_tested(version);
+  api.minor_version = std::stoi(version.substr(version.find('.') + 1));
   if (!api.layouts_are_known)
     fmt::print(stderr,
                "note: this release of Conclave was tested up to Python 3.{}, and {} is version {}. It runs without "

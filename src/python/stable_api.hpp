@@ -113,7 +113,7 @@ struct PyTypeSpec {
 
 #define CONCLAVE_PYTHON_OBJECTS(F)                                                                   \
   F(PyBool_Type) F(PyLong_Type) F(PyFloat_Type) F(PyUnicode_Type) F(PyBytes_Type) F(PyTuple_Type)    \
-  F(PyList_Type) F(PyDict_Type) F(PyDictProxy_Type) F(PyCoro_Type)
+  F(PyList_Type) F(PyDict_Type) F(PyDictProxy_Type) F(PyCoro_Type) F(PySet_Type)
 // clang-format on
 
 struct StableApi {
@@ -130,6 +130,7 @@ struct StableApi {
   Py value_error;
   /// False for a version above the newest tested one. No code may then rely on a layout outside the stable ABI.
   bool layouts_are_known;
+  int minor_version;  ///< 11 for Python 3.11
 };
 
 /// Filled by start_interpreter().

@@ -89,6 +89,78 @@ class Copies(conclave.Checker):
     def conclude(self):
         self.require(self.shown == texts and len(texts) > 300, "the copies differ from the states")
 """
+# The same for a dict and a set. The checker spoils some of its copies, and keeps others.
+TABLE_CHANGES = """
+import collections
+
+texts = []
+
+def text_of(table, seen):
+    return repr((table, sorted(map(repr, seen))))
+
+class Mine(Base):
+    async def main(self):
+        self.table, self.seen = collections.defaultdict(int, {str(key): key for key in range(70)}), set(range(70))
+        for step in range(1000, 1700):
+            table, seen, old = self.table, self.seen, self.random.choice(list(self.table))
+            for change in self.random.choices([
+                    lambda: table.update({str(step) if step < 1400 else step: (step, "x")}), lambda: seen.add(str(step)),
+                    lambda: table.update({old: step})] * 9 + [
+                    lambda: table.update({old: eval(repr(table[old]))}), lambda: table.update({"1": 1.0 if step % 2 else 1}),
+                    lambda: table.pop(old, None), lambda: table.update({old: table.pop(old, 0)}), lambda: table.popitem(),
+                    lambda: table.update(box=[]), lambda: table.pop("box", None), lambda: table.pop("box", None),
+                    lambda: type(table.get("box")) is list and table["box"].append(step),
+                    lambda: (seen.pop(), seen.add(step)), lambda: (seen.discard(1), seen.add(1.0 if step % 2 else 1)),
+                    lambda: (seen.add(None), seen.remove(None)), lambda: setattr(self, "table", table.copy())], k=1 + step % 2):
+                change()
+            if (text := text_of(self.table, self.seen)) not in texts[-1:]:
+                texts.append(text)
+            await asyncio.sleep(0.01)
+
+@conclave.checker("copies")
+class Copies(conclave.Checker):
+    def __init__(self):
+        self.shown, self.kept = [], []
+
+    @conclave.invariant(Mine, "table", "seen")
+    def watch(self, states):
+        table, seen = states[0].table, states[0].seen
+        if (text := text_of(table, seen)) not in self.shown[-1:]:  # a set can change its order alone
+            self.shown.append(text)
+        if "box" not in table:
+            self.random.choice([lambda: self.kept.append((text, table, seen)), lambda: table["missing"], lambda: seen.add("spoilt"),
+                                lambda: table.update({next(iter(table)): "spoilt"}), seen.pop, *[int] * 9])()
+
+    def conclude(self):
+        self.require(self.shown == texts and len(texts) > 500, "the copies differ from the states")
+        self.require(all(text == text_of(table, seen) for text, table, seen in self.kept), "a kept copy has changed")
+"""
+# Counts the different copies that the checker gets. It holds none of them, so one can serve many versions.
+GROWING = """
+import collections, weakref
+
+class Mine(Base):
+    async def main(self):
+        self.log = EMPTY
+        for number in range(1000, 1400):
+            self.log.update(ENTRY)
+            await asyncio.sleep(0.001)
+            self.log.update(ENTRY)  # an equal value is no change
+            await asyncio.sleep(0.001)
+
+@conclave.checker("watch")
+class Watch(conclave.Checker):
+    calls, copies, last = 0, 0, staticmethod(lambda: None)
+
+    @conclave.invariant(Mine, "log")
+    def watch(self, states):
+        self.calls += 1
+        self.copies += len(states[0].log) > 100 and self.last() is not states[0].log
+        self.last = weakref.ref(states[0].log)
+
+    def conclude(self):
+        self.require(self.calls == 400 and self.copies < 10, f"{self.copies} copies in {self.calls} calls")
+"""
 LOG = """
 class Mine(Base):
     async def main(self):
@@ -121,6 +193,15 @@ class Invariants(PythonTest):
     def test_a_long_log_is_shown_exactly_whatever_else_happens_to_it(self):
         self.define(LONG_CHANGES, "checks: [copies]", ALONE)
         self.simulate("--no-trace")
+
+    def test_a_long_dict_and_a_long_set_are_shown_exactly(self):
+        self.define(TABLE_CHANGES, "checks: [copies]", ALONE)
+        self.simulate("--no-trace")
+
+    def test_a_growing_dict_or_set_is_not_copied_at_each_change(self):
+        for empty, entry in (("set()", "[number]"), ("collections.Counter()", "{number: number - self.log[number]}")):
+            self.define(GROWING.replace("EMPTY", empty).replace("ENTRY", entry), "checks: [watch]", ALONE)
+            self.simulate("--no-trace")
 
     def test_what_has_not_changed_is_not_copied_again(self):
         self.define_log("self.require(not self.last or log[0] is self.last[0], 'copied again')")

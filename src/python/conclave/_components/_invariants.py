@@ -10,7 +10,8 @@ from .._declarations._registry import FunctionT
 from .._interpreter._warnings import note, remark
 from .._native import native
 from ._component import Hook, Participant, is_async, place_of, reject_generators, spend_watchers
-from ._snapshots import LogVersion, Snapshots, resolved
+from ._logs import LogVersion, resolved
+from ._snapshots import Snapshots
 from ._state_values import change_text, short_text
 
 CHANGES_SHOWN = 3  # before a violation
@@ -171,8 +172,12 @@ class WatchedStates:
 def _differs(value: object, earlier: object) -> bool:
     if value is earlier:
         return False
-    if isinstance(value, LogVersion) and isinstance(earlier, LogVersion) and value.length != earlier.length:
-        return True
+    if isinstance(value, LogVersion) and isinstance(earlier, LogVersion):
+        if value.length != earlier.length:
+            return True
+        if value.log is earlier.log:
+            first, last = (value, earlier) if value.end < earlier.end else (earlier, value)
+            return any(_differs(*pair) for pair in last.overwritten_since(first))
     value, earlier = resolved(value), resolved(earlier)
     try:
         return bool(value != earlier or repr(value) != repr(earlier))  # equality can ignore orders and fields

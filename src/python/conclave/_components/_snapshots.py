@@ -3,26 +3,26 @@
 Each mutable container or object within the value is a node, with a shadow: the list of its parts when it was last seen. The
 simulator compares all containers with their shadows (container_changes.cpp). Only a node that differs, and those that hold it, are
 copied again. A value that this cannot describe, such as one with a cycle or an array, is copied whole with copy.deepcopy().
+A watched value that is a long container of immutable parts is no node, but has a log (_logs.py).
 """
 
 import collections
 import copy
 import enum
-import sys
 import types
-from typing import Any
+from typing import Any, Sequence
 
 from .._declarations._read_only import ReadOnlyDict
 from .._declarations._records import BuiltIn
 from .._interpreter._imports import finder
 from .._native import native
 from ._component import Component
+from ._logs import LOG_LENGTH_MIN, LOGGED_TYPES, LogKeeper, LogVersion
 
 IMMUTABLES_MAX = 1 << 20  # that are remembered
 REMEMBERED_LENGTH_MAX = 16  # of a tuple; a long one may be a growing log, of which each version would stay in memory
-LOG_LENGTH_MIN = 64  # from which a list of immutable entries is kept as a _Log
-SHOWN_LISTS_MAX = 4  # of one log, that may be used again
-_ATOMS = frozenset({int, float, complex, str, bytes, bool, type(None), range, types.FunctionType, types.BuiltinFunctionType})
+_ATOMS = frozenset({int, float, complex, str, bytes, bool, type(None), range, types.FunctionType, types.BuiltinFunctionType,
+                    LogVersion})
 _CONTAINERS = (list, dict, set, collections.deque, collections.defaultdict, collections.Counter)
 IMMUTABLE_MODULES = ("datetime", "decimal", "fractions", "uuid", "ipaddress", "pathlib")
 _RUNTIME_MODULES = ("asyncio", "_asyncio", "threading", "_thread", "conclave", "_conclave")
@@ -47,7 +47,7 @@ class _Unsupported(Exception):
 
 
 class _Node:
-    __slots__ = ("value", "content", "shadow", "children", "parents", "copy", "log")
+    __slots__ = ("value", "content", "shadow", "children", "parents", "copy")
 
     def __init__(self, value: Any, content: Any) -> None:
         self.value, self.content = value, content  # the content of an object is its dict
@@ -55,46 +55,6 @@ class _Node:
         self.children: dict[int, _Node] = {}  # by ascending position in the shadow
         self.parents: dict[_Node, int] = {}  # with the number of their references
         self.copy: Any = _STALE
-        self.log: _Log | None = None
-
-
-class _Log:
-    """The entries of a list for as long as it only grows. Each of its versions is then known by its length."""
-
-    def __init__(self, entries: list[Any]) -> None:
-        self.entries = list(entries)
-        self._shown: list[list[Any]] = []
-
-    def first(self, length: int) -> list[Any]:
-        """A new list would touch every entry, so this brings an earlier one up to date if nobody holds that any more."""
-        shown = self._shown
-        for position in range(len(shown)):
-            if _references(shown, position) == _UNSHARED:
-                start, parts = native.changed_parts(self.entries, shown[position])
-                shown[position][min(start, length):] = parts[:max(length - start, 0)]
-                return shown[position]
-        self._shown = [*shown[1 - SHOWN_LISTS_MAX:], self.entries[:length]]
-        return self._shown[-1]
-
-
-class LogVersion:
-    """Stands for the copy of a long list. Agents run ahead of checkers, so many copies would exist at once."""
-    __slots__ = ("log", "length")
-
-    def __init__(self, log: _Log) -> None:
-        self.log, self.length = log, len(log.entries)
-
-
-def resolved(taken: Any) -> Any:
-    """The copy that one of the results of Snapshots.take() stands for."""
-    return taken.log.first(taken.length) if type(taken) is LogVersion else taken
-
-
-def _references(holder: list[list[Any]], position: int) -> int:
-    return sys.getrefcount(holder[position])
-
-
-_UNSHARED = _references([[]], 0)
 
 
 def _is_plain_class(cls: type) -> bool:
@@ -120,16 +80,17 @@ class Snapshots:
         self._originals: dict[_Node, tuple[Any, list[Any]]] = {self._root: (self._root.content, self._root.shadow)}
         self._copies: dict[_Node, tuple[Any, list[Any]]] = {}
         self._immutables: dict[int, object] = {}
+        self._keepers: dict[int, LogKeeper] = {}  # by the position of the value
         self._is_supported = True
 
     def take(self, values: list[Any], owner: Any) -> list[Any]:
         """Copies of the values, for resolved(). Each is the same object as before if nothing has changed. `owner` is the agent."""
         if self._is_supported:
             try:
-                return self._take_shared(values)
+                return self._take_shared(values.copy())
             except (_Unsupported, RecursionError):
                 self._is_supported = False
-                self._nodes, self._originals, self._copies, self._immutables = {}, {}, {}, {}
+                self._nodes, self._originals, self._copies, self._immutables, self._keepers = {}, {}, {}, {}, {}
         loop = getattr(owner, "_conclave_loop", None) or owner
         return copy.deepcopy(values, {id(owner): OMITTED, id(loop): OMITTED})
 
@@ -144,33 +105,38 @@ class Snapshots:
                 (shown.update if isinstance(shown, set) else shown.extend)(parts)
 
     def _take_shared(self, values: list[Any]) -> list[Any]:
+        for position, value in enumerate(values):
+            if type(value) in LOGGED_TYPES and len(value) >= LOG_LENGTH_MIN:
+                values[position] = self._version(position, value) or value
+        if not self._nodes and _ATOMS.issuperset(map(type, values)):
+            return values
         root = self._root
         root.content[:] = values
-        changed = native.changed_containers(self._originals)
-        if len(changed) == 1 and self._take_appended(changed[0]):
-            changed = ()
-        for node in changed:
+        for node in native.changed_containers(self._originals):
             if node in self._originals:
                 self._read(node)
                 self._invalidate(node)
         taken: list[Any] = self._copy(root) if root.copy is _STALE else root.copy
         return taken
 
-    def _take_appended(self, node: _Node) -> bool:
-        """A shortcut for the most frequent change: a watched log has gained immutable entries. Returns whether that was so."""
-        root, earlier, shadow = self._root, node.copy, node.shadow
-        if type(earlier) is not LogVersion or len(node.parents) > 1 or root not in node.parents:
-            return False
-        start, parts = native.changed_parts(node.content, shadow)
-        if start < len(shadow):
-            return False
-        for part in parts:
-            if not (type(part) is tuple and _ATOMS.issuperset(map(type, part)) or self._is_immutable(part)):
-                return False
-        shadow += parts
-        earlier.log.entries += parts
-        version = node.copy = LogVersion(earlier.log)
-        root.copy = [version if each is earlier else each for each in root.copy]
+    def _version(self, position: int, container: Any) -> LogVersion | None:
+        """None if the container has a mutable part, or had one after the previous step."""
+        keeper = self._keepers.get(position)
+        if keeper is None or keeper.container is not container:
+            if (node := self._nodes.get(id(container))) and node.children:
+                return None
+            keeper = self._keepers[position] = LogKeeper(container)
+        version = keeper.version(self._are_immutable)
+        if version is None:
+            del self._keepers[position]
+        return version
+
+    def _are_immutable(self, parts: Sequence[Any]) -> bool:
+        if not _ATOMS.issuperset(map(type, parts)):
+            for part in parts:
+                if not (type(part) in _ATOMS or type(part) is tuple and _ATOMS.issuperset(map(type, part))
+                        or self._is_immutable(part)):
+                    return False
         return True
 
     def _invalidate(self, node: _Node) -> None:
@@ -185,10 +151,6 @@ class Snapshots:
         children, dropped = node.children, []
         while children and next(reversed(children)) >= start:
             dropped.append(children.popitem()[1])
-        if node.log and start == len(node.shadow):
-            node.log.entries += parts
-        else:
-            node.log = None
         node.shadow[start:] = parts
         if not _ATOMS.issuperset(map(type, parts)):
             for position, part in enumerate(parts, start):
@@ -250,18 +212,13 @@ class Snapshots:
 
     def _copy(self, node: _Node) -> Any:
         content, node.copy = node.content, _COPYING
-        if type(content) is list and len(content) >= LOG_LENGTH_MIN and not node.children and self._root in node.parents:
-            node.log = node.log or _Log(content)
-            node.copy = LogVersion(node.log)
-            self._copies.pop(node, None)
-            return node.copy
         made = list(content) if isinstance(content, tuple) else content.copy()
         is_map = isinstance(content, dict)
         for position, child in node.children.items():
             if child.copy is _COPYING:
                 raise _Unsupported
             part = self._copy(child) if child.copy is _STALE else child.copy
-            made[node.shadow[position - 1] if is_map else position] = part if node is self._root else resolved(part)
+            made[node.shadow[position - 1] if is_map else position] = part
         if isinstance(content, tuple):
             made = tuple.__new__(type(content), made)
         elif node is not self._root:
