@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "scenario/python_application.hpp"
 #include "words/auction/bid_measure.hpp"
 #include "words/auction/bidding_strategy.hpp"
 #include "words/auction/rules.hpp"
@@ -79,9 +80,15 @@ std::vector<std::string> component_kinds() {
 }
 
 std::vector<ComponentInfo> components_in_order(std::string_view family) {
-  std::vector<ComponentInfo> found;
+  std::vector<ComponentInfo> found, known = all_components();
+  // Only a started interpreter declares this protocol, and a list must not need one.
+  if (!find_component(ProtocolKind::kName, kPythonApplication))
+    known.push_back({.name = kPythonApplication,
+                     .family = "any",
+                     .summary = "Runs an unchanged Python program as a process, with its own memory and its own folder",
+                     .kind = ProtocolKind::kName});
   for (const std::string& kind : component_kinds())
-    for (const ComponentInfo& component : all_components())
+    for (const ComponentInfo& component : known)
       if (component.kind == kind && (family.empty() || component.family == family)) found.push_back(component);
   return found;
 }

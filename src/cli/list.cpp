@@ -12,7 +12,6 @@
 #include "cli/style.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
-#include "scenario/python_application.hpp"
 #include "scenario/python_files.hpp"
 
 namespace conclave {
@@ -64,10 +63,6 @@ int list(const std::string& wanted, bool json) {
   }
   if (!json && !family_description(family).empty()) fmt::print("{}\n\n", paragraph(family_description(family)));
   json ? print_json(rows) : print_table(rows);
-  // It is no row, because only a started interpreter can describe it.
-  if (!json && (wanted.empty() || wanted.starts_with(ProtocolKind::kName) || family == "any"))
-    fmt::print("\nThe protocol {0} runs an unchanged Python program; see `conclave explain {0}`.\n",
-               kPythonApplication);
   return kExitOk;
 }
 

@@ -10,6 +10,8 @@ from support import OK, PROJECT, USAGE, CliTest
 class Reference(CliTest):
     def test_every_component_is_in_the_part_of_its_family(self):
         components = json.loads(self.expect(OK, self.conclave("list", "--json")).stdout)
+        # Only an interpreter can describe its options, so they are in docs/reference/application-rules.md.
+        components = [each for each in components if each["name"] != "python_application"]
         whole = self.expect(OK, self.conclave("explain", "--all")).stdout
         pages = PROJECT.glob("docs/reference/options/*.md")
         stored = "".join(page.read_text(encoding="utf-8") for page in pages)

@@ -171,6 +171,12 @@ class CommandLines(ApplicationTest):
                 self.assertRegex(error, r"run.yaml:\d+:\d+")
                 self.assertIn(message, error)
 
+    def test_list_has_it_without_an_interpreter(self):
+        listed = json.loads(self.expect(OK, self.conclave("list", "--json", environment={"CONCLAVE_PYTHON": "/nowhere"})).stdout)
+        explained, = json.loads(self.expect(OK, self.conclave("explain", "python_application", "--json")).stdout)
+        self.assertEqual([{key: explained[key] for key in ("kind", "name", "family", "summary")}],
+                         [each for each in listed if each["name"] == "python_application"])
+
     def test_explain_lists_the_options(self):
         self.assertIn("fresh", self.expect(OK, self.conclave("explain", "python_application")).stdout)
 

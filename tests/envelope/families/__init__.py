@@ -39,6 +39,7 @@ EXCLUDED = {
     "maelstrom_client": "talks only to external programs",
     "maelstrom_kv": "serves only external programs",
     "maelstrom_tso": "serves only external programs",
+    "python_application": "runs a user's program, whose timers are the program's own",
 }
 
 
