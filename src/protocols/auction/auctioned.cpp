@@ -2,7 +2,7 @@
 // a task of an auctioneer at its side, and ends for the inside when the task is closed: done, or failed if no bidder
 // has fulfilled it. Around a worker of a hierarchy this makes it the leader of a team of contractors; around a bidder
 // it makes subcontracts. The inside can describe a computation's data, cores, memory and priority with a WorkWanted.
-// If it cancels a computation, the task is withdrawn, and its contract ends unpaid.
+// If it cancels a computation, the task is withdrawn, and its contract ends unpaid. So it does at a restart.
 //
 //   inside                 auctioneer                 bidders
 //     |-- compute 200 Mf ---->|-- call, award, start --->|
@@ -90,7 +90,7 @@ class Auctioned final : public Companion {
 
   void on_input(const View& view, const Input& input, Outbox& out) override {
     if (std::holds_alternative<Start>(input)) tasks_ = numbering_base(restarted_, true_time(view));
-    if (std::holds_alternative<Restarted>(input)) delayed_.clear();  // like any computation, they end with the host
+    if (std::holds_alternative<Restarted>(input)) end_all_sales(view, out);
     Companion::on_input(view, input, out);
   }
 
@@ -140,6 +140,13 @@ class Auctioned final : public Companion {
       delayed->second.cancelled = true;
       out.set_timer(timer(kBackoffTimer, delayed->first), Duration());
     }
+  }
+
+  /// Like any computation, they end with the process. The inside starts those anew that it still wants.
+  void end_all_sales(const View& view, Outbox& out) {
+    delayed_.clear();
+    for (const auto& [task, sale] : std::exchange(for_sale_, {}))
+      ask(view, Message{view.self, share(WorkWithdrawn{.task = task})}, out);
   }
 
   void sell(const View& view, const Sale& sale, Outbox& out) {
