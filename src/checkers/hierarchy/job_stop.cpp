@@ -2,7 +2,8 @@
 //
 // An execution is that of a task by an honest member, or that of a sold task by an honest bidder. A sale belongs to the
 // task that its seller has started last and not sold yet. The bound counts from the stop, or from `heal_at` if that is
-// later, and from the return of an owner or a worker that was down meanwhile.
+// later. It starts again when the stop can travel again: after the owner, the seller or the worker was down, or so many
+// electors that there was no root. A job is undecided if the run ends before that bound while one of its tasks runs.
 //
 // It sees the whole run, because bidders belong to no hierarchy's instance, and can work for several.
 
@@ -11,15 +12,20 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <optional>
+#include <set>
+#include <string>
 #include <tuple>
 #include <utility>
 
+#include "checkers/hierarchy/electorate.hpp"
 #include "checkers/job_name.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/fault_events.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "observe/work_account.hpp"
 #include "words/auction/events.hpp"
 #include "words/auction/task_queued.hpp"
@@ -42,7 +48,11 @@ class JobStop final : public Checker {
   };
 
   JobStop(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), faults_(facts), heal_at_(facts.heal_at), within_(options.within) {}
+      : roster_(facts.roster),
+        estimate_(facts.estimate),
+        faults_(facts),
+        heal_at_(facts.heal_at),
+        within_(options.within) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
 
@@ -56,13 +66,21 @@ class JobStop final : public Checker {
   }
 
   Verdict conclude(const RunEnd& end) override {
-    while (!running_.empty()) end_all(running_.begin()->first, end.at);
+    for (const auto& [worker, executions] : running_)
+      for (const auto& [key, execution] : executions) judge_unfinished(execution, end.at);
+    const std::uint64_t judged = stops_.size() - undecided_.size();
     if (violation_) return violation_.verdict(stops_.size());
     if (stops_.empty()) return {false, "no job was cancelled, expired or refused", 0};
+    if (judged == 0) return {false, undecided_text(), 0};
     return {true,
-            fmt::format("{} jobs were stopped, and their tasks ran for at most {} longer", stops_.size(),
-                        rounded(longest_)),
-            stops_.size()};
+            fmt::format("{} jobs were stopped, and their tasks ran for at most {} longer", judged, rounded(longest_)),
+            judged};
+  }
+
+  Advisories advisories() const override {
+    Advisories found;
+    if (!undecided_.empty()) found.warn("unjudged_cases", undecided_text(), {{"cases", undecided_.size()}});
+    return found;
   }
 
  private:
@@ -71,6 +89,7 @@ class JobStop final : public Checker {
   using Sale = std::pair<AgentId, std::uint64_t>;
   struct Execution {
     std::uint64_t job;
+    AgentId member;  ///< the worker itself, or the seller
     EventPlace since;
   };
   struct Seller {
@@ -80,7 +99,7 @@ class JobStop final : public Checker {
 
   void follow_tasks(const Event& event) {
     dispatch<TaskStarted, TaskResumed>(*event.record, [&](const auto& task) {
-      running_[event.agent].insert_or_assign({kNobody, task.job, task.task}, Execution{task.job, event});
+      running_[event.agent].insert_or_assign({kNobody, task.job, task.task}, Execution{task.job, event.agent, event});
       Seller& seller = sellers_[event.agent];
       if (std::exchange(seller.at, event.time) != event.time) seller.unsold.clear();
       seller.unsold.push_back(task.job);
@@ -101,7 +120,7 @@ class JobStop final : public Checker {
                            [&](const TaskBegun& begun) {
                              if (const auto sale = sales_.find({begun.auctioneer, begun.task}); sale != sales_.end())
                                running_[event.agent].insert_or_assign({begun.auctioneer, 0, begun.task},
-                                                                      Execution{sale->second, event});
+                                                                      Execution{sale->second, begun.auctioneer, event});
                            },
                            [&](const TaskLeft& left) {
                              end_execution(event, {left.auctioneer, 0, left.task});
@@ -132,14 +151,66 @@ class JobStop final : public Checker {
       for (const auto& [key, execution] : own.mapped()) judge(execution, at);
   }
 
+  /// The end of the last period without enough electors that overlaps the window; kStartOfRun if there is none.
+  Time root_possible_again(const Electorate& electors, TimeWindow during) const {
+    Time latest = kStartOfRun;
+    for (const AgentId elector : electors.agents)
+      for (const Downtime& downtime : faults_.downtimes(elector)) {
+        if (!downtime.window.overlaps(during)) continue;
+        const Time at = std::max(downtime.window.from, during.from);
+        const Time enough = electors.enough_from([&](AgentId id) { return down_until(id, at); });
+        if (enough > at) latest = std::max(latest, enough);
+      }
+    return latest;
+  }
+
+  /// The time itself if the agent is up.
+  Time down_until(AgentId id, Time at) const {
+    Time until = at;
+    for (const Downtime& downtime : faults_.downtimes(id))
+      if (downtime.window.contains(at)) until = std::max(until, downtime.window.until);
+    return until;
+  }
+
+  /// When the execution must have ended; kNever if the stop can never reach it.
+  Time deadline(const Execution& execution, const EventPlace& stop) const {
+    const std::optional<Electorate> electors = Electorate::of(roster_.group_of(execution.member), estimate_);
+    for (Time since = stop.time;;) {
+      const WorkUnit promise{.owner = stop.agent, .offered = since};
+      const Time due = std::max(work_deadline(promise, within_, heal_at_, faults_, execution.since.agent),
+                                work_deadline(promise, within_, heal_at_, faults_, execution.member));
+      const bool is_forgotten_sale = execution.member != execution.since.agent &&
+                                     faults_.lost_state(execution.member, {execution.since.time, due});
+      if (due == kNever || is_forgotten_sale) return kNever;
+      const Time again = std::max(due - within_, electors ? root_possible_again(*electors, {since, due}) : since);
+      if (again == kNever) return kNever;
+      if (again == since) return due;
+      since = again;
+    }
+  }
+
+  void judge_unfinished(const Execution& execution, Time end) {
+    const auto stop = stops_.find(execution.job);
+    if (stop == stops_.end()) return;
+    const Time due = deadline(execution, stop->second);
+    if (due == kNever || due < end) return judge(execution, end);
+    undecided_.insert(execution.job);
+    undecided_until_ = std::max(undecided_until_, due);
+  }
+
+  std::string undecided_text() const {
+    return fmt::format(
+        "tasks of {} still ran at the end, and had until {:.6f} s to stop (`stop_after_work`, `stop_at`, `within`)",
+        counted(undecided_.size(), "stopped job"), seconds(undecided_until_));
+  }
+
   void judge(const Execution& execution, Time ended) {
     const auto known = stops_.find(execution.job);
     if (known == stops_.end()) return;
     const EventPlace& stop = known->second;
     const AgentId worker = execution.since.agent;
     longest_ = std::max(longest_, ended - stop.time);
-    const Time due = work_deadline({.owner = stop.agent, .offered = stop.time}, within_, heal_at_, faults_, worker);
-    if (ended <= due || violation_) return;
+    if (violation_ || ended <= stop.time + within_ || ended <= deadline(execution, stop)) return;
     violation_.note(
         fmt::format("{} still worked for {} at {:.6f} s, although that job was stopped at {:.6f} s",
                     roster_.name(worker), job_name(roster_, execution.job), seconds(ended), seconds(stop.time)),
@@ -147,6 +218,7 @@ class JobStop final : public Checker {
   }
 
   const Roster& roster_;
+  const NetworkEstimate& estimate_;
   FaultTimeline faults_;
   const Time heal_at_;
   const Duration within_;
@@ -154,6 +226,8 @@ class JobStop final : public Checker {
   std::map<AgentId, std::map<Key, Execution>> running_;  ///< by worker
   std::map<AgentId, Seller> sellers_;
   std::map<Sale, std::uint64_t> sales_;  ///< their jobs
+  std::set<std::uint64_t> undecided_;    ///< jobs
+  Time undecided_until_{};
   Duration longest_{};
   Violation violation_;
 };

@@ -20,6 +20,7 @@
 #include <set>
 #include <vector>
 
+#include "checkers/hierarchy/electorate.hpp"
 #include "checkers/tcp_stalls.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -158,18 +159,9 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
   /// are up at the end.
   Time root_possible_since(Time end) const {
     if (root_ == kNobody) return {};
-    const Group& group = roster_.group_of(root_);
-    const Value* options = estimate_.options(group.name, group.protocol);
-    const Value* count = options ? options->find("electors") : nullptr;
-    if (!count) return {};
-    const Value* election = options->find("election");
-    Diagnostics none;  // the members have read it already
-    const std::uint32_t electors =
-        std::min(group.agents.count, ParamType<std::uint32_t>::read(*count, none).value_or(3));
-    std::vector<Time> up;
-    for (std::uint32_t i = 0; i < electors; i++) up.push_back(faults_.up_since(group.agents[i], end));
-    std::sort(up.begin(), up.end());
-    const Time since = up.at(!election || election->text == "lease" ? electors / 2 : 0);
+    const std::optional<Electorate> electors = Electorate::of(roster_.group_of(root_), estimate_);
+    if (!electors) return {};
+    const Time since = electors->enough_from([&](AgentId elector) { return faults_.up_since(elector, end); });
     const bool still_leads = !faults_.down(root_, end) && !outside_.contains(root_);
     return since == kNever && still_leads ? Time() : since;
   }

@@ -1,0 +1,41 @@
+// The electors of a hierarchy. Without enough of them there is no root, which excuses whatever only a root can do.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "core/estimate.hpp"
+#include "core/params.hpp"
+#include "core/roster.hpp"
+
+namespace conclave {
+
+struct Electorate {
+  AgentRange agents;
+  std::uint32_t needed;  ///< to elect a root: a majority for a lease, and otherwise one
+
+  /// Nothing if the group's protocol has no option `electors`.
+  static std::optional<Electorate> of(const Group& group, const NetworkEstimate& estimate) {
+    const Value* options = estimate.options(group.name, group.protocol);
+    const Value* count = options ? options->find("electors") : nullptr;
+    if (!count) return std::nullopt;
+    const Value* election = options->find("election");
+    Diagnostics already_checked;
+    const std::uint32_t electors =
+        std::min(group.agents.count, ParamType<std::uint32_t>::read(*count, already_checked).value_or(3));
+    return Electorate{{group.agents.first, electors}, !election || election->text == "lease" ? electors / 2 + 1 : 1};
+  }
+
+  /// From when enough electors are up, if each is from `up_from(elector)` on.
+  Time enough_from(const auto& up_from) const {
+    std::vector<Time> times;
+    times.reserve(agents.count);
+    for (const AgentId elector : agents) times.push_back(up_from(elector));
+    std::ranges::sort(times);
+    return times.at(needed - 1);
+  }
+};
+
+}  // namespace conclave
