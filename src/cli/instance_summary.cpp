@@ -46,8 +46,7 @@ std::string instance_text(const InstanceResult& instance, bool full) {
     figures.new_line();
     figures.add(outcome.summary.all(), outcome.summary.key());
   }
-  const std::string text = full ? figures.all() : figures.key();
-  return text.empty() ? "nothing to report" : text;
+  return full ? figures.all() : figures.key();
 }
 
 std::string range_text(const std::string& kind, std::vector<InstanceWork> all) {
@@ -71,10 +70,11 @@ std::string range_text(const std::string& kind, std::vector<InstanceWork> all) {
 
 std::vector<InstanceLine> instance_lines(std::span<const InstanceResult> instances, bool full) {
   std::vector<InstanceLine> lines;
-  if (instances.size() <= kInstanceLinesMost) {
-    for (const InstanceResult& instance : instances) lines.push_back({instance.name, instance_text(instance, full)});
-    return lines;
-  }
+  // An instance can be without figures, such as the delivery layers that carry the messages of a market.
+  for (const InstanceResult& instance : instances)
+    if (std::string figures = instance_text(instance, full); !figures.empty())
+      lines.push_back({instance.name, std::move(figures)});
+  if (lines.size() <= kInstanceLinesMost) return lines;
   std::map<std::string, std::vector<InstanceWork>> kinds;
   for (const InstanceResult& instance : instances)
     for (const auto& [kind, counts] : instance.value.at("work").items())

@@ -81,6 +81,7 @@ void TaskExecutions::on_task_event(const Event& event) {
       *event.record, Overload{on_started, on_finished, on_preempted, on_resumed});
   dispatch<JobAccepted, JobStopped>(*event.record,
                                     [&](const auto& job) { jobs_ended_.try_emplace(job.job, event.time); });
+  if (const auto* stopped = event.record->as<JobStopped>()) jobs_stopped_.insert(stopped->job);
 }
 
 void TaskExecutions::on_contract_event(const Event& event) {
@@ -154,7 +155,14 @@ TaskExecutions::Totals TaskExecutions::totals(const RunEnd& run_end) const {
       within_job = Duration(std::llround(static_cast<double>(busy.count()) * share));
     }
     totals.busy_by_job[execution.task.first][execution.member] += within_job;
-    if (execution.end != End::running && !execution.first_result) totals.wasted += busy;
+    if (execution.end != End::running && !execution.first_result) {
+      totals.wasted += busy;
+      const std::uint64_t job = execution.task.first;
+      if (jobs_stopped_.contains(job) && jobs_ended_.at(job) <= execution.ended) {
+        totals.aborts++;
+        totals.aborted += busy;
+      }
+    }
     if (execution.end == End::dropped) totals.dropped += busy;
     if (execution.end == End::recalled) totals.recalled += busy;
     if (execution.end == End::crashed) totals.crashed += busy;

@@ -8,6 +8,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -43,6 +44,8 @@ class TaskExecutions {
     std::map<std::uint64_t, std::map<AgentId, Duration>> busy_by_job;  ///< until the job has ended
     Duration wasted{};                          ///< in ended executions other than the first to finish each task
     Duration dropped{}, recalled{}, crashed{};  ///< parts of `wasted`
+    std::uint64_t aborts = 0;                   ///< executions without a result that outlasted the stop of their job
+    Duration aborted{};                         ///< their part of `wasted`
   };
   Totals totals(const RunEnd& end) const;
   /// Of the execution at this position, in the order of their starts.
@@ -99,6 +102,7 @@ class TaskExecutions {
   std::map<AgentId, std::map<Task, std::size_t>> running_;  ///< positions in executions_
   std::map<Task, Time> finished_;
   std::map<std::uint64_t, Time> jobs_ended_;
+  std::set<std::uint64_t> jobs_stopped_;
   std::map<const Record*, Usage> usage_;    ///< by the event of the start; only looked up
   const TaskExecutions* lender_ = nullptr;  ///< has the usage, if this one does not
   WorkAccount account_;

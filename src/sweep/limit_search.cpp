@@ -157,7 +157,9 @@ std::vector<std::string> limit_remarks(const SweepPlan& plan, const std::vector<
     remarks.push_back(fmt::format("? is an end that is not known; both ends need `repetitions: {}` or more",
                                   std::ceil(std::log(0.025) / std::log(extreme))));
   else
-    remarks.emplace_back("? is an end that lies outside the values of the parameter");
+    remarks.emplace_back(
+        "? is an end that no tried value shows; if the response is monotonic, it lies outside the values of the "
+        "parameter");
   return remarks;
 }
 

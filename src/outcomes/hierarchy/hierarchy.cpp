@@ -280,7 +280,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     if (design && !design->quicker.empty()) figures.add("a faster structure is " + design->quicker);
     if (const std::string changes = counted(changes_, "reorganisation"); changes_ > 0)
       figures.add(fmt::format("{} took {}", changes, rounded(down_)), changes);
-    waste_.add_figures(figures, designed_ ? unplaced().size() : 0, executions_.totals(end).wasted);
+    waste_.add_figures(figures, designed_ ? unplaced().size() : 0, executions_.totals(end));
     return figures;
   }
 

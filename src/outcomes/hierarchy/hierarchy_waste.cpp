@@ -121,7 +121,8 @@ OrderedJson HierarchyWaste::value(std::uint64_t unplaced, const TaskExecutions::
   return out;
 }
 
-void HierarchyWaste::add_figures(SummaryFigures& figures, std::uint64_t unplaced, Duration wasted) const {
+void HierarchyWaste::add_figures(SummaryFigures& figures, std::uint64_t unplaced,
+                                 const TaskExecutions::Totals& times) const {
   if (const std::optional<Comparison> worst = least_efficient())
     figures.add_key(fmt::format("{}makespan {:.2f} times its lower bound of {}", jobs_.size() > 1 ? "worst " : "",
                                 worst->ratio(), rounded(worst->lower)));
@@ -130,7 +131,9 @@ void HierarchyWaste::add_figures(SummaryFigures& figures, std::uint64_t unplaced
     if (count > 0) losses.push_back(counted(count, noun).append(more));
   };
   add(accusations_, "accusation", false_accusations_ > 0 ? fmt::format(" ({} false)", false_accusations_) : "");
-  add(repeated_, "repeated execution", wasted > Duration() ? fmt::format(" ({})", rounded(wasted)) : "");
+  const Duration repeating = times.wasted - times.aborted;
+  add(repeated_, "repeated execution", repeating > Duration() ? fmt::format(" ({})", rounded(repeating)) : "");
+  add(times.aborts, "execution", fmt::format(" for stopped jobs ({})", rounded(times.aborted)));
   add(unplaced, "member", " without a place");
   add(fallbacks_, "fallback execution");
   if (!losses.empty()) figures.add_key("waste: " + join_text(losses, ", "));

@@ -31,7 +31,7 @@ class HierarchyWaste {
 
   /// `unplaced` counts the live members without a role at the end.
   OrderedJson value(std::uint64_t unplaced, const TaskExecutions::Totals& times) const;
-  void add_figures(SummaryFigures& figures, std::uint64_t unplaced, Duration wasted) const;
+  void add_figures(SummaryFigures& figures, std::uint64_t unplaced, const TaskExecutions::Totals& times) const;
 
  private:
   struct Job {

@@ -99,10 +99,17 @@ JobProgress::Deadlines JobProgress::deadlines(Time end) const {
     if (!job.deadline) continue;
     const WorkUnit& unit = work_->job(id);
     const Time due = unit.event.time + *job.deadline;
-    if (unit.state == WorkState::open ? due > end : unit.state == WorkState::cancelled && unit.ended <= due) continue;
+    if (unit.state == WorkState::open && due > end && !lost_by_owner(unit, timeline(), end)) continue;
+    if (unit.state == WorkState::cancelled && unit.ended <= due) continue;
     all.jobs++;
     if (unit.state == WorkState::completed && unit.ended <= due) all.met++;
   }
+  // A job that its owner has lost before submitting it has failed, so it misses the deadline that it would have got.
+  work_->each_unsubmitted(end, [&](const WorkUnit& unit) {
+    const Group& owners = roster_.group_of(unit.owner);
+    const Value* options = estimate_.options(owners.name, owners.protocol);
+    if (options && options->find("deadline") && lost_by_owner(unit, timeline(), end)) all.jobs += unit.count;
+  });
   return all;
 }
 

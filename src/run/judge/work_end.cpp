@@ -13,6 +13,7 @@
 #include "core/offers.hpp"
 #include "core/units.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/served_work.hpp"
 #include "run/causes/fault_list.hpp"
 #include "run/results/stall_traffic.hpp"
 
@@ -38,6 +39,14 @@ std::optional<ListedFault> lasting_fault(const Scenario& scenario) {
       return std::move(fault);
   }
   return std::nullopt;
+}
+
+/// The first group with a workload whose protocol does not declare what it serves; null if there is none.
+const Group* group_without_declared_work(const Scenario& scenario) {
+  for (std::size_t i = 0; i < scenario.groups.size(); i++)
+    if (const Group& group = scenario.roster.groups()[i]; scenario.groups[i].workload && served_by(group).empty())
+      return &group;
+  return nullptr;
 }
 
 }  // namespace
@@ -114,6 +123,14 @@ std::optional<Advisory> WorkEnd::note(const WorkLedger& ledger, const RunResult&
   };
   if (moves_end() && !result.end_moved && std::ranges::none_of(ledger.entries(), is_work))
     return Advisory(kNoEffect, "`stop_after_work` has no effect, because the run has no work whose end is marked",
+                    {{"option", "stop_after_work"}});
+  const auto is_open = [&](const WorkLedger::Entry& entry) { return is_work(entry) && entry.count.open() > 0; };
+  if (const Group* unmarked = group_without_declared_work(scenario_);
+      unmarked && moves_end() && !result.end_moved && std::ranges::none_of(ledger.entries(), is_open) && !last_work_())
+    return Advisory(kNoEffect,
+                    fmt::format("`stop_after_work` has no effect, because the protocol of `{}` does not mark when the "
+                                "requests of its workload end",
+                                unmarked->name),
                     {{"option", "stop_after_work"}});
   if (result.events < kWorklessEventsNoted) return std::nullopt;
   if (std::optional<Advisory> waiting = idle_wait_note(longest_stall(ledger), result)) return waiting;

@@ -1,5 +1,6 @@
 """Work that nobody wants any more stops: contracts that end, recalled sales, and jobs that expire, are cancelled or refused."""
 
+import json
 import math
 import unittest
 
@@ -43,6 +44,12 @@ class ContractsTest(AllocationTest):
         self.assertEqual((3, 270, 270), (outcome["done"], outcome["welfare"], outcome["optimum"]))
         self.assertEqual(1, report["work"]["auctioned_tasks"]["cancelled"])
         self.assertAlmostEqual(computing_s(report), outcome["busy_ns"] / 1e9, 3)
+
+    def test_a_seller_that_restarts_does_not_pay_twice(self):
+        restart = {"behaviour": "crash_recover", "agents": "member[1..4]", "at": "2s", "lasts": "100ms"}
+        report = self.run_document(pipeline({"tasks": 1, "work": "20Gf"}, faults=[restart]))
+        self.assertEqual((1, 1), (report["work"]["jobs"]["completed"], report["outcome"]["auction"]["done"]))
+        self.assertLess(computing_s(report), 23)
 
     def test_an_agent_of_cbba_stops_a_task_that_it_releases(self):
         robots = group("robot", 3, "cbba", {"operations": "20Gf", "tasks": 2, "costs": [[1, 20], [2, 20], [20, 1]]},
@@ -102,6 +109,43 @@ class JobsTest(AllocationTest):
         document = hierarchy(4, LONG_JOB, owner={"deadline": "2s"}, faults=[loss], checks=["job_stop"], heal_at="0s")
         report = self.run_document(document, code=CHECK_FAILED)
         self.assertIn("although that job was stopped at 2.0", report["checks"][0]["detail"])
+
+    def test_a_run_that_ends_before_the_bound_does_not_pass_tasks_that_still_run(self):
+        loss = {"link": "loss", "kinds": ["hierarchy_recall"], "from": "5s"}
+        keys = {"owner": {"deadline": "2s"}, "faults": [loss], "checks": ["job_stop"], "stop_after_work": "5s"}
+        alone = self.run_document(hierarchy(4, LONG_JOB, workload={"requests": 1, "start": "5s"}, **keys), code=CHECK_FAILED)
+        self.assertEqual("vacuous", alone["checks"][0]["kind"])
+        second = self.run_document(hierarchy(4, LONG_JOB, workload={"requests": 2, "every": "5s"}, **keys))
+        self.assertEqual(1, second["checks"][0]["judged"])
+        self.assertRegex(" ".join(second["warnings"]), "tasks of 1 stopped job still ran at the end, and had until 17.0")
+
+    def test_the_bound_starts_again_when_a_stop_can_reach_the_worker(self):
+        def document(make, agents, *faults):
+            outage = {"behaviour": "crash_recover", "agents": agents, "at": "1s", "lasts": "20s"}
+            return make({"tasks": 8, "work": "60Gf"}, owner={"deadline": "2s"}, faults=[outage, *faults], checks=["job_stop"],
+                        stop_at="40s", stop_early=False)
+
+        def flat(job, **settings):
+            return hierarchy(5, job, **settings)
+
+        self.run_document(document(flat, "member[0..1]"), "--strict")
+        for state in ("kept", "lost"):
+            self.run_document(document(pipeline, "member[3..4]"), f"--set=faults[0].state={state}")
+        lost = {"link": "loss", "kinds": ["hierarchy_recall", "hierarchy_cancel"]}
+        self.run_document(document(flat, "member[0..1]", lost), code=CHECK_FAILED)
+        self.run_document(document(flat, "member[1]", {**lost, "until": "15s"}), "--set=heal_at=0s", code=CHECK_FAILED)
+
+    def test_a_job_that_a_crashed_owner_never_submits_misses_its_deadline(self):
+        outage = {"behaviour": "crash_recover", "agents": "owner", "at": "2.5s", "lasts": "4s"}
+        report = self.run_document(hierarchy(2, {"tasks": 1, "work": "1Mf"}, owner={"deadline": "1h"}, faults=[outage],
+                                             workload={"requests": 10, "every": "1s"}, stop_after_work="1s"))
+        outcome = report["outcome"]["hierarchy"]
+        self.assertEqual((4, 0.6), (outcome["job_ends"]["failed"], outcome["deadlines"]["met_share"]))
+
+    def test_the_summary_tells_the_work_for_stopped_jobs_from_repetitions(self):
+        document = hierarchy(5, LONG_JOB, owner={"deadline": "2s"})
+        text = " ".join(self.conclave("run", self.write("a.yaml", json.dumps(document))).stdout.split())
+        self.assertRegex(text, r"waste: 4 executions for stopped jobs \(7\.\d+ s\)")
 
     def test_a_deadline_without_expiry_only_counts(self):
         stream = {"requests": 10, "every": "500ms", "start": "1s"}

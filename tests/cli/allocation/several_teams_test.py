@@ -1,5 +1,7 @@
 """Hierarchies and markets that run side by side have the figures and verdicts that they have alone."""
 
+import json
+import re
 import unittest
 
 from allocation_support import AllocationTest, group, scenario
@@ -50,6 +52,15 @@ class SeveralTeamsTest(AllocationTest):
         together = self.compare_with_alone(parts, "auction", ("busy_ns", "executions", "waste"))
         busy = [each["outcome"]["auction"]["busy_ns"] for each in (*together["instances"].values(), together)]
         self.assertEqual([3e9, 2e9, 5e9], busy)
+
+    def test_the_delivery_layers_of_markets_take_no_lines_of_the_summary(self):
+        names = ("north", "south", "east", "west")
+        agents = [each for name in names for each in reversed(market(name, "1Gf", 1))]
+        for each in agents:
+            each["stack"].insert(0, "exactly_once")
+        text = self.conclave("run", self.write("a.yaml", json.dumps(scenario(agents, [])))).stdout
+        self.assertEqual(list(names), re.findall(r"^ +(\w+) +1 of 1 auctioned task", text, re.MULTILINE))
+        self.assertNotRegex(text, r"(?m)^ +north_bidder")
 
     def test_job_stop_sees_the_bidders_of_several_hierarchies(self):
         deaf = {"link": "loss", "receivers": "blue_bidder", "from": "1s"}

@@ -72,6 +72,14 @@ class StatedEnd(ScaleTest):
         for scenario, option in ((idle, "stop_after_work"), (raft(requests=1) | {"stop_early": True}, "stop_early")):
             self.assertEqual([option], [note["values"]["option"] for note in advisories(self.simulate(scenario), "no_effect")])
 
+    def test_a_workload_without_marked_ends_is_named(self):
+        source = 'import conclave\n@conclave.protocol("plain")\nclass Plain(conclave.Agent):\n    def on_request(self, *_): pass\n'
+        scenario = raft(requests=1) | {"python": [str(self.write("plain.py", source))], "stop_at": "20s"}
+        scenario["agents"].append({"group": "user", "count": 1, "stack": ["plain"], "workload": {"requests": 1}})
+        scenario["platform"] = {"star": {"hosts": sum(group["count"] for group in scenario["agents"])}}
+        (note,) = advisories(self.simulate(scenario), "no_effect")
+        self.assertIn("the protocol of `user` does not mark", note["text"])
+
 
 class Notes(ScaleTest):
     def test_a_long_tail_names_the_key_and_the_lasting_fault(self):
