@@ -35,11 +35,12 @@ for version in "$@"; do
   (
     export LD_PRELOAD=$preload
     "$CONCLAVE_PYTHON" "$project/tests/docs/pages.py" "$CONCLAVE" "$project"/docs/{tutorial-protocol,python}.md
-    "$CONCLAVE" test "$project/scenarios/python" | tail -n 1
+    "$CONCLAVE" test "$project/scenarios/python" | grep -v '^✔'
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_randomness_test.py"
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_event_order_test.py"
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_versions_test.py"
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_blocking_test.py" Threads
+    "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_debugging_test.py" -k dict
     [ "$version" = "$last" ] || exit 0
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_gateway_test.py" Libraries.test_a_task_of_two_calls_on_one_connection
     "$CONCLAVE_PYTHON" "$project/tests/installed/openai_client_test.py"
