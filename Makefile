@@ -19,7 +19,7 @@ PACKAGES := g++ cmake ninja-build pkg-config libsimgrid-dev libboost-dev libyaml
             libpython3-dev zlib1g-dev duktape-dev python3-jsonschema python3-yaml python3-greenlet
 
 # What only analysis/ needs on top.
-ANALYSIS := python3-pandas python3-matplotlib
+ANALYSIS := python3-pandas python3-matplotlib zstd
 
 # The linker for the test programs.
 LINKER := mold

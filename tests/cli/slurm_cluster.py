@@ -64,6 +64,11 @@ def missing_programs():
     return [name for name in ("munged", "slurmctld", "slurmd", "sbatch") if not shutil.which(name, path=PATH)]
 
 
+def slurm_major_version():
+    said = subprocess.check_output([shutil.which("slurmd", path=PATH), "-V"], text=True)
+    return int(said.split()[-1].split(".")[0])
+
+
 class Cluster:
     def __init__(self):
         self._holder = tempfile.TemporaryDirectory(prefix="conclave-slurm-")
@@ -89,6 +94,8 @@ class Cluster:
                  for name, port in zip(NODES, ports[1:])]
         (self.folder / "slurm.conf").write_text(CONFIGURATION.format(
             host=host, user=pwd.getpwuid(os.getuid()).pw_name, folder=self.folder, ports=ports, nodes="\n".join(nodes)))
+        if slurm_major_version() >= 24:  # it then refuses to start without control groups, which containers may lack
+            (self.folder / "cgroup.conf").write_text("CgroupPlugin=disabled\n")
         self._daemon("munged", "--foreground", *(f"--{option}={self.folder}/munge.{ending}" for option, ending in (
             ("key-file", "key"), ("socket", "sock"), ("pid-file", "pid"), ("log-file", "log"), ("seed-file", "seed"))))
         wait_until((self.folder / "munge.sock").exists, "munged")

@@ -3,6 +3,7 @@
 Every test file runs by itself: CONCLAVE=build/conclave PYTHONPATH=tests/cli python3 tests/cli/commands/run_test.py
 """
 
+import ctypes
 import json
 import os
 import pathlib
@@ -104,6 +105,16 @@ def limit_files(limit_bytes):
         resource.setrlimit(resource.RLIMIT_FSIZE, (limit_bytes, limit_bytes))
 
     return limit
+
+
+def obey_permissions():
+    """What a child does before it starts: even as root, it can then open only what the permissions of a file allow.
+
+    Another user would do the same, but may be unable to reach the program, for example below /root.
+    """
+    drop_from_bounding_set, override_permissions, read_anything = 24, 1, 2
+    for capability in (override_permissions, read_anything):
+        ctypes.CDLL(None).prctl(drop_from_bounding_set, capability, 0, 0, 0)
 
 
 def wait_until(condition, what):

@@ -4,7 +4,7 @@ import os
 import subprocess
 import unittest
 
-from support import OK, PROGRAM, TIME_LIMIT_S, USAGE, CliTest, clean_environment, limit_files
+from support import OK, PROGRAM, TIME_LIMIT_S, USAGE, CliTest, clean_environment, limit_files, obey_permissions
 
 
 class SearchState(CliTest):
@@ -54,11 +54,8 @@ class Target(CliTest):
     def test_is_not_writable(self):
         home = self.folder / "home"
         home.mkdir(mode=0o555)
-        as_nobody = {}
-        if os.geteuid() == 0:  # root writes everywhere
-            as_nobody = {"user": 65534, "group": 65534, "extra_groups": []}
-            self.folder.chmod(0o755)
-        result = self.expect(USAGE, self.conclave("run", self.write("small.yaml"), "--out", "home/out", **as_nobody))
+        scenario = self.write("small.yaml")
+        result = self.expect(USAGE, self.conclave("run", scenario, "--out", "home/out", preexec_fn=obey_permissions))
         self.assertIn("home/out", result.stderr)
         self.assertIn("Permission denied", result.stderr)
         self.assertEqual([], self.files(home))

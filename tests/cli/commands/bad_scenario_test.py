@@ -7,7 +7,7 @@ import os
 import stat
 import unittest
 
-from support import PBFT_4, SMALL, USAGE, CliTest
+from support import PBFT_4, SMALL, USAGE, CliTest, obey_permissions
 
 STAR = "platform: { star: { hosts: 5, latency: 500us } }"
 XML = """\
@@ -64,12 +64,7 @@ class File(BadScenario):
     def test_not_readable(self):
         path = self.write("bad.yaml")
         path.chmod(0)
-        if os.access(path, os.R_OK):  # root reads everything
-            as_nobody = {"user": 65534, "group": 65534, "extra_groups": []}
-            self.folder.chmod(0o777)
-        else:
-            as_nobody = {}
-        result = self.expect(USAGE, self.conclave("run", "bad.yaml", **as_nobody))
+        result = self.expect(USAGE, self.conclave("run", "bad.yaml", preexec_fn=obey_permissions))
         self.assertIn("bad.yaml: error: cannot read: Permission denied", result.stderr)
         self.assertEqual(["bad.yaml"], self.files())
 

@@ -112,6 +112,8 @@ class Libraries(GatewayTest):
         faults = [{"link": "loss", "probability": "10%"}, {"link": "duplicate", "probability": "10%"},
                   {"behaviour": "crash", "agents": "gateway", "at": "1500ms", "until": "4s", "state": "lost"},
                   {"behaviour": "crash", "agents": "provider", "at": "5s", "until": "8s"}]
+        # Only a call that is in progress gets the status 500, and the libraries' timing decides when one is.
+        faults += [{"behaviour": "crash", "agents": "provider", "at": f"{at}s", "lasts": "100ms"} for at in range(9, 30, 2)]
         for code in (HTTPX, AIOHTTP):
             self.client(code, methods, requests=8, faults=faults)
             result = self.simulate("--twice")

@@ -1,11 +1,10 @@
 """conclave sweep: files, databases and disks that are not as they should be."""
 
-import os
 import sqlite3
 import subprocess
 import unittest
 
-from support import ENDLESS, PROGRAM, USAGE, clean_environment, end, limit_files, wait_until
+from support import ENDLESS, PROGRAM, USAGE, clean_environment, end, limit_files, obey_permissions, wait_until
 from sweep_support import SWEEP, TINY, Sweeps
 
 
@@ -80,23 +79,14 @@ class BadInput(Sweeps):
     def test_folder_that_cannot_be_written(self):
         home = self.folder / "home"
         home.mkdir(mode=0o555)
-        as_nobody = {}
-        if os.geteuid() == 0:  # root writes everywhere
-            as_nobody = {"user": 65534, "group": 65534, "extra_groups": []}
-            self.folder.chmod(0o755)
         self.refuse("home/x.sqlite: cannot write there: Permission denied", arguments=["--db", "home/x.sqlite"],
-                    **as_nobody)
+                    preexec_fn=obey_permissions)
 
     def test_database_that_cannot_be_written(self):
         self.run_sweep()
         before = self.export()
         (self.folder / "results/sweep.sqlite").chmod(0o444)
-        as_nobody = {}
-        if os.geteuid() == 0:
-            as_nobody = {"user": 65534, "group": 65534, "extra_groups": []}
-            self.folder.chmod(0o755)
-            (self.folder / "results").chmod(0o777)
-        self.refuse("cannot write to the database: Permission denied", **as_nobody)
+        self.refuse("cannot write to the database: Permission denied", preexec_fn=obey_permissions)
         self.assertEqual(before, self.export())
 
     def test_full_disk(self):
