@@ -130,7 +130,8 @@ class ContainerImage {
   void compare(const Py* now, ImageChanges& changes) {
     const std::size_t size = words_.size(), block = kBlockSlots * shape_.words, run = kBlocksPerRun * block;
     const auto differs = [&](std::size_t at, std::size_t length) {
-      return std::memcmp(now + at, &words_[at], std::min(length, size - at) * sizeof(Py)) != 0;
+      const std::span<const Py> present(now + at, std::min(length, size - at));
+      return std::memcmp(present.data(), &words_[at], present.size_bytes()) != 0;
     };
     for (std::size_t first = 0; first < size; first += run) {
       if (!differs(first, run)) continue;
