@@ -319,6 +319,7 @@ class Team {
 
   bool has_room(const Report& report, const HierarchyDelegate& order) const;
   bool anybody_has_room(const HierarchyDelegate& order);
+  bool anybody_accepts(const HierarchyDelegate& order) const;
   Workforce::Choice soonest_overtaking(const View& view, const HierarchyDelegate& order);
   static Workforce::Work work_of(const HierarchyDelegate& order);
   /// Who would have it done soonest, except for those below `but`; if asked for, of those who may be given it now.

@@ -43,7 +43,7 @@ bool Team::has_room(const Report& report, const HierarchyDelegate& order) const 
 }
 
 bool Team::anybody_has_room(const HierarchyDelegate& order) {
-  const auto room = [&](const Report& report) { return report.accepts_tasks() && has_room(report, order); };
+  const auto room = [&](const Report& report) { return report.joined && has_room(report, order); };
   if (!details_of(order.task).constrained()) {
     if (const auto last = reports_.find(last_with_room_); last != reports_.end() && room(last->second)) return true;
     const auto found = std::ranges::find_if(reports_, [&](const auto& each) { return room(each.second); });
@@ -52,6 +52,11 @@ bool Team::anybody_has_room(const HierarchyDelegate& order) {
   }
   return std::ranges::any_of(workforce_.able_workers(work_of(order)),
                              [&](AgentId worker) { return room(reports_.at(agent(workforce_.kind(worker).branch))); });
+}
+
+bool Team::anybody_accepts(const HierarchyDelegate& order) const {
+  return std::ranges::any_of(
+      reports_, [&](const auto& each) { return each.second.accepts_tasks() && has_room(each.second, order); });
 }
 
 Workforce::Work Team::work_of(const HierarchyDelegate& order) {
@@ -235,7 +240,9 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     const AgentId to = agent(choice.branch);
     Report& report = reports_.at(to);
     if (!has_room(report, *order)) {
-      if (!anybody_has_room(*order)) hopeless.insert(what);
+      // The room of a branch that accepts nothing is no reason to plan more than a task for each worker.
+      const bool planned_all = reserved.size() >= workers_;
+      if (!anybody_has_room(*order) || (planned_all && !anybody_accepts(*order))) hopeless.insert(what);
       if (rules_.window == 1 && details_of(order->task).cores > 1)
         blocking.try_emplace(order->task.kind, order->name.job);
       reserved.push_back(choice);
