@@ -122,6 +122,13 @@ std::vector<Row> realistic_consensus_rows() {
                         {times_the_time(1, 4)})};
 }
 
+/// Those of the shipped pipeline, with `causal_order` in place of `fifo_order`.
+constexpr const char* kCausalPipelineChecks =
+    "checks=[{tree: {orphaned: 2s}}, {completion: {within: 4s, failed_most: 0}}, {role_holder: {exclusive: true}}, "
+    "assignment_certificate, capacity, prediction, auction_holders, auction_progress, auction_bids, auction_awards, "
+    "auction_payments, agreement, validity, integrity, total_order, commitment, {progress: {within: 1s}}, "
+    "delivery_integrity, no_duplication, causal_order]";
+
 std::vector<Row> realistic_causal_rows() {
   const std::string causal = scenario_file("causal"),
                     pipeline = CONCLAVE_SOURCE_DIR "/scenarios/pipeline/pipeline.yaml";
@@ -132,7 +139,7 @@ std::vector<Row> realistic_causal_rows() {
                     "agents.member.stack=[exactly_once, causal, witness, committed, auctioned, hierarchy_member]",
                     "agents.contractor.stack=[exactly_once, causal, witness, committed, bidder]",
                     "agents.board.stack=[exactly_once, causal, witness, pbft]",
-                    "checks.19=causal_order"};
+                    kCausalPipelineChecks};
   };
   const Settings unordered{"agents.owner.stack=[exactly_once, witness, job_owner]",
                            "agents.member.stack=[exactly_once, witness, committed, auctioned, hierarchy_member]",
