@@ -126,7 +126,7 @@ container: ## build on Debian 13 by the recipe for containers, and run the scena
 	@mkdir -p $(BUILD)/debian_13
 	@/usr/bin/python3 tests/installed/container_test.py . $(BUILD)/debian_13
 
-CTEST = cd $(BUILD) && ctest --output-on-failure -j $(JOBS) --no-tests=error
+CTEST = cd $(BUILD) && ctest --output-on-failure -j $(JOBS) --no-tests=error --output-junit Testing/$@.xml
 test-packages: packages
 	$(call install,$(LINKER) $(ANALYSIS) $(BROWSER) $(PYTHON_TESTS) $(SITE_TOOLS))
 	-$(call install,$(CLUSTER))

@@ -6,6 +6,7 @@ With --record, it writes the tests' times to that file.
 
 import pathlib
 import sys
+from xml.etree import ElementTree
 
 SHOWN = 12
 RECORDED_FROM_SECONDS = 5
@@ -22,9 +23,13 @@ def build_steps(build: pathlib.Path) -> dict[str, float]:
 
 
 def tests(build: pathlib.Path) -> dict[str, float]:
-    """ctest keeps a line of name, number of runs and mean time for each test, and then lists the failed ones."""
-    lines = (build / "Testing/Temporary/CTestCostData.txt").read_text().partition("---\n")[0].splitlines()
-    return {name: float(seconds) for name, _, seconds in (line.rsplit(" ", 2) for line in lines)}
+    """Each target of the Makefile leaves a report, and the latest time of a test counts.
+
+    ctest's own record of costs would not do, because a run drops the other tests whose names have spaces.
+    """
+    reports = sorted((build / "Testing").glob("*.xml"), key=lambda report: report.stat().st_mtime)
+    return {case.attrib["name"]: float(case.attrib["time"])
+            for report in reports for case in ElementTree.parse(report).iter("testcase")}
 
 
 def slowest(times: dict[str, float]) -> list[tuple[str, float]]:

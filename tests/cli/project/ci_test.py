@@ -48,7 +48,8 @@ class Times(CliTest):
         longest, next_longest = (line.split(" ", 1) for line in (PROJECT / "tests/times/seconds.txt").read_text().splitlines()[1:3])
         times = {longest[1]: 4 * int(longest[0]), next_longest[1]: 2 * int(next_longest[0]), "new and long": 16, "new and short": 9}
         self.write(".ninja_log", "# ninja log v5\n")
-        self.write("Testing/Temporary/CTestCostData.txt", "".join(f"{name} 1 {seconds}\n" for name, seconds in times.items()))
+        for target, (name, seconds) in enumerate(times.items()):
+            self.write(f"Testing/{target}.xml", f'<testsuite><testcase name="{name}" time="{seconds}"/></testsuite>')
         printed = subprocess.run([sys.executable, PROJECT / "tests/times/slowest.py", self.folder], capture_output=True, text=True)
         listed = [line.split(" s  ")[1] for line in printed.stdout.partition("far too low")[2].splitlines()[1:]]
         self.assertEqual([f"{longest[1]} (recorded: {longest[0]} s)", "new and long (not recorded)"], listed)
