@@ -118,7 +118,7 @@ conclave_part(run "${SOURCES}" Boost::headers)
 file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/regression/*.cpp)
 conclave_part(regression "${SOURCES}" Boost::headers)
 file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/sweep/*.cpp)
-set_source_files_properties(src/sweep/store.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # its `Json` is another type
+set_source_files_properties(src/sweep/storage/store.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # its `Json` is another type
 conclave_part(sweep "${SOURCES}" SQLiteCpp Boost::headers)
 file(GLOB_RECURSE SOURCES CONFIGURE_DEPENDS src/explorer/*.cpp)
 set_source_files_properties(src/explorer/exploration.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON

@@ -25,8 +25,8 @@
 #include "scenario/python_application.hpp"
 #include "scenario/python_files.hpp"
 #include "scenario/sections.hpp"
-#include "sweep/blocks.hpp"
-#include "sweep/presentation.hpp"
+#include "sweep/design/blocks.hpp"
+#include "sweep/design/presentation.hpp"
 #include "words/delivery/contracts.hpp"
 
 namespace conclave {

@@ -15,8 +15,8 @@
 #include "core/units.hpp"
 #include "process/interrupt.hpp"
 #include "run/trials/seed_range.hpp"
-#include "sweep/comparison.hpp"
-#include "sweep/stop_rule.hpp"
+#include "sweep/statistics/comparison.hpp"
+#include "sweep/statistics/stop_rule.hpp"
 
 namespace conclave {
 

@@ -7,7 +7,7 @@
 #include <memory>
 
 #include "cli/commands.hpp"
-#include "sweep/design.hpp"
+#include "sweep/design/design.hpp"
 
 namespace conclave {
 

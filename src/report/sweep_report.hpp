@@ -7,7 +7,7 @@
 
 #include "report/figure_script.hpp"
 #include "report/report_page.hpp"
-#include "sweep/plan.hpp"
+#include "sweep/storage/plan.hpp"
 
 namespace conclave {
 

@@ -8,13 +8,13 @@
 #include "core/wording.hpp"
 #include "engine/platform/platform.hpp"
 #include "scenario/include.hpp"
-#include "sweep/axis.hpp"
-#include "sweep/equal_points.hpp"
-#include "sweep/fault_marks.hpp"
-#include "sweep/limit_search.hpp"
-#include "sweep/named_inputs.hpp"
-#include "sweep/pairing.hpp"
-#include "sweep/stop_rule.hpp"
+#include "sweep/design/axis.hpp"
+#include "sweep/design/equal_points.hpp"
+#include "sweep/statistics/fault_marks.hpp"
+#include "sweep/statistics/limit_search.hpp"
+#include "sweep/statistics/pairing.hpp"
+#include "sweep/statistics/stop_rule.hpp"
+#include "sweep/storage/named_inputs.hpp"
 
 namespace conclave {
 

@@ -10,9 +10,9 @@
 
 #include "scenario/input_files.hpp"
 #include "scenario/scenario_text.hpp"
-#include "sweep/design.hpp"
-#include "sweep/plan.hpp"
-#include "sweep/where.hpp"
+#include "sweep/design/design.hpp"
+#include "sweep/design/where.hpp"
+#include "sweep/storage/plan.hpp"
 
 namespace conclave {
 

@@ -13,7 +13,7 @@
 #include "core/component.hpp"
 #include "core/user_error.hpp"
 #include "scenario/component_hint.hpp"
-#include "sweep/status.hpp"
+#include "sweep/storage/status.hpp"
 
 namespace conclave {
 

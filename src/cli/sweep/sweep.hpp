@@ -8,11 +8,11 @@
 
 #include "cli/command.hpp"
 #include "sweep/campaign.hpp"
-#include "sweep/locations.hpp"
-#include "sweep/precision_tally.hpp"
-#include "sweep/store.hpp"
-#include "sweep/tally.hpp"
-#include "sweep/where.hpp"
+#include "sweep/design/where.hpp"
+#include "sweep/running/precision_tally.hpp"
+#include "sweep/statistics/tally.hpp"
+#include "sweep/storage/locations.hpp"
+#include "sweep/storage/store.hpp"
 
 namespace conclave {
 

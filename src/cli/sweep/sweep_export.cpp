@@ -4,7 +4,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
-#include "sweep/export.hpp"
+#include "sweep/storage/export.hpp"
 
 namespace conclave {
 

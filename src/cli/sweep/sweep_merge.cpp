@@ -5,7 +5,7 @@
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
 #include "run/results/output_guard.hpp"
-#include "sweep/merge.hpp"
+#include "sweep/storage/merge.hpp"
 
 namespace conclave {
 

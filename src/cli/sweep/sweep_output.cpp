@@ -9,7 +9,7 @@
 #include "core/quantity.hpp"
 #include "run/results/output_guard.hpp"
 #include "sweep/cluster/submission.hpp"
-#include "sweep/run_inputs.hpp"
+#include "sweep/storage/run_inputs.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {

@@ -8,8 +8,8 @@
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
 #include "core/json.hpp"
-#include "sweep/progress_tally.hpp"
-#include "sweep/where.hpp"
+#include "sweep/design/where.hpp"
+#include "sweep/running/progress_tally.hpp"
 
 namespace conclave {
 

@@ -9,8 +9,8 @@
 #include "process/interrupt.hpp"
 #include "run/results/output_guard.hpp"
 #include "sweep/cluster/sweep_shard.hpp"
-#include "sweep/comparison.hpp"
-#include "sweep/runner.hpp"
+#include "sweep/running/runner.hpp"
+#include "sweep/statistics/comparison.hpp"
 
 namespace conclave {
 

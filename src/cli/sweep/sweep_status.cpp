@@ -9,9 +9,9 @@
 #include "cli/sweep/sweep.hpp"
 #include "core/json.hpp"
 #include "process/shell_word.hpp"
-#include "sweep/comparison.hpp"
-#include "sweep/status.hpp"
-#include "sweep/summary.hpp"
+#include "sweep/statistics/comparison.hpp"
+#include "sweep/statistics/summary.hpp"
+#include "sweep/storage/status.hpp"
 
 namespace conclave {
 

@@ -11,9 +11,9 @@
 #include "sweep/cluster/sbatch_options.hpp"
 #include "sweep/cluster/slurm.hpp"
 #include "sweep/cluster/submission.hpp"
-#include "sweep/known_runs.hpp"
-#include "sweep/locations.hpp"
-#include "sweep/store.hpp"
+#include "sweep/storage/known_runs.hpp"
+#include "sweep/storage/locations.hpp"
+#include "sweep/storage/store.hpp"
 
 namespace conclave {
 

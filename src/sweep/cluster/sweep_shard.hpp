@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "sweep/journal.hpp"
+#include "sweep/storage/journal.hpp"
 
 namespace conclave {
 

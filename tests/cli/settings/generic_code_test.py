@@ -77,7 +77,7 @@ SENTENCE_READERS = {
     "regression/test_expectations.cpp": "the heading of a stored file",
     "scenario/file_kind.cpp": "the signature of a file format",
     "sweep/cluster/submit.cpp": "an error of Slurm",
-    "sweep/where.cpp": "the grammar of an option",
+    "sweep/design/where.cpp": "the grammar of an option",
     "words/maelstrom/events.hpp": "the error code of an external program",
 }
 SENTENCE_TEST = re.compile(r'(?:\b(?:r?find|starts_with|ends_with|contains)\(|[!=]= )"[^"\n]*(?:[a-z]{2} | [a-z]{2})[^"\n]*"'

@@ -6,9 +6,9 @@
 #include <map>
 #include <numeric>
 
-#include "sweep/design.hpp"
-#include "sweep/paths.hpp"
-#include "sweep/schedule.hpp"
+#include "sweep/design/design.hpp"
+#include "sweep/design/paths.hpp"
+#include "sweep/running/schedule.hpp"
 
 namespace conclave {
 namespace {

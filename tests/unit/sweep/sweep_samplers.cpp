@@ -6,7 +6,7 @@
 #include <set>
 
 #include "core/random.hpp"
-#include "sweep/samplers.hpp"
+#include "sweep/design/samplers.hpp"
 
 namespace conclave {
 namespace {

@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "sweep/where.hpp"
+#include "sweep/design/where.hpp"
 
 namespace conclave {
 namespace {

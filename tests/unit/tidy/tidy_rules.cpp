@@ -155,7 +155,7 @@ const std::vector<Ban> kBans{
     {"system_clock", "View::now", {"src/cli/", "src/engine/progress", "src/sweep/cluster/"}},
     {"steady_clock",
      "View::now",
-     {"src/cli/", "src/engine/progress", "src/process/", "src/sweep/runner", "src/programs/program"}},
+     {"src/cli/", "src/engine/progress", "src/process/", "src/sweep/running/runner", "src/programs/program"}},
     {"high_resolution_clock", "View::now"},
     {"std::time", "View::now", {"src/cli/"}},
     {"time(nullptr", "View::now", {"src/cli/"}},

@@ -1,0 +1,296 @@
+#include "sweep/statistics/comparison.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <map>
+#include <span>
+#include <utility>
+
+#include "core/join_text.hpp"
+#include "core/wording.hpp"
+#include "sweep/statistics/summary.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr std::size_t kComparedMetricsMax = 6, kComparedColumnsMax = 8, kComparedRowsMax = 16, kComparisonWidth = 120;
+
+std::size_t characters_in(const std::string& text) {
+  return std::ranges::count_if(text, [](char byte) { return (byte & 0xc0) != 0x80; });
+}
+
+using TextRows = std::vector<std::vector<std::string>>;
+
+/// Columns that do not fit continue below, beside a copy of the first.
+std::string aligned_rows(const TextRows& rows) {
+  constexpr std::size_t kGap = 3;
+  std::vector<std::size_t> widths(rows.front().size());
+  for (const auto& row : rows)
+    for (std::size_t i = 0; i < row.size() && row.size() > 1; i++)
+      widths[i] = std::max(widths[i], characters_in(row[i]) + kGap);
+  std::string text;
+  for (std::size_t from = 1, until = 1; from < widths.size(); from = until) {
+    std::size_t width = widths[0] + widths[until++];
+    while (until < widths.size() && width + widths[until] <= kComparisonWidth) width += widths[until++];
+    for (const auto& row : rows) {
+      std::string line = "  ";
+      for (std::size_t i = 0; i < std::min(until, row.size()); i = std::max(i + 1, from))
+        line += row[i] + std::string(widths[i] - std::min(widths[i], characters_in(row[i])), ' ');
+      if (line.erase(line.find_last_not_of(' ') + 1); !line.empty()) text += line + '\n';
+    }
+  }
+  return text;
+}
+
+/// The letters that qualify a mean.
+class CaveatMarks {
+ public:
+  /// `complete` is false if some runs of the point are not done.
+  std::string of(const PointCaveats& caveats, const PointEstimate& estimate, bool complete) {
+    std::string found;
+    if (caveats.session_limited > 0)
+      found += use('C', "client: much of the latency is the wait for one of a client's default sessions");
+    if (caveats.incomplete > 0)
+      found += use('I', "incomplete: a run has failed or overdue work, which its latency omits");
+    if (estimate.values < caveats.with_results || !complete)
+      found += use('M', "missing: some runs are not done, or lack the metric");
+    if (caveats.is_saturated())
+      found += use('S', "saturated: the backlog kept growing, so the latency depends on the length of the run");
+    if (!found.empty()) found.insert(0, " ");
+    if (caveats.failed == 0) return found;
+    return fmt::format(" {}{}{}", use('F', "failed: this many runs failed a check or have no results"), caveats.failed,
+                       found);
+  }
+
+  char use(char mark, std::string_view meaning) {
+    meanings_[mark] = meaning;
+    return mark;
+  }
+
+  /// A line for each mark that was used.
+  std::string legend() const {
+    std::string lines;
+    for (const auto& [mark, meaning] : meanings_) lines += fmt::format("  {}  {}\n", mark, meaning);
+    return lines;
+  }
+
+ private:
+  std::map<char, std::string_view> meanings_;
+};
+
+std::string metric_heading(const MetricSamples& metric, const std::string& unit) {
+  return metric.label + (unit.empty() ? "" : fmt::format(" [{}]", unit)) + (metric.median ? ", median over seeds" : "");
+}
+
+class SweepComparison {
+ public:
+  explicit SweepComparison(const SweepSummary& summary)
+      : summary_(summary),
+        plan_(summary.plan),
+        statistics_(summary.statistics),
+        selection_{plan_.points, plan_.paths, summary.points} {}
+
+  std::string text() {
+    const std::vector<const MetricSamples*> metrics = statistics_.metrics(false);
+    const auto shown = std::span(metrics).first(std::min(metrics.size(), kComparedMetricsMax));
+    std::string out;
+    if (plan_.limit) {
+      out = limit_table(shown);
+    } else if (!metrics.empty()) {
+      out = plan_.sampled.empty() ? tables(shown) : correlation_tables(shown);
+    }
+    if (const std::vector<std::string> series = statistics_.series_labels(); !series.empty())
+      out += fmt::format("`report` draws the series: {}\n", join_text(series, ", "));
+    out += marks_.legend();
+    std::vector<std::string> omitted;
+    if (metrics.size() > kComparedMetricsMax)
+      omitted.push_back(counted(metrics.size() - kComparedMetricsMax, "metric"));
+    if (!cells_.empty() && summary_.points.size() > cells_.size())
+      omitted.push_back(counted(summary_.points.size() - cells_.size(), "point"));
+    if (!omitted.empty())
+      out +=
+          fmt::format("not shown: {}; --where selects points, and `report` shows all\n", join_text(omitted, " and "));
+    return out;
+  }
+
+ private:
+  std::string value(std::size_t point, const std::string& path) const {
+    const std::string* own = plan_.points[point].find(path);
+    return own ? shown_value(*own) : path.empty() ? "" : "not set";
+  }
+
+  using Metrics = std::span<const MetricSamples* const>;
+
+  std::string tables(Metrics metrics) {
+    design_ = design_parameter(plan_.paths);
+    others_ = selection_.free_parameters({design_});
+    if (!others_.empty()) {
+      across_ = others_.front();
+      others_.erase(others_.begin());
+    }
+    for (const std::size_t point : summary_.points) place(point);
+    std::string out;
+    for (const MetricSamples* metric : metrics) out += table(*metric);
+    const bool medians = std::ranges::all_of(metrics, &MetricSamples::median);
+    return out +
+           fmt::format("\n{}{}\n",
+                       has_intervals_ ? fmt::format("{} with 95% confidence intervals", medians ? "medians" : "means")
+                       : medians      ? "medians, whose intervals need 6 `repetitions`"
+                                      : "single runs, so raise `repetitions` for intervals",
+                       designs_.size() > 1 ? fmt::format("; differences to {}, paired by seed", designs_.front()) : "");
+  }
+
+  /// A row for each limit, with the metrics at its value.
+  std::string limit_table(Metrics metrics) {
+    TextRows rows{{"", "limit", "95% interval", "runs that meet it"}};
+    for (const MetricSamples* metric : metrics)
+      rows.front().push_back(metric_heading(*metric, metric->display_unit().first));
+    for (const Limit& limit : summary_.limits) {
+      rows.push_back({limit.group.name, limit_text(plan_, limit), limit_interval_text(plan_, limit)});
+      if (!limit.found) continue;
+      const std::size_t point = *limit.found;
+      rows.back().push_back(fmt::format("{} of {}{}", summary_.progress.met_runs(plan_, point).value_or(0),
+                                        plan_.repetitions,
+                                        marks_.of(statistics_.caveats(point), {.values = plan_.repetitions}, true)));
+      for (const MetricSamples* metric : metrics)
+        rows.back().push_back(estimate_text(metric->at(point), metric->display_unit().second, false));
+    }
+    const std::string label = statistics_.label(plan_.limit.value_or(LimitRule()).parameter, plan_.paths);
+    std::string out = fmt::format("\n{}\n{}\n", limit_heading(plan_, label), aligned_rows(rows));
+    for (const std::string& remark : limit_remarks(plan_, summary_.limits)) out += remark + '\n';
+    return out;
+  }
+
+  /// For each metric, a row for each sampled parameter and a column for each design.
+  std::string correlation_tables(Metrics metrics) {
+    std::string out;
+    bool has_gaps = false;
+    for (const MetricSamples* metric : metrics) {
+      TextRows rows{{""}};
+      for (const std::string& path : plan_.sampled) rows.push_back({statistics_.label(path, plan_.paths)});
+      const std::vector<SampledEffect> effects = sampled_effects(plan_, summary_.points, *metric);
+      for (std::size_t i = 0; i < effects.size(); i++) {
+        const std::size_t row = i % plan_.sampled.size();
+        if (row == 0) rows.front().push_back(effects[i].group.name);
+        rows[row + 1].push_back(estimate_text(effects[i].correlation, 1, true));
+        has_gaps = has_gaps || effects[i].correlation.values == 0;
+      }
+      out += fmt::format("\nrank correlation of {} with each sampled parameter\n{}", metric->label, aligned_rows(rows));
+    }
+    out += "\nSpearman's coefficients with 95% confidence intervals; `report` draws the scatter plots\n";
+    return has_gaps ? out + "  –  no coefficient: the parameter is not a number, or it or the metric does not vary\n"
+                    : out;
+  }
+
+  void place(std::size_t point) {
+    const auto admits = [](std::vector<std::string>& list, const std::string& name, std::size_t most) {
+      if (std::ranges::count(list, name) == 0 && list.size() < most) list.push_back(name);
+      return std::ranges::count(list, name) > 0;
+    };
+    if (groups_max_ == 0) groups_max_ = std::max<std::size_t>(1, kComparedRowsMax / selection_.combinations({design_}));
+    std::string group;
+    for (const std::string& path : others_)
+      group +=
+          fmt::format("{}{} = {}", group.empty() ? "" : ", ", statistics_.label(path, plan_.paths), value(point, path));
+    const std::string design = value(point, design_), column = value(point, across_);
+    if (admits(designs_, design, kComparedRowsMax) && admits(columns_, column, kComparedColumnsMax) &&
+        admits(groups_, group, groups_max_))
+      cells_[{group, design, column}] = point;
+  }
+
+  void add_rows(const MetricSamples& metric, double factor, const std::string& group, const std::string& design,
+                TextRows& rows) {
+    std::vector<std::string> means{design_.empty() ? group : design}, differences{"  difference"};
+    bool present = false, compared = false;
+    for (const std::string& column : columns_) {
+      const auto own = cells_.find({group, design, column}), first = cells_.find({group, designs_.front(), column});
+      std::string &mean = means.emplace_back(), &difference = differences.emplace_back();
+      if (own == cells_.end()) continue;
+      const PointEstimate estimate = metric.at(own->second);
+      mean =
+          estimate_text(estimate, factor, false) + marks_.of(statistics_.caveats(own->second), estimate,
+                                                             summary_.progress.of_point(plan_, own->second).complete());
+      present = true;
+      has_intervals_ = has_intervals_ || estimate.interval;
+      if (first == cells_.end() || first == own) continue;
+      const PointEstimate paired = metric.difference(own->second, first->second);
+      difference = estimate_text(paired, factor, true);
+      if (paired.values < std::max(estimate.values, metric.at(first->second).values)) {
+        difference += " U";
+        marks_.use('U', "unpaired: the difference omits seeds for which only one design has a value");
+      }
+      compared = true;
+    }
+    if (present) rows.push_back(std::move(means));
+    if (compared) rows.push_back(std::move(differences));
+  }
+
+  std::string table(const MetricSamples& metric) {
+    const auto [unit, factor] = metric.display_unit();
+    TextRows rows{{statistics_.label(across_, plan_.paths)}};
+    rows.front().insert(rows.front().end(), columns_.begin(), columns_.end());
+    for (const std::string& group : groups_) {
+      if (!design_.empty() && !group.empty()) rows.push_back({group + ":"});
+      for (const std::string& design : designs_) add_rows(metric, factor, group, design, rows);
+    }
+    return fmt::format("\n{}\n{}", metric_heading(metric, unit), aligned_rows(rows));
+  }
+
+  const SweepSummary& summary_;
+  const SweepPlan& plan_;
+  const PointStatistics& statistics_;
+  const PointSelection selection_;
+  std::string design_, across_;      ///< the parameters of rows and columns; either may be empty
+  std::vector<std::string> others_;  ///< each combination of their values is a group of rows
+  std::vector<std::string> groups_, designs_, columns_;
+  bool has_intervals_ = false;
+  std::size_t groups_max_ = 0;
+  std::map<std::array<std::string, 3>, std::size_t> cells_;  ///< the points by group, design and column
+  CaveatMarks marks_;
+};
+
+}  // namespace
+
+// The interval's width has two digits, and the mean the same decimals but at most four digits.
+std::string estimate_text(const PointEstimate& estimate, double factor, bool with_sign) {
+  if (estimate.values == 0) return "–";
+  const auto [low, high] = estimate.interval.value_or(ConfidenceInterval());
+  const double mean = estimate.mean / factor, half = estimate.half_width.value_or((high - low) / 2) / factor;
+  const auto decimals_for = [](double value, int digits) {
+    return value == 0 ? 0 : std::clamp(digits - 1 - static_cast<int>(std::floor(std::log10(std::abs(value)))), 0, 12);
+  };
+  const int decimals = half > 0 ? std::min(decimals_for(half, 2), decimals_for(std::max(std::abs(mean), half), 4))
+                       : std::abs(mean - std::round(mean)) <= 1e-12 * std::abs(mean) ? 0
+                                                                                     : decimals_for(mean, 4);
+  std::string text = fmt::format("{}{:.{}f}", with_sign && mean > 0 ? "+" : "", mean, decimals);
+  if (estimate.half_width)
+    text += fmt::format(" ± {:.{}f}", half, half > 0 ? decimals : 0);
+  else if (estimate.interval)
+    text += fmt::format(" [{:.{}f}, {:.{}f}]", low / factor, decimals, high / factor, decimals);
+  return text;
+}
+
+std::string comparison_text(const Store& store, const SweepPlan& plan, const Where& where) {
+  if (!names_its_metrics(plan)) return {};
+  const SweepSummary summary(store, plan, where);
+  return SweepComparison(summary).text();
+}
+
+std::string point_table(const std::vector<MetricSamples>& metrics, const PointCaveats& caveats, bool complete) {
+  if (metrics.empty()) return {};
+  CaveatMarks marks;
+  TextRows rows;
+  for (const MetricSamples& metric : metrics) {
+    const auto [unit, factor] = metric.display_unit();
+    const PointEstimate estimate = metric.at(0);
+    rows.emplace_back().push_back(metric_heading(metric, unit));
+    rows.back().push_back(estimate_text(estimate, factor, false) + marks.of(caveats, estimate, complete));
+  }
+  return aligned_rows(rows) + "\nmeans with 95% confidence intervals; --verbose prints all results\n" + marks.legend();
+}
+
+}  // namespace conclave

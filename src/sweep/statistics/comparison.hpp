@@ -1,0 +1,24 @@
+// The console's answer to a sweep: for each metric, the designs against the first parameter, with the paired
+// differences to the first design; or its limits; or the effects of its sampled parameters.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sweep/design/where.hpp"
+#include "sweep/statistics/point_statistics.hpp"
+#include "sweep/storage/store.hpp"
+
+namespace conclave {
+
+/// Empty if the sweep names no metrics, or no selected run has one.
+std::string comparison_text(const Store& store, const SweepPlan& plan, const Where& where);
+
+/// `12.3 ± 1.4`, or `96.7 [83.3, 99.4]` if the interval is not symmetric. `factor` is the size of the unit to show.
+std::string estimate_text(const PointEstimate& estimate, double factor, bool with_sign);
+
+/// The same means, intervals and marks for one point, with a row for each metric. The values are those of point 0.
+/// `complete` is false if some of its runs are not done.
+std::string point_table(const std::vector<MetricSamples>& metrics, const PointCaveats& caveats, bool complete);
+
+}  // namespace conclave

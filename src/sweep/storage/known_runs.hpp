@@ -1,0 +1,60 @@
+// The finished runs of a campaign: those in its database, and those in journals that may not be merged yet.
+#pragma once
+
+#include <filesystem>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sweep/campaign.hpp"
+#include "sweep/running/schedule.hpp"
+#include "sweep/storage/journal.hpp"
+#include "sweep/storage/run_inputs.hpp"
+
+namespace conclave {
+
+/// Holds each run once, by point and seed. A later one replaces an earlier one, unless only the earlier has results.
+/// Runs whose input files have changed are left out.
+class KnownRuns {
+ public:
+  /// Borrows the campaign.
+  explicit KnownRuns(const Campaign& campaign);
+  /// Does nothing if there is no such file. Call it before read_journals().
+  void read_database(const std::filesystem::path& file);
+  void read_journals(const std::vector<std::filesystem::path>& files);
+
+  const JournalHead& head() const { return head_; }
+  const std::map<std::pair<std::size_t, std::uint64_t>, RunRecord>& runs() const { return runs_; }
+  /// Whether the database shows this campaign, with all known runs.
+  bool database_is_current() const { return plan_is_current_ && !journals_have_more_; }
+  /// Whether journals have runs that are not part of this campaign.
+  bool has_other_designs() const { return !of_other_designs_.empty(); }
+  /// The one of them with this RunRecord::resolved, or null.
+  const RunRecord* with_results_of(const std::string& resolved) const;
+
+ private:
+  /// Returns whether the run was missing or had no results before.
+  bool add(RunRecord&& run);
+  /// The number of the run's point in the campaign, which may have other points than `plan`.
+  std::optional<std::size_t> number_of(const SweepPlan& plan, const RunRecord& run);
+
+  const Campaign& campaign_;
+  const JournalHead head_;
+  RunInputs inputs_;
+  std::map<std::string, std::size_t> numbers_;  ///< of the points, by Point::key(); filled on demand
+  std::map<std::pair<std::size_t, std::uint64_t>, RunRecord> runs_;
+  std::map<std::string, RunRecord> of_other_designs_;  ///< by RunRecord::resolved
+  bool plan_is_current_ = false;
+  bool journals_have_more_ = false;
+};
+
+/// Marks a finished run as done. Returns false if it does not count: the schedule does not need it, or it has no
+/// results and `retry` is set.
+bool mark_done(Schedule& schedule, const Campaign& campaign, const RunRecord& run, bool retry);
+
+/// The shards, from 1 to `count`, that still have runs to do.
+std::set<std::uint32_t> open_parts(const Campaign& campaign, const KnownRuns& known, std::uint32_t count, bool retry);
+
+}  // namespace conclave

@@ -1,0 +1,61 @@
+// The description of a sweep that is stored with its runs, in databases and in journals.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sweep/design/design.hpp"
+#include "sweep/storage/identity.hpp"
+#include "sweep/storage/run_record.hpp"
+
+namespace conclave {
+
+/// The rules by which this version runs a plan. Revision 1 ignored a seed in `set` or in a point, applied overlapping
+/// paths in the order of the file, and stored neither failed checks nor warnings. Revisions 1 and 2 ignored an
+/// override of `include`.
+inline constexpr int kPlanRevision = 3;
+
+struct SweepPlan {
+  std::string sweep;
+  std::string title;
+  Provenance provenance;
+  std::vector<std::string> fixed;  ///< the sweep's `set`; the oldest files do not have it
+  std::vector<std::string> paths;
+  std::vector<Point> points;
+  std::uint64_t repetitions = 0;  ///< maximum for a point; 0 in the oldest files, which do not have it
+  std::optional<StopRule> until;
+  std::uint32_t repetitions_least = 0;  ///< repetitions before the stop rule applies
+  int revision = kPlanRevision;
+  std::string folder{};              ///< of the sweep file, from which a parameter `scenario` starts
+  std::vector<std::string> notes{};  ///< advice about the design as a whole
+  std::vector<Variant> variants{};
+  std::string presentation{};          ///< see sweep/design/presentation.hpp; earlier versions stored none
+  std::vector<std::string> sampled{};  ///< as in Sweep; a part of `presentation`
+  std::optional<LimitRule> limit{};    ///< likewise
+
+  /// Sets `presentation`, and the members that are parts of it.
+  void present(std::string text);
+  /// The scenario file of a point, as the current folder finds it.
+  std::string scenario_of(const Point& point) const;
+
+  /// The seed of a point's first repetition.
+  std::uint64_t first_seed(std::size_t point) const;
+  /// Nothing if the plan has no repetition of the point with this seed.
+  std::optional<std::uint64_t> repetition_of(std::size_t point, std::uint64_t seed) const;
+  /// Whether the run is one of the repetitions that the plan asks for.
+  bool includes(const RunRecord& run) const { return repetition_of(run.point, run.seed).has_value(); }
+  /// The `path=value` overrides of a point, with those of `set` and of its variants, in the order in which they apply.
+  std::vector<std::string> settings(const Point& point) const;
+};
+
+/// The `conclave run` command of a point. Appending `--seed N` reproduces one of its runs.
+std::string reproduce_command(const SweepPlan& plan, const Point& point);
+/// The command that reproduces a run.
+std::string reproduce_command(const SweepPlan& plan, const RunRecord& run);
+
+/// How a run of an earlier revision differs from what its parameters say.
+std::vector<std::string> warnings_of_earlier_revision(const SweepPlan& plan, const RunRecord& run);
+
+}  // namespace conclave

@@ -1,0 +1,49 @@
+// What a database holds of a sweep, and how far its jobs on a cluster are.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "sweep/campaign.hpp"
+#include "sweep/cluster/submission.hpp"
+#include "sweep/design/where.hpp"
+#include "sweep/running/precision_tally.hpp"
+#include "sweep/running/progress_tally.hpp"
+#include "sweep/statistics/tally.hpp"
+#include "sweep/storage/store.hpp"
+
+namespace conclave {
+
+/// The stored plan, with the campaign's repetitions, title and figures. Throws UserError if the database holds
+/// something else than the campaign asks for: another sweep of that name, or an earlier version of this one.
+SweepPlan matching_plan(const Campaign& campaign, const Store& store, const std::filesystem::path& database);
+
+/// The state of the parts of a submitted sweep.
+struct PartsStatus {
+  std::uint32_t count = 0;
+  std::size_t done = 0, running = 0, waiting = 0;
+  std::set<std::uint32_t> lost;  ///< neither done nor queued
+  bool cancelled = false;        ///< by `sweep cancel`, which explains the lost ones
+  bool edited = false;           ///< the sweep or an input has changed since the submission
+  bool needs_merge = false;      ///< the database lacks finished runs, and no merge job is queued
+};
+
+struct SweepStatus {
+  RunTally tally;
+  PrecisionTally precision;
+  std::vector<std::size_t> runs_of_point;
+  std::size_t other_runs = 0;
+  std::optional<PartsStatus> parts;
+  RunProgress progress{};  ///< of the selected points, with all their runs
+};
+
+SweepStatus status_of_database(const Store& store, const SweepPlan& plan, const Where& where);
+
+/// Also counts the runs in journals, and asks Slurm. Returns nothing if the jobs have ended and another build of the
+/// program has run them: only the database can tell then. Throws UserError.
+std::optional<SweepStatus> status_of_submission(const Campaign& campaign, const std::filesystem::path& database,
+                                                const Submission& submission, const Where& where);
+
+}  // namespace conclave
