@@ -6,7 +6,7 @@
 
 #include "cli/style.hpp"
 #include "core/join_text.hpp"
-#include "explorer/counterexample_file.hpp"
+#include "explorer/shrinking/counterexample_file.hpp"
 #include "process/shell_word.hpp"
 #include "run/results/report.hpp"
 #include "run/results/run_verdict.hpp"

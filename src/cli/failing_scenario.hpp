@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "explorer/exact_counterexample.hpp"
+#include "explorer/shrinking/exact_counterexample.hpp"
 
 namespace conclave {
 

@@ -27,6 +27,7 @@ set(CONCLAVE_UNITS
     "scenario:scenario/"
     "run:run/"
     "sweep:sweep/"
+    "explorer:explorer/"
     "python:python/"
     "cli:cli/")
 

@@ -9,7 +9,7 @@
 
 #include "explorer/deviation.hpp"
 #include "explorer/fault_kind.hpp"
-#include "explorer/plan_budget.hpp"
+#include "explorer/generation/plan_budget.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {

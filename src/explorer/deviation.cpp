@@ -9,7 +9,7 @@
 
 #include "core/units.hpp"
 #include "explorer/adversary.hpp"
-#include "explorer/named_faults.hpp"
+#include "explorer/shrinking/named_faults.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {

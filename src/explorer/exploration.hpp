@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "explorer/adversary.hpp"
-#include "explorer/exact_counterexample.hpp"
-#include "explorer/execution_advisories.hpp"
+#include "explorer/execution/execution_advisories.hpp"
 #include "explorer/search_state.hpp"
+#include "explorer/shrinking/exact_counterexample.hpp"
 
 namespace conclave {
 

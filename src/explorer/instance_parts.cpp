@@ -4,7 +4,7 @@
 #include <bit>
 #include <utility>
 
-#include "explorer/variations.hpp"
+#include "explorer/generation/variations.hpp"
 
 namespace conclave {
 

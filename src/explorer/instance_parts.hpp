@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "explorer/adversary.hpp"
-#include "explorer/schedule_runner.hpp"
+#include "explorer/execution/schedule_runner.hpp"
 
 namespace conclave {
 

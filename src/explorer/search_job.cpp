@@ -5,11 +5,11 @@
 #include <set>
 #include <utility>
 
-#include "explorer/generators.hpp"
+#include "explorer/generation/generators.hpp"
+#include "explorer/generation/lasting_faults.hpp"
+#include "explorer/generation/sampler.hpp"
+#include "explorer/generation/walk.hpp"
 #include "explorer/instance_parts.hpp"
-#include "explorer/lasting_faults.hpp"
-#include "explorer/sampler.hpp"
-#include "explorer/walk.hpp"
 
 namespace conclave {
 

@@ -11,11 +11,11 @@
 
 #include "core/random.hpp"
 #include "explorer/adversary.hpp"
-#include "explorer/corpus.hpp"
-#include "explorer/execution_advisories.hpp"
-#include "explorer/reached_tally.hpp"
+#include "explorer/execution/execution_advisories.hpp"
+#include "explorer/execution/reached_tally.hpp"
+#include "explorer/execution/search_scenario.hpp"
+#include "explorer/generation/corpus.hpp"
 #include "explorer/search_control.hpp"
-#include "explorer/search_scenario.hpp"
 
 namespace conclave {
 

@@ -8,9 +8,9 @@
 #include <tuple>
 #include <vector>
 
+#include "explorer/execution/reached_tally.hpp"
+#include "explorer/execution/schedule_runner.hpp"
 #include "explorer/fault_kind.hpp"
-#include "explorer/reached_tally.hpp"
-#include "explorer/schedule_runner.hpp"
 
 namespace conclave {
 

@@ -10,7 +10,7 @@ GENERIC = ("checkers", "core", "engine", "explorer", "host", "observe", "outcome
            "scenario", "sweep", "trace")
 
 # These files write scenarios, so they choose components by name as a user does.
-WRITERS = {"explorer/deviation.cpp", "explorer/named_faults.cpp", "scenario/maelstrom_scenario.cpp"}
+WRITERS = {"explorer/deviation.cpp", "explorer/shrinking/named_faults.cpp", "scenario/maelstrom_scenario.cpp"}
 
 # These checkers restate the published rule of a component, independently of its code. They find the rule by the name that
 # the component's own events give: an auction mechanism, or a behaviour that only withholds messages.
@@ -36,7 +36,7 @@ OTHER_MEANINGS = {
     "scenario/graph_files.cpp loss": "a key of `columns`",
     "report/space_time_svg.cpp loss": "the style of a lost message",
     "explorer/exploration.hpp twins": "a search method",
-    "explorer/search_scenario.cpp replay": "a key of workloads",
+    "explorer/execution/search_scenario.cpp replay": "a key of workloads",
     "host/disk_section.cpp jitter": "a key of disks",
     "observe/auction/reporting.cpp auctioneer": "a field of events",
     "outcomes/auction/auction.cpp auctioneer": "a key of the results",

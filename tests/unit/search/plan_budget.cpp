@@ -1,6 +1,6 @@
 // Quorums and fault bounds of groups whose members change.
 
-#include "explorer/plan_budget.hpp"
+#include "explorer/generation/plan_budget.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,0 +1,133 @@
+// Executes a scenario under one schedule after another. For each execution it reports the violation, if any, the
+// points at which further deviations can be injected, and the coverage.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "engine/run.hpp"
+#include "explorer/deviation.hpp"
+#include "explorer/execution/checked_execution.hpp"
+#include "explorer/execution/search_scenario.hpp"
+#include "explorer/execution/state_coverage.hpp"
+#include "explorer/execution/timer_probe.hpp"
+#include "explorer/generation/power_failures.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+/// Messages of one sender that are for the same thing: a place for a deviation.
+struct InjectionPoint {
+  AgentId from{};
+  const RecordType* kind = nullptr;
+  NumberFilter view;
+  NumberFilter slot;
+  std::uint64_t count = 0;                ///< of such messages
+  const RecordType* statement = nullptr;  ///< what the sender has signed in it, if that is not the message itself
+  bool of_layer = false;                  ///< a layer's own message, which the protocol never sees
+  Time first{};                           ///< when the first of them was sent
+  RecordPtr sample{};                     ///< that first one
+};
+
+/// The innermost record of a message that declares a role, or the innermost one if none does.
+const Record& protocol_message(const Record& message);
+
+/// A message with the phase `stream` and no role carries a piece of a byte stream. Its fields and its position among
+/// the others change with any edit of the code that uses the stream.
+bool is_stream_packet(const Record& message);
+
+/// What an execution came to that is worth knowing.
+enum class CoverageGoal : std::uint8_t {
+  view_change,      ///< somebody wished to leave a view
+  later_view,       ///< somebody proposed in a view that is not the first
+  decided_earlier,  ///< and something had been decided before
+  lonely_decision,  ///< and it was one agent alone that had decided
+  double_proposal,  ///< two proposals of a Byzantine agent for one view and slot
+  rival_votes,      ///< honest agents voted for two values of one slot
+  vote_against,     ///< one of them though another knew that a quorum was for the other value
+  rival_quorums,    ///< honest agents saw a quorum for each
+};
+inline constexpr std::size_t kSituations = 8;
+std::string_view describe(CoverageGoal situation);
+inline constexpr std::uint32_t kFitnessMax = 3;
+
+/// A schedule under which a check fails.
+struct Counterexample {
+  Schedule schedule;
+  std::uint32_t check = 0;  ///< index into the scenario's checks
+  std::string detail;
+  std::optional<Time> cut_at;  ///< see Judgement
+  Duration stop_at{};          ///< likewise
+  SearchWorkload workload = SearchWorkload::concurrent;
+  std::string generator;  ///< that drew it; empty for a single deviation
+  auto members() { return std::tie(schedule, check, detail, cut_at, stop_at, workload, generator); }
+};
+
+struct Execution : Judgement {
+  std::vector<InjectionPoint> injection_points;  ///< in the order in which they came
+  std::vector<CrashPoint> crash_points;          ///< likewise; empty without disks
+  std::uint8_t situations = 0;                   ///< a bit for each
+  bool came_to(CoverageGoal situation) const { return situations >> static_cast<unsigned>(situation) & 1u; }
+  /// How many steps it went towards disagreement, up to kFitnessMax.
+  std::uint32_t fitness() const;
+  /// What each agent has said and decided, whoever it was: equal for executions that differ in names only.
+  std::uint64_t coverage_hash = 0;
+  std::vector<Time> moments;  ///< at which something was said, ascending
+  ReachedStates states;
+  std::vector<TimerSetting> timers;  ///< only of ScheduleRunner::run_with_timers()
+};
+
+/// What can go wrong within a view or a few can go wrong in the first ones: a search looks no further.
+inline constexpr std::uint64_t kViewsOfInterest = 12;
+
+/// Of ScheduleRunner::timers_until().
+inline constexpr std::uint32_t kSurveyedEvents = 2 * kEventsPerPoll;
+
+class ScheduleRunner {
+ public:
+  /// Borrows all. Requires at most kExploredAgentsMax agents. See as_faults() for `layered`.
+  ScheduleRunner(const SearchVariant& searched, const Run& run, bool layered);
+
+  /// The condition is evaluated before each execution, and repeatedly during a long one.
+  void stop_when(StopCondition condition) { stop_ = std::move(condition); }
+  /// From now on, run() skips the quiet end of an execution. `timeouts` are those of the TimerSurvey.
+  void end_when_quiet(const std::vector<Duration>& timeouts);
+
+  /// From now on, an execution is cut after this many events, unless it is extended.
+  void limit_events(std::uint64_t most) { events_most_ = most; }
+
+  /// One execution without deviations, which is not extended.
+  Execution observe(Observer& observer);
+  /// A failure counts only if judge_extended() confirms it.
+  Execution run(const Schedule& schedule);
+  /// One execution that is not extended, and records the timers.
+  Execution run_with_timers(const Schedule& schedule);
+  /// The timers of an execution without checks or deviations, in which the agents of `cut_off` hear nothing. It
+  /// ends at `end`, or is cut after kSurveyedEvents. Sets only `timers` and `cut_at`.
+  Execution timers_until(Duration end, AgentSet cut_off, TimerProbe probe);
+
+  const Scenario& scenario() const { return scenario_; }
+  Duration hop() const { return hop_; }
+
+ private:
+  void change(const Schedule& schedule);
+  void add_behaviour(Value entry);
+  LinkFault link_fault(const Deviation& deviation) const;
+  Execution execute(Observer* observer, std::optional<Duration> quiet);
+
+  const SearchVariant& searched_;
+  const Scenario& scenario_;
+  const Run& run_;
+  const bool layered_;
+  StopCondition stop_ = [] { return false; };
+  Scenario variant_;
+  Duration hop_{};  ///< the longest latency between two agents
+  std::vector<std::uint32_t> instances_ = instances_by_agent(scenario_);
+  std::optional<Duration> quiet_;
+  std::uint64_t events_most_ = kExecutionEventsMax;
+};
+
+}  // namespace conclave

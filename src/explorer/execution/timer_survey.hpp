@@ -1,0 +1,37 @@
+// Measures the timers of a scenario, from which a search takes the lengths of its faults and of its executions.
+#pragma once
+
+#include <optional>
+#include <stdexcept>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "explorer/deviation.hpp"
+#include "explorer/execution/search_scenario.hpp"
+#include "explorer/search_control.hpp"
+
+namespace conclave {
+
+struct TimerSurvey {
+  std::vector<Duration> timeouts;  ///< the distinct lengths of timers, ascending; without those of a few hops
+  Duration heal_at{};              ///< leaves faults the time to outlast the timers repeatedly
+  /// Of a long execution without faults; 0 if it falls idle, and nothing for external programs.
+  std::optional<double> events_per_s;
+  auto members() { return std::tie(timeouts, heal_at, events_per_s); }
+};
+
+/// An execution of the survey ended the process. what() is the cause.
+struct SurveyCrash : std::runtime_error {
+  SurveyCrash(const std::string& cause, AgentSet deaf, Time latest) : runtime_error(cause), cut_off(deaf), at(latest) {}
+  AgentSet cut_off;  ///< the agents that received nothing in it
+  Time at;           ///< of its last input
+};
+
+/// Executes the scenario without faults, with all messages lost, and with the first agent of `group` deaf. Returns
+/// nothing after an interrupt, or if the time limit ends first. External programs are not surveyed. Throws
+/// SurveyCrash.
+std::optional<TimerSurvey> survey_timers(const SearchVariant& searched, const std::string& group,
+                                         const SearchControl& control);
+
+}  // namespace conclave

@@ -1,0 +1,89 @@
+#include "explorer/generation/generators.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "explorer/generation/forgeries.hpp"
+#include "explorer/generation/hidden_steps.hpp"
+#include "explorer/generation/lasting_faults.hpp"
+#include "explorer/generation/power_failures.hpp"
+#include "explorer/generation/sampler.hpp"
+#include "explorer/generation/timed_faults.hpp"
+#include "explorer/generation/variations.hpp"
+#include "explorer/generation/view_by_view.hpp"
+
+namespace conclave {
+
+namespace {
+
+struct Generator {
+  std::string_view name;
+  /// Returns nothing if it does not apply.
+  std::optional<Schedule> (*draw)(const GeneratorInput&);
+  std::vector<std::pair<Mix, std::uint32_t>> weights;
+};
+
+/// docs/reference/search-rules.md describes each. `analysis/search_times.py --parts generators` measures them.
+const std::vector<Generator>& generator_table() {
+  using enum Mix;
+  static const std::vector<Generator> table{
+      {"noise", draw_noise, {{random, 51}}},
+      {"fault_sequence", draw_fault_sequence, {{random, 24}}},
+      {"race", draw_race, {{random, 25}}},
+      {"fault_at_step",
+       with_fault_at_step,
+       {{timed, 75}, {timed_byzantine, 42}, {walk_start, 21}, {walk, 15}, {walk_held, 15}}},
+      {"late_delivery", with_late_delivery, {{timed, 25}, {walk, 6}, {walk_held, 6}}},
+      {"variation",
+       draw_variation,
+       {{varied, 100}, {varied_or_by_view, 33}, {timed_byzantine, 33}, {walk_start, 14}, {walk, 14}, {walk_held, 14}}},
+      {"link_fault", with_link_fault, {{addition, 88}, {addition_byzantine, 44}}},
+      {"disk_fault", with_disk_fault, {{addition, 100}, {addition_byzantine, 100}}},
+      {"twin_at_message", with_twin_at_message, {{addition_byzantine, 24}}},
+      {"views", draw_views, {{by_view, 40}, {varied_or_by_view, 27}}},
+      {"later_views", with_later_views, {{by_view, 50}, {varied_or_by_view, 33}}},
+      {"isolated_leaders", draw_isolated_leaders, {{by_view, 20}, {varied_or_by_view, 20}}},
+      {"fork", draw_fork, {{by_view, 18}, {varied_or_by_view, 12}}},
+      {"twin_partitions", draw_twin_partitions, {{twins, 100}}},
+      {"concealment", draw_concealment, {{timed_byzantine, 17}}},
+      {"stalled_view", with_stalled_view, {{timed_byzantine, 8}}},
+      {"hidden_step", with_hidden_step, {{walk_start, 65}, {walk, 65}, {walk_held, 65}}},
+      {"forgery", with_forgery, {{walk_start, 11}, {walk, 54}, {walk_held, 186}}},
+      {"collusion", with_collusion, {{walk_start, 20}}},
+      {"clock_skew", with_clock_skew, {{clocks, 100}}},
+      {"permanent_crash", with_permanent_crash, {{crashes, 100}}},
+      {"long_outage", draw_long_outage, {{outages, 100}}},
+  };
+  return table;
+}
+
+}  // namespace
+
+Generated generate(Mix mix, const GeneratorInput& input) {
+  const std::vector<std::string>& left_out = input.adversary.without_generators;
+  std::vector<std::pair<const Generator*, std::uint32_t>> left;
+  std::uint64_t total = 0;
+  for (const Generator& generator : generator_table()) {
+    for (const auto& [in, weight] : generator.weights) {
+      if (in != mix || std::ranges::find(left_out, generator.name) != left_out.end()) continue;
+      left.emplace_back(&generator, weight);
+      total += weight;
+    }
+  }
+  while (total > 0) {
+    auto chosen = left.begin();
+    for (std::uint64_t rest = input.random.below(total); rest >= chosen->second; ++chosen) rest -= chosen->second;
+    if (std::optional<Schedule> drawn = chosen->first->draw(input)) return {std::move(*drawn), chosen->first->name};
+    total -= chosen->second;
+    left.erase(chosen);
+  }
+  return {input.parent, {}};
+}
+
+std::vector<std::string> generator_names() {
+  std::vector<std::string> names;
+  for (const Generator& generator : generator_table()) names.emplace_back(generator.name);
+  return names;
+}
+
+}  // namespace conclave

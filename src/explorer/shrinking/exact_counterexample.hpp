@@ -1,0 +1,75 @@
+// The last stage of `explore` and `shrink`: makes a counterexample exact, explains it, and tests how robust it is.
+// Each part runs in a child process, so this process must have no SimGrid engine.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+#include "explorer/adversary.hpp"
+#include "explorer/search_control.hpp"
+#include "explorer/shrinking/fault_causes.hpp"
+#include "explorer/shrinking/no_return.hpp"
+#include "run/trials/verdict_tally.hpp"
+
+namespace conclave {
+
+/// How long each stage may outlast the time limit or an interrupt.
+inline constexpr double kNoReturnGraceSeconds = 2, kShrinkGraceSeconds = 10, kExplainGraceSeconds = 12,
+                        kConfirmGraceSeconds = 15;
+
+struct ExactOptions {
+  const Adversary* model = nullptr;    ///< see shrink_exactly()
+  const FaultList* own = nullptr;      ///< if set, a complete result gets its point of no return; see there
+  Duration time_limit = kNoTimeLimit;  ///< of wall-clock time, after which it returns the best case so far
+};
+
+struct ExactCounterexample {
+  FaultCase failing;
+  std::string detail;
+  Duration stop_at{};          ///< see Judgement
+  std::optional<Time> cut_at;  ///< likewise
+  bool complete = false;       ///< no limit ended the shrinking
+  bool random = false;         ///< a link fault draws random numbers
+  std::vector<FaultStory> causes{};
+  std::optional<NoReturn> no_return{};
+  std::optional<Duration> over_at{};  ///< by then a final failure has happened, and the faults that end have ended
+  auto members() { return std::tie(failing, detail, stop_at, cut_at, complete, random, causes, no_return, over_at); }
+};
+
+/// Returns nothing if the case does not fail without the timed engine, or if a trial crashes.
+std::optional<ExactCounterexample> make_exact(const TrialSubject& subject, const FaultCase& failing,
+                                              const ExactOptions& options, const SearchControl& control);
+
+/// Whether the check failed in both runs of each kind; nothing if that was not tried.
+struct Robustness {
+  std::optional<bool> other_seeds, other_latencies;
+};
+
+/// A counterexample as `explore` and `shrink` hand it over.
+struct FailingScenario {
+  Value document;  ///< with an `expect` section that names the failure
+  std::string check;
+  std::string detail;
+  std::string reworded;            ///< see Verdict
+  bool complete = true;            ///< no limit ended the shrinking
+  std::vector<FaultStory> causes;  ///< by fault, if they were explained
+  Robustness held;
+  bool repeats = true;    ///< false if the same execution has also passed
+  StatusCounts trials{};  ///< of the timed runs that `shrink` has tried
+};
+
+/// What to tell the user about a failure that does not repeat.
+inline constexpr std::string_view kNotDeterministic =
+    "the failure does not repeat, so the code under test is not deterministic. The usual causes are iteration over a "
+    "set of objects that are hashed by their address, `id()` or pointers as keys, and state that outlives a run in "
+    "installed modules, static variables or files";
+
+/// Runs the scenario on the timed engine with 2 other seeds, and with 1% more and 1% less latency. The latencies of a
+/// platform file are not changed. The document is loaded as if it stood in `file`.
+Robustness test_robustness(const FailingScenario& failing, const std::string& file, const SearchControl& control,
+                           Duration time_limit = kNoTimeLimit);
+
+}  // namespace conclave

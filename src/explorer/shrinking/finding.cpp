@@ -1,0 +1,255 @@
+#include "explorer/shrinking/finding.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <stdexcept>
+#include <utility>
+
+#include "explorer/shrinking/counterexample_file.hpp"
+#include "explorer/shrinking/named_faults.hpp"
+#include "process/scratch.hpp"
+#include "process/shell_word.hpp"
+#include "report/causal_trace.hpp"
+#include "report/phrases.hpp"
+#include "run/trials/trial.hpp"
+#include "scenario/stake_section.hpp"
+#include "scenario/yaml.hpp"
+#include "trace/trace_writer.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// How many further searches may look for a better counterexample.
+constexpr std::uint64_t kFurtherSearchesMax = 3;
+/// Each has this many times the schedules of the first search, within these bounds.
+constexpr std::uint64_t kFurtherSchedulesFactor = 4, kFurtherSchedulesMin = 1000, kFurtherSchedulesMax = 20'000;
+
+/// A counterexample with more faults gets the first further search, and one with more than kDeviationsMax gets all.
+constexpr std::size_t kShortFaults = 4;
+
+/// How often a failing schedule is executed again to see that it repeats.
+constexpr int kRepetitions = 6;
+
+/// Runs in a child process, on the timed engine. Also returns the events at the point of no return, for which the trace
+/// goes to `folder`.
+TrialResult<std::vector<std::string>> confirm(const Finding& found, const std::optional<NoReturn>& no_return,
+                                              const std::string& file, const std::filesystem::path& folder) {
+  const Recording recording{no_return ? folder : std::filesystem::path()};
+  TrialResult<std::vector<std::string>> trial{
+      run_trial(load_scenario_text(write_yaml(found.document), file), {.recording = recording})};
+  if (no_return && trial.verdict.has_result())
+    trial.figures = what_happened(CausalTrace(folder / kTraceFile), nanoseconds(no_return->at));
+  return trial;
+}
+
+/// Runs in a child process. Executions without faults come in between, so that objects get other addresses each time.
+std::optional<bool> fails_each_time(const SearchContext& context, const Counterexample& origin) {
+  const SearchVariant& variant = context.scenario.of(origin.workload);
+  const Run run(variant.quick);
+  ScheduleRunner runner(variant, run, context.adversary.layered);
+  runner.end_when_quiet(context.adversary.timeouts);
+  for (int i = 0; i < kRepetitions; i++) {
+    if (!runner.run(origin.schedule).failure) return false;
+    runner.run_with_timers({});
+  }
+  return true;
+}
+
+/// Ends the faults and the requests with the violation. The run then lasts long enough for a repaired protocol to
+/// finish its work: as long again, because timers back off, and some timeouts.
+Value ending_soon(const SearchedDocuments& documents, const Adversary& model, const FaultCase& faults,
+                  Duration over_at) {
+  constexpr std::int64_t kTimeouts = 8;
+  const Scenario& quick = documents.variant.quick;
+  const Duration heal_at = std::min(over_at, quick.heal_at), usual = quick.stop_at - quick.heal_at;
+  const Duration recovery = model.timeouts.empty() ? usual : std::min(usual, kTimeouts * model.timeouts.back());
+  const Duration stop_at = std::chrono::ceil<std::chrono::milliseconds>(2 * over_at + recovery);
+  return documents.of(faults, documents.variant.overrides(heal_at, std::min(stop_at, kLongestDuration)));
+}
+
+/// Without a document it has the length of the execution.
+Finding unconfirmed_finding(const SearchedDocuments& documents, const std::string& check,
+                            const ExactCounterexample& exact, std::optional<Value> document = std::nullopt) {
+  const std::string& out = documents.request.out;
+  Finding found{{document ? std::move(*document) : documents.of(exact.failing, exact.stop_at, exact.cut_at), check,
+                 exact.detail, "", exact.complete, exact.causes}};
+  if (exact.failing.seed != documents.variant.quick.seed) found.seed = exact.failing.seed;
+  expect_failure(found.document, check, exact.detail, exact.causes);
+  Value& expect = *found.document.find("expect");
+  if (exact.no_return) expect.set("lost_from", Value::scalar(text(exact.no_return->at - kStartOfRun)));
+  if (exact.no_return && exact.no_return->last_good) {
+    found.good = documents.of(exact.no_return->good, exact.stop_at);
+    expect.set("good", Value::scalar(std::filesystem::path(good_file(out)).filename(), true));
+  }
+  found.confirmed = false;
+  return found;
+}
+
+/// Nothing if a timed run passes, or the scenario is invalid.
+std::optional<Finding> confirmed_finding(const SearchedDocuments& documents, const SearchControl& control,
+                                         const std::string& check, const ExactCounterexample& exact,
+                                         std::optional<Value> document = std::nullopt) {
+  const std::string& out = documents.request.out;
+  Finding found = unconfirmed_finding(documents, check, exact, std::move(document));
+  const Scratch scratch;
+  const auto trial = control.in_child([&] { return confirm(found, exact.no_return, out, scratch.path() / "run"); },
+                                      kConfirmGraceSeconds);
+  if (!trial) return found;
+  const CheckVerdict* violation = trial->verdict.violation_of(check);
+  if (!violation) return std::nullopt;
+  found.confirmed = true;
+  found.detail = violation->detail;
+  found.document.find("expect")->set("because", Value::scalar(found.detail, true));
+  found.reworded = violation->reworded;
+  found.at_no_return = trial->figures;
+  found.held = test_robustness(found, out, control);
+  return found;
+}
+
+Finding finding_of(const ExplorationOptions& request, const InputRecord& inputs, const SearchContext& context,
+                   const Counterexample& origin) {
+  const auto& [scenario, adversary, control] = context;
+  const SearchVariant& variant = scenario.of(origin.workload);
+  const SearchedDocuments documents{request, inputs, variant};
+  const std::string& check = variant.quick.checks[origin.check].name;
+  const FaultList own = documents.case_of({}).faults;
+  const FaultCase failing = documents.case_of(origin.schedule, adversary.layered);
+  const Adversary model = adversary.in(variant.quick);
+  const ExactCounterexample as_found{failing, origin.detail, origin.stop_at, origin.cut_at};
+  std::optional<Finding> found;
+  std::string doubt = "a timed run does not fail; there, computations and transfers share cores and links";
+  try {
+    const auto exact = make_exact({variant.quick, origin.check, &variant}, failing, {&model, &own}, control);
+    if (exact && exact->over_at && (!exact->cut_at || Time(2 * *exact->over_at) < *exact->cut_at))
+      found = confirmed_finding(documents, control, check, *exact,
+                                ending_soon(documents, model, exact->failing, *exact->over_at));
+    if (found && found->detail != exact->detail && !failure_is_final(variant.quick, origin.check)) found.reset();
+    if (exact && !found) found = confirmed_finding(documents, control, check, *exact);
+    if (found) found->exact = exact;
+    if (!found) found = confirmed_finding(documents, control, check, as_found);
+  } catch (const std::runtime_error& error) {
+    doubt = fmt::format("the attempt ended with an error: {}", error.what());
+  }
+  const bool doubted = !found;
+  if (!found) found = unconfirmed_finding(documents, check, as_found);
+  if (doubted || (!variant.quick.python.empty() && !origin.cut_at))
+    found->repeats = control.try_in_child([&] { return fails_each_time(context, origin); }, kConfirmGraceSeconds,
+                                          kNoTimeLimit) != false;
+  if (doubted && found->repeats) found->doubt = std::move(doubt);
+  found->origin = origin;
+  for (const Value& fault : faults_in(found->document))
+    found->deviations +=
+        std::ranges::none_of(own, [&](const Value& each) { return flow_text(each) == flow_text(fault); });
+  found->deviations = std::min(found->deviations, count_faults(origin.schedule));
+  return std::move(*found);
+}
+
+/// An error, such as a lack of processes, must not cost the counterexample that is already known.
+std::optional<Counterexample> search_again(const SearchContext& context, const SearchOptions& options) try {
+  return search(context, options).found;
+} catch (const std::runtime_error&) {
+  return std::nullopt;
+}
+
+/// Of a counterexample; less is better.
+struct Weakness {
+  bool fragile = false;    ///< it can pass with other latencies
+  bool random = false;     ///< it has a random fault, and needs its seed
+  std::size_t excess = 0;  ///< faults beyond kShortFaults
+  auto operator<=>(const Weakness&) const = default;
+};
+
+Weakness weakness_of(const Finding& found) {
+  return {found.held.other_latencies == false, found.held.other_seeds == false && (!found.exact || found.exact->random),
+          std::max(faults_in(found.document).size(), kShortFaults) - kShortFaults};
+}
+
+}  // namespace
+
+FaultCase SearchedDocuments::case_of(const Schedule& schedule, bool layered) const {
+  Value document = own_document(request.file, variant.overrides(variant.extended_stop));
+  pin_stake(document, variant.quick);
+  FaultCase all{faults_in(document), seed_of(schedule).value_or(variant.quick.seed)};
+  const Value added = as_faults(schedule, variant.quick, layered);
+  all.faults.insert(all.faults.end(), added.items.begin(), added.items.end());
+  return all;
+}
+
+Value SearchedDocuments::of(const FaultCase& faults, Duration stop_at, std::optional<Time> cut_at) const {
+  std::vector<std::string> set = variant.overrides(stop_at);
+  if (cut_at) {
+    const Duration end = *cut_at - kStartOfRun;
+    set.push_back(fmt::format("stop_at={}", text(end)));
+    set.push_back(fmt::format("heal_at={}", text(std::min(end, variant.quick.heal_at))));
+  }
+  return of(faults, set);
+}
+
+Value SearchedDocuments::of(const FaultCase& faults, const std::vector<std::string>& set) const {
+  Value document = own_document(request.file, set);
+  remove_key(document, "stop_after_work");  // the search has judged its executions at `stop_at`
+  pin_stake(document, variant.quick);       // the file may get another seed
+  document.set("seed", Value::scalar(fmt::format("{}", faults.seed)));
+  document.set("faults", Value::list(faults.faults));
+  move_document(document, variant.quick, inputs, request.out);
+  if (const Value* title = document.find("title"))
+    document.set("title", Value::scalar(title->text + ", with the faults that a search found", true));
+  return document;
+}
+
+std::string SearchedDocuments::command(const Schedule& schedule, bool layered) const {
+  const FaultCase faults = case_of(schedule, layered);
+  std::vector<std::string> set = variant.overrides(variant.quick.stop_at);
+  const Value own = own_document(request.file, set);
+  Value pinned = own;
+  pin_stake(pinned, variant.quick);
+  if (!faults.faults.empty()) pinned.set("faults", Value::list(faults.faults));
+  for (const Value::Entry& entry : pinned.entries)
+    if (const Value* before = own.find(entry.key); !before || flow_text(*before) != flow_text(entry.value))
+      set.push_back(fmt::format("{}={}", entry.key, flow_text(entry.value)));
+  std::string line = fmt::format("{} run {} --seed {}", program_name(), shell_word(request.file), faults.seed);
+  for (const std::string& change : set) line += " --set " + shell_word(change);
+  return line;
+}
+
+/// Shrinking stays close to one execution. It cannot widen every race with a timer, because no fault makes a message
+/// faster, nor shorten a long way to the failure. So a weak counterexample is replaced by those of further searches.
+Finding best_finding(const ExplorationOptions& request, const InputRecord& inputs, const SearchContext& context,
+                     SearchOptions options, const Counterexample& first, std::uint64_t schedules) {
+  Finding best = finding_of(request, inputs, context, first);
+  if (!best.repeats) return best;
+  if (first.generator.empty()) {  // every seed would find the same single deviation
+    if (options.method != SearchMethod::all || best.deviations == 0) return best;
+    options.method = SearchMethod::random;
+  }
+  options.known = nullptr;
+  options.remember = nullptr;
+  options.schedules = std::min(
+      options.schedules, std::clamp(kFurtherSchedulesFactor * schedules, kFurtherSchedulesMin, kFurtherSchedulesMax));
+  // Random faults take a long way to a failure, and faults at single steps a short one. So those are tried first.
+  const Weakness weakness = weakness_of(best);
+  const std::uint64_t timed = options.method == SearchMethod::all && (weakness.random || weakness.excess > 0) ? 1 : 0;
+  for (std::uint64_t further = 1; further <= timed + kFurtherSearchesMax && weakness_of(best) != Weakness();
+       further++) {
+    if (further > timed && weakness_of(best) <= Weakness{.excess = kDeviationsMax - kShortFaults}) break;
+    SearchOptions again = options;
+    again.seed += further - timed;
+    if (further == timed) again.method = SearchMethod::timed;
+    const std::optional<Counterexample> other = search_again(context, again);
+    if (!other || other->check != first.check) {
+      if (further == timed) continue;
+      break;
+    }
+    Finding found = finding_of(request, inputs, context, *other);
+    found.further_searches = further;
+    // After a stop it may be untested.
+    if (found.exact && !context.control.should_stop() && weakness_of(found) < weakness_of(best))
+      best = std::move(found);
+  }
+  return best;
+}
+
+}  // namespace conclave
