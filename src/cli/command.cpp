@@ -16,7 +16,7 @@
 #include "engine/cores.hpp"
 #include "process/interrupt.hpp"
 #include "process/jobs.hpp"
-#include "scenario/shipped.hpp"
+#include "scenario/files/shipped.hpp"
 
 namespace conclave {
 

@@ -10,7 +10,7 @@
 
 #include "cli/commands.hpp"
 #include "process/shell_word.hpp"
-#include "scenario/shipped.hpp"
+#include "scenario/files/shipped.hpp"
 
 namespace conclave {
 

@@ -25,7 +25,7 @@
 #include "process/shell_word.hpp"
 #include "run/results/report.hpp"
 #include "run/results/shown_verdict.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave {
 

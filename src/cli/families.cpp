@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "scenario/python_application.hpp"
+#include "scenario/python/python_application.hpp"
 #include "words/auction/bid_measure.hpp"
 #include "words/auction/bidding_strategy.hpp"
 #include "words/auction/rules.hpp"

@@ -12,7 +12,7 @@
 #include "cli/style.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
-#include "scenario/python_files.hpp"
+#include "scenario/python/python_files.hpp"
 
 namespace conclave {
 

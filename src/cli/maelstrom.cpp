@@ -28,8 +28,8 @@
 #include "run/judge/judged_run.hpp"
 #include "run/results/output_guard.hpp"
 #include "run/trials/determinism_check.hpp"
+#include "scenario/files/shipped.hpp"
 #include "scenario/maelstrom_scenario.hpp"
-#include "scenario/shipped.hpp"
 
 namespace conclave {
 

@@ -16,7 +16,7 @@
 #include "core/join_text.hpp"
 #include "core/user_error.hpp"
 #include "process/shell_word.hpp"
-#include "scenario/shipped.hpp"
+#include "scenario/files/shipped.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {

@@ -11,7 +11,7 @@
 #include "core/diagnostics.hpp"
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
-#include "scenario/sections.hpp"
+#include "scenario/schema/sections.hpp"
 
 namespace conclave {
 

@@ -19,7 +19,7 @@
 #include "report/report_page.hpp"
 #include "report/sweep_report.hpp"
 #include "run/results/output_guard.hpp"
-#include "scenario/file_kind.hpp"
+#include "scenario/files/file_kind.hpp"
 
 namespace conclave {
 

@@ -1,6 +1,6 @@
 // conclave schema: for editors, which then complete and check scenarios while they are written.
 
-#include "scenario/schema.hpp"
+#include "scenario/schema/schema.hpp"
 
 #include <fmt/format.h>
 

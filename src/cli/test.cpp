@@ -20,7 +20,7 @@
 #include "regression/test_tap.hpp"
 #include "regression/test_trials.hpp"
 #include "run/results/output_guard.hpp"
-#include "scenario/shipped.hpp"
+#include "scenario/files/shipped.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {

@@ -14,9 +14,9 @@
 #include "engine/run.hpp"
 #include "process/jobs.hpp"
 #include "run/trials/given_scenario.hpp"
-#include "scenario/data_files.hpp"
-#include "scenario/file_kind.hpp"
-#include "scenario/input_files.hpp"
+#include "scenario/files/data_files.hpp"
+#include "scenario/files/file_kind.hpp"
+#include "scenario/files/input_files.hpp"
 #include "scenario/scenario_text.hpp"
 
 namespace conclave {

@@ -1,5 +1,5 @@
 // Lists that may stand in a table of their own: a scenario says `tasks: tasks.csv` instead of writing them out. The
-// loader puts the rows in place of the name (scenario/option_tables.hpp), so whoever reads such an option sees a
+// loader puts the rows in place of the name (scenario/files/option_tables.hpp), so whoever reads such an option sees a
 // list.
 #pragma once
 

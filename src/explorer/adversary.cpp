@@ -15,7 +15,7 @@
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
 #include "core/wording.hpp"
-#include "scenario/instances.hpp"
+#include "scenario/groups/instances.hpp"
 
 namespace conclave {
 

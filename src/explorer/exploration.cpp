@@ -20,8 +20,8 @@
 #include "run/results/output_guard.hpp"
 #include "run/results/report.hpp"
 #include "run/trials/given_scenario.hpp"
-#include "scenario/python_checks.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
+#include "scenario/python/python_checks.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {

@@ -10,8 +10,8 @@
 #include "core/user_error.hpp"
 #include "python/context.hpp"
 #include "python/native.hpp"
-#include "scenario/input_files.hpp"
-#include "scenario/python_application.hpp"
+#include "scenario/files/input_files.hpp"
+#include "scenario/python/python_application.hpp"
 
 namespace conclave::python {
 

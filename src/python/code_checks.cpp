@@ -20,7 +20,7 @@
 #include "python/failures.hpp"
 #include "python/library.hpp"
 #include "python/native.hpp"
-#include "scenario/python_checks.hpp"
+#include "scenario/python/python_checks.hpp"
 
 namespace conclave::python {
 

@@ -3,7 +3,7 @@
 
 namespace conclave::python {
 
-/// Declares the checkers of scenario/python_checks.hpp. A user's checker of the same name takes precedence, so call it
+/// Declares the checkers of scenario/python/python_checks.hpp. A user's checker of the same name takes precedence, so call it
 /// after those are declared.
 void declare_code_checks();
 void withdraw_code_checks();

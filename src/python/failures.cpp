@@ -16,7 +16,7 @@
 #include "python/progress_guard.hpp"
 #include "python/step_scope.hpp"
 #include "python/wait_watchdog.hpp"
-#include "scenario/python_files.hpp"
+#include "scenario/python/python_files.hpp"
 
 namespace conclave::python {
 

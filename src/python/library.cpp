@@ -14,8 +14,8 @@
 #include "python/failures.hpp"
 #include "python/native.hpp"
 #include "python/records.hpp"
-#include "scenario/python_files.hpp"
-#include "scenario/shipped.hpp"
+#include "scenario/files/shipped.hpp"
+#include "scenario/python/python_files.hpp"
 
 namespace conclave::python {
 

@@ -11,7 +11,7 @@
 #include "python/declared_kind.hpp"
 #include "python/declared_traits.hpp"
 #include "python/options.hpp"
-#include "scenario/input_files.hpp"
+#include "scenario/files/input_files.hpp"
 
 namespace conclave::python {
 

@@ -10,7 +10,7 @@
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
 #include "python/families/consensus_clients.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave::python {
 

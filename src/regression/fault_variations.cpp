@@ -10,7 +10,7 @@
 #include "core/moment.hpp"
 #include "core/random.hpp"
 #include "core/units.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave {
 

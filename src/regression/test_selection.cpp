@@ -6,11 +6,11 @@
 
 #include "core/user_error.hpp"
 #include "run/trials/given_scenario.hpp"
-#include "scenario/file_kind.hpp"
-#include "scenario/include.hpp"
-#include "scenario/named_file.hpp"
-#include "scenario/sections.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/include.hpp"
+#include "scenario/document/yaml.hpp"
+#include "scenario/files/file_kind.hpp"
+#include "scenario/files/named_file.hpp"
+#include "scenario/schema/sections.hpp"
 
 namespace conclave {
 

@@ -11,7 +11,7 @@
 #include "regression/test_trials.hpp"
 #include "regression/variation_search.hpp"
 #include "regression/verdict_change.hpp"
-#include "scenario/expect.hpp"
+#include "scenario/expectations/expect.hpp"
 
 namespace conclave {
 

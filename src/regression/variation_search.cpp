@@ -10,9 +10,9 @@
 #include "process/shell_word.hpp"
 #include "regression/fault_variations.hpp"
 #include "run/trials/trial.hpp"
-#include "scenario/expect.hpp"
-#include "scenario/include.hpp"
-#include "scenario/input_files.hpp"
+#include "scenario/document/include.hpp"
+#include "scenario/expectations/expect.hpp"
+#include "scenario/files/input_files.hpp"
 
 namespace conclave {
 

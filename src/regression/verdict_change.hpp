@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "regression/test_expectations.hpp"
-#include "scenario/expect.hpp"
+#include "scenario/expectations/expect.hpp"
 
 namespace conclave {
 

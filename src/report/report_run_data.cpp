@@ -31,7 +31,7 @@
 #include "run/results/requirement.hpp"
 #include "run/results/run_verdict.hpp"
 #include "run/results/shown_verdict.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 #include "trace/parting.hpp"
 #include "trace/run_folder.hpp"
 #include "trace/trace_writer.hpp"

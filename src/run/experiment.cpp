@@ -7,7 +7,7 @@
 #include "core/units.hpp"
 #include "run/results/output_guard.hpp"
 #include "run/trials/trial.hpp"
-#include "scenario/shipped.hpp"
+#include "scenario/files/shipped.hpp"
 
 namespace conclave {
 

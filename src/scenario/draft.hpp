@@ -11,10 +11,10 @@
 #include "core/component.hpp"
 #include "core/diagnostics.hpp"
 #include "core/value.hpp"
-#include "scenario/graph_files.hpp"
-#include "scenario/option_tables.hpp"
+#include "scenario/files/graph_files.hpp"
+#include "scenario/files/option_tables.hpp"
 #include "scenario/scenario.hpp"
-#include "scenario/sections.hpp"
+#include "scenario/schema/sections.hpp"
 
 namespace conclave {
 

@@ -7,8 +7,8 @@
 
 #include "core/join_text.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/files/named_file.hpp"
 #include "scenario/import/round_trip_table.hpp"
-#include "scenario/named_file.hpp"
 
 namespace conclave {
 

@@ -7,7 +7,7 @@
 #include "core/quantity.hpp"
 #include "core/wording.hpp"
 #include "engine/platform/platform.hpp"
-#include "scenario/include.hpp"
+#include "scenario/document/include.hpp"
 #include "sweep/design/axis.hpp"
 #include "sweep/design/equal_points.hpp"
 #include "sweep/statistics/fault_marks.hpp"

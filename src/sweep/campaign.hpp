@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-#include "scenario/input_files.hpp"
+#include "scenario/files/input_files.hpp"
 #include "scenario/scenario_text.hpp"
 #include "sweep/design/design.hpp"
 #include "sweep/design/where.hpp"

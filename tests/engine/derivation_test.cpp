@@ -9,7 +9,7 @@
 
 #include "core/companion.hpp"
 #include "engine/stage.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave::stage {
 namespace {

@@ -2,8 +2,8 @@
 
 #include "core/catalog.hpp"
 #include "core/raw_bytes.hpp"
+#include "scenario/document/yaml.hpp"
 #include "scenario/load.hpp"
-#include "scenario/yaml.hpp"
 
 namespace conclave::fuzz {
 

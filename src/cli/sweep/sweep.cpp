@@ -12,7 +12,7 @@
 #include "cli/commands.hpp"
 #include "core/component.hpp"
 #include "core/user_error.hpp"
-#include "scenario/component_hint.hpp"
+#include "scenario/schema/component_hint.hpp"
 #include "sweep/storage/status.hpp"
 
 namespace conclave {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <simgrid/s4u.hpp>
 
-#include "scenario/access_link.hpp"
+#include "scenario/groups/access_link.hpp"
 
 namespace conclave {
 

@@ -11,7 +11,7 @@
 
 #include "engine/platform/graph_platform.hpp"
 #include "engine/platform/zones.hpp"
-#include "scenario/input_files.hpp"
+#include "scenario/files/input_files.hpp"
 #include "scenario/natural_order.hpp"
 
 namespace conclave {

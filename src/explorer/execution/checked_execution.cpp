@@ -12,7 +12,7 @@
 #include "run/judge/fault_coverage.hpp"
 #include "run/judge/idle_declarations.hpp"
 #include "run/judge/settled_end.hpp"
-#include "scenario/python_files.hpp"
+#include "scenario/python/python_files.hpp"
 
 namespace conclave {
 

@@ -9,7 +9,7 @@
 #include "core/own_statement.hpp"
 #include "run/judge/checker_set.hpp"
 #include "scenario/draft.hpp"
-#include "scenario/selection.hpp"
+#include "scenario/groups/selection.hpp"
 #include "words/consensus/events.hpp"
 #include "words/field_leaves.hpp"
 

@@ -10,11 +10,11 @@
 #include "core/member_plan.hpp"
 #include "explorer/adversary.hpp"
 #include "explorer/deviation.hpp"
-#include "scenario/link_loss.hpp"
+#include "scenario/document/yaml.hpp"
+#include "scenario/faults/link_loss.hpp"
 #include "scenario/load.hpp"
-#include "scenario/python_files.hpp"
+#include "scenario/python/python_files.hpp"
 #include "scenario/workload/section.hpp"
-#include "scenario/yaml.hpp"
 
 namespace conclave {
 

@@ -7,7 +7,7 @@
 #include "core/hash.hpp"
 #include "core/random.hpp"
 #include "explorer/execution/schedule_runner.hpp"
-#include "scenario/instances.hpp"
+#include "scenario/groups/instances.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {

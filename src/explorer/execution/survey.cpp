@@ -13,7 +13,7 @@
 #include "run/judge/checker_set.hpp"
 #include "run/judge/fault_coverage.hpp"
 #include "run/trials/trial.hpp"
-#include "scenario/python_files.hpp"
+#include "scenario/python/python_files.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 

@@ -7,11 +7,11 @@
 #include "core/join_text.hpp"
 #include "core/user_error.hpp"
 #include "run/results/report.hpp"
-#include "scenario/include.hpp"
-#include "scenario/named_file.hpp"
-#include "scenario/override.hpp"
-#include "scenario/python_application.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/include.hpp"
+#include "scenario/document/override.hpp"
+#include "scenario/document/yaml.hpp"
+#include "scenario/files/named_file.hpp"
+#include "scenario/python/python_application.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {

@@ -7,7 +7,7 @@
 #include "explorer/shrinking/exact_shrinking.hpp"
 #include "explorer/shrinking/fault_causes.hpp"
 #include "run/trials/trial.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave {
 

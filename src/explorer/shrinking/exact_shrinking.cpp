@@ -11,7 +11,7 @@
 #include "explorer/shrinking/replacements.hpp"
 #include "explorer/shrinking/shrink_scenario.hpp"
 #include "run/causes/minimiser.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave {
 

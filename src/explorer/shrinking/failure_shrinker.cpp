@@ -10,9 +10,9 @@
 #include "explorer/shrinking/shrink_scenario.hpp"
 #include "process/jobs.hpp"
 #include "run/trials/trial.hpp"
-#include "scenario/fault_count.hpp"
-#include "scenario/link_loss.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
+#include "scenario/faults/fault_count.hpp"
+#include "scenario/faults/link_loss.hpp"
 
 namespace conclave {
 

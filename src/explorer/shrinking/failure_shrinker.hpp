@@ -7,7 +7,7 @@
 #include <string>
 
 #include "explorer/shrinking/exact_counterexample.hpp"
-#include "scenario/input_files.hpp"
+#include "scenario/files/input_files.hpp"
 #include "scenario/load.hpp"
 
 namespace conclave {

@@ -17,7 +17,7 @@
 #include "explorer/execution/schedule_runner.hpp"
 #include "report/phrases.hpp"
 #include "run/causes/fault_list.hpp"
-#include "scenario/python_application.hpp"
+#include "scenario/python/python_application.hpp"
 
 namespace conclave {
 

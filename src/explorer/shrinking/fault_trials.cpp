@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/overlay.hpp"
-#include "scenario/other_faults.hpp"
+#include "scenario/faults/other_faults.hpp"
 
 namespace conclave {
 

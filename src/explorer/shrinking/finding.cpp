@@ -14,8 +14,8 @@
 #include "report/causal_trace.hpp"
 #include "report/phrases.hpp"
 #include "run/trials/trial.hpp"
-#include "scenario/stake_section.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
+#include "scenario/groups/stake_section.hpp"
 #include "trace/trace_writer.hpp"
 
 namespace conclave {

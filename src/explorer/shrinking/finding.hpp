@@ -5,7 +5,7 @@
 
 #include "explorer/exploration.hpp"
 #include "explorer/search.hpp"
-#include "scenario/input_files.hpp"
+#include "scenario/files/input_files.hpp"
 
 namespace conclave {
 

@@ -9,8 +9,8 @@
 #include "core/behaviour.hpp"
 #include "core/fault_events.hpp"
 #include "explorer/execution/schedule_runner.hpp"
-#include "scenario/selection.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
+#include "scenario/groups/selection.hpp"
 
 namespace conclave {
 

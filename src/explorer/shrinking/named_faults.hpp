@@ -9,7 +9,7 @@
 
 #include "core/value.hpp"
 #include "explorer/execution/execution_log.hpp"
-#include "scenario/clock_drift.hpp"
+#include "scenario/groups/clock_drift.hpp"
 
 namespace conclave {
 

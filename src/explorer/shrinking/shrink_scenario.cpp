@@ -10,7 +10,7 @@
 #include "explorer/shrinking/named_faults.hpp"
 #include "run/causes/fault_list.hpp"
 #include "run/causes/minimiser.hpp"
-#include "scenario/selection.hpp"
+#include "scenario/groups/selection.hpp"
 
 namespace conclave {
 

@@ -9,7 +9,7 @@
 #include "process/jobs.hpp"
 #include "run/causes/fault_list.hpp"
 #include "run/trials/trial.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave {
 

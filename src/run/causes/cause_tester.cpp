@@ -11,7 +11,7 @@
 #include "run/causes/cause_summary.hpp"
 #include "run/causes/fault_list.hpp"
 #include "run/causes/minimiser.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave {
 

@@ -10,8 +10,8 @@
 #include "core/params.hpp"
 #include "core/units.hpp"
 #include "host/clock_options.hpp"
-#include "scenario/selection.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
+#include "scenario/groups/selection.hpp"
 
 namespace conclave {
 

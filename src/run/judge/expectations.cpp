@@ -12,7 +12,7 @@
 #include "core/units.hpp"
 #include "core/wording.hpp"
 #include "run/results/shown_verdict.hpp"
-#include "scenario/python_files.hpp"
+#include "scenario/python/python_files.hpp"
 #include "trace/result_path.hpp"
 
 namespace conclave {

@@ -1,4 +1,4 @@
-// Divides a run's events among the instances of its families (scenario/instances.hpp). An observer of one part sees
+// Divides a run's events among the instances of its families (scenario/groups/instances.hpp). An observer of one part sees
 // only the events of that part's agents, and a roster that lists only its groups. It reads the run's faults like any
 // other. A family with one instance has no parts, so its observers subscribe to the run directly and pay nothing.
 #pragma once
@@ -20,7 +20,7 @@
 #include "core/work_control.hpp"
 #include "observe/link_cuts.hpp"
 #include "observe/work_recorder.hpp"
-#include "scenario/instances.hpp"
+#include "scenario/groups/instances.hpp"
 
 namespace conclave {
 

@@ -5,7 +5,7 @@
 
 #include "core/fault_traits.hpp"
 #include "core/offers.hpp"
-#include "scenario/link_loss.hpp"
+#include "scenario/faults/link_loss.hpp"
 
 namespace conclave {
 

@@ -11,8 +11,8 @@
 
 #include "engine/platform/platform.hpp"
 #include "run/results/stored_scenario.hpp"
-#include "scenario/file_kind.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
+#include "scenario/files/file_kind.hpp"
 #include "trace/output.hpp"
 #include "trace/run_folder.hpp"
 

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenario/input_files.hpp"
+#include "scenario/files/input_files.hpp"
 #include "scenario/load.hpp"
 
 namespace conclave {

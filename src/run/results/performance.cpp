@@ -9,7 +9,7 @@
 
 #include "core/diagnostics.hpp"
 #include "run/results/report.hpp"
-#include "scenario/known_results.hpp"
+#include "scenario/expectations/known_results.hpp"
 #include "trace/usage_history.hpp"
 
 namespace conclave {

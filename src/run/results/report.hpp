@@ -12,7 +12,7 @@
 #include "engine/run.hpp"
 #include "run/judge/checker_set.hpp"
 #include "run/results/disk_use.hpp"
-#include "scenario/expect.hpp"
+#include "scenario/expectations/expect.hpp"
 #include "scenario/scenario.hpp"
 #include "trace/input_copy.hpp"
 #include "trace/run_folder.hpp"

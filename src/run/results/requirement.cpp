@@ -8,7 +8,7 @@
 #include "core/component.hpp"
 #include "core/join_text.hpp"
 #include "core/params.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave {
 

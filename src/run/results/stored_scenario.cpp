@@ -6,9 +6,9 @@
 #include <functional>
 
 #include "engine/platform/platform.hpp"
-#include "scenario/input_files.hpp"
-#include "scenario/python_application.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
+#include "scenario/files/input_files.hpp"
+#include "scenario/python/python_application.hpp"
 #include "trace/output.hpp"
 #include "trace/run_folder.hpp"
 

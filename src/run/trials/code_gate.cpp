@@ -18,8 +18,8 @@
 #include "core/join_text.hpp"
 #include "process/jobs.hpp"
 #include "process/state_folder.hpp"
-#include "scenario/input_files.hpp"
-#include "scenario/python_files.hpp"
+#include "scenario/files/input_files.hpp"
+#include "scenario/python/python_files.hpp"
 #include "trace/input_copy.hpp"
 #include "trace/run_folder.hpp"
 

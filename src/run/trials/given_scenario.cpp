@@ -4,7 +4,7 @@
 
 #include "core/user_error.hpp"
 #include "process/shell_word.hpp"
-#include "scenario/file_kind.hpp"
+#include "scenario/files/file_kind.hpp"
 
 namespace conclave {
 

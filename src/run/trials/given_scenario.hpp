@@ -5,8 +5,8 @@
 #include <string>
 #include <utility>
 
+#include "scenario/document/yaml.hpp"
 #include "scenario/load.hpp"
-#include "scenario/yaml.hpp"
 
 namespace conclave {
 

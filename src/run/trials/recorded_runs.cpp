@@ -15,7 +15,7 @@
 #include "run/judge/streamed_run.hpp"
 #include "run/results/stored_scenario.hpp"
 #include "run/trials/given_scenario.hpp"
-#include "scenario/input_files.hpp"
+#include "scenario/files/input_files.hpp"
 #include "trace/trace_writer.hpp"
 
 namespace conclave {

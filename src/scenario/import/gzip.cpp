@@ -7,8 +7,8 @@
 #include <array>
 #include <memory>
 
+#include "scenario/files/input_files.hpp"
 #include "scenario/import/sheet.hpp"
-#include "scenario/input_files.hpp"
 
 namespace conclave {
 

@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/json.hpp"
-#include "scenario/input_files.hpp"
+#include "scenario/files/input_files.hpp"
 #include "sweep/cluster/slurm.hpp"
 #include "trace/output.hpp"
 

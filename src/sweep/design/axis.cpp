@@ -7,7 +7,7 @@
 
 #include "core/distribution.hpp"
 #include "core/params.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave {
 

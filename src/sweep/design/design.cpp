@@ -5,10 +5,10 @@
 #include <algorithm>
 
 #include "core/join_text.hpp"
-#include "scenario/file_kind.hpp"
-#include "scenario/input_files.hpp"
-#include "scenario/shipped.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
+#include "scenario/files/file_kind.hpp"
+#include "scenario/files/input_files.hpp"
+#include "scenario/files/shipped.hpp"
 #include "sweep/design/axis.hpp"
 #include "sweep/design/blocks.hpp"
 #include "sweep/design/derived.hpp"

@@ -6,7 +6,7 @@
 
 #include "core/quantity.hpp"
 #include "core/units.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave {
 

@@ -9,7 +9,7 @@
 #include "core/join_text.hpp"
 #include "core/quantity.hpp"
 #include "core/result_units.hpp"
-#include "scenario/known_results.hpp"
+#include "scenario/expectations/known_results.hpp"
 #include "scenario/scenario.hpp"
 #include "sweep/design/unit_conversion.hpp"
 #include "sweep/statistics/verdict_metrics.hpp"

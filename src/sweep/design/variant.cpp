@@ -7,7 +7,7 @@
 
 #include "core/json.hpp"
 #include "core/utf8.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 #include "sweep/design/design.hpp"
 
 namespace conclave {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "scenario/override.hpp"
+#include "scenario/document/override.hpp"
 #include "sweep/storage/plan.hpp"
 
 namespace conclave {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "run/results/run_verdict.hpp"
-#include "scenario/expect.hpp"
+#include "scenario/expectations/expect.hpp"
 
 namespace conclave {
 

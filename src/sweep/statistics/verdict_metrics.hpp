@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-#include "scenario/known_results.hpp"
+#include "scenario/expectations/known_results.hpp"
 
 namespace conclave {
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/hash.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 #include "sweep/storage/named_inputs.hpp"
 
 namespace conclave {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/value.hpp"
-#include "scenario/input_files.hpp"
+#include "scenario/files/input_files.hpp"
 #include "sweep/design/design.hpp"
 
 namespace conclave {

@@ -12,8 +12,8 @@
 
 #include "core/hash.hpp"
 #include "core/json.hpp"
-#include "scenario/file_kind.hpp"
-#include "scenario/input_files.hpp"
+#include "scenario/files/file_kind.hpp"
+#include "scenario/files/input_files.hpp"
 #include "sweep/statistics/stop_rule.hpp"
 #include "trace/output.hpp"
 

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <string>
 
-#include "scenario/file_kind.hpp"
+#include "scenario/files/file_kind.hpp"
 
 namespace conclave {
 

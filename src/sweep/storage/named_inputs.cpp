@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "scenario/input_files.hpp"
-#include "scenario/shipped.hpp"
+#include "scenario/files/input_files.hpp"
+#include "scenario/files/shipped.hpp"
 
 namespace conclave {
 

@@ -7,9 +7,9 @@
 
 #include "core/json.hpp"
 #include "process/shell_word.hpp"
-#include "scenario/override.hpp"
-#include "scenario/shipped.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/override.hpp"
+#include "scenario/document/yaml.hpp"
+#include "scenario/files/shipped.hpp"
 #include "sweep/design/paths.hpp"
 
 namespace conclave {

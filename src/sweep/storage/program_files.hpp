@@ -6,7 +6,7 @@
 #include <set>
 #include <vector>
 
-#include "scenario/input_files.hpp"
+#include "scenario/files/input_files.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {

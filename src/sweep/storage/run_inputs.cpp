@@ -1,6 +1,6 @@
 #include "sweep/storage/run_inputs.hpp"
 
-#include "scenario/input_files.hpp"
+#include "scenario/files/input_files.hpp"
 #include "sweep/storage/named_inputs.hpp"
 #include "sweep/storage/store.hpp"
 

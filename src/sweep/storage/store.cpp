@@ -12,7 +12,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/json.hpp"
-#include "scenario/file_kind.hpp"
+#include "scenario/files/file_kind.hpp"
 #include "sweep/statistics/stop_rule.hpp"
 #include "sweep/storage/writer_lock.hpp"
 

@@ -20,7 +20,7 @@ OBSERVERS = ("checkers", "observe", "outcomes")
 
 # Texts that equal the name of a component and mean something else.
 OTHER_MEANINGS = {
-    "scenario/places.cpp pause": "the rest at a random waypoint",
+    "scenario/groups/places.cpp pause": "the rest at a random waypoint",
     "bandwidth": "the key of platforms and disks, and the name of a type",
     "checkers/consensus/reliable_broadcast.cpp duplicate": "the kind of a verdict",
     "checkers/delivery/causal_order.cpp causal": "a choice of the option `orders`",
@@ -33,7 +33,7 @@ OTHER_MEANINGS = {
     "core/event.cpp partition": "a reason for a drop",
     "core/recording.cpp replay": "a choice for the failures in a recording",
     "engine/run.cpp fifo": "a queueing discipline",
-    "scenario/graph_files.cpp loss": "a key of `columns`",
+    "scenario/files/graph_files.cpp loss": "a key of `columns`",
     "report/space_time_svg.cpp loss": "the style of a lost message",
     "explorer/exploration.hpp twins": "a search method",
     "explorer/execution/search_scenario.cpp replay": "a key of workloads",
@@ -53,7 +53,7 @@ OTHER_MEANINGS = {
     "report/explanation_plain.cpp bidder": "a field of events",
     "run/judge/fault_log.cpp slow": "a word of a sentence",
     "run/trials/seed_range.cpp crash": "a crash of the simulator",
-    "scenario/choices.hpp fifo": "a queueing discipline",
+    "scenario/schema/choices.hpp fifo": "a queueing discipline",
     "scenario/import/edge_columns.cpp capacity": "the title of a column",
     "scenario/import/edge_columns.cpp delay": "the title of a column",
     "scenario/import/edge_columns.cpp loss": "the title of a column",
@@ -65,7 +65,7 @@ OTHER_MEANINGS = {
     "scenario/import/sheet_matrix.cpp bidder": "the title of a column",
     "scenario/import/table.cpp jitter": "a word in the title of a column",
     "scenario/import/workflow_dax.cpp dag": "an XML element",
-    "scenario/overlay_section.cpp loss": "a key of `columns`",
+    "scenario/groups/overlay_section.cpp loss": "a key of `columns`",
     "scenario/workload/section.cpp replay": "a key of workloads",
     "sweep/cluster/sbatch_options.cpp partition": "an option of Slurm",
 }
@@ -75,7 +75,7 @@ SENTENCE_READERS = {
     "outcomes/maelstrom/maelstrom.cpp": "the error of an external program",
     "programs/program.cpp": "a mark in an executable",
     "regression/test_expectations.cpp": "the heading of a stored file",
-    "scenario/file_kind.cpp": "the signature of a file format",
+    "scenario/files/file_kind.cpp": "the signature of a file format",
     "sweep/cluster/submit.cpp": "an error of Slurm",
     "sweep/design/where.cpp": "the grammar of an option",
     "words/maelstrom/events.hpp": "the error code of an external program",

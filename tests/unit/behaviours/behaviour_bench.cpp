@@ -5,7 +5,7 @@
 #include <cmath>
 
 #include "lab/timed_process.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave {
 

@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
 #include "core/moment.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 using namespace conclave;
 

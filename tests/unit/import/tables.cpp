@@ -6,9 +6,9 @@
 #include <fstream>
 
 #include "core/table_of.hpp"
+#include "scenario/document/yaml.hpp"
 #include "scenario/import/table_options.hpp"
 #include "scenario/load.hpp"
-#include "scenario/yaml.hpp"
 
 using namespace conclave;
 

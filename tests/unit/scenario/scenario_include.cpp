@@ -5,9 +5,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "scenario/include.hpp"
+#include "scenario/document/include.hpp"
+#include "scenario/document/yaml.hpp"
 #include "scenario/load.hpp"
-#include "scenario/yaml.hpp"
 
 namespace conclave {
 namespace {

@@ -8,8 +8,8 @@
 #include <fstream>
 #include <string>
 
+#include "scenario/document/yaml.hpp"
 #include "scenario/load.hpp"
-#include "scenario/yaml.hpp"
 #include "source_dir.hpp"
 #include "unit/scenario/scenario_components.hpp"
 

@@ -4,8 +4,8 @@
 
 #include <set>
 
+#include "scenario/document/yaml.hpp"
 #include "scenario/load.hpp"
-#include "scenario/yaml.hpp"
 
 namespace conclave {
 namespace {

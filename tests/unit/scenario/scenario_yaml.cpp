@@ -8,7 +8,7 @@
 
 #include "core/random.hpp"
 #include "core/utf8.hpp"
-#include "scenario/yaml.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave {
 namespace {

@@ -149,7 +149,7 @@ const std::vector<Ban> kBans{
     {"std::hash", "hash64 (core/hash.hpp)"},
     {"unordered_map",
      "std::map or a sorted vector: its order would reach the results",
-     {"src/scenario/yaml_parse.cpp"}},  // looked up, never walked
+     {"src/scenario/document/yaml_parse.cpp"}},  // looked up, never walked
     {"unordered_set", "std::set or a sorted vector: its order would reach the results"},
     {"unordered_multimap", "std::multimap: its order would reach the results"},
     {"system_clock", "View::now", {"src/cli/", "src/engine/progress", "src/sweep/cluster/"}},

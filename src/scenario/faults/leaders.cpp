@@ -1,0 +1,288 @@
+#include "scenario/faults/leaders.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "core/leader_order.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Views, times slots where leaders go by both, that one entry may name.
+constexpr std::uint64_t kMomentsMax = 10'000;
+constexpr std::uint64_t kViewsSampled = 16;
+
+/// `replica[leader]`: whoever leads the view that a message is of, or the one after it. Where leaders are elected, they
+/// are known by their proposals.
+struct Part {
+  std::string_view group;
+  std::uint64_t views_later = 0;
+};
+
+std::optional<Part> part_in(std::string_view text) {
+  constexpr std::pair<std::string_view, std::uint64_t> kParts[] = {
+      {"[leader]", 0}, {"[proposer]", 0}, {"[next_leader]", 1}};
+  for (const auto& [name, later] : kParts)
+    if (text.size() > name.size() && text.ends_with(name))
+      return Part{text.substr(0, text.size() - name.size()), later};
+  return std::nullopt;
+}
+
+/// Calls visit(scalar) for each text in the value.
+template <class AnyValue, class Visit>
+void each_scalar(AnyValue& value, const Visit& visit) {
+  if (value.is_scalar()) visit(value);
+  for (auto& item : value.items) each_scalar(item, visit);
+  for (auto& entry : value.entries) each_scalar(entry.value, visit);
+}
+
+using Numbers = std::vector<std::uint64_t>;
+
+/// All of them one by one; nullopt if they have no end or are too many.
+std::optional<Numbers> enumerated(const NumberRanges& numbers) {
+  Numbers all;
+  for (const auto& [first, last] : numbers.ranges) {
+    if (last - first >= kMomentsMax - all.size()) return std::nullopt;
+    for (std::uint64_t number = first; number <= last; number++) all.push_back(number);
+  }
+  return all;
+}
+
+/// Which agents play the parts, in the order in which the entry names them.
+using Cast = std::vector<std::vector<AgentId>>;
+
+class Spreading {
+ public:
+  Spreading(const Value& entry, Draft& draft) : entry_(entry), draft_(draft) {}
+
+  std::vector<Value> entries(std::size_t position) {
+    bool any = false, known = true;
+    each_scalar(entry_, [&](const Value& scalar) {
+      const std::optional<Part> part = part_in(scalar.text);
+      any = any || part;
+      known = known && (!part || note_order(*part, scalar));
+    });
+    if (!any) return {entry_};
+    if (!known) return {};
+    if (elected_) return elected();
+    const bool by_slot =
+        std::any_of(orders_.begin(), orders_.end(), [](const auto& each) { return each.second->by_slot(); });
+    const std::optional<Numbers> views = named("view"), slots = by_slot ? named("slot") : Numbers{0};
+    if (!views || !slots) return {};
+    if (views->size() * slots->size() > kMomentsMax) return report("view"), std::vector<Value>{};
+
+    std::vector<std::pair<Cast, std::uint64_t>> order;  // as they appear
+    std::map<std::pair<Cast, std::uint64_t>, NumberRanges> led;
+    for (const std::uint64_t slot : *slots)
+      for (const std::uint64_t view : *views)
+        for (Cast& agents : casts_of(view, slot)) {
+          std::pair cast(std::move(agents), slot);
+          NumberRanges& ranges = led[cast];
+          if (ranges.ranges.empty()) order.push_back(cast);
+          if (!ranges.ranges.empty() && ranges.ranges.back().last + 1 == view) {
+            ranges.ranges.back().last = view;
+          } else {
+            ranges.ranges.push_back({view, view});
+          }
+        }
+    std::vector<Value> all;
+    all.reserve(order.size());
+    for (const auto& cast : order)
+      all.push_back(with(cast.first, led.at(cast), by_slot ? std::optional(cast.second) : std::nullopt));
+    if (all.size() > 1 && !entry_.find(kPartOfKey))
+      for (Value& each : all)
+        each.set(std::string(kPartOfKey), Value::scalar(name_of_whole(position), true, entry_.at));
+    return all;
+  }
+
+ private:
+  /// Remembers in which order the group's agents lead. False after reporting that there is none.
+  bool note_order(const Part& part, const Value& scalar) {
+    if (orders_.contains(part.group)) return true;
+    const auto& groups = draft_.scenario.groups;
+    const auto group =
+        std::find_if(groups.begin(), groups.end(), [&](const GroupSection& each) { return each.name == part.group; });
+    const Group* agents = draft_.scenario.roster.find(part.group);
+    if (group == groups.end() || !agents) {
+      std::vector<std::string> names;
+      names.reserve(groups.size());
+      for (const GroupSection& each : groups) names.push_back(each.name);
+      draft_.diagnostics.error(scalar.at, fmt::format("unknown group `{}`", part.group), suggestion(part.group, names));
+      return false;
+    }
+    if (agents->agents.count == 0) return false;  // that is the error
+    auto order = leader_order(group->protocol.name, group->protocol.options, *agents);
+    if (order && agents->plan) {
+      draft_.diagnostics.error(
+          scalar.at, fmt::format("the leader is not known before the run: `{}` has `members` or `changes`", part.group),
+          "name a replica, or give a behaviour of `[leader]` a time instead of `when`, such as `at: 2s`");
+      return false;
+    }
+    if (!order && part.views_later == 0 && says_it_itself()) return elected_ = true;
+    if (!order) {
+      draft_.diagnostics.error(
+          scalar.at, fmt::format("the leader is not known before the run: `{}` has no fixed order", agents->protocol),
+          "expected `[leader]` in the `agents` of a behaviour, or in the `senders` of a link");
+      return false;
+    }
+    orders_.emplace(part.group, std::move(order));
+    return true;
+  }
+
+  /// True if the entry is about what the leader says.
+  bool says_it_itself() const {
+    const auto has_part = [this](std::string_view key) {
+      bool found = false;
+      if (const Value* side = entry_.find(key))
+        each_scalar(*side, [&](const Value& scalar) { found = found || part_in(scalar.text); });
+      return found;
+    };
+    return entry_.find("behaviour") ? has_part("agents")
+                                    : has_part("senders") && !has_part("receivers") && !has_part("between");
+  }
+
+  /// Where leaders are elected in the run: whoever makes proposals in these views.
+  std::vector<Value> elected() const {
+    if (!named("view")) return {};
+    Value plain = entry_;
+    each_scalar(plain, [](Value& scalar) {
+      if (const std::optional<Part> part = part_in(scalar.text)) scalar.text = std::string(part->group);
+    });
+    Value& when = *plain.find("when");
+    const Value* role = when.find("role");
+    if (role && role->text != "proposal") {
+      draft_.diagnostics.error(role->at, "an elected leader is known by its proposals", "leave out `role`");
+      return {};
+    }
+    if (!role) when.set("role", Value::scalar("proposal"));
+    return {plain};
+  }
+
+  /// The views or slots that `when` names; nullopt after reporting that it does not say which.
+  std::optional<Numbers> named(std::string_view key) const {
+    const Value* when = entry_.find("when");
+    const Value* written = when && when->is_map() ? when->find(key) : nullptr;
+    Diagnostics judged_later;
+    const auto numbers = written ? ParamType<NumberRanges>::read(*written, judged_later) : std::nullopt;
+    std::optional<Numbers> all = numbers ? enumerated(*numbers) : std::nullopt;
+    if (!all) report(key);
+    return all;
+  }
+  void report(std::string_view key) const {
+    draft_.diagnostics.error(
+        place_of(entry_, "when"),
+        fmt::format("the leader changes with the {}: `when` must say which, {} at most", key, kMomentsMax),
+        fmt::format("such as `when: {{ {}: 2..5 }}`{}", key,
+                    entry_.find("behaviour") ? "; or leave out `when` and give a time, such as `at: 2s`" : ""));
+  }
+
+  /// `replica[leader] in faults[2]`
+  std::string name_of_whole(std::size_t position) const {
+    std::string selection;
+    each_scalar(entry_, [&](const Value& scalar) {
+      if (selection.empty() && part_in(scalar.text)) selection = scalar.text;
+    });
+    return fmt::format("{} in faults[{}]", selection, position);
+  }
+
+  /// A behaviour gets one entry for each leader of the view, so that an agent needs one layer for all its views.
+  std::vector<Cast> casts_of(std::uint64_t view, std::uint64_t slot) const {
+    Cast cast;
+    each_scalar(entry_, [&](const Value& scalar) {
+      if (const std::optional<Part> part = part_in(scalar.text))
+        cast.push_back(orders_.at(part->group)->leaders(view + part->views_later, slot));
+    });
+    const Value* agents = entry_.find("behaviour") ? entry_.find("agents") : nullptr;
+    if (cast.size() > 1 || !agents || !part_in(agents->text)) return {cast};
+    std::vector<Cast> single;
+    for (const AgentId id : cast.front()) single.emplace_back(1, std::vector{id});
+    return single;
+  }
+
+  /// Replaces the parts by their agents. Several agents join the enclosing list, unless that lists `sides`.
+  void name_agents(Value& value, bool sides, Cast::const_iterator& next) const {
+    if (value.is_scalar() && part_in(value.text)) {
+      std::vector<Value> names;
+      for (const AgentId id : *next++)
+        names.push_back(Value::scalar(draft_.scenario.roster.name(id), value.quoted, value.at));
+      value = names.size() == 1 ? names.front() : Value::list(names, value.at);
+      return;
+    }
+    for (Value& item : std::exchange(value.items, {})) {
+      const bool was_scalar = item.is_scalar();
+      name_agents(item, false, next);
+      if (was_scalar && item.is_list() && !sides)
+        value.items.insert(value.items.end(), item.items.begin(), item.items.end());
+      else
+        value.items.push_back(std::move(item));
+    }
+    for (Value::Entry& entry : value.entries) name_agents(entry.value, entry.key == "between", next);
+  }
+
+  Value with(const Cast& cast, const NumberRanges& views, std::optional<std::uint64_t> slot) const {
+    Value plain = entry_;
+    auto next = cast.begin();
+    name_agents(plain, false, next);
+    Value& when = *plain.find("when");
+    const Location at = when.at;
+    when.set("view", ParamType<NumberRanges>::write(views));
+    if (slot) when.set("slot", Value::scalar(std::to_string(*slot)));
+    each_scalar(when, [at](Value& scalar) {
+      if (scalar.at.line == 0) scalar.at = at;
+    });
+    return plain;
+  }
+
+  const Value& entry_;
+  Draft& draft_;
+  std::map<std::string_view, std::unique_ptr<const LeaderOrder>> orders_;  ///< by group
+  bool elected_ = false;                                                   ///< there is none
+};
+
+/// A fault at a given time applies to one agent, also where a round has several leaders.
+void note_further_leaders(const std::string& name, Draft& draft) {
+  const auto group = std::ranges::find(draft.scenario.groups, name, &GroupSection::name);
+  const Group* agents = draft.scenario.roster.find(name);
+  if (!draft.diagnostics.empty() || group == draft.scenario.groups.end() || !agents || agents->agents.count == 0)
+    return;
+  const auto order = leader_order(group->protocol.name, group->protocol.options, *agents);
+  std::size_t most = 0;  // with stake, one agent can lead a whole round
+  for (std::uint64_t view = 1; order && view <= kViewsSampled; view++)
+    most = std::max(most, order->leaders(view, 1).size());
+  if (most > 1)
+    draft.diagnostics.note(
+        "one_of_several_leaders",
+        fmt::format("`{}[leader]` at a given time is the first of the round's {} leaders; with `when: "
+                    "{{ view: … }}` it selects all of them",
+                    name, most),
+        {{"group", name}, {"leaders", most}});
+}
+
+}  // namespace
+
+std::optional<Value> group_of_timed_leader(const Value& entry) {
+  if (!entry.is_map() || !entry.find("behaviour") || entry.find("when")) return std::nullopt;
+  const Value* agents = entry.find("agents");
+  if (!agents || !agents->is_scalar() || (!entry.find("at") && !entry.find("from"))) return std::nullopt;
+  const std::optional<Part> part = part_in(agents->text);
+  if (!part || part->views_later > 0 || part->group.find('[') != std::string_view::npos) return std::nullopt;
+  return Value::scalar(std::string(part->group), false, agents->at);
+}
+
+std::vector<Value> spread_over_leaders(const Value& entry, std::size_t position, Draft& draft) {
+  const std::optional<Value> timed = group_of_timed_leader(entry);
+  if (!timed) return Spreading(entry, draft).entries(position);
+  note_further_leaders(timed->text, draft);
+  return {entry};
+}
+
+}  // namespace conclave

@@ -1,0 +1,116 @@
+#include "scenario/files/option_tables.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "core/component.hpp"
+#include "core/table_of.hpp"
+#include "scenario/import/recordings/recorded_calls.hpp"
+#include "scenario/import/table_options.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// The type of an option that holds the options of another protocol begins with this (core/companion.hpp).
+constexpr std::string_view kOptionsOf = "options of ";
+
+/// Some options also accept a count, so a whole number is not a file name.
+bool names_file(const Value& value) {
+  if (value.is_map()) return value.find("file") != nullptr;
+  return value.is_scalar() && value.text.find_first_not_of("0123456789") != std::string::npos;
+}
+
+/// The keys beside `file` in the long form. `keys` is null for a matrix of costs.
+RecordChoice record_choice(const Value& option, const ParamTable* keys, Diagnostics& diagnostics) {
+  RecordChoice choice;
+  for (const Value::Entry& entry : option.entries) {
+    if (entry.key == "file") continue;
+    if (!keys) {
+      diagnostics.error(entry.at, fmt::format("`{}` beside the `file` of a matrix", entry.key),
+                        "its rows are the agents, and each task takes the column with its name");
+    } else if (entry.key == "where") {
+      choice.where = ParamType<RowFilter>::read(entry.value, diagnostics).value_or(RowFilter());
+    } else if (entry.key != "columns") {
+      diagnostics.error(entry.at, fmt::format("unknown key `{}`", entry.key),
+                        suggestion(entry.key, {"file", "columns", "where"}));
+    } else if (!entry.value.is_map()) {
+      params_detail::wrong_type(entry.value, "options with their titles, such as `{ name: Task }`", diagnostics);
+    } else {
+      for (const Value::Entry& column : entry.value.entries) {
+        if (std::ranges::count(keys->names(), column.key) == 0)
+          diagnostics.error(column.at, fmt::format("unknown key `{}`", column.key),
+                            suggestion(column.key, keys->names()));
+        choice.titles[column.key] = ParamType<std::string>::read(column.value, diagnostics).value_or("");
+      }
+    }
+  }
+  return choice;
+}
+
+}  // namespace
+
+Value OptionTables::in_place(const Value& options, const ParamTable& declared, std::size_t agents) {
+  if (!options.is_map()) return options;
+  Value full = options;
+  for (const ParamTable::Param& param : declared.params()) {
+    Value* given = full.find(param.name);
+    if (const ComponentInfo* companion = find_component(ProtocolKind::kName, param.name);
+        given && given->is_map() && companion && param.type.starts_with(kOptionsOf))
+      *given = in_place(*given, *companion->params, agents);
+    if (given && names_file(*given) && param.type.ends_with(kOrTable))
+      *given = read_table(*given, param.section, agents);
+  }
+  read_recordings(full, declared);
+  return full;
+}
+
+void OptionTables::read_recordings(Value& value, const ParamTable& section) {
+  if (const std::optional<RecordingUse> use = recording_use(&section)) return read_recording(value, *use);
+  for (Value& item : value.items) read_recordings(item, section);
+  for (Value::Entry& entry : value.entries) {
+    const auto param = std::ranges::find(section.params(), entry.key, &ParamTable::Param::name);
+    const ParamTable* inner = param == section.params().end() ? &section : param->section;
+    if (inner) read_recordings(entry.value, *inner);
+  }
+}
+
+/// Leaves errors in the option itself to the component that reads it.
+void OptionTables::read_recording(Value& option, RecordingUse use) {
+  Diagnostics of_option;
+  const std::optional<CallRecording> recording = read_recording_option(option, use, of_option);
+  if (!recording) return;
+  if (option.is_scalar()) {
+    const Value name = std::exchange(option, Value::map(option.at));
+    option.entries.push_back({"file", name.at, name});
+  }
+  Value& name = *option.find("file");
+  const std::filesystem::path path = files_.find(name.text, name.at);
+  if (path.empty()) return;
+  name.text = path.string();
+  const std::string key = fmt::format("{} {}", static_cast<int>(use), params_detail::inline_text(option));
+  const auto [known, added] = recordings_.try_emplace(key);
+  if (added)
+    files_.read(recording->file, name.at,
+                [&, &kept = known->second](std::string_view text, const TableMessages& messages) {
+                  RecordedCalls rows = read_recorded_calls(text, *recording, use, messages);
+                  if (!rows.calls.empty()) kept = std::make_shared<const RecordedCalls>(std::move(rows));
+                });
+  if (known->second) attach_rows(option, known->second);
+}
+
+/// Returns an empty list after an error.
+Value OptionTables::read_table(const Value& option, const ParamTable* keys, std::size_t agents) {
+  const Value& name = option.is_map() ? *option.find("file") : option;
+  Value rows = Value::list({}, name.at);
+  files_.read(name.text, name.at, [&](std::string_view text, const TableMessages& messages) {
+    const RecordChoice choice = record_choice(option, keys, messages.diagnostics);
+    rows = keys ? read_record_table(text, *keys, messages, choice) : read_cost_table(text, agents, messages);
+    rows.at = name.at;
+  });
+  return rows;
+}
+
+}  // namespace conclave

@@ -1,0 +1,38 @@
+// Options that are given as table files. Where an option's type is a list "or a table" (core/table_of.hpp), a text
+// or a map with `file` names a file, whose rows replace it. All later stages, and the resolved scenario, see a list.
+// A recording of model calls (core/recording.hpp) keeps its file's name, and gets the rows attached.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <string>
+
+#include "core/params.hpp"
+#include "scenario/files/data_files.hpp"
+
+namespace conclave {
+
+struct RecordedCalls;
+enum class RecordingUse : std::uint8_t;
+
+class OptionTables {
+ public:
+  /// Borrows `files`.
+  explicit OptionTables(DataFiles& files) : files_(files) {}
+
+  /// The options of a component with each named table replaced by its rows. `agents` is the size of the group, which
+  /// is the expected number of rows in a table of costs.
+  Value in_place(const Value& options, const ParamTable& declared, std::size_t agents);
+
+ private:
+  Value read_table(const Value& option, const ParamTable* keys, std::size_t agents);
+  /// Of a section, a list of sections, or a map of names to sections, at any depth.
+  void read_recordings(Value& value, const ParamTable& section);
+  void read_recording(Value& option, RecordingUse use);
+
+  DataFiles& files_;
+  /// By use and options, so that each is read once. Null after an error. Configured components own them afterwards.
+  std::map<std::string, std::shared_ptr<const RecordedCalls>> recordings_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,218 @@
+// `agents`: groups, the stacks that their agents run, and the options of each element of a stack.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/group_rules.hpp"
+#include "host/clock_options.hpp"
+#include "scenario/draft.hpp"
+#include "scenario/files/job_file.hpp"
+#include "scenario/groups/access_link.hpp"
+#include "scenario/groups/changes_section.hpp"
+#include "scenario/groups/clock_drift.hpp"
+#include "scenario/groups/configured_options.hpp"
+#include "scenario/groups/disk_settings.hpp"
+#include "scenario/groups/program_group.hpp"
+#include "scenario/groups/stack_rules.hpp"
+#include "scenario/groups/stake_section.hpp"
+#include "scenario/python/python_application.hpp"
+#include "scenario/schema/component_hint.hpp"
+#include "scenario/workload/section.hpp"
+
+namespace conclave {
+
+namespace {
+
+bool is_component(std::string_view name) {
+  return std::any_of(all_components().begin(), all_components().end(),
+                     [&](const ComponentInfo& component) { return component.name == name; });
+}
+
+/// Reads the declared keys and judges the others: each must be the name of something in the stack.
+GroupSection read_keys(const Value& entry, Diagnostics& diagnostics) {
+  const std::vector<std::string> declared = GroupSection::params().names();
+  Value keys = Value::map(entry.at);
+  for (const Value::Entry& key : entry.entries)
+    if (contains(declared, key.key)) keys.entries.push_back(key);
+  GroupSection group;
+  GroupSection::params().read(keys, &group, diagnostics);
+
+  std::vector<std::string> known = declared;
+  known.insert(known.end(), group.stack.begin(), group.stack.end());
+  known.insert(known.end(), kProgramKeys.begin(), kProgramKeys.end());
+  for (const Value::Entry& key : entry.entries) {
+    if (contains(known, key.key)) continue;
+    if (is_component(key.key)) {
+      if (group.stack.empty()) continue;  // that is the error
+      diagnostics.error(key.at, fmt::format("`{}` is not in the stack of this group", key.key),
+                        "options are given only for what the stack names");
+    } else {
+      diagnostics.error(key.at, unknown_key(key.key), suggestion(key.key, known));
+    }
+  }
+  return group;
+}
+
+/// Why `name` cannot stand at its place in a stack.
+void report_misfit(const std::string& name, Location at, bool last, Diagnostics& diagnostics) {
+  if (BehaviourCatalog::has(name))
+    return diagnostics.error(at, fmt::format("`{}` is a behaviour", name), "behaviours are named in `faults`");
+  if (last && LayerCatalog::has(name))
+    return diagnostics.error(at, fmt::format("the stack ends with the layer `{}`", name),
+                             "a stack is layers, outermost first, and then one protocol");
+  if (!last && ProtocolCatalog::has(name))
+    return diagnostics.error(at, fmt::format("the protocol `{}` is not the last of the stack", name),
+                             "a stack is layers, outermost first, and then one protocol");
+  const std::string kind(last ? ProtocolKind::kName : LayerKind::kName);
+  diagnostics.error(at, fmt::format("unknown {} `{}`", kind, name),
+                    component_hint(kind, name, last ? ProtocolCatalog::names() : LayerCatalog::names()));
+}
+
+/// Configures the elements of the stack; each is later shown its place as the group's first agent sees it.
+void read_stack(const Value& entry, GroupSection& group, Draft& draft) {
+  const Value* written = entry.find("stack");
+  if (!written || !written->is_list()) return;
+  if (written->items.empty()) return draft.diagnostics.error(written->at, "the stack is empty", "expected a protocol");
+  const auto check = [&draft, position = draft.scenario.roster.groups().size()](const auto& judge) {
+    const Roster& roster = draft.scenario.roster;
+    const Group& own = roster.groups()[position];
+    const ConfiguredOptions configured(draft);
+    judge(Deployment{.roster = roster, .group = own, .self = own.agents.first, .estimate = configured},
+          draft.diagnostics);
+  };
+  std::vector<std::string> seen;
+  for (const Value& element : written->items) {
+    if (!element.is_scalar()) continue;  // already reported
+    const std::string& name = element.text;
+    const bool last = &element == &written->items.back();
+    const ComponentInfo* component = find_component(last ? ProtocolKind::kName : LayerKind::kName, name);
+    const Value* given = entry.find(name);
+    Value options;
+    if (given && component) {
+      options = draft.tables.in_place(*given, *component->params, group.count);
+      given = &options;
+    }
+    if (contains(seen, name)) {
+      draft.diagnostics.error(element.at, fmt::format("`{}` is in the stack twice", name));
+    } else if (last && ProtocolCatalog::has(name)) {
+      group.protocol = configure<ProtocolCatalog>(draft, name, given, element.at, check);
+    } else if (!last && LayerCatalog::has(name)) {
+      group.layers.push_back(configure<LayerCatalog>(draft, name, given, element.at, check));
+    } else {
+      report_misfit(name, element.at, last, draft.diagnostics);
+    }
+    seen.push_back(name);
+  }
+  check_stack_order(entry, *written, draft.diagnostics);
+}
+
+/// Adds the group to the roster if it can take part; reports why not.
+bool enrol(const Value& entry, const GroupSection& group, Draft& draft) {
+  Roster& roster = draft.scenario.roster;
+  const bool counted = group.count > 0 && group.count <= kAgentsMax;  // reported if not
+  const Value* name = entry.find("group");
+  if (!name || !name->is_scalar() || !check_name(group.name, "group", name->at, draft.diagnostics)) return false;
+  if (roster.find(group.name)) {
+    draft.diagnostics.error(name->at, fmt::format("there are two groups `{}`", group.name));
+    return false;
+  }
+  const bool fits = counted && group.count <= kAgentsMax - roster.size();
+  if (counted && !fits)
+    draft.diagnostics.error(place_of(entry, "count"),
+                            fmt::format("{} agents with those of the groups before are too many",
+                                        std::uint64_t{roster.size()} + group.count),
+                            fmt::format("expected at most {} in all", kAgentsMax));
+  // A group of a wrong size takes part with nobody, so that faults may name it without further errors.
+  roster.add(group.name, fits ? group.count : 0, group.protocol.name);
+  return fits;
+}
+
+Value resolved(const GroupSection& group) {
+  Value map = GroupSection::params().write(&group);
+  if (group.workload) map.set("workload", resolved_workload(*group.workload));
+  for (const LayerCatalog::Chosen& layer : group.layers) set_options(map, layer);
+  set_options(map, group.protocol);
+  return map;
+}
+
+bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
+  if (!written.is_map()) {
+    params_detail::wrong_type(written, "a group, such as `{ group: replica, count: 4, stack: [pbft] }`",
+                              draft.diagnostics);
+    return false;
+  }
+  const std::size_t errors_before = draft.diagnostics.count();
+  const Value full = in_full(with_count_of_graph(written, draft), draft.files.folder(written.at), draft.diagnostics);
+  const Value entry = with_electors(with_tasks_of_file(with_application(full, draft), draft), draft.document);
+  GroupSection group = read_keys(entry, draft.diagnostics);
+  complete_workload(entry, group, draft);
+  read_stack(entry, group, draft);
+  check_disk(group, entry, draft.diagnostics);
+  check_access_link(group, entry, draft);
+  if (group.clock) check_may_have_clock(group.protocol.name, place_of(entry, "clock"), draft.diagnostics);
+  for (const std::string& host : group.hosts)
+    if (host.empty()) draft.diagnostics.error(place_of(entry, "hosts"), "the name of a host is empty");
+  if (!enrol(entry, group, draft)) return false;
+  complete_stake(group, draft);
+  complete_plan(entry, group, draft);
+  all_resolved.items.push_back(resolved(group));
+  name_job_file(written, draft, all_resolved.items.back());
+  if (draft.diagnostics.count() == errors_before) complete_application(written, draft, all_resolved.items.back());
+  draft.scenario.groups.push_back(std::move(group));
+  return true;
+}
+
+/// The place of an option in the scenario, or that of all groups.
+Location written_at(const Value& entries, const GroupSection& group, std::string_view key) {
+  const auto entry = std::find_if(entries.items.begin(), entries.items.end(), [&](const Value& each) {
+    const Value* name = each.is_map() ? each.find("group") : nullptr;
+    return name && name->text == group.name;
+  });
+  const Value* written = entry == entries.items.end() ? nullptr : entry->find(group.protocol.name);
+  return written && written->is_map() ? place_of(*written, key) : entries.at;
+}
+
+void note_missing_workload(Draft& draft) {
+  const std::vector<GroupSection>& groups = draft.scenario.groups;
+  if (std::ranges::any_of(groups, [](const GroupSection& group) { return group.workload.has_value(); })) return;
+  for (const GroupSection& group : groups) {
+    const Traits& traits = traits_of(ProtocolKind::kName, group.protocol.name);
+    if ((traits.client || traits.submits_jobs) && traits.reads.find("workload") != std::string_view::npos)
+      draft.diagnostics.note("no_workload",
+                             fmt::format("`{}` issues no requests, because it has no `workload`; add one to the group, "
+                                         "such as `workload: {{ requests: 10 }}`",
+                                         group.name),
+                             {{"group", group.name}});
+  }
+}
+
+}  // namespace
+
+void check_groups(Draft& draft) {
+  const Value* entries = draft.document.find("agents");
+  if (!entries || !entries->is_list() || entries->items.empty()) return;
+  std::vector<ConfiguredGroup> groups;
+  for (const GroupSection& group : draft.scenario.groups)
+    groups.push_back({group.name, group.protocol.name, group.protocol.options,
+                      group.workload ? std::optional<std::uint64_t>(group.workload->requests) : std::nullopt,
+                      [&](std::string_view key) { return written_at(*entries, group, key); }, group.disk != nullptr,
+                      draft.diagnostics.empty() ? largest_clock_drift(group, draft.scenario) : 0});
+  apply_group_rules(groups, draft.diagnostics, draft.scenario.warnings);
+}
+
+void read_agents(Draft& draft) {
+  const Value* written = draft.document.find("agents");
+  if (!written || !written->is_list()) return;
+  if (written->items.empty()) return draft.diagnostics.error(written->at, "there are no agents");
+  Value all_resolved = Value::list();
+  bool complete = true;
+  for (const Value& entry : written->items) complete = read_group(entry, draft, all_resolved) && complete;
+  draft.roster_complete = complete;
+  if (draft.diagnostics.empty()) check_receiver_stacks(draft.scenario.groups, draft.diagnostics);
+  if (draft.diagnostics.empty()) note_replaced_access_links(draft);
+  if (draft.diagnostics.empty()) note_missing_workload(draft);
+  draft.section.agents.written = std::move(all_resolved);
+}
+
+}  // namespace conclave
