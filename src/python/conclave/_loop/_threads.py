@@ -14,6 +14,7 @@ from typing import Any, Callable, Iterable
 from .._interpreter._warnings import is_collecting, violation
 from .._native import native
 from .._net._origins import keeping_task
+from ._deadlines import OVERRUN_SECONDS, ExpiredWait
 
 IDLE_STACKS_MAX = 256
 EXITS_MAX = 100  # that are thrown into a thread at the end of its agent, because a retry loop can catch them
@@ -100,6 +101,8 @@ class Thread:
         self.ident: int = (loop.agent + 1) << 32 | loop.threads_made
         self.stack: Any = None  # while a function has not returned
         self.operation = ""  # in which it has last waited
+        self.name = ""  # that its pool gives it
+        self.expired_wait: ExpiredWait | None = None  # the last one
 
     def run(self, function: Callable[[], object]) -> None:
         """Calls it with a copy of the context and without a running loop. Returns when it has ended, or waits."""
@@ -185,6 +188,8 @@ class Wait:
             self._over = True
             if timer:
                 timer.cancel()
+        if not self.woken:
+            self._thread.expired_wait = ExpiredWait()
         return self.woken
 
     def wake(self, *ignored: object) -> None:
@@ -208,12 +213,20 @@ class Signal:
             wait.wake()
 
 
+def note_poll() -> None:
+    """Call it when a wait with a timeout of 0 has found nothing. It lets a loop pass its deadline."""
+    if current and current.expired_wait and can_wait() and current.expired_wait.count_poll():
+        Wait(current.operation).block(OVERRUN_SECONDS)
+
+
 def wait_until(condition: Callable[[], object], signals: Iterable[Signal], timeout: float | None, operation: str) -> bool:
     """Returns False if the condition does not hold within the timeout."""
     deadline = math.inf if timeout is None else native.now() + timeout
     expired, distinct = timeout is not None and timeout <= 0, dict.fromkeys(signals)
     while not condition():
         if expired:
+            if timeout is not None and timeout <= 0:
+                note_poll()
             return False
         wait = Wait(operation)
         for signal in distinct:
@@ -232,5 +245,6 @@ def sleep(seconds: float) -> None:
         raise ValueError(f"expected a time of 0 or more seconds, found {seconds}")
     wait = Wait("time.sleep()")
     if seconds == 0:
+        note_poll()
         wait.wake()
     wait.block(seconds or None)

@@ -18,7 +18,7 @@ def install() -> None:
     real_sleep = time.sleep
     setattr(time, "sleep", lambda seconds: (_threads.sleep if native.in_run() or _threads.can_wait() else real_sleep)(seconds))
     after_import("threading", lambda module: _own("_threading").install())
-    after_import("queue", lambda module: setattr(module, "SimpleQueue", module._PySimpleQueue))
+    after_import("queue", _patch_queue)
     after_import("concurrent.futures.thread", lambda module: _own("_executors").patch_thread_pool(module.ThreadPoolExecutor))
     after_import("multiprocessing.pool", lambda module: _own("_executors").patch_multiprocessing_pool(module))
     after_import("select", lambda module: _own("_select").install())
@@ -56,6 +56,18 @@ class _OnDescriptor:
         if type(number) is int and number >= FIRST_PIPE_DESCRIPTOR and _has_agent_loop() and _own("_os_calls").is_simulated(number):
             return getattr(_own("_os_calls"), self._name)(number, *arguments[1:], **options)
         return self.real(*arguments, **options)
+
+
+def _patch_queue(module: Any) -> None:
+    get = module.Queue.get
+
+    @functools.wraps(get)
+    def get_or_poll(self: Any, block: bool = True, timeout: float | None = None) -> Any:
+        """With a timeout of 0, the original fails without trying to wait."""
+        if timeout == 0 and not self._qsize():
+            _threads.note_poll()
+        return get(self, block, timeout)
+    module.SimpleQueue, module.Queue.get = module._PySimpleQueue, get_or_poll
 
 
 def _patch_platform(module: Any) -> None:

@@ -29,8 +29,8 @@ class _Result(concurrent.futures.Future[Any]):
 class Workers:
     """Without an event loop, a job runs in its caller and cannot wait."""
 
-    def __init__(self, loop: Any, most: int | None = None, initialise: Job = bool) -> None:
-        self._loop, self._most, self._initialise = loop, most, initialise
+    def __init__(self, loop: Any, most: int | None = None, initialise: Job = bool, name_prefix: str = "") -> None:
+        self._loop, self._most, self._initialise, self._name_prefix = loop, most, initialise, name_prefix
         self._idle: list[_threads.Thread | None] = []
         self._busy = self.submitted = 0
         self._queued: collections.deque[tuple[Job, Any]] = collections.deque()
@@ -45,6 +45,8 @@ class Workers:
             return self._queued.append((functools.partial(_threads.copy_context().run, job), future))
         is_new = not self._idle
         thread = (self._loop and _threads.Thread(self._loop)) if is_new else self._idle.pop()
+        if thread and is_new and self._name_prefix:
+            thread.name = f"{self._name_prefix}_{self._busy}"
 
         def work() -> None:
             self._busy += 1
@@ -72,7 +74,8 @@ def workers_of(pool: Any) -> Workers:
     loop = _threads.agent_loop()
     state = loop.library_state.setdefault(pool, {}) if loop else vars(pool)
     if "_conclave_workers" not in state:
-        state["_conclave_workers"] = Workers(loop, getattr(pool, "_conclave_most", None), _initialiser(pool))
+        state["_conclave_workers"] = Workers(loop, getattr(pool, "_conclave_most", None), _initialiser(pool),
+                                             getattr(pool, "_conclave_name_prefix", ""))
     workers: Workers = state["_conclave_workers"]
     return workers
 
@@ -95,7 +98,7 @@ def _submit(pool: Any, function: Callable[..., Any], /, *arguments: Any, **optio
         if result.set_running_or_notify_cancel():
             try:
                 result.set_result(function(*arguments, **options))
-            except Exception as error:
+            except (Exception, SystemExit) as error:
                 result.set_exception(error)
     workers.submit(job, result)
     return result
@@ -113,6 +116,7 @@ def patch_thread_pool(cls: Any) -> None:
     def initialise(pool: Any, max_workers: int | None = None, *arguments: Any, **options: Any) -> None:
         construct(pool, DEFAULT_WORKERS if max_workers is None else max_workers, *arguments, **options)
         pool._conclave_most = max_workers
+        pool._conclave_name_prefix = arguments[0] if arguments else options.get("thread_name_prefix", "")
     cls.__init__, cls.submit, cls.shutdown = initialise, _submit, _shutdown
 
 

@@ -21,10 +21,16 @@ class Lock:
         self._waits: list[_threads.Wait] = []
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+        if timeout != -1:
+            if not (blocking and timeout >= 0):
+                raise ValueError(f"expected a blocking call with a timeout of 0 or more seconds, found the timeout {timeout}")
+            if timeout > threading.TIMEOUT_MAX:
+                raise OverflowError(f"expected a timeout of at most threading.TIMEOUT_MAX, found {timeout}")
         if not self._locked:
             self._locked = True
             return True
         if not blocking or timeout == 0:
+            _threads.note_poll()
             return False
         wait = _threads.Wait("a lock, queue or event of threads")
         self._waits.append(wait)
@@ -50,6 +56,7 @@ class Lock:
         return self._locked
 
     __enter__, __exit__, _at_fork_reinit = acquire, release, __init__
+    _is_owned = locked  # a Condition would otherwise poll the lock
 
 
 def _get_ident() -> int:
@@ -62,7 +69,7 @@ def _current_thread() -> Any:
     if not thread or thread.is_main:
         return _real_current_thread()
     if thread.described is None:
-        thread.described = threading.Thread(name=f"Worker-{thread.ident & 0xffffffff}", daemon=False)
+        thread.described = threading.Thread(name=thread.name or f"Worker-{thread.ident & 0xffffffff}", daemon=False)
         _mark_started(thread)
     return thread.described
 
@@ -110,8 +117,10 @@ def _is_alive(described: Any) -> bool:
 
 
 def _enumerate() -> list[Any]:
-    """The caller, and the threads that its agent has started and that have not ended."""
-    return list({_current_thread(): None, **getattr(_threads.agent_loop(), "started_threads", {})})
+    """An application's main thread, the caller, and the threads that its agent has started and that have not ended."""
+    loop = _threads.agent_loop()
+    main = [threading.main_thread()] if loop and loop.is_application else []
+    return list(dict.fromkeys([*main, _current_thread(), *getattr(loop, "started_threads", ())]))
 
 
 def install() -> None:
