@@ -229,7 +229,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
                             start_serving: bool = True, **options: Any) -> Any:
         _refuse_tls(options)
         if options.get("sock") is not None:
-            port = self.socket_methods.release_port(options["sock"])
+            return await self.socket_methods.create_server(protocol_factory, options["sock"], start_serving)
         return await self.network.create_server(protocol_factory, host, port, start_serving)
 
     async def create_datagram_endpoint(self, protocol_factory: Callable[[], Any], local_addr: Any = None, remote_addr: Any = None,

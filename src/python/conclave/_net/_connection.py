@@ -10,7 +10,10 @@ import errno
 import os
 from typing import TYPE_CHECKING, Any, Protocol
 
-from ._packets import StreamAck, StreamCut, StreamData, StreamOpen, StreamProbe, StreamReset
+from .._stdlib._differences import note_difference
+from ._keepalive import Keepalive
+from ._packets import KEEPALIVE_PROBE, StreamAck, StreamCut, StreamData, StreamOpen, StreamProbe, StreamReset
+from ._socket_options import SocketOptions
 
 if TYPE_CHECKING:
     from ._network import Network
@@ -19,6 +22,7 @@ SEGMENT_BYTES_MAX = 1 << 16
 WINDOW_BYTES = 1 << 22  # sent, but not yet read by the receiver's protocol
 # The timeout doubles up to its maximum. With these values a silent peer is given up after 924.6 s.
 TIMEOUT_SECONDS, TIMEOUT_SECONDS_MAX, UNANSWERED_MAX = 0.2, 120.0, 15
+UNANSWERED_OPENS_OF_LINUX = 9  # the next one is sent after Linux has given up
 
 
 def os_error(number: int) -> OSError:
@@ -34,15 +38,19 @@ class ConnectionUser(Protocol):
 
     def on_broken(self, error: OSError) -> None: ...
 
+    def holds_unread_data(self) -> bool: ...
+
 
 class Connection:
-    def __init__(self, network: "Network", peer: int, stream: int, user: ConnectionUser) -> None:
-        self._network, self._user = network, user
+    def __init__(self, network: "Network", peer: int, stream: int, user: ConnectionUser, options: SocketOptions) -> None:
+        self._network, self._user, self._options = network, user, options
+        self._keepalive = Keepalive(network.loop, options, self._probe_if_idle, lambda: self._break(errno.ETIMEDOUT))
         self.peer, self.stream = peer, stream
         self.received = 0
         self.ended = False  # the network has forgotten it
         self._opening: StreamOpen | None = None
         self._closed = False  # by its user, who reads nothing more
+        self._ends_with_reset = False
         # Sending.
         self._unsent = bytearray()
         self._end_unsent = self._end_sent = self._flush_scheduled = False
@@ -92,11 +100,23 @@ class Connection:
         if self.consumed > self._consumed_acknowledged:
             self._acknowledge()
 
-    def close(self) -> None:
-        """Requires write_end(). The connection lasts until the peer has acknowledged everything."""
-        self._closed = True
+    def close(self, may_wait: bool) -> None:
+        """Requires write_end(). The connection lasts until the peer has acknowledged everything.
+
+        As on Linux, unread data or a linger time of 0 makes a reset follow the written bytes. With `may_wait`, those include the
+        bytes that the window has no room for yet.
+        """
+        self._closed, self._ends_with_reset = True, self._must_reset()
+        self._keepalive.stop()
         self._discard_unread()
+        if self._ends_with_reset:
+            self._flush()
+            if not may_wait:
+                self.abort()
         self._end_if_done()
+
+    def _must_reset(self) -> bool:
+        return any(self._unread) or self._user.holds_unread_data() or self._options.has_zero_linger()
 
     def abort(self) -> None:
         if not self.ended:
@@ -114,7 +134,7 @@ class Connection:
 
         The host retransmits nothing. Its probe finds out whether the peer misses bytes, and must be reset instead.
         """
-        orderly = self.is_open and not (self._unread or has_held_data)
+        orderly = self.is_open and not (self._unread or has_held_data or self._must_reset())
         end = min([self._sent - self._end_sent, *lost_offsets])
         if orderly:
             self._send(StreamData(self.stream ^ 1, end, b""))
@@ -128,7 +148,13 @@ class Connection:
             return self._break(errno.ECONNRESET)
         if isinstance(packet, StreamReset):
             return self._break(errno.ECONNREFUSED if self._opening else errno.ECONNRESET)
+        if self._closed and isinstance(packet, StreamData) and packet.data and packet.offset >= self.received:
+            self._ends_with_reset = True
+            self._flush()
+            if self.ended:
+                return
         self._unanswered = 0
+        self._keepalive.note_packet()
         if self._opening:
             self._opening = None
             self._note_progress()
@@ -157,7 +183,7 @@ class Connection:
 
     def _acknowledge(self, probe: Any = None) -> None:
         self._consumed_acknowledged = self.consumed
-        if self._closed or not self.ended:  # the segment may have made the user close
+        if not self.ended or (self._closed and not self._ends_with_reset):  # the segment may have made the user close
             self._send(StreamAck(self.stream ^ 1, self.received, self.consumed, probe, tuple(self._early) if probe else ()))
 
     def _take_acknowledgement(self, ack: StreamAck) -> None:
@@ -189,6 +215,9 @@ class Connection:
             size = min(SEGMENT_BYTES_MAX, self._limit - self._sent)
             self._send_segment(bytes(self._unsent[:size]))
             del self._unsent[:size]
+        if self._ends_with_reset and not self._unsent:
+            self.abort()
+            return self._user.on_sent()
         if self._end_unsent and not self._unsent:
             self._end_unsent, self._end_sent = False, True
             self._send_segment(b"")
@@ -225,11 +254,18 @@ class Connection:
         self._timer = None
         if self._unanswered == UNANSWERED_MAX:
             return self._break(errno.ETIMEDOUT)
+        if self._opening and self._unanswered == UNANSWERED_OPENS_OF_LINUX:
+            note_difference("a connect() without an answer fails after 924.6 s, but on Linux after about 130 s")
         self._unanswered += 1
         self._probes += 1
         self._timeout = min(2 * self._timeout, TIMEOUT_SECONDS_MAX)
         self._send(self._opening or StreamProbe(self.stream ^ 1, self._probes, self._sent))
         self._update_timer()
+
+    def _probe_if_idle(self) -> bool:
+        if not self._timer:
+            self._send(StreamProbe(self.stream ^ 1, KEEPALIVE_PROBE, self._sent))
+        return not self._timer
 
     def _end_if_done(self) -> None:
         if self._closed and not (self.ended or self._unsent or self._end_unsent or self._unacknowledged):
@@ -242,5 +278,6 @@ class Connection:
     def _end(self, orderly: bool) -> None:
         self.ended = True
         self._cancel_timer()
+        self._keepalive.stop()
         self._unsent.clear()
         self._network.forget(self, orderly)

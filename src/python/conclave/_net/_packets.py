@@ -5,6 +5,8 @@ from typing import Any
 from .._declarations._records import message
 from .._declarations._types import Record, Unsigned
 
+KEEPALIVE_PROBE = (1 << 32) - 1  # the number of each probe of an idle connection
+
 
 @message(name="python_datagram", datagram=True)
 class Datagram:

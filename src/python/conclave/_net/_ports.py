@@ -8,8 +8,9 @@ from .._stdlib._host_names import address_info
 from ._addresses import address_of
 from ._connection import os_error
 from ._network import EPHEMERAL_PORTS, Network
-from ._packets import Datagram, StreamAck, StreamCut, StreamData, StreamOpen, StreamProbe, StreamReset
-from ._transports import DatagramTransport, Server, StreamTransport
+from ._packets import KEEPALIVE_PROBE, Datagram, StreamAck, StreamCut, StreamData, StreamOpen, StreamProbe, StreamReset
+from ._socket_options import SocketOptions
+from ._transports import DatagramTransport, Server, StreamTransport, note_undelivered
 
 ProtocolFactory = Callable[[], Any]
 
@@ -33,17 +34,17 @@ class Ports(Network):
         server = self.servers[bound] = Server(self, bound, make_protocol, start_serving)
         return server
 
-    def open_transport(self, host: Any, port: Any, local: Any) -> Any:
+    def open_transport(self, host: Any, port: Any, local: Any, options: SocketOptions) -> Any:
         """Its future `established` tells the result."""
         peer, port = self.destination(host, port)
         own_port = self.bind(local, self.servers)
-        transport = self._new_transport(peer, 2 * self.loop.new_number(), own_port, port)
+        transport = self._new_transport(peer, 2 * self.loop.new_number(), own_port, port, options)
         transport.established = self.loop.create_future()
         transport.connection.open(own_port, port)
         return transport
 
     async def create_connection(self, make_protocol: ProtocolFactory, host: Any, port: Any, local: Any) -> tuple[Any, Any]:
-        transport = self.open_transport(host, port, local)
+        transport = self.open_transport(host, port, local, SocketOptions())
         try:
             await transport.established
         except asyncio.CancelledError:
@@ -63,10 +64,14 @@ class Ports(Network):
         if isinstance(packet, Datagram):
             if endpoint := self.endpoints.get(packet.port):
                 endpoint.receive(sender, packet)
+            else:
+                note_undelivered(sender, packet)
             return
         key = sender, packet.stream
         if isinstance(packet, StreamOpen) and key not in self.connections and self.admits(sender, packet):
-            self.servers[packet.port].accept(self._new_transport(sender, packet.stream, packet.port, packet.source_port))
+            server = self.servers[packet.port]
+            options = SocketOptions(inherited=server.options)
+            server.accept(self._new_transport(sender, packet.stream, packet.port, packet.source_port, options))
         if connection := self.connections.get(key):
             connection.receive(packet)
         else:
@@ -94,8 +99,8 @@ class Ports(Network):
         self._ports_taken += 1
         return EPHEMERAL_PORTS[(self._ports_taken - 1) % len(EPHEMERAL_PORTS)]
 
-    def _new_transport(self, peer: int, stream: int, own_port: int, peer_port: int) -> StreamTransport:
-        transport = StreamTransport(self, peer, stream, own_port, peer_port)
+    def _new_transport(self, peer: int, stream: int, own_port: int, peer_port: int, options: SocketOptions) -> StreamTransport:
+        transport = StreamTransport(self, peer, stream, own_port, peer_port, options)
         self.connections[peer, stream] = transport.connection
         return transport
 
@@ -111,7 +116,7 @@ class Ports(Network):
         return False
 
     def answer_without_connection(self, key: tuple[int, int], packet: Any) -> None:
-        """An end that has closed still lets its peer close in order. New data resets the peer."""
+        """An end that has closed still lets its peer close in order. New data or a keepalive resets the peer."""
         if isinstance(packet, StreamAck):
             asked = packet.probe
             if isinstance(asked, StreamProbe) and asked.number == 0 and packet.received < asked.sent:
@@ -119,7 +124,8 @@ class Ports(Network):
             return
         if isinstance(packet, StreamReset):
             return
-        received = None if isinstance(packet, StreamCut) else self._ended.get(key)
+        is_keepalive = isinstance(packet, StreamProbe) and packet.number == KEEPALIVE_PROBE
+        received = None if is_keepalive or isinstance(packet, StreamCut) else self._ended.get(key)
         if received is not None and isinstance(packet, StreamData) and packet.offset >= received:
             received = self._ended[key] = received + 1 if (packet.offset, packet.data) == (received, b"") else None
         probe: Any = packet if isinstance(packet, StreamProbe) else None

@@ -4,23 +4,28 @@ import asyncio
 import errno
 import socket
 import sys
+import weakref
 from typing import Any, Callable, NamedTuple
 
 from .._native import native
+from .._stdlib._differences import note_difference
 from . import _origins
 from ._addresses import address_of
 from ._connection import Connection, os_error
 from ._network import Network
 from ._packets import Datagram
+from ._socket_options import SocketOptions
 
 Address = tuple[str, int]
 DATAGRAM_BYTES_MAX = 65507  # as in UDP over IPv4
 HIGH_WATER_BYTES = 1 << 16
+_endpoints: "weakref.WeakValueDictionary[tuple[int, int], DatagramTransport]" = weakref.WeakValueDictionary()  # by agent and port
 
 
 class Socket(NamedTuple):
-    """What `get_extra_info("socket")` and `Server.sockets` give. Options have no effect."""
+    """What `get_extra_info("socket")` and `Server.sockets` give."""
     type: int
+    options: SocketOptions
     own: Address
     peer: Address | None = None
     family: int = socket.AF_INET
@@ -35,8 +40,11 @@ class Socket(NamedTuple):
             raise os_error(errno.ENOTCONN)
         return self.peer
 
-    def setsockopt(self, *arguments: object) -> None:
-        pass
+    def setsockopt(self, *arguments: Any) -> None:
+        self.options.set(*arguments)
+
+    def getsockopt(self, *arguments: int) -> int | bytes:
+        return self.options.get(*arguments)
 
     def fileno(self) -> int:
         return -1
@@ -58,6 +66,9 @@ class _Transport(asyncio.BaseTransport):
     def is_closing(self) -> bool:
         return self._closing
 
+    def _serves_socket(self) -> bool:
+        return hasattr(self._protocol, "is_socket_state")
+
     def _lose(self, error: OSError | None) -> None:
         self._closing = True
         if not self._lost and self._protocol is not None:
@@ -71,11 +82,20 @@ def _as_bytes(data: object) -> bytes:
     return bytes(data)
 
 
+def note_undelivered(sender: int, datagram: Datagram) -> None:
+    """Only a connected socket would learn of it."""
+    source = _endpoints.get((sender, datagram.source_port))
+    if source and source.get_extra_info("peername") and not source.is_closing():
+        note_difference("a connected UDP socket has sent to a closed port, and gets no ConnectionRefusedError")
+
+
 class DatagramTransport(_Transport, asyncio.DatagramTransport):
     def __init__(self, network: Network, port: int, remote: tuple[int, int] | None) -> None:
         """`remote` is the only agent and port that it exchanges datagrams with."""
-        super().__init__(network, Socket(socket.SOCK_DGRAM, (network.address, port), remote and (address_of(remote[0]), remote[1])))
+        peer = remote and (address_of(remote[0]), remote[1])
+        super().__init__(network, Socket(socket.SOCK_DGRAM, SocketOptions(), (network.address, port), peer))
         self._port, self._remote = port, remote
+        _endpoints[network.loop.agent, port] = self
 
     def sendto(self, data: Any, addr: Any = None) -> None:
         content = _as_bytes(data)
@@ -85,7 +105,7 @@ class DatagramTransport(_Transport, asyncio.DatagramTransport):
             destination = self._remote if addr is None else self._network.destination(*addr[:2])
             if destination is None:
                 raise os_error(errno.EDESTADDRREQ)
-            if self._remote not in (None, destination):
+            if self._remote not in (None, destination) and not self._serves_socket():
                 raise ValueError(f"expected no address or {self.get_extra_info('peername')}, found {addr}")
             if len(content) > DATAGRAM_BYTES_MAX:
                 raise os_error(errno.EMSGSIZE)
@@ -97,6 +117,8 @@ class DatagramTransport(_Transport, asyncio.DatagramTransport):
     def receive(self, sender: int, datagram: Datagram) -> None:
         if self._remote in (None, (sender, datagram.source_port)):
             self._protocol.datagram_received(datagram.data, (address_of(sender), datagram.source_port))
+        else:
+            note_undelivered(sender, datagram)
 
     def get_write_buffer_size(self) -> int:
         return 0
@@ -110,10 +132,11 @@ class DatagramTransport(_Transport, asyncio.DatagramTransport):
 
 
 class StreamTransport(_Transport, asyncio.Transport):
-    def __init__(self, network: Network, peer: int, stream: int, own_port: int, peer_port: int) -> None:
-        super().__init__(network, Socket(socket.SOCK_STREAM, (network.address, own_port), (address_of(peer), peer_port),
+    def __init__(self, network: Network, peer: int, stream: int, own_port: int, peer_port: int, options: SocketOptions) -> None:
+        super().__init__(network, Socket(socket.SOCK_STREAM, options, (network.address, own_port), (address_of(peer), peer_port),
                                          is_readable=self._is_readable))
-        self.connection = Connection(network, peer, stream, self)
+        self.connection = Connection(network, peer, stream, self, options)
+        self._write_error: OSError | None = None  # that the next write finds
         self.established: asyncio.Future[None] | None = None  # of the end that connects
         self.server: Server | None = None
         self._reading = True
@@ -171,7 +194,18 @@ class StreamTransport(_Transport, asyncio.Transport):
     def on_broken(self, error: OSError) -> None:
         if self.established and not self.established.done():
             self.established.set_exception(error)
+        while self._serves_socket() and self.connection.has_unread and not self._closing:  # these bytes stay readable
+            self._reading = True
+            self.on_readable()
+        if self._end_read and error.errno == errno.ECONNRESET:
+            error = os_error(errno.EPIPE)
+            if not (self._serves_socket() or self._closing or self._writing_paused):  # asyncio no longer polls such a socket
+                self._write_error = error
+                return
         self._lose(error)
+
+    def holds_unread_data(self) -> bool:
+        return bool(self._unread or (self._serves_socket() and self._protocol.received))
 
     def _is_readable(self) -> bool:
         return self._closing or self._end_read or bool(self._unread) or self.connection.has_unread
@@ -194,7 +228,7 @@ class StreamTransport(_Transport, asyncio.Transport):
 
     def _take(self, data: bytes, size: int) -> bytes:
         """The protocol of a socket only stores the bytes, which count as read when they leave it."""
-        if self.inflow and not hasattr(self._protocol, "is_socket_state"):
+        if self.inflow and not self._serves_socket():
             size = self.inflow.readable(size)
             self.inflow.read(size)
         self._unread = data[size:]
@@ -228,6 +262,8 @@ class StreamTransport(_Transport, asyncio.Transport):
             return
         if self._end_written:
             raise RuntimeError("write() is not possible after write_eof()")
+        if self._write_error:
+            return self._lose(self._write_error)
         if self._filter and self._network.loop.can_act():
             return self._filter.write(content)
         self._write(content)
@@ -271,7 +307,7 @@ class StreamTransport(_Transport, asyncio.Transport):
             return
         self.write_eof()
         self._closing = True
-        self.connection.close()
+        self.connection.close(may_wait=not self._serves_socket())
         self.on_sent()
 
     def abort(self) -> None:
@@ -284,6 +320,7 @@ class Server(asyncio.AbstractServer):
     def __init__(self, network: Network, port: int, make_protocol: Callable[[], asyncio.BaseProtocol], serving: bool) -> None:
         self._network, self._port, self._make_protocol = network, port, make_protocol
         self._serving = serving
+        self.options = SocketOptions()
         self._clients: dict[StreamTransport, None] = {}
         self._closed, self._without_clients = asyncio.Event(), asyncio.Event()
         self._without_clients.set()
@@ -303,7 +340,7 @@ class Server(asyncio.AbstractServer):
 
     @property
     def sockets(self) -> tuple[Socket, ...]:
-        return () if self._closed.is_set() else (Socket(socket.SOCK_STREAM, (self._network.address, self._port)),)
+        return () if self._closed.is_set() else (Socket(socket.SOCK_STREAM, self.options, (self._network.address, self._port)),)
 
     def get_loop(self) -> Any:
         return self._network.loop

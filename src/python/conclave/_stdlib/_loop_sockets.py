@@ -129,8 +129,14 @@ class SocketMethods:
     def release_port(self, sock: Any) -> int:
         """Closes a socket that is bound or listens, so that a server or an endpoint can take its place."""
         port: int = self._state(sock).port
-        sock.close()
+        sock._real_close()  # its name and its options stay readable
         return port
+
+    async def create_server(self, protocol_factory: Callable[[], Any], sock: Any, start_serving: bool) -> Any:
+        options = self._state(sock).options
+        server = await self._loop.network.create_server(protocol_factory, None, self.release_port(sock), start_serving)
+        server.options = options
+        return server
 
     async def connect_accepted_socket(self, protocol_factory: Callable[[], Any], sock: Any, **options: Any) -> tuple[Any, Any]:
         """The protocol takes the place of the socket at its transport."""

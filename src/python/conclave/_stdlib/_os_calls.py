@@ -26,16 +26,16 @@ class _PipeEnd:
     def __init__(self, descriptor: int, changed: _threads.Signal) -> None:
         self._descriptor, self.changed = descriptor, changed
 
-    def _has(self, event: int) -> bool:
+    def poll_events(self, wanted: int = select.POLLIN | select.POLLOUT) -> int:
         poll = real_poll()
-        poll.register(self._descriptor, event)
-        return bool(poll.poll(0))
+        poll.register(self._descriptor, wanted)
+        return sum(events for _, events in poll.poll(0))
 
     def is_readable(self) -> bool:
-        return self._has(select.POLLIN)
+        return bool(self.poll_events(select.POLLIN))
 
     def is_writable(self) -> bool:
-        return self._has(select.POLLOUT)
+        return bool(self.poll_events(select.POLLOUT))
 
     def close(self) -> None:
         pass
@@ -52,9 +52,10 @@ def is_simulated(descriptor: int) -> bool:
 
 @contextlib.contextmanager
 def _socket_at(descriptor: int) -> Iterator[socket.socket]:
-    """Code that uses the number of a socket has polled it."""
+    """Only the descriptor's own flag decides whether it blocks, not Python's default timeout."""
+    blocks = getattr(_states().get(descriptor), "blocks", False)
     borrowed = socket.socket(fileno=descriptor)
-    borrowed.setblocking(False)
+    borrowed.setblocking(blocks)
     try:
         yield borrowed
     finally:
@@ -132,6 +133,11 @@ def set_inheritable(descriptor: int, inheritable: bool) -> None:
     """No other process could inherit it."""
 
 
-def control(descriptor: int, *arguments: Any) -> Any:
-    """fcntl() has no effect on a socket."""
-    return 0 if descriptor >= FIRST_DESCRIPTOR else getattr(fcntl.fcntl, "real")(descriptor, *arguments)
+def control(descriptor: int, command: int, argument: Any = 0) -> Any:
+    """fcntl(). The only flag of a socket is O_NONBLOCK."""
+    if descriptor < FIRST_DESCRIPTOR:
+        return getattr(fcntl.fcntl, "real")(descriptor, command, argument)
+    with _socket_at(descriptor) as borrowed:
+        if command == fcntl.F_SETFL:
+            borrowed.setblocking(not argument & os.O_NONBLOCK)
+        return os.O_RDWR | (0 if borrowed.getblocking() else os.O_NONBLOCK) if command == fcntl.F_GETFL else 0

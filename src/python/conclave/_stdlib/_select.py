@@ -1,5 +1,7 @@
 """select(), poll() and `selectors` on simulated sockets. During an import, they work on real descriptors."""
 
+import errno
+import os
 import select
 from typing import Any, Iterable
 
@@ -30,27 +32,31 @@ class Poll:
     def register(self, file: Any, events: int = select.POLLIN | select.POLLOUT) -> None:
         self.wanted[_descriptor(file)] = events
 
-    modify = register
+    def modify(self, file: Any, events: int) -> None:
+        if _descriptor(file) not in self.wanted:
+            raise OSError(errno.ENOENT, os.strerror(errno.ENOENT))
+        self.register(file, events)
 
     def unregister(self, file: Any) -> None:
         del self.wanted[_descriptor(file)]
 
     def poll(self, milliseconds: float | None = None) -> list[tuple[int, int]]:
         if _is_simulated():
-            return self.wait(None if milliseconds is None or milliseconds < 0 else milliseconds / 1000)
+            return self.wait(None if milliseconds is None or milliseconds < 0 else milliseconds / 1000, reports_hangups=True)
         real = real_poll()
         for number, events in self.wanted.items():
             real.register(number, events)
         return real.poll(milliseconds)
 
-    def wait(self, seconds: float | None) -> list[tuple[int, int]]:
+    def wait(self, seconds: float | None, reports_hangups: bool = False) -> list[tuple[int, int]]:
         loop = _threads.agent_loop()
         if any(number < FIRST_DESCRIPTOR and not (loop and number in loop.network.sockets) for number in self.wanted):
             raise RuntimeError("files are outside the simulation: select() and poll() take only an agent's sockets and pipes")
         states = {number: loop.network.sockets.get(number) for number in self.wanted}
 
         def ready() -> list[tuple[int, int]]:
-            return [(number, events) for number, state in states.items() if (events := _events(state, self.wanted.get(number, 0)))]
+            return [(number, events) for number, state in states.items()
+                    if number in self.wanted and (events := _events(state, self.wanted[number], reports_hangups))]
         signals = [self._interruption, *(state.changed for state in states.values() if state)]
         _threads.wait_until(lambda: self._interrupted or ready(), signals, seconds, "select()")
         self._interrupted = False
@@ -62,9 +68,11 @@ class Poll:
         self._interruption.notify()
 
 
-def _events(state: Any, wanted: int) -> int:
+def _events(state: Any, wanted: int, reports_hangups: bool) -> int:
     if state is None:
         return select.POLLNVAL
+    if reports_hangups:
+        return int(state.poll_events()) & (wanted | select.POLLHUP | select.POLLERR)
     return wanted & ((select.POLLIN if state.is_readable() else 0) | (select.POLLOUT if state.is_writable() else 0))
 
 
@@ -74,6 +82,8 @@ class _Select:
     def __call__(self, readers: Iterable[Any], writers: Iterable[Any], others: Iterable[Any], timeout: float | None = None) -> Any:
         if not _is_simulated():
             return real_select(readers, writers, others, timeout)
+        if timeout is not None and timeout < 0:
+            raise ValueError(f"expected a timeout of 0 or more seconds, found {timeout}")
         poll = Poll()
         groups = {event: [(_descriptor(file), file) for file in files]
                   for event, files in ((select.POLLIN, readers), (select.POLLOUT, writers), (select.POLLPRI, others))}
@@ -81,6 +91,8 @@ class _Select:
             for number, _ in files:
                 poll.register(number, poll.wanted.get(number, 0) | event)
         ready = dict(poll.wait(timeout))
+        if select.POLLNVAL in ready.values():
+            raise OSError(errno.EBADF, os.strerror(errno.EBADF))
         return tuple([file for number, file in files if ready.get(number, 0) & event] for event, files in groups.items())
 
 
