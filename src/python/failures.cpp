@@ -80,6 +80,7 @@ class ExceptionCheck final : public Checker {
     ProgressGuard::reset();
     failures = {};
     library.begin_execution(facts.seed);
+    runtime("set_run_length")(nanoseconds(facts.stop_at));
     exception_checks++;
   }
   ExceptionCheck(const ExceptionCheck&) = delete;

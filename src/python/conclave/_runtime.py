@@ -21,10 +21,11 @@ from ._interpreter._library import Library, active_counters
 from ._interpreter._shared_variables import after_step as after_inspected_step, before_step as before_inspected_step
 from ._native import PACKAGE_FOLDER
 from ._net import _origins
+from ._net._keepalive import set_run_length
 from ._stdlib import _blocking, _determinism, _http_clients
 
 __all__ = ["JsonArray", "Library", "ReadOnlyDict", "Record", "after_inspected_step", "before_inspected_step", "begin_cleanup",
-           "reached_code", "wrap_built_in"]
+           "reached_code", "set_run_length", "wrap_built_in"]
 _frozen_imports = -1
 
 
