@@ -131,7 +131,7 @@ class Folders(ApplicationTest):
     def test_sqlite_waits_for_a_lock_in_simulated_time(self):
         self.application("""
             import sqlite3, threading, time
-            first = sqlite3.connect("a.db")
+            first = sqlite3.connect("a.db", check_same_thread=False)
             first.execute("CREATE TABLE t (x)")
             first.execute("INSERT INTO t VALUES (random())")
             threading.Timer(2, first.commit).start()
