@@ -21,6 +21,7 @@ from .._interpreter._cleanup import Cleanup
 from .._interpreter._imports import finder, is_installed
 from .._interpreter._warnings import remark
 from .._native import native
+from .._stdlib._file_times import FileTimes
 from .._stdlib._seeding import ImportScope
 from . import _output
 from ._sources import Loader, Sources, is_known
@@ -45,6 +46,7 @@ class Process:
         self._settings: list[tuple[dict[str, Any], dict[str, Any]]] = []  # an object's attributes, and the values not in place
         self._timeout: float | None = None  # likewise, the default of sockets
         self._is_dead = False
+        self._file_times = FileTimes(loop.agent, folder)
 
     def configure(self, path: str, argv: list[str], environment: dict[str, str], number: int, exit_now: Callable[..., Any]) -> None:
         """Call it on the main thread. `path` is searched first for modules, and `number` differs from all other processes'."""
@@ -71,6 +73,7 @@ class Process:
         global current
         current, self._outer_folder = self, os.getcwd()
         self._swap()
+        self._file_times.enter()
         try:
             os.chdir(self._working_folder)
         except FileNotFoundError:  # the application has removed it
@@ -83,6 +86,7 @@ class Process:
             self._working_folder = os.getcwd()
         os.chdir(self._outer_folder)
         self._swap()
+        self._file_times.leave()
 
     def kill(self) -> None:
         """Frees its memory, descriptors and locks. Nothing of that can be observed."""
