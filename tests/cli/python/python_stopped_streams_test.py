@@ -45,6 +45,10 @@ async def killed(connect, happen):
     await happen("kill")
     return [await outcome(reader.read(1)), await outcome(connect()), await outcome(keep_writing(writer))]
 
+async def unopened(connect, happen):
+    await happen("pause")
+    return [await outcome(connect())]
+
 async def paused(connect, happen):
     old_reader, old_writer = await used_connection(connect)
     await happen("pause")
@@ -123,6 +127,29 @@ class StoppedStreams(PythonTest):
         self.assertEqual(["waits"] * 3, self.simulated("killed", crash))
         self.assertEqual(["waits"] * 3, self.simulated("killed", f"{KILL}, {crash}"))
         self.assertEqual(["waits"] * 3, self.simulated("killed", KILL, "outages=[{host: host-0, at: 4s}]"))
+
+    def test_a_process_that_is_killed_before_its_first_step_refuses_connections(self):
+        self.assertEqual(["refused"], self.simulated("unopened", KILL.replace("5s", "0s")))
+
+    def test_a_paused_process_refuses_connections_to_a_closed_port(self):
+        self.define("PATIENCE = 1\n" + SERVER + STORIES + SIMULATED.replace("STORY", "unopened").replace("port=7", "port=8"),
+                    f"faults: [{PAUSE}]", LONG)
+        self.assertEqual(["refused"], self.notes())
+
+    def test_a_reset_passes_over_agents_without_streams(self):
+        """peer[2] has no event loop before its first step, and no ports after it."""
+        self.define("""
+            class Mine(Base):
+                async def main(self):
+                    if self.id == 0:
+                        await asyncio.get_running_loop().create_server(asyncio.Protocol, port=7)
+                    elif self.id == 1:
+                        reader, writer = await asyncio.open_connection("peer[0]", 7)
+                        self.note(type(*await asyncio.gather(reader.read(), return_exceptions=True)).__name__)
+            """)
+        for more in ("", KILL.replace("5s", "0s"), PAUSE.replace("1s", "0s")):
+            faults = f"faults=[{{link: reset, at: 5s}}, {more.replace('[0]', '[2]')}]"
+            self.assertEqual(["ConnectionResetError"], self.notes("--set", faults))
 
     def test_a_kill_during_a_step_ends_the_stream_without_the_answer(self):
         self.define("""

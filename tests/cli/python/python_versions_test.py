@@ -5,6 +5,7 @@ import shlex
 import sys
 import unittest
 
+import python_debugging_test
 from python_event_order_test import scenario
 from python_support import PythonTest
 from support import OK
@@ -12,6 +13,13 @@ from support import OK
 NOTE = "was tested up to Python"
 # Of seed 1 of python_event_order_test.py without its blocking agents, which need greenlet.
 RECORDED = "948351bc35980d14b5d5ee58ce02974c"
+
+
+def newer_interpreter(test):
+    """The second line that the interpreter prints for Conclave is its version."""
+    newer = test.write("python3.99", f'#!/bin/sh\n{shlex.quote(sys.executable)} "$@" | sed 2s/.*/3.99/\n')
+    newer.chmod(0o755)
+    return newer
 
 
 class Versions(PythonTest):
@@ -32,10 +40,7 @@ class Versions(PythonTest):
         self.assertNotIn(NOTE, said)
 
     def test_a_newer_version_gets_a_note_and_the_same_result(self):
-        """The second line that the interpreter prints for Conclave is its version."""
-        newer = self.write("python3.99", f'#!/bin/sh\n{shlex.quote(sys.executable)} "$@" | sed 2s/.*/3.99/\n')
-        newer.chmod(0o755)
-        fingerprint, said = self.result(newer)
+        fingerprint, said = self.result(newer_interpreter(self))
         self.assertEqual(RECORDED, fingerprint)
         self.assertRegex(said, f"{NOTE} .* is version 3.99")
         self.assertEqual(1, said.count(NOTE))
@@ -45,6 +50,20 @@ class Versions(PythonTest):
         names = "".join(f"name_{number} = 0\n" for number in range(300))
         self.define(f"import math, random\n{names}import json\nclass Mine(Base):\n    def on_start(self):\n        import heapq\n")
         self.expect(OK, self.conclave("run", "mine.yaml"))
+
+
+class InvariantsOnNewerVersion(python_debugging_test.Invariants):
+    """Conclave does not know the layout of its dicts and sets there."""
+
+    def conclave(self, *arguments):
+        done = super().conclave(*arguments, environment={"CONCLAVE_PYTHON": str(newer_interpreter(self))})
+        self.assertIn(NOTE, done.stderr)
+        return done
+
+    def test_a_growing_dict_or_set_is_not_copied_at_each_change(self):
+        """That takes the shortcuts, so the copies show that they are off."""
+        with self.assertRaisesRegex(AssertionError, r"\d+ copies in 400 calls"):
+            super().test_a_growing_dict_or_set_is_not_copied_at_each_change()
 
 
 if __name__ == "__main__":
