@@ -38,7 +38,8 @@ for version in "$@"; do
     "$CONCLAVE" test "$project/scenarios/python" | grep -v '^✔'
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_randomness_test.py"
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_event_order_test.py"
-    "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_versions_test.py"
+    "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_versions_test.py" Versions
+    "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_stand_ins_test.py" Programs
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_blocking_test.py" Threads
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_debugging_test.py" -k dict
     [ "$version" = "$last" ] || exit 0
