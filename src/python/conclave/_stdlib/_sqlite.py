@@ -115,7 +115,7 @@ class _Cursor(_Base):  # type: ignore[misc]
     def executescript(self, script: str, /) -> Any:
         """Only a single statement can be repeated. The original method begins with a commit, so a transaction must avoid it."""
         _when_unlocked(self.connection, "COMMIT", super().executescript, "" if isinstance(script, str) else script)
-        plain = sqlite3.Cursor(self.connection)
+        plain: Any = sqlite3.Cursor(self.connection)
         for sql in _statements(script):
             _when_unlocked(self.connection, sql, plain.execute if self.connection.in_transaction else plain.executescript, sql)
             plain.fetchall()
