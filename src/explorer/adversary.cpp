@@ -518,8 +518,7 @@ void Adversary::confine(Schedule& schedule, Duration hop) const {
       if (colludes) colluders |= only(deviation.agent);
       chosen = with;
     }
-    const bool of_streams = deviation.act == Deviation::Act::kill || deviation.act == Deviation::Act::reset;
-    if (of_streams && (deviation.at >= heal_at || (with_streams & only(deviation.agent)) == 0)) continue;
+    if (deviation.needs_streams() && (deviation.at >= heal_at || (with_streams & only(deviation.agent)) == 0)) continue;
     if (deviation.timed() && !confine_timed_fault(deviation, kept)) continue;
     if (deviation.of_link() && !confine_link_fault(deviation, hop)) continue;
     if (deviation.of_link() && link_time && !fit_link_fault(deviation, heal_at, *link_time)) continue;

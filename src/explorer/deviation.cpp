@@ -58,22 +58,10 @@ Value link_fault(const Deviation& deviation, const Roster& roster) {
   return entry;
 }
 
-const char* timed_behaviour(Deviation::Act act) {
-  switch (act) {
-    case Deviation::Act::power_failure: return "power_failure";
-    case Deviation::Act::kill:
-    case Deviation::Act::process_kill: return "process_kill";
-    case Deviation::Act::disk_stall: return "disk_stall";
-    case Deviation::Act::pause: return "pause";
-    case Deviation::Act::crash: return "crash";
-    default: return "crash_recover";
-  }
-}
-
 Value timed_fault(const Deviation& deviation, const Scenario& scenario) {
   const Roster& roster = scenario.roster;
   Value entry = Value::map();
-  entry.set("behaviour", Value::scalar(timed_behaviour(deviation.act)));
+  entry.set("behaviour", Value::scalar(std::string(deviation.traits().written_as)));
   entry.set("agents", selection_of(deviation.of_disk() ? deviation.others : only(deviation.agent), roster));
   entry.set(deviation.act == Deviation::Act::pause ? "from" : "at", Value::scalar(text(deviation.at - kStartOfRun)));
   if (deviation.act == Deviation::Act::crash) return entry;
@@ -96,7 +84,7 @@ Value connection_reset(const Deviation& deviation, const Roster& roster) {
 
 Value collusion(const Deviation& deviation, const Roster& roster) {
   Value entry = Value::map();
-  entry.set("behaviour", Value::scalar("two_faced"));
+  entry.set("behaviour", Value::scalar(std::string(deviation.traits().written_as)));
   entry.set("agents", selection_of(only(deviation.agent), roster));
   entry.set("first_part", Value::scalar(std::to_string(deviation.nth.number)));
   return entry;
@@ -123,13 +111,17 @@ Value part(const Deviation& deviation, const Roster& roster) {
   return entry;
 }
 
-std::string_view list_of(Deviation::Act act) {
-  switch (act) {
-    case Deviation::Act::miss: return "misses";
-    case Deviation::Act::tell: return "tells";
-    case Deviation::Act::alter: return "alters";
-    default: return "withholds";
+/// Adds a deviation to the entry of `second_self` that holds all those of its agent.
+void add_to_twin(const Deviation& deviation, const Roster& roster, bool layered, Value& twin) {
+  if (!twin.is_map()) {
+    twin = Value::map();
+    twin.set("behaviour", Value::scalar("second_self"));
+    twin.set("agents", selection_of(only(deviation.agent), roster));
+    if (layered) twin.set("wraps", Value::scalar("protocol"));
   }
+  const std::string_view key = deviation.traits().written_as;
+  if (!twin.find(key)) twin.set(std::string(key), Value::list());
+  twin.find(key)->items.push_back(part(deviation, roster));
 }
 
 }  // namespace
@@ -170,6 +162,15 @@ AgentSet far_side(const Deviation& partition, const Roster& roster) {
   return set_of(roster.group_of(partition.agent).agents) & ~partition.others;
 }
 
+std::optional<SearchedFault> fault_of(const Deviation& deviation) {
+  const std::optional<SearchedFault> listed = deviation.traits().fault;
+  if (!deviation.of_link() || listed == SearchedFault::duplicates) return listed;
+  if (deviation.by > Duration::zero()) return SearchedFault::delays;
+  if (listed == SearchedFault::partitions) return listed;
+  const bool complete = !deviation.kind && deviation.slot.any() && deviation.nth.any() && deviation.percent == 100;
+  return complete ? SearchedFault::one_way_partitions : SearchedFault::losses;
+}
+
 AgentSet byzantine_agents(const Schedule& schedule) {
   AgentSet byzantine = 0;
   for (const Deviation& deviation : schedule)
@@ -188,16 +189,17 @@ std::size_t count_faults(const Schedule& schedule) {
 
 std::pair<std::string_view, Value> link_rule_of(const Deviation& deviation) {
   Value options = Value::map();
-  if (deviation.act == Deviation::Act::reset) return {"reset", options};
+  const std::string_view rule = deviation.traits().written_as;
+  if (deviation.of_connections()) return {rule, options};
   if (deviation.by == Duration::zero()) return {deviation.percent < 100 ? "loss" : "partition", options};
-  const auto with = [&](std::string_view rule, const char* key) {
+  const auto with = [&](const char* key) {
     options.set(key, Value::scalar(text(deviation.by)));
     return std::pair(rule, options);
   };
-  if (deviation.act == Deviation::Act::reorder) return with("reorder", "spread");
-  if (deviation.act != Deviation::Act::duplicate) return with("slow", "by");
+  if (deviation.act == Deviation::Act::reorder) return with("spread");
+  if (deviation.act != Deviation::Act::duplicate) return with("by");
   options.set("copies", Value::scalar("2"));
-  return with("duplicate", "within");
+  return with("within");
 }
 
 Value as_faults(const Schedule& schedule, const Scenario& scenario, bool layered) {
@@ -205,32 +207,20 @@ Value as_faults(const Schedule& schedule, const Scenario& scenario, bool layered
   Value faults = Value::list();
   std::map<AgentId, Value> twins;
   for (const Deviation& deviation : schedule) {
-    if (deviation.act == Deviation::Act::reseed) continue;
-    if (deviation.act == Deviation::Act::skew) {
-      add_clock_errors(deviation, scenario, faults);
-      continue;
+    switch (deviation.traits().scope) {
+      case ActScope::link: faults.items.push_back(link_fault(deviation, roster)); break;
+      case ActScope::connection: faults.items.push_back(connection_reset(deviation, roster)); break;
+      case ActScope::stop:
+      case ActScope::disk: faults.items.push_back(timed_fault(deviation, scenario)); break;
+      case ActScope::clock: add_clock_errors(deviation, scenario, faults); break;
+      case ActScope::seed: break;
+      case ActScope::byzantine:
+        if (deviation.act == Deviation::Act::collude) {
+          faults.items.push_back(collusion(deviation, roster));
+        } else {
+          add_to_twin(deviation, roster, layered, twins[deviation.agent]);
+        }
     }
-    if (deviation.act == Deviation::Act::collude) {
-      faults.items.push_back(collusion(deviation, roster));
-      continue;
-    }
-    if (deviation.act == Deviation::Act::reset) {
-      faults.items.push_back(connection_reset(deviation, roster));
-      continue;
-    }
-    if (!deviation.byzantine()) {
-      faults.items.push_back(deviation.timed() ? timed_fault(deviation, scenario) : link_fault(deviation, roster));
-      continue;
-    }
-    const auto [twin, fresh] = twins.try_emplace(deviation.agent, Value::map());
-    if (fresh) {
-      twin->second.set("behaviour", Value::scalar("second_self"));
-      twin->second.set("agents", selection_of(only(deviation.agent), roster));
-      if (layered) twin->second.set("wraps", Value::scalar("protocol"));
-    }
-    const std::string_view key = list_of(deviation.act);
-    if (!twin->second.find(key)) twin->second.set(std::string(key), Value::list());
-    twin->second.find(key)->items.push_back(part(deviation, roster));
   }
   for (auto& [id, entry] : twins) faults.items.push_back(std::move(entry));
   return faults;

@@ -15,6 +15,7 @@
 #include "core/roster.hpp"
 #include "core/time.hpp"
 #include "core/value.hpp"
+#include "explorer/act_traits.hpp"
 
 namespace conclave {
 
@@ -60,31 +61,7 @@ class FieldPath {
 
 /// Trivially copyable, so that processes of one program can hand each other schedules.
 struct Deviation {
-  enum class Act : std::uint8_t {
-    lose,      ///< copies to `others` never arrive
-    delay,     ///< they arrive later by `by`
-    part,      ///< nothing passes between `others` and their far_side()
-    restart,   ///< the agent is off for a time, and keeps what it knew
-    miss,      ///< a Byzantine agent's twin does not hear what `others` say
-    tell,      ///< it sends `others` the messages of its twin
-    alter,     ///< it changes one field in its messages to `others`
-    withhold,  ///< it sends `others` nothing
-    // Saved states hold the numbers of these enumerators, so new ones go last.
-    power_failure,  ///< `others` restart from their disks, which keep `nth` of the unsynced writes
-    process_kill,   ///< `others` restart from all that they wrote
-    disk_stall,     ///< the disks of `others` finish no sync
-    duplicate,      ///< copies to `others` arrive twice more, each up to `by` after the one before
-    reorder,        ///< they arrive later by a random time up to `by`
-    pause,          ///< the agent handles no input for a time
-    reseed,         ///< the run has the seed `nth`
-    collude,        ///< the Byzantine agent is `two_faced`, and `nth` honest agents hear its first instance
-    skew,   ///< the clocks of `others` are fast and ahead, and all other clocks slow and behind, each at the bounds of
-            ///< its group; with an `nth`, the offsets are reversed
-    crash,  ///< the agent stops for good
-    kill,   ///< its process is killed, which closes its streams; it restarts from its disk, or without state
-    reset,  ///< its connections are reset at `at`
-    amnesia,  ///< a `restart` in which the agent keeps only its disk, if it has one
-  };
+  using Act = DeviationAct;
   Act act{};
   AgentId agent = kNobody;           ///< the sender, or kNobody for all; for `part` see far_side()
   AgentSet others = 0;               ///< at the other end
@@ -102,15 +79,15 @@ struct Deviation {
   Time until = kNever;         ///< of a link fault; `heal_at` ends it at the latest
   std::uint8_t percent = 100;  ///< of the selected messages, at random
 
-  bool loses() const { return act == Act::lose || act == Act::part; }
-  bool byzantine() const { return (act >= Act::miss && act <= Act::withhold) || act == Act::collude; }
-  bool of_disk() const { return act >= Act::power_failure && act <= Act::disk_stall; }
-  bool of_link() const { return act <= Act::part || act == Act::duplicate || act == Act::reorder; }
+  const ActTraits& traits() const { return kActTraits.at(static_cast<std::size_t>(act)); }
+  bool loses() const { return (traits().flags & ActTraits::kLoses) != 0; }
+  bool needs_streams() const { return (traits().flags & ActTraits::kNeedsStreams) != 0; }
+  bool byzantine() const { return traits().scope == ActScope::byzantine; }
+  bool of_disk() const { return traits().scope == ActScope::disk; }
+  bool of_link() const { return traits().scope == ActScope::link; }
+  bool of_connections() const { return traits().scope == ActScope::connection; }
   /// It affects agents from `at` on for the time `by`, and does not select messages.
-  bool timed() const {
-    return act == Act::restart || act == Act::amnesia || act == Act::pause || act == Act::crash || act == Act::kill ||
-           of_disk();
-  }
+  bool timed() const { return traits().scope == ActScope::stop || of_disk(); }
   bool operator==(const Deviation&) const = default;
 };
 
@@ -126,6 +103,9 @@ Value selection_of(AgentSet agents, const Roster& roster);
 /// The agents that a `part` separates from its `others`. Without an `agent` these are all the rest. If the agent is
 /// one of the `others`, they are the rest of its group, and otherwise it alone.
 AgentSet far_side(const Deviation& partition, const Roster& roster);
+
+/// The kind under which a search counts the deviation. A change of the seed has none.
+std::optional<SearchedFault> fault_of(const Deviation& deviation);
 
 /// The agents that are Byzantine in it.
 AgentSet byzantine_agents(const Schedule& schedule);

@@ -3,10 +3,7 @@
 
 #include <array>
 #include <cstdint>
-#include <optional>
 #include <string_view>
-
-#include "explorer/deviation.hpp"
 
 namespace conclave {
 
@@ -41,8 +38,5 @@ using BySearchedFault = std::array<T, kSearchedFaults.size()>;
 constexpr std::size_t index(SearchedFault fault) {
   return static_cast<std::size_t>(fault);
 }
-
-/// Nothing for a change of the seed.
-std::optional<SearchedFault> fault_of(const Deviation& deviation);
 
 }  // namespace conclave

@@ -59,7 +59,8 @@ Deviation read_deviation(const StateJson& json) {
     deviation.until = Time(Duration(json.at(12).get<Duration::rep>()));
     deviation.percent = json.at(13);
   }
-  if (deviation.act > Deviation::Act::amnesia || deviation.percent > 100) throw std::runtime_error("unknown deviation");
+  if (static_cast<std::size_t>(deviation.act) >= kActTraits.size() || deviation.percent > 100)
+    throw std::runtime_error("unknown deviation");
   return deviation;
 }
 

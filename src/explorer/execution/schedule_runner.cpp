@@ -330,9 +330,8 @@ void ScheduleRunner::change(const Schedule& schedule) {
   variant_.roster = scenario_.roster;
   Schedule of_agents;
   for (const Deviation& deviation : schedule)
-    deviation.of_link() || deviation.act == Deviation::Act::reset
-        ? variant_.link_faults.push_back(link_fault(deviation))
-        : of_agents.push_back(deviation);
+    deviation.of_link() || deviation.of_connections() ? variant_.link_faults.push_back(link_fault(deviation))
+                                                      : of_agents.push_back(deviation);
   Value behaviours = as_faults(of_agents, scenario_, layered_);
   for (Value& entry : behaviours.items) add_behaviour(std::move(entry));
 }
@@ -361,7 +360,7 @@ LinkFault ScheduleRunner::link_fault(const Deviation& deviation) const {
   if (deviation.act == Deviation::Act::part) {
     const LinkSide island = side(deviation.others, count), rest = side(far_side(deviation, scenario_.roster), count);
     fault.directions = {{island, {rest}}, {rest, {island}}};
-  } else if (deviation.act == Deviation::Act::reset) {
+  } else if (deviation.of_connections()) {
     const LinkSide own = side(only(deviation.agent), count);
     fault.directions = {{own, {LinkSide{}}}, {LinkSide{}, {own}}};
   } else {
