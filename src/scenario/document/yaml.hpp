@@ -1,5 +1,5 @@
 // YAML text to a tree of values that know their places, and back. Strict: what two readers could understand in two ways
-// is an error (keys given twice, anchors, tags, several documents), and so is what is too large to be a scenario.
+// is an error (keys given twice, tags, several documents), and so is what is too large to be a scenario.
 #pragma once
 
 #include <optional>

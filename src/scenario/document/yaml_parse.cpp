@@ -13,6 +13,7 @@
 
 #include "core/utf8.hpp"
 #include "scenario/document/yaml.hpp"
+#include "scenario/document/yaml_aliases.hpp"
 
 namespace conclave {
 
@@ -21,7 +22,9 @@ namespace {
 /// Ends parsing; the error is already reported.
 struct Refused {};
 
-constexpr std::string_view kNoAnchors = "anchors and aliases are not supported: write the value out";
+std::string too_large_message() {
+  return fmt::format("larger than {} bytes: this is no scenario", kScenarioBytesMax);
+}
 
 std::string too_deep_message() {
   return fmt::format("lists and maps are nested more than {} deep", kScenarioDepthMax);
@@ -91,12 +94,27 @@ bool closes_its_quote(std::string_view text) {
   return false;
 }
 
+/// The name after the `&` or `*` with which `text` begins.
+std::string_view anchor_name(std::string_view text) {
+  return text.empty() ? text : text.substr(1, text.find_first_of(" \t\r\n,[]{}") - 1);
+}
+
+/// Skips the anchor, if `text` begins with one, and the blanks and comments after it.
+std::string_view after_anchor(std::string_view text) {
+  if (!text.starts_with('&')) return text;
+  std::size_t at = text.find_first_not_of(" \t\r\n", anchor_name(text).size() + 1);
+  while (at < text.size() && text[at] == '#') at = text.find_first_not_of(" \t\r\n", text.find('\n', at));
+  return text.substr(std::min(at, text.size()));
+}
+
 class TreeBuilder final : public YAML::EventHandler {
  public:
-  TreeBuilder(std::string_view source, Diagnostics& diagnostics) : places_(source), diagnostics_(diagnostics) {}
+  TreeBuilder(std::string_view source, Diagnostics& diagnostics)
+      : places_(source), diagnostics_(diagnostics), bytes_(source.size()) {}
 
   std::optional<Value> take_root() { return std::move(root_); }
   const Places& places() const { return places_; }
+  const std::vector<std::string>& anchor_names() const { return anchor_names_; }
   /// Where the innermost list or map that is still open began.
   std::optional<Location> open_since() const {
     return open_.empty() ? std::nullopt : std::optional(open_.back().value.at);
@@ -110,30 +128,42 @@ class TreeBuilder final : public YAML::EventHandler {
   }
   void OnDocumentEnd() override {}
 
-  void OnNull(const YAML::Mark& mark, YAML::anchor_t) override {
+  void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
     note_node(mark);
     Value value;
     value.at = places_.at(before_missing(mark));
-    place(std::move(value), mark);
+    place(std::move(value), mark, anchor);
   }
-  void OnAlias(const YAML::Mark& mark, YAML::anchor_t) override { refuse(mark, std::string(kNoAnchors)); }
-  void OnAnchor(const YAML::Mark& mark, const std::string&) override { refuse(mark, std::string(kNoAnchors)); }
-  void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t, const std::string& text) override {
+  void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
+    const AnchoredValues::Anchored* anchored = anchored_.find(anchor);
+    if (!anchored) refuse(mark, "this alias is inside the value that it stands for");
+    const std::string hint = "an alias counts as a copy of its value";
+    if ((nodes_ += anchored->extent.nodes) > kScenarioNodesMax) refuse(mark, too_many_message(), hint);
+    if ((bytes_ += anchored->extent.bytes) > kScenarioBytesMax) refuse(mark, too_large_message(), hint);
+    if (open_.size() + anchored->extent.depth > kScenarioDepthMax) refuse(mark, too_deep_message(), hint);
+    Value value = anchored->value;
+    value.at = places_.at(mark);
+    place(std::move(value), mark, YAML::NullAnchor);
+  }
+  void OnAnchor(const YAML::Mark&, const std::string& name) override { anchor_names_.push_back(name); }
+  void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
+                const std::string& text) override {
     note_node(mark);
     const bool quoted = tag == "!";
-    const char first = places_.byte(mark);
-    if (quoted && (first == '"' || first == '\'') && !closes_its_quote(places_.from(mark)))
+    const std::string_view written = after_anchor(places_.from(mark));
+    if (quoted && (written.starts_with('"') || written.starts_with('\'')) && !closes_its_quote(written))
       refuse(mark, "this quote is never closed");
-    place(Value::scalar(text, quoted, places_.at(mark)), mark);
+    place(Value::scalar(text, quoted, places_.at(mark)), mark, anchor);
   }
-  void OnSequenceStart(const YAML::Mark& mark, const std::string&, YAML::anchor_t,
+  void OnSequenceStart(const YAML::Mark& mark, const std::string&, YAML::anchor_t anchor,
                        YAML::EmitterStyle::value style) override {
-    open(mark, Value::list({}, places_.at(mark)));
+    open(mark, Value::list({}, places_.at(mark)), anchor);
     open_.back().dashes = style == YAML::EmitterStyle::Block;
   }
   void OnSequenceEnd() override { close(); }
-  void OnMapStart(const YAML::Mark& mark, const std::string&, YAML::anchor_t, YAML::EmitterStyle::value) override {
-    open(mark, Value::map(places_.at(mark)));
+  void OnMapStart(const YAML::Mark& mark, const std::string&, YAML::anchor_t anchor,
+                  YAML::EmitterStyle::value) override {
+    open(mark, Value::map(places_.at(mark)), anchor);
   }
   void OnMapEnd() override { close(); }
 
@@ -143,6 +173,8 @@ class TreeBuilder final : public YAML::EventHandler {
     bool dashes = false;                ///< a list with an entry a line
     std::optional<Value::Entry> key{};  ///< of a map: read, and its value not yet
     std::unordered_map<std::string, Location> keys{};
+    YAML::anchor_t anchor = YAML::NullAnchor;
+    std::optional<std::size_t> merge_key{};  ///< the position of `<<` among the entries
   };
 
   [[noreturn]] void refuse(const YAML::Mark& mark, std::string message, std::string hint = {}) {
@@ -152,25 +184,37 @@ class TreeBuilder final : public YAML::EventHandler {
 
   void note_node(const YAML::Mark& mark) {
     if (++nodes_ > kScenarioNodesMax) refuse(mark, too_many_message());
-    if (places_.byte(mark) == '!') diagnostics_.error(places_.at(mark), "tags are not supported: leave it out");
+    if (after_anchor(places_.from(mark)).starts_with('!'))
+      diagnostics_.error(places_.at(mark), "tags are not supported: leave it out");
   }
 
-  void open(const YAML::Mark& mark, Value value) {
+  void open(const YAML::Mark& mark, Value value, YAML::anchor_t anchor) {
     note_node(mark);
     if (awaits_key()) refuse(mark, "a key must be a text, not " + value.describe(), "a bracket may be left open");
     if (open_.size() == kScenarioDepthMax) refuse(mark, too_deep_message());
-    open_.push_back({.value = std::move(value)});
+    open_.push_back({.value = std::move(value), .anchor = anchor});
   }
 
   void close() {
     Value value = std::move(open_.back().value);
+    if (open_.back().merge_key) apply_merge_key(value, *open_.back().merge_key, diagnostics_);
+    keep_anchored(value, open_.back().anchor);
     open_.pop_back();
     put(std::move(value));
   }
 
+  void keep_anchored(const Value& value, YAML::anchor_t anchor) {
+    if (anchor == YAML::NullAnchor) return;
+    anchored_.define(anchor, value);
+    if (anchored_.nodes() <= kScenarioNodesMax) return;
+    diagnostics_.error(value.at, too_many_message(), "a value counts once for each anchor around it");
+    throw Refused();
+  }
+
   bool awaits_key() const { return !open_.empty() && open_.back().value.is_map() && !open_.back().key; }
 
-  void place(Value value, const YAML::Mark& mark) {
+  void place(Value value, const YAML::Mark& mark, YAML::anchor_t anchor) {
+    keep_anchored(value, anchor);
     if (awaits_key()) {
       take_key(std::move(value), mark);
     } else {
@@ -180,8 +224,8 @@ class TreeBuilder final : public YAML::EventHandler {
 
   void take_key(Value value, const YAML::Mark& mark) {
     if (!value.is_scalar()) refuse(mark, "a key must be a text, not " + value.describe());
-    if (value.text == "<<" && !value.quoted) refuse(mark, "merge keys are not supported: write the entries out");
     Open& map = open_.back();
+    if (value.text == "<<" && !value.quoted) map.merge_key = map.value.entries.size();
     const auto [first, fresh] = map.keys.emplace(value.text, value.at);
     const bool in_list = open_.size() > 1 && (open_[open_.size() - 2].dashes || value.text == "group");
     if (!fresh && in_list && value.text == map.value.entries.front().key && value.at.line > first->second.line)
@@ -233,6 +277,9 @@ class TreeBuilder final : public YAML::EventHandler {
   std::vector<Open> open_;
   std::optional<Value> root_;
   std::size_t nodes_ = 0;
+  std::size_t bytes_;  ///< of the source and of the texts that aliases have copied
+  AnchoredValues anchored_;
+  std::vector<std::string> anchor_names_;
 };
 
 struct Translation {
@@ -243,12 +290,12 @@ struct Translation {
 
 constexpr std::string_view kQuoteIt = "a text with special characters needs quotes: \"…\"";
 constexpr std::string_view kIndentation = "check the indentation, and that the line above is complete";
+constexpr std::string_view kNoAnchorName = "expected the name of an anchor after `&` or `*`";
 const Translation kTranslations[] = {
-    {YAML::ErrorMsg::UNKNOWN_ANCHOR, kNoAnchors, ""},
-    {YAML::ErrorMsg::ALIAS_NOT_FOUND, kNoAnchors, ""},
-    {YAML::ErrorMsg::ANCHOR_NOT_FOUND, kNoAnchors, ""},
-    {YAML::ErrorMsg::CHAR_IN_ALIAS, kNoAnchors, ""},
-    {YAML::ErrorMsg::CHAR_IN_ANCHOR, kNoAnchors, ""},
+    {YAML::ErrorMsg::ALIAS_NOT_FOUND, kNoAnchorName, kQuoteIt},
+    {YAML::ErrorMsg::ANCHOR_NOT_FOUND, kNoAnchorName, kQuoteIt},
+    {YAML::ErrorMsg::CHAR_IN_ALIAS, kNoAnchorName, kQuoteIt},
+    {YAML::ErrorMsg::CHAR_IN_ANCHOR, kNoAnchorName, kQuoteIt},
     {YAML::ErrorMsg::TAG_WITH_NO_SUFFIX, "tags are not supported: leave it out", ""},
     {YAML::ErrorMsg::END_OF_VERBATIM_TAG, "tags are not supported: leave it out", ""},
     {YAML::ErrorMsg::CHAR_IN_TAG_HANDLE, "tags are not supported: leave it out", ""},
@@ -282,6 +329,13 @@ void report(const YAML::Exception& failure, const TreeBuilder& builder, Diagnost
   if (in_brackets && places.byte(failure.mark) == '[' && !before.empty() && before.back() != ' ')
     return diagnostics.error(at, "within brackets, a text with `[` needs quotes", "for example \"replica[3]\"");
 
+  if (failure.msg.starts_with(YAML::ErrorMsg::UNKNOWN_ANCHOR)) {
+    const std::string_view name = anchor_name(places.from(failure.mark));
+    return diagnostics.error(
+        at, fmt::format("no anchor `&{}` comes before this alias", name),
+        builder.anchor_names().empty() ? std::string(kQuoteIt) : suggestion(name, builder.anchor_names()));
+  }
+
   for (const Translation& known : kTranslations)
     if (failure.msg.starts_with(known.yaml_cpp))
       return diagnostics.error(at, std::string(known.message), std::string(known.hint));
@@ -290,7 +344,7 @@ void report(const YAML::Exception& failure, const TreeBuilder& builder, Diagnost
 
 bool check_text(std::string_view text, Diagnostics& diagnostics) {
   if (text.size() > kScenarioBytesMax) {
-    diagnostics.error({1, 1}, fmt::format("larger than {} bytes: this is no scenario", kScenarioBytesMax));
+    diagnostics.error({1, 1}, too_large_message());
     return false;
   }
   const std::size_t bad = find_bad_byte(text);

@@ -79,7 +79,8 @@ std::string unit_in_title(const Column& column, const std::string& title) {
 std::optional<int> rank_of_choice(const Column& column, const std::string& chosen, const std::string& title,
                                   std::optional<std::size_t> position) {
   const std::optional<std::size_t> number = chosen_position(chosen);
-  if (title == chosen && !(number && column.number_first)) return kChosenVerbatimRank;
+  // A number is a position, even if it is also a title. Only the keys of JSON records have no positions.
+  if (title == chosen && !(number && position)) return kChosenVerbatimRank;
   if (number) return number == position ? std::optional<int>(kChosenNumberRank) : std::nullopt;
   if (title_key(title) == title_key(chosen)) return kChosenKeyRank;
   const std::string name = split_title(chosen).name;

@@ -45,7 +45,6 @@ struct Column {
   bool nested = false;             ///< `usage.prompt_tokens`
   bool instants = false;           ///< its durations are points in time
   bool count = false;              ///< a title with a unit, such as `tokens (k)`, is something else
-  bool number_first = false;       ///< a `chosen` number is a position even if it is also a title
 };
 
 /// The usual Column::option.

@@ -15,8 +15,8 @@ constexpr std::string_view kRedundantEdgeTitles[] = {"LinkSpeed", "LinkSpeedUnit
 }  // namespace
 
 std::vector<Column> edge_columns(const EdgeTable& table, const GraphColumns& chosen) {
-  std::vector<Column> columns{{.name = "from", .chosen = std::to_string(table.ends[0] + 1), .number_first = true},
-                              {.name = "to", .chosen = std::to_string(table.ends[1] + 1), .number_first = true},
+  std::vector<Column> columns{{.name = "from", .chosen = std::to_string(table.ends[0] + 1)},
+                              {.name = "to", .chosen = std::to_string(table.ends[1] + 1)},
                               {.name = "latency",
                                .kind = QuantityKind::duration,
                                .titles = {"latency", "delay", "rtt", "ping", "round_trip", "round_trip_time",
@@ -26,23 +26,20 @@ std::vector<Column> edge_columns(const EdgeTable& table, const GraphColumns& cho
                                .fallbacks = {"avg"},  // the summary of `ping` has the columns min, avg, max and mdev
                                .chosen = chosen.latency,
                                .option = choice_option("latency"),
-                               .default_unit = "ms",
-                               .number_first = true},
+                               .default_unit = "ms"},
                               {.name = "bandwidth",
                                .kind = QuantityKind::bandwidth,
                                .titles = {"bandwidth", "bw", "bitrate", "throughput", "LinkSpeedRaw"},
                                .words = {"bandwidth", "bw", "bitrate", "throughput"},
                                .words_with_unit = {"capacity", "rate", "speed"},
                                .chosen = chosen.bandwidth,
-                               .option = choice_option("bandwidth"),
-                               .number_first = true}};
+                               .option = choice_option("bandwidth")}};
   columns.push_back({.name = "loss",
                      .kind = QuantityKind::probability,
                      .titles = {"packet_loss", "loss", "loss_rate", "packet_loss_rate", "loss_probability"},
                      .chosen = chosen.loss,
                      .option = choice_option("loss"),
-                     .ordered = true,
-                     .number_first = true});
+                     .ordered = true});
   if (chosen.loss == kNoColumn) columns.back() = {};
   return columns;
 }

@@ -109,14 +109,9 @@ std::vector<StakeRow> read_stake_rows(std::string_view text, const std::optional
                                .fallbacks = {"activated_stake", "active_stake", "effective_balance", "tokens"},
                                .chosen = chosen,
                                .option = choice_option("stake"),
-                               .nested = true,
-                               .number_first = true}};
+                               .nested = true}};
   if (place_column)
-    columns.push_back({.name = "host",
-                       .chosen = place_column,
-                       .option = choice_option("host"),
-                       .nested = true,
-                       .number_first = true});
+    columns.push_back({.name = "host", .chosen = place_column, .option = choice_option("host"), .nested = true});
   const Column status{.titles = {"status", "state", "jailed", "active", "is_active", "delinquent", "slashed"},
                       .nested = true};
   const std::string plain = decoded_text(text);

@@ -35,8 +35,7 @@ HeaderCandidate header_candidate(const SheetRow& row, std::span<const Column> co
   HeaderCandidate candidate;
   if (std::ranges::any_of(row.cells, is_timestamp_cell)) return candidate;
   for (const std::string& cell : row.cells) {
-    const auto is_chosen = [&](const Column& column) { return column.chosen == cell; };
-    if (cell.empty() || (is_number(cell) && std::ranges::none_of(columns, is_chosen))) continue;
+    if (cell.empty() || is_number(cell)) continue;
     for (const ColumnMatch& match : match_title(columns, cell))
       if (candidate.columns.insert(match.column).second)
         candidate.score += columns[match.column].identifies_header ? kIdentifyingScore : 1;
@@ -110,6 +109,17 @@ bool is_units_row(const SheetRow& row, const SheetRow& header, std::span<const C
   return has_unit;
 }
 
+/// pandas gives unnamed columns the titles 0, 1, 2 and so on, which cannot be told from a row of data.
+void note_numbered_titles(const SheetRow& first, FileReport& report) {
+  constexpr std::size_t kColumnsMin = 3;  // `0,1` is an ordinary first row
+  if (first.cells.size() < kColumnsMin) return;
+  for (std::size_t i = 0; i < first.cells.size(); i++)
+    if (first.cells[i] != std::to_string(i)) return;
+  report.notes.push_back(fmt::format(
+      "line {} counts from 0 like a header, but is read as data; the numbers in `columns` are positions from 1",
+      first.line));
+}
+
 /// The header is the row that names most columns. If none does, it is the row above the first one with data, if any.
 TableRows find_layout(Sheet sheet, std::span<const Column> columns, FileReport& report) {
   if (!sheet.log) uncomment_header(sheet, columns);
@@ -121,7 +131,10 @@ TableRows find_layout(Sheet sheet, std::span<const Column> columns, FileReport& 
   const auto top = std::span(rows).first(std::min(rows.size(), kRowsAboveHeaderMax));
   std::optional<std::size_t> header = find_titled_row(top, columns);
   if (!header) header = find_untitled_header(top);
-  if (!header) return table;
+  if (!header) {
+    note_numbered_titles(rows.front(), report);
+    return table;
+  }
   auto below = rows.begin() + static_cast<std::ptrdiff_t>(*header);
   std::move(rows.begin(), below, std::back_inserter(table.captions));
   std::ranges::stable_sort(table.captions, {}, &SheetRow::line);

@@ -94,7 +94,7 @@ class Yaml(BadScenario):
         bomb = "a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n"
         for i in range(1, 12):
             bomb += f"a{i}: &a{i} [{', '.join([f'*a{i - 1}'] * 10)}]\n"
-        self.refuse(bomb + SMALL, "bad.yaml:1:")
+        self.refuse(bomb + SMALL, "bad.yaml:6:", "more than 500000 values")
 
     def test_ten_megabytes_of_nesting(self):
         self.refuse("a: " + "[" * 10_000_000, "bad.yaml")

@@ -66,7 +66,7 @@ TEST_CASE("errors of an override name the override") {
       {"seed.x=1", "error: `x` leads nowhere: there is `7`"},
       {"checks.agreement=1", "error: `agreement` is looked for in a list"},
       {"checks=[a", "error: the value, column 1: "},
-      {"checks=*a", "error: the value, column 1: anchors and aliases are not supported"},
+      {"checks=*a", "error: the value, column 1: no anchor `&a` comes before this alias"},
       {"stop_at", "error: this is not of the form `path=value`"},
       {"=1", "error: this is not of the form `path=value`"},
       {"a..b=1", "error: this is not of the form `path=value`"},

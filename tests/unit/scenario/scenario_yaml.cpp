@@ -77,13 +77,35 @@ TEST_CASE("windows line ends and quotes within quotes are no trouble") {
   CHECK(meaning(parsed("a: 1\r\nb: 'it''s'\r\nc: \"\\\"\\u00e9\"\r\n")) == "{<a>:<1>,<b>:<it's>,<c>:<\"é>,}");
 }
 
+TEST_CASE("aliases and merge keys mean the same as the values written out") {
+  for (const auto& [brief, full] : {
+           std::pair("[&x 1, *x, &x '2', *x, &n ~, *n]", "[1, 1, '2', '2', ~, ~]"),
+           std::pair("[&x [&y a, *y], *x, {*y : 1}]", "[[a, a], [a, a], {a: 1}]"),
+           std::pair("[&x {a: 1, b: 1, c: 1}, {a: 2, <<: *x, c: 2}]", "[{a: 1, b: 1, c: 1}, {a: 2, b: 1, c: 2}]"),
+           std::pair("{<<: [{a: 1}, {a: 2, b: 2}]}", "{a: 1, b: 2}"),
+           std::pair("[&x {<<: {a: 1}}, {<<: *x}]", "[{a: 1}, {a: 1}]"),
+           std::pair("{<<: {a: {b: 1}}, a: {c: 1}}", "{a: {c: 1}}"),
+       })
+    CHECK(meaning(parsed(brief)) == meaning(parsed(full)));
+  CHECK(parsed(write_yaml(parsed("'<<': {a: 1}"))).find("<<") != nullptr);
+}
+
+TEST_CASE("the copies of aliases count against the limits") {
+  const std::string deep = "a: &x " + std::string(31, '[') + std::string(31, ']');
+  CHECK(first_error(deep + "\nb: *x") == "accepted");
+  CHECK(first_error(deep + "\nb: [*x]") == "2:5 lists and maps are nested more than 32 deep");
+  const std::string large = "a: &x " + std::string(kScenarioBytesMax / 4, 'y');
+  CHECK(first_error(large + "\nb: [*x, *x, *x]") == "2:13 larger than 4194304 bytes: this is no scenario");
+}
+
 TEST_CASE("what could be understood in two ways is refused") {
   CHECK(first_error("a: 1\nb: 2\na: 3\n") == "3:1 the key `a` is given twice");
   CHECK(first_error("x: {a: 1, b: 2, \"a\": 3}\n") == "1:17 the key `a` is given twice");
-  CHECK(first_error("a: &x 1\nb: *x\n") == "1:4 anchors and aliases are not supported: write the value out");
-  CHECK(first_error("a: &x [*x]\n") == "1:4 anchors and aliases are not supported: write the value out");
-  CHECK(first_error("a: *x\n") == "1:4 anchors and aliases are not supported: write the value out");
-  CHECK(first_error("a: {<<: {b: 1}}\n") == "1:5 merge keys are not supported: write the entries out");
+  CHECK(first_error("a: &x [*x]\n") == "1:8 this alias is inside the value that it stands for");
+  CHECK(first_error("a: *x\n") == "1:4 no anchor `&x` comes before this alias");
+  CHECK(first_error("a: {<<: [[]]}\n") == "1:10 expected a map or a list of maps after `<<`, found a list");
+  CHECK(first_error("a: &x !!int 3\n") == "1:4 tags are not supported: leave it out");
+  CHECK(first_error("a: &x \"b\n") == "1:4 this quote is never closed");
   CHECK(first_error("a: !!int 3\n") == "1:4 tags are not supported: leave it out");
   CHECK(first_error("a: ! 3\n") == "1:4 tags are not supported: leave it out");
   CHECK(first_error("a: !<x> [1]\n") == "1:4 tags are not supported: leave it out");
@@ -221,9 +243,10 @@ TEST_CASE("any document is read back as it was written") {
 }
 
 TEST_CASE("no text whatever makes the reader crash") {
-  static constexpr std::string_view kPieces[] = {
-      "a",  "1",  " ",  "  ", "\n",  "\n  ",  "- ", ": ", "? ", "[",  "]",  "{", "}",  ",", "\"",   "'",   "&a",
-      "*a", "!t", "| ", "> ", "---", "...\n", "#",  "%",  "~",  "\t", "<<", "é", "\\", ":", "key:", "\r\n"};
+  static constexpr std::string_view kPieces[] = {"a",   "1",    " ",  "  ", "\n", "\n  ", "- ",  ": ",    "? ",
+                                                 "[",   "]",    "{",  "}",  ",",  "\"",   "'",   "&a",    "&a ",
+                                                 "*a ", "<<: ", "*a", "!t", "| ", "> ",   "---", "...\n", "#",
+                                                 "%",   "~",    "\t", "<<", "é",  "\\",   ":",   "key:",  "\r\n"};
   Random random(Stream(1, "yaml fuzz"));
   int refused = 0;
   for (int i = 0; i < 20000; i++) {
