@@ -13,5 +13,11 @@ void set_reproducing_command(std::string command);
 
 }  // namespace conclave
 
+#ifdef __FILE_NAME__
+#define CONCLAVE_FILE_NAME __FILE_NAME__
+#else  // GCC 11
+#define CONCLAVE_FILE_NAME __FILE__
+#endif
+
 #define CONCLAVE_ASSERT(condition) \
-  ((condition) ? void() : ::conclave::fail_assertion(#condition, __FILE_NAME__, __LINE__))
+  ((condition) ? void() : ::conclave::fail_assertion(#condition, CONCLAVE_FILE_NAME, __LINE__))
