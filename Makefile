@@ -50,16 +50,19 @@ GO := golang-go
 TOOLS := clang clang-format clang-tidy libclang-dev llvm-dev libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help pipeline quick fetched envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-slow test-all test-times test-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden site pictures docs format clean closed-forms big figures
+.PHONY: help pipeline quick fetched sanitize-engine envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-slow test-all test-times test-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden site pictures docs format clean closed-forms big figures
 
 # Installs what is missing of the packages in $(1). This and the build take a lock, so that several targets can run at once.
+# apt-get gets no input and keeps changed configuration files, so that it cannot wait for the answer to a hidden question.
 define install
-	@missing=""; for p in $(1); do dpkg-query -W -f='$${Status}' $$p 2>/dev/null | grep -q 'ok installed' || missing="$$missing $$p"; done; \
+	@if ! command -v apt-get >/dev/null; then \
+	  echo "apt-get was not found, so nothing is installed. This step needs the equivalents of these Debian packages:" $(1); exit 0; fi; \
+	missing=""; for p in $(1); do dpkg-query -W -f='$${Status}' $$p 2>/dev/null | grep -q 'ok installed' || missing="$$missing $$p"; done; \
 	if [ -n "$$missing" ]; then \
-	  sudo=""; if [ "$$(id -u)" -ne 0 ]; then sudo=sudo; fi; \
+	  apt="env DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l apt-get"; if [ "$$(id -u)" -ne 0 ]; then apt="sudo $$apt"; fi; \
 	  echo "installing:$$missing"; \
-	  { flock 9 && $$sudo apt-get update -qq && \
-	    DEBIAN_FRONTEND=noninteractive $$sudo apt-get install -y -qq --no-install-recommends $$missing >/dev/null; } 9<Makefile; \
+	  { flock 9 && $$apt update -qq && \
+	    $$apt install -y -qq --no-install-recommends -o Dpkg::Options::=--force-confold $$missing >/dev/null; } 9<Makefile </dev/null; \
 	fi
 endef
 
@@ -74,6 +77,7 @@ tools: packages ## install what check, matrix and fuzz need as well
 
 build: packages ## configure and build (TYPE=Release, BUILD=build)
 	@mkdir -p $(BUILD); flock $(BUILD) cmake -S . -B $(BUILD) -G Ninja -DCMAKE_BUILD_TYPE=$(TYPE) -DCONCLAVE_BUILD_MUTANTS=$(MUTANTS) $(CMAKE_FLAGS) >$(BUILD)/configure.log 2>&1 || { cat $(BUILD)/configure.log; exit 1; }
+	@[ -e $(BUILD)/conclave ] || echo "The first build of the program takes 11 to 30 minutes of CPU time, which up to $(JOBS) cores share."
 	@flock $(BUILD) cmake --build $(BUILD) -j $(JOBS) $(TARGET)
 
 run: TARGET := --target conclave
@@ -144,8 +148,8 @@ test: test-packages build ## build and test every feature, without the mutants a
 quick: test
 
 test-slow test-all: MUTANTS := ON
-test-slow: test-packages build ## only the mutants, the slow tests, and the generators and searches at their full size
-	@$(CTEST) -L slow
+test-slow: test-packages build ## only the mutants, the slow tests, and the generators and searches at their full size (EXCEPT=regex)
+	@$(CTEST) -L slow $(if $(value EXCEPT),-E '$(value EXCEPT)')
 
 test-all: test-packages build ## all tests and `make frameworks`; prints the slowest build steps and tests
 	@status=0; ($(CTEST)) || status=$$?; $(FRAMEWORKS) || status=$$?; /usr/bin/python3 tests/times/slowest.py $(BUILD); exit $$status
@@ -255,6 +259,10 @@ matrix: tools ## the scenarios under gcc and clang, Debug and Release, and on De
 
 sanitize: races ## the tests under the address and undefined-behaviour sanitizers, and `make races`
 	@$(MAKE) --no-print-directory test-all BUILD=build-sanitize TYPE=RelWithDebInfo CMAKE_FLAGS=-DCONCLAVE_SANITIZE=ON
+
+sanitize-engine: TARGET := --target conclave_sanitized
+sanitize-engine: build ## the shipped scenarios, with only the engine's folders under the address and undefined-behaviour sanitizers
+	@tests/sanitized/run.sh $(BUILD)/tests/sanitized/conclave_sanitized
 
 races: ## the windowed executor on several threads, under ThreadSanitizer
 	@$(MAKE) --no-print-directory build BUILD=build-races TYPE=None TARGET="--target conclave" \

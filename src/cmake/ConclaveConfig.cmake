@@ -21,13 +21,17 @@ function(conclave_import_target target)
     return()
   endif()
   list(TRANSFORM ARGN PREPEND ${CONCLAVE_PREFIX}/lib/ OUTPUT_VARIABLE archives)
+  set(yaml yaml-cpp)
+  if(TARGET yaml-cpp::yaml-cpp)  # since version 0.8
+    set(yaml yaml-cpp::yaml-cpp)
+  endif()
   add_library(${target} INTERFACE IMPORTED)
   target_compile_features(${target} INTERFACE cxx_std_20)
   target_compile_options(${target} INTERFACE -ffp-contract=off)
   target_include_directories(${target} INTERFACE ${CONCLAVE_PREFIX}/include/conclave)
   target_link_libraries(${target} INTERFACE
     -Wl,--whole-archive ${archives} -Wl,--no-whole-archive
-    PkgConfig::CONCLAVE_NEEDS fmt::fmt yaml-cpp SQLiteCpp nlohmann_json::nlohmann_json Eigen3::Eigen Threads::Threads
+    PkgConfig::CONCLAVE_NEEDS fmt::fmt ${yaml} SQLiteCpp nlohmann_json::nlohmann_json Eigen3::Eigen Threads::Threads
     ${CMAKE_DL_LIBS})
   set_target_properties(${target} PROPERTIES INTERFACE_LINK_DEPENDS "${archives}" CONCLAVE_SHARE ${CONCLAVE_PREFIX}/share/conclave)
 endfunction()

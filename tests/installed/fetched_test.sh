@@ -10,19 +10,11 @@ trap 'rm -rf "$folder"' EXIT
 cd "$folder"
 "$program" new protocol ledger --from "file://$(git -C "$source" rev-parse --path-format=absolute --git-common-dir)" >/dev/null
 grep -q "GIT_TAG $(git -C "$source" rev-parse HEAD) " ledger/CMakeLists.txt
-cat "$source/tests/installed/planted_faults.cpp" >>ledger/ledger.cpp
+cat "$source/tests/sanitized/planted_faults.cpp" >>ledger/ledger.cpp
 # Undefined behaviour traps, which compiles faster than a message does. ASan then prints the stack.
 export ASAN_OPTIONS=handle_sigill=1
 cmake -S ledger -B ledger/build -G Ninja -DCMAKE_BUILD_TYPE=None -DCMAKE_CXX_FLAGS="-Og -fsanitize-undefined-trap-on-error" \
       -DCONCLAVE_SANITIZE=ON -DCMAKE_DISABLE_FIND_PACKAGE_Conclave=ON >/dev/null
 cmake --build ledger/build --target ledger_conclave ledger_conclave_quorum_one_too_small | tail -n 1
-for fault in heap-buffer-overflow heap-use-after-free ILL; do
-  if report=$(PLANTED_FAULT=$fault ledger/build/ledger_conclave --version 2>&1) || [[ $report != *"AddressSanitizer: $fault"* ]]; then
-    echo "the sanitizers miss the planted fault $fault: $report"
-    exit 1
-  fi
-done
 ctest --test-dir ledger/build --output-on-failure | tail -n 4
-# The scenarios with a thousand agents would take an hour under the sanitizers.
-mapfile -t folders < <(find "$source/scenarios" -mindepth 1 -maxdepth 1 -type d ! -name thousands | sort)
-ledger/build/ledger_conclave test "${folders[@]}" | grep -v '^✔'
+"$source/tests/sanitized/run.sh" ledger/build/ledger_conclave

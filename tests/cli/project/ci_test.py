@@ -9,6 +9,7 @@ from support import PROJECT, CliTest
 
 MAKE = """#!/bin/sh
 case " $BROKEN " in *" $1 "*) exit 2;; esac
+echo "make $*"
 [ "$1" = test ] || exit 0
 echo "100% tests passed, 0 tests failed out of 3"
 [ -z "$SKIPPED_TEST" ] || printf 'The following tests did not run:\\n\\t  2 - cli: %s (Skipped)\\n' "$SKIPPED_TEST"
@@ -16,11 +17,11 @@ echo "100% tests passed, 0 tests failed out of 3"
 
 
 class Ci(CliTest):
-    def ci(self, namespaces=True, **variables):
+    def ci(self, *arguments, namespaces=True, **variables):
         self.write("bin/make", MAKE).chmod(0o755)
         self.write("bin/unshare", f"#!/bin/sh\nexit {0 if namespaces else 1}\n").chmod(0o755)
         environment = {"PATH": f"{self.folder}/bin:{os.environ['PATH']}", **variables}
-        return subprocess.run([str(PROJECT / ".ci/run")], env=environment, capture_output=True, text=True)
+        return subprocess.run([str(PROJECT / ".ci/run"), *arguments], env=environment, capture_output=True, text=True)
 
     def test_prints_durations_and_ends_with_the_summary_of_ctest(self):
         output = self.expect(0, self.ci()).stdout
@@ -28,12 +29,20 @@ class Ci(CliTest):
         self.assertEqual("100% tests passed, 0 tests failed out of 3", output.splitlines()[-1])
 
     def test_each_step_can_fail_and_can_be_skipped_by_name(self):
-        steps = {"build": "build", "page": "page", "lint": "lint", "packages": "outside", "sanitizers": "fetched", "tests": "test",
-                 "slow": "test-slow", "tables": "tables", "interpreters": "interpreters"}
+        steps = {"build": "build", "page": "page", "lint": "lint", "packages": "outside", "sanitizers": "sanitize-engine",
+                 "tests": "test", "slow": "test-slow", "interpreters": "interpreters"}
         for step, target in steps.items():
             self.assertRegex(self.expect(1, self.ci(BROKEN=target)).stdout, f"{step} +FAILED")
             self.assertRegex(self.expect(0, self.ci(BROKEN=target, CI_SKIP=step)).stdout, f"{step} +skipped by CI_SKIP")
         self.assertIn("unknown step", self.expect(2, self.ci(CI_SKIP="lnit")).stderr)
+
+    def test_the_complete_mode_adds_steps_and_tests(self):
+        for step in ("tables", "fetched", "swarm", "scaling", "frameworks"):
+            self.assertRegex(self.expect(0, self.ci(BROKEN=step)).stdout, f"--complete +would add .*{step}")
+            self.assertRegex(self.expect(1, self.ci("--complete", BROKEN=step)).stdout, f"{step} +FAILED")
+        self.assertRegex(self.ci().stdout, "make test-slow .* EXCEPT=.*, in full\n")
+        self.assertRegex(self.ci("--complete").stdout, "make test-slow .* EXCEPT=\n")
+        self.assertIn("`--complete`", self.expect(2, self.ci("--all")).stderr)
 
     def test_a_skipped_test_fails(self):
         self.assertRegex(self.expect(1, self.ci(SKIPPED_TEST="maelstrom_go")).stdout, "maelstrom_go +FAILED")

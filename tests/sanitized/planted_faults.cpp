@@ -1,5 +1,4 @@
-// Faults that the sanitizers must report. fetched_test.sh appends this file to a project, and selects one by
-// PLANTED_FAULT.
+// Faults that the sanitizers must report. run.sh selects one by PLANTED_FAULT.
 
 #include <cstdlib>
 #include <limits>
