@@ -25,7 +25,7 @@ constexpr std::uint64_t combine(std::uint64_t hash, std::uint64_t value) {
   return mix(hash + 0x9e3779b97f4a7c15u) ^ value;
 }
 
-std::uint64_t counted(AgentSet agents) {
+std::uint64_t size_of_set(AgentSet agents) {
   return static_cast<std::uint64_t>(std::min(std::popcount(agents), kAgentsCounted));
 }
 
@@ -156,7 +156,7 @@ void StateCoverage::note_emitted(const Event& event) {
   if (known == contents.end()) known = contents.insert(known, {hash, 0});
   known->agents |= only(event.agent);
   std::uint64_t feature = std::uint64_t{instance} << 32 | record.type->tag;
-  for (const EventContent& content : contents) feature = combine(feature, counted(content.agents));
+  for (const EventContent& content : contents) feature = combine(feature, size_of_set(content.agents));
   reach(feature);
 }
 
@@ -179,8 +179,8 @@ void StateCoverage::note_support(const Event& event, std::uint64_t slot, std::ui
   std::uint32_t conflict = rivals.size() > 1 ? 1 : 0;
   for (const Rival& rival : rivals) {
     const std::uint64_t standing = rival.decided ? 2 : rival.certified ? 1 : 0;
-    feature = combine(feature, counted(rival.holders) << 4 | standing << 2 | (rival.view > rival.first_view ? 2u : 0u) |
-                                   (rival.view >= own->view ? 1u : 0u));
+    feature = combine(feature, size_of_set(rival.holders) << 4 | standing << 2 |
+                                   (rival.view > rival.first_view ? 2u : 0u) | (rival.view >= own->view ? 1u : 0u));
     if (&rival == &*own) continue;
     if (support != Support::held && rival.holders != 0 && rival.first_view >= own->first_view)
       conflict = std::max(conflict, 2u);
@@ -196,7 +196,7 @@ void StateCoverage::raise_conflict(std::uint32_t degree, Time at) {
   if (degree < 2) return;
   std::vector<std::uint64_t> facts;
   for (const auto& [tag, senders] : senders_) {
-    facts.push_back(combine(tag, counted(senders.agents) * 2 + senders.later_view));
+    facts.push_back(combine(tag, size_of_set(senders.agents) * 2 + senders.later_view));
     for (const std::uint64_t other : facts) reach(combine(combine(degree, other), facts.back()));
   }
 }
