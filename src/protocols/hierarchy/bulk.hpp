@@ -1,5 +1,5 @@
-// Data that travel beside the messages. What is small goes as any message does; what is large would keep every message
-// behind it waiting, heartbeats too, so it is a transfer, which shares the links.
+// Sends the inputs and results of tasks. Small data travel as ordinary messages. Large data would block the messages
+// behind them, including heartbeats, so they travel as transfers, which share the links.
 #pragma once
 
 #include <vector>
@@ -9,10 +9,10 @@
 
 namespace conclave {
 
-/// A message is bulk when it carries more than this.
+/// Data above this size are sent as a transfer.
 inline constexpr std::uint64_t kBulkBytes = 1 << 12;
 
-/// Names of what a member of a hierarchy has under way.
+/// The names in the WorkKeys of a member's computations and transfers.
 enum HierarchyWork : std::uint32_t { kComputation, kOrderSent, kResultSent, kLoanSent, kDataSent };
 
 /// The largest result of a task.
@@ -23,7 +23,7 @@ constexpr bool travels_directly(std::uint64_t bytes, bool direct_data) {
   return direct_data && bytes > kBulkBytes;
 }
 
-/// Bytes whose content does not matter. A Filler alone holds no more than 4 GiB.
+/// Returns filler of this size, in pieces, because one Filler holds less than 4 GiB.
 inline std::vector<Filler> payload(std::uint64_t bytes) {
   std::vector<Filler> pieces(bytes / UINT32_MAX, Filler{UINT32_MAX});
   if (bytes % UINT32_MAX > 0) pieces.push_back({static_cast<std::uint32_t>(bytes % UINT32_MAX)});
@@ -36,7 +36,8 @@ inline std::uint64_t size_of(const std::vector<Filler>& payload) {
   return bytes;
 }
 
-/// Sends a message that carries so much. True if it is a transfer, whose end comes back under `key`.
+/// Sends `body`, which carries `bytes` of data. Returns true if it became a transfer, whose end is reported under
+/// `key`.
 inline bool send_data(AgentId to, RecordPtr body, std::uint64_t bytes, WorkKey key, Outbox& out) {
   const bool bulk = bytes > kBulkBytes;
   bulk ? out.transfer(key, to, bytes, std::move(body)) : out.send(to, std::move(body));

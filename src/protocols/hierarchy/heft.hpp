@@ -1,5 +1,5 @@
-// HEFT (Topcuoglu, Hariri, Wu 2002): which tasks are urgent, and a schedule made before a job begins, with all that is
-// known then. The schedule is a baseline for those who decide as they go.
+// HEFT (Topcuoglu, Hariri, Wu 2002): task priorities, and a static schedule that is computed before a job begins. The
+// schedule is a baseline for dynamic schedulers.
 #pragma once
 
 #include <vector>
@@ -9,12 +9,12 @@
 
 namespace conclave {
 
-/// By task: its upward rank, the mean time from its beginning to the end of the job. Who is urgent has most.
+/// Returns each task's upward rank: the mean time from its start to the end of the job. A higher rank is more urgent.
 std::vector<Duration> upward_ranks(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
                                    const PredictionFacts& facts);
 
-/// By task: the worker that should do it. Tasks are taken by their upward rank; each goes where it ends first, also
-/// between tasks that are there already. Requires workers among the nodes, who report to the root.
+/// Returns the worker for each task. In order of upward rank, each task goes to the worker that finishes it first,
+/// possibly in a gap between scheduled tasks. Requires that `nodes` has workers directly below the root.
 std::vector<AgentId> plan_by_heft(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
                                   const PredictionFacts& facts);
 
@@ -22,15 +22,15 @@ SchedulingProblem scheduling_problem(const std::vector<JobTask>& tasks, const st
                                      const PredictionFacts& facts);
 /// `speed` is assumed if the problem has no workers.
 std::vector<Duration> upward_ranks(const SchedulingProblem& problem, std::uint64_t speed = 1);
-/// Requires workers. Without `insertion`, a task goes after all that its worker has already.
+/// Requires at least one worker. Without `insertion`, a task follows all tasks already scheduled on its worker.
 std::vector<AgentId> plan_by_heft(const SchedulingProblem& problem, bool insertion = true);
-/// The same with the start times, after each worker's backlog.
+/// Like plan_by_heft(), but also returns the start times, which follow each worker's backlog.
 JobSchedule heft_schedule(const SchedulingProblem& problem, bool insertion = true);
 
-/// Tasks times members of a job that is planned task by task.
+/// The limit on tasks times members up to which a job is planned task by task.
 inline constexpr std::uint64_t kPlannedMost = 100'000;
-/// The workers of a HEFT schedule, to be used only if that is faster. None if another job is open, an estimate is
-/// uncertain, or tasks times members exceed `plan_up_to`.
+/// Returns the workers of a HEFT schedule, marked `only_if_faster`. The result is empty if another job is open, an
+/// estimate is uncertain, or tasks times members exceed `plan_up_to`.
 JobSchedule tentative_heft(const SchedulingProblem& problem, std::uint64_t plan_up_to);
 
 }  // namespace conclave

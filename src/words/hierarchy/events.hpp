@@ -1,7 +1,7 @@
-// What hierarchies emit: the vocabulary shared by their protocols, their checkers and their outcome.
+// The events that hierarchies emit, and that their checkers and their outcome read.
 //
 // Quantities are integers: suitability, criticality and shares in thousandths, work in floating-point operations, time
-// in nanoseconds. So no result of a hierarchy hangs on floating point.
+// in nanoseconds. So these values do not depend on floating-point rounding.
 #pragma once
 
 #include <array>
@@ -18,7 +18,7 @@
 
 namespace conclave {
 
-/// An agent says what it can do, whether or not that is true. The first ability is that of leading.
+/// An agent declares its abilities, truthfully or not. The first ability is leadership.
 struct ProfileDeclared : RecordOf<ProfileDeclared> {
   static constexpr std::string_view kName = "profile_declared";
   std::vector<std::uint32_t> abilities;  ///< by skill, 0 to 100
@@ -31,16 +31,16 @@ struct ProfileDeclared : RecordOf<ProfileDeclared> {
   }
 };
 
-/// A root has looked at a job before planning it.
+/// A root has analysed a job's task graph before planning it.
 struct TaskAnalysed : RecordOf<TaskAnalysed> {
   static constexpr std::string_view kName = "task_analysed";
   std::uint64_t job = 0;
   std::uint64_t tasks = 0;
   std::uint64_t edges = 0;
-  std::uint64_t work_flops = 0;    ///< T1: of all tasks
-  std::uint64_t span_flops = 0;    ///< T∞: of the longest chain
-  std::uint64_t width = 0;         ///< most tasks that are equally deep
-  std::uint64_t cut_bytes = 0;     ///< on all edges: what crosses the network when no two tasks share a place
+  std::uint64_t work_flops = 0;    ///< T1: the work of all tasks
+  std::uint64_t span_flops = 0;    ///< T∞: the work on the critical path
+  std::uint64_t width = 0;         ///< the largest number of tasks at one depth
+  std::uint64_t cut_bytes = 0;     ///< the data on all edges, which cross the network if no two tasks share a worker
   std::uint64_t failure_cost = 0;  ///< of all tasks
   std::uint64_t uncertainty = 0;   ///< of the work, in thousandths of it
   static void fields(auto& self, auto& field) {
@@ -62,12 +62,12 @@ struct StructureDesigned : RecordOf<StructureDesigned> {
   Epoch epoch;
   std::string structure;  ///< flat, tree, deep, teams, hybrid
   std::uint32_t members = 0;
-  std::uint32_t managers = 0;  ///< the root among them
+  std::uint32_t managers = 0;  ///< including the root
   std::uint32_t levels = 0;    ///< below the root
-  std::uint32_t span = 0;      ///< most that report to one
+  std::uint32_t span = 0;      ///< the largest number of subordinates of one manager
   std::string reason;
   std::string
-      quicker;  ///< another structure, and how long the job should take in both; empty if it is not a fifth less
+      quicker;  ///< a structure that is predicted to take at least 20% less time, with both makespans; else empty
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("structure", self.structure);
@@ -80,7 +80,7 @@ struct StructureDesigned : RecordOf<StructureDesigned> {
   }
 };
 
-/// What an agent lacks for a role, and how that is made up: its work takes longer in the proportion of needs to has.
+/// A skill in which an agent falls short of its role. Its work takes longer by the factor `needs` / `has`.
 struct Adaptation {
   std::uint32_t skill = 0;
   std::uint32_t has = 0;
@@ -101,7 +101,7 @@ struct RoleAssigned : RecordOf<RoleAssigned> {
   std::string role;
   AgentId holder = kNobody;
   std::uint32_t suitability = 0;  ///< in thousandths
-  std::uint32_t confidence = 0;   ///< in thousandths: how much of what it claims has been seen
+  std::uint32_t confidence = 0;   ///< in its declared ability, in thousandths; grows with the observed tasks
   std::uint32_t expected = 0;     ///< pace at the role, in thousandths of a fully able agent's
   std::vector<std::uint32_t> demand;
   std::vector<Adaptation> adaptations;
@@ -138,7 +138,7 @@ struct RoleUnassigned : RecordOf<RoleUnassigned> {
   }
 };
 
-/// One who lacked the ability does the work of a role that nobody holds.
+/// A member without the required ability executes a task of a vacant role.
 struct FallbackExecuted : RecordOf<FallbackExecuted> {
   static constexpr std::string_view kName = "fallback_executed";
   std::uint64_t job = 0;
@@ -160,10 +160,10 @@ struct AssignmentCertified : RecordOf<AssignmentCertified> {
   std::string stage;   ///< managers, workers
   std::string method;  ///< greedy, optimal
   std::vector<std::string> roles;
-  std::vector<std::uint64_t> counts;           ///< by role: how many are wanted
-  std::vector<std::uint64_t> leasts;           ///< by role: how many of these it must have
-  std::vector<std::uint64_t> penalties;        ///< by role: cost of one left empty
-  std::vector<std::uint64_t> least_penalties;  ///< by role: cost of one left empty of those it must have
+  std::vector<std::uint64_t> counts;           ///< by role: the desired number of holders
+  std::vector<std::uint64_t> leasts;           ///< by role: the minimum number of holders
+  std::vector<std::uint64_t> penalties;        ///< by role: the cost of each vacancy
+  std::vector<std::uint64_t> least_penalties;  ///< by role: the cost of each vacancy below the minimum
   std::vector<AgentId> agents;
   std::vector<std::uint64_t> slots;  ///< by agent: roles that it may hold
   std::uint32_t resources = 0;
@@ -171,9 +171,9 @@ struct AssignmentCertified : RecordOf<AssignmentCertified> {
   std::vector<std::uint64_t> capacities;      ///< by agent and resource
   std::vector<std::int64_t> costs;            ///< by role and agent; negative where the role cannot be given
   std::vector<std::vector<AgentId>> holders;  ///< by role
-  std::int64_t cost = 0;                      ///< of these holders and of what is left empty
+  std::int64_t cost = 0;                      ///< the total for the holders and the vacancies
   std::int64_t bound = 0;                     ///< no assignment costs less
-  std::vector<std::int64_t> role_duals;       ///< by role; empty when nothing is claimed
+  std::vector<std::int64_t> role_duals;       ///< by role; empty unless optimality is claimed
   std::vector<std::int64_t> agent_duals;      ///< by agent
   std::vector<std::int64_t> resource_duals;   ///< by agent and resource
   static void fields(auto& self, auto& field) {
@@ -200,13 +200,13 @@ struct AssignmentCertified : RecordOf<AssignmentCertified> {
   }
 };
 
-/// What the root expects of a job, said before any of it is done.
+/// The root's prediction for a job, made before the job starts.
 struct PerformancePredicted : RecordOf<PerformancePredicted> {
   static constexpr std::string_view kName = "performance_predicted";
   Epoch epoch;
   std::uint64_t job = 0;
   Duration makespan{};
-  Duration lower{};             ///< max(T1 / P, T∞): nobody is faster
+  Duration lower{};             ///< max(T1 / P, T∞): a lower bound on the makespan
   Duration upper{};             ///< not exceeded if the job runs alone and without faults; 0 if there is no bound
   std::uint64_t messages = 0;   ///< of the job, without heartbeats, if nothing fails
   std::uint64_t load_mean = 0;  ///< busy share of a worker, in thousandths of the makespan
@@ -225,13 +225,13 @@ struct PerformancePredicted : RecordOf<PerformancePredicted> {
   }
 };
 
-/// An agent has taken its place: it knows to whom it reports.
+/// An agent has taken its place in the organisation.
 struct MemberJoined : RecordOf<MemberJoined> {
   static constexpr std::string_view kName = "member_joined";
   Epoch epoch;
   std::uint32_t position = 0;
-  AgentId manager = kNobody;  ///< nobody above the root
-  std::uint32_t reports = 0;  ///< that report to it
+  AgentId manager = kNobody;  ///< kNobody for the root
+  std::uint32_t reports = 0;  ///< the number of its subordinates
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("position", self.position);
@@ -258,7 +258,7 @@ struct ResultLost : RecordOf<ResultLost> {
   }
 };
 
-/// A root has heard from everybody below it.
+/// All of a root's subordinates have joined, or `join_within` has expired.
 struct StructureReady : RecordOf<StructureReady> {
   static constexpr std::string_view kName = "structure_ready";
   Epoch epoch;
@@ -269,7 +269,7 @@ struct StructureReady : RecordOf<StructureReady> {
   }
 };
 
-/// An order or a report of an epoch that is over has been turned away.
+/// A member has rejected a message from an outdated epoch.
 struct StaleRefused : RecordOf<StaleRefused> {
   static constexpr std::string_view kName = "stale_refused";
   AgentId sender = kNobody;
@@ -284,19 +284,19 @@ struct StaleRefused : RecordOf<StaleRefused> {
   }
 };
 
-/// A detector has not heard from an agent for too long.
+/// A failure detector's timeout for an agent has expired.
 struct Suspected : RecordOf<Suspected> {
   static constexpr std::string_view kName = "suspected";
   AgentId suspect = kNobody;
-  Duration silence{};  ///< since it was heard from, or since it has been watched
+  Duration silence{};  ///< since the suspect's last message, or since monitoring began
   static void fields(auto& self, auto& field) {
     field("suspect", self.suspect);
     field("silence", self.silence);
   }
 };
 
-/// A member has caught another one at what it must not do: `forged result`, `false result`, `tasks kept too long`,
-/// `false alarms`, `work for one report only`, `blame for others`.
+/// A member accuses another of an offence: `forged result`, `false result`, `tasks kept too long`, `false alarms`,
+/// `work for one report only` or `blame for others`.
 struct MemberAccused : RecordOf<MemberAccused> {
   static constexpr std::string_view kName = "member_accused";
   AgentId accused = kNobody;
@@ -326,7 +326,7 @@ struct AbilityObserved : RecordOf<AbilityObserved> {
   }
 };
 
-/// A team leader takes tasks that wait with another one.
+/// A team leader has borrowed a waiting task from another leader.
 struct WorkTaken : RecordOf<WorkTaken> {
   static constexpr std::string_view kName = "work_taken";
   AgentId from = kNobody;
@@ -339,7 +339,7 @@ struct WorkTaken : RecordOf<WorkTaken> {
   }
 };
 
-/// An elector begins to look for a new root.
+/// An elector starts the election of a new root.
 struct ElectionCalled : RecordOf<ElectionCalled> {
   static constexpr std::string_view kName = "election_called";
   Epoch known;
@@ -350,7 +350,7 @@ struct ElectionCalled : RecordOf<ElectionCalled> {
   }
 };
 
-/// An elector stands at the root from here on.
+/// An elector has become the root.
 struct LeaderElected : RecordOf<LeaderElected> {
   static constexpr std::string_view kName = "leader_elected";
   static constexpr bool kDecision = true;
@@ -382,9 +382,9 @@ struct Reorganised : RecordOf<Reorganised> {
   Epoch epoch;
   std::string reason;
   AgentId about = kNobody;
-  bool forced = false;  ///< somebody has gone or come; otherwise the root could have left things as they were
-  Duration gain{};      ///< that is expected of a change which is not forced
-  Duration price{};     ///< of the hand-over, likewise
+  bool forced = false;  ///< the change was necessary, as when a member leaves or joins
+  Duration gain{};      ///< the expected saving, unless the change is forced
+  Duration price{};     ///< the expected cost of the hand-over, unless the change is forced
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("reason", self.reason);
@@ -395,13 +395,13 @@ struct Reorganised : RecordOf<Reorganised> {
   }
 };
 
-/// A manager has lost a report, or work of its own has failed, and it stops the work of a report. What comes to a halt
-/// last was begun first.
+/// After losing a subordinate, a manager stops the work of that one or of another. The subordinates of one incident are
+/// stopped in the reverse order of their start.
 struct WorkStopped : RecordOf<WorkStopped> {
   static constexpr std::string_view kName = "work_stopped";
   std::uint64_t incident = 0;
   AgentId report = kNobody;
-  std::uint32_t order = 0;  ///< of its start among the reports
+  std::uint32_t order = 0;  ///< the subordinate's position in the order of starting
   std::uint64_t tasks = 0;
   static void fields(auto& self, auto& field) {
     field("incident", self.incident);
@@ -424,7 +424,7 @@ struct WorkRestarted : RecordOf<WorkRestarted> {
   }
 };
 
-/// Too many incidents in too short a time: the manager gives all its work back.
+/// A manager has had too many incidents within its period, and returns all its tasks.
 struct Escalated : RecordOf<Escalated> {
   static constexpr std::string_view kName = "escalated";
   std::uint64_t incident = 0;

@@ -1,4 +1,4 @@
-// What hierarchies emit of jobs and tasks, from the owner who submits a job to the one who accepts its end.
+// The events of a hierarchy's jobs and tasks, from the submission of a job until its owner accepts the result.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@
 
 namespace conclave {
 
-/// An owner has a job done.
+/// An owner has submitted a job.
 struct JobSubmitted : RecordOf<JobSubmitted> {
   static constexpr std::string_view kName = "job_submitted";
   std::uint64_t job = 0;
@@ -24,7 +24,7 @@ struct JobSubmitted : RecordOf<JobSubmitted> {
   }
 };
 
-/// A root begins to have a job done.
+/// A root has started a job.
 struct JobStarted : RecordOf<JobStarted> {
   static constexpr std::string_view kName = "job_started";
   Epoch epoch;
@@ -35,14 +35,14 @@ struct JobStarted : RecordOf<JobStarted> {
   }
 };
 
-/// A worker has begun to compute a task that came to it by the order of `epoch`.
+/// A worker has started a task. `epoch` is that of the order.
 struct TaskStarted : RecordOf<TaskStarted> {
   static constexpr std::string_view kName = "task_started";
   Epoch epoch;
   std::uint64_t job = 0;
   std::uint32_t task = 0;
   AgentId manager = kNobody;
-  std::string task_name;  ///< of the task, if its owner has given it one
+  std::string task_name;  ///< empty unless the owner has named the task
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("job", self.job);
@@ -66,7 +66,7 @@ struct TaskFinished : RecordOf<TaskFinished> {
   }
 };
 
-/// A root knows how a task has ended.
+/// A root has recorded a task as completed or failed.
 struct TaskSettled : RecordOf<TaskSettled> {
   static constexpr std::string_view kName = "task_settled";
   static constexpr bool kDecision = true;
@@ -75,7 +75,7 @@ struct TaskSettled : RecordOf<TaskSettled> {
   std::uint32_t task = 0;
   bool completed = false;
   AgentId worker = kNobody;
-  std::string reason;  ///< why it is not completed
+  std::string reason;  ///< why the task failed
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("job", self.job);
@@ -103,7 +103,7 @@ struct JobFinished : RecordOf<JobFinished> {
   }
 };
 
-/// An owner has been told the end of its job, by one whose epoch is the highest that it has seen.
+/// An owner has accepted the result of its job from a root with the highest epoch that the owner has seen.
 struct JobAccepted : RecordOf<JobAccepted> {
   static constexpr std::string_view kName = "job_accepted";
   static constexpr bool kDecision = true;
@@ -111,7 +111,7 @@ struct JobAccepted : RecordOf<JobAccepted> {
   std::uint64_t job = 0;
   std::uint64_t completed = 0;
   std::uint64_t failed = 0;
-  bool sound = false;  ///< the results add up to what the owner knows they must
+  bool sound = false;  ///< the sum of the results has the value that the owner expects
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("job", self.job);

@@ -4,9 +4,9 @@ namespace conclave {
 
 namespace {
 
-/// A report that keeps tasks too long so often has to go.
+/// A subordinate is accused once it has kept a task too long this many times.
 constexpr std::uint32_t kStrikesMost = 2;
-/// A manager that misses so many who are there has to go itself, if it does so within so many times the calm.
+/// A manager is accused after this many false alarms within kCalmsRemembered times `calm`.
 constexpr std::size_t kFalseAlarmsMost = 3;
 constexpr std::int64_t kCalmsRemembered = 4;
 
@@ -36,7 +36,8 @@ AgentId Discipline::doubtful_alarm(AgentId came, Time heard, Time now) const {
   const auto alarm = alarms_.find(came);
   if (alarm == alarms_.end()) return kNobody;
   const auto [manager, at] = alarm->second;
-  const bool was_apart = heard + rules_.beat * 3 / 2 < at;  // it had not heard its manager either: one of them was off
+  // If the member had not heard from its manager either, the contact was really interrupted.
+  const bool was_apart = heard + rules_.beat * 3 / 2 < at;
   return was_apart || now - at > rules_.calm ? kNobody : manager;
 }
 

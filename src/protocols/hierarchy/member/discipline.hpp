@@ -1,6 +1,6 @@
-// Who has to go, and who may not come back yet. Every manager counts how often a report keeps tasks too long; the root
-// looks at what its managers say of others: who finds most of its reports too slow has kept the tasks itself, and who
-// misses again and again such as are there does harm.
+// Decides which members to dismiss, and when they may return. Each manager counts how often a subordinate keeps a task
+// too long. The root also checks the managers' complaints. A manager that calls most of its subordinates slow is taken
+// to have delayed the tasks itself, and one that repeatedly suspects live members is raising false alarms.
 #pragma once
 
 #include <cstdint>
@@ -16,26 +16,27 @@ class Discipline {
  public:
   struct Rules {
     Duration beat{};       ///< time between two heartbeats
-    Duration calm{};       ///< whoever comes back later than that after an alarm may have been gone
-    Duration probation{};  ///< whoever had to go gets no place for so long
+    Duration calm{};       ///< an alarm is not false if the member returns later than this
+    Duration probation{};  ///< how long a dismissed member gets no place
   };
   explicit Discipline(const Rules& rules) : rules_(rules) {}
 
-  /// A report has kept tasks too long. True if that is once too often.
+  /// Records that a subordinate has kept a task too long. Returns true if it has reached the limit.
   bool strike(AgentId report);
-  /// It has been accused: the count begins anew.
+  /// Resets the count of a subordinate that has been accused.
   void settle(AgentId report) { strikes_.erase(report); }
 
-  /// A manager finds one of its reports too slow. True if it has said that of most of them.
+  /// Counts a manager's complaint about a slow subordinate. Returns true, and resets the count, once the complaints
+  /// exceed half of its `reports` subordinates.
   bool blames_others(AgentId manager, std::size_t reports);
-  /// The same, but a complaint about a member that has been found too slow before is no evidence against its manager.
-  /// The complaints of a manager that blames others are void.
+  /// Like the overload above, but ignores the complaint if `accused` was reported as slow before. When it returns true,
+  /// it discards all of this manager's complaints.
   bool blames_others(AgentId manager, std::size_t reports, AgentId accused);
 
-  /// A manager misses a report.
+  /// Records that `manager` suspects its subordinate `missed` of having failed.
   void note_alarm(AgentId missed, AgentId manager, Time now);
-  /// Somebody asks for a place who last heard from its manager at `heard`. The manager that has missed it although it
-  /// was there, if that manager has done so too often; otherwise nobody.
+  /// Records the return of the suspected member `came`, which last heard from its manager at `heard`. Returns that
+  /// manager if the alarm was false and the manager has reached the limit of false alarms, and otherwise kNobody.
   AgentId note_return(AgentId came, Time heard, Time now);
 
   /// The manager whose alarm note_return would count as false, or kNobody.
@@ -50,12 +51,12 @@ class Discipline {
     Time at;
   };
   const Rules rules_;
-  std::map<AgentId, std::uint32_t> strikes_;          ///< by report
-  std::map<AgentId, std::size_t> complaints_;         ///< by manager: of how many reports
+  std::map<AgentId, std::uint32_t> strikes_;          ///< by subordinate
+  std::map<AgentId, std::size_t> complaints_;         ///< by manager: the subordinates that it called slow
   std::map<AgentId, AgentId> found_slow_;             ///< by member: the manager that has complained first
-  std::map<AgentId, Alarm> alarms_;                   ///< by who has been missed, and not come back
-  std::map<AgentId, std::deque<Time>> false_alarms_;  ///< by manager: those of late
-  std::map<AgentId, Time> dismissed_;                 ///< until when
+  std::map<AgentId, Alarm> alarms_;                   ///< by suspected member, until it returns
+  std::map<AgentId, std::deque<Time>> false_alarms_;  ///< by manager: the times of its recent false alarms
+  std::map<AgentId, Time> dismissed_;                 ///< by member: the end of its probation
 };
 
 }  // namespace conclave

@@ -1,11 +1,12 @@
-// Care: everyone beats to its manager, its reports and, if it is one, the electors, and watches them.
+// Failure detection and recovery. Each member exchanges heartbeats with its manager and its subordinates, and the root
+// also with the electors.
 //
-//   a report is missed     its work waits a moment and then goes to others; its manager tells the root, which fills the
-//                          place. Too many in too short a time, and the manager gives all its work back
-//   the manager is missed  whoever is not given another one in time leaves its place and asks for a new one
-//   the root is missed     the electors elect another (leadership.cpp)
+// - If a subordinate is suspected, its tasks are reassigned after a backoff. Its manager notifies the root, which fills
+//   the place. After too many failures within a period, the manager returns all its tasks.
+// - If a manager is suspected, each subordinate that gets no new one in time leaves its place and registers again.
+// - If the root is suspected, the electors elect another (leadership.cpp).
 //
-// A beat says which tasks are in whose charge, so that what was lost on the way is said again.
+// A heartbeat to a manager lists the tasks that the sender holds, so the manager can retransmit lost orders.
 
 #include <algorithm>
 
@@ -13,7 +14,7 @@
 
 namespace conclave {
 
-/// Its neighbours in the organisation are others than before.
+/// Makes the failure detector watch the current manager and subordinates and, at an elector, the root.
 void HierarchyMember::neighbours_changed(const View& view, Outbox& out) {
   const std::vector<AgentId> reports = team_.reports();
   supervision_.set_reports(reports);
@@ -38,7 +39,7 @@ void HierarchyMember::beat(const View& view, Outbox& out) {
     heartbeats_.on_send(view);
     send_beats(view, lag, out);
     for (const AgentId report : reports)
-      if (oversight_.suspects(report)) tell_loss(view, report, LossReason::silent, out);  // nobody may have heard it
+      if (oversight_.suspects(report)) tell_loss(view, report, LossReason::silent, out);  // the notice may be lost
   }
   press(view, out);
   give_out(view, out);
@@ -97,7 +98,7 @@ void HierarchyMember::on_report_beat(const View& view, AgentId from, const Hiera
   retransmit_to(view, from, beat, out);
 }
 
-/// It believes to report to this member, and does not.
+/// Releases a member whose heartbeats name this one as its manager, although it is not a subordinate.
 void HierarchyMember::on_stray(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
   if (beat.under != view.self || place_.epoch() < beat.epoch) return;
   if (!heartbeats_.note_stray(from)) return;
@@ -107,7 +108,7 @@ void HierarchyMember::on_stray(const View& view, AgentId from, const HierarchyBe
 }
 
 void HierarchyMember::suspect(const View& view, AgentId agent, Outbox& out) {
-  if (!oversight_.watches(agent)) return;  // it has left its place in this step
+  if (!oversight_.watches(agent)) return;  // this member left its place earlier in the step
   oversight_.suspect(agent);
   const Time silent_since = true_time_at(view, view.now - oversight_.patience(agent));
   out.emit(Suspected{.suspect = agent, .silence = true_time(view) - silent_since});
@@ -119,7 +120,8 @@ void HierarchyMember::suspect(const View& view, AgentId agent, Outbox& out) {
   }
 }
 
-/// Its work begins again with others, and perhaps that of others with it.
+/// Takes back the tasks of a failed or accused subordinate, and reports the loss. The supervision strategy decides
+/// whether the tasks of other subordinates restart too.
 void HierarchyMember::lose_report(const View& view, AgentId report, LossReason reason, Outbox& out) {
   team_.exclude(report);
   const Supervision::Response response = supervision_.lost(view.now, report, rooted());
@@ -150,7 +152,7 @@ void HierarchyMember::resume(const View& view, std::uint64_t incident, Outbox& o
   give_out(view, out);
 }
 
-/// Too many incidents: all that waits goes back to where it came from, as it was.
+/// Escalates after too many incidents: returns all waiting tasks, untried, to the members that sent them.
 void HierarchyMember::give_up(const View& view, std::uint64_t incident, Outbox& out) {
   const std::vector<OrderPtr> all = team_.give_away_all();
   out.emit(Escalated{.incident = incident, .tasks = all.size()});
@@ -179,7 +181,8 @@ void HierarchyMember::on_loss(const View& view, AgentId from, const HierarchyLos
   remove(view, loss.gone, loss.manager, loss.reason, out);
 }
 
-/// The root has somebody go, and fills the place. Those who are dismissed get no other one for a while.
+/// Removes a member at the root, and fills its place. Unless it was only silent, it gets no new place during
+/// `probation`.
 void HierarchyMember::remove(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out) {
   const std::uint32_t place = place_of(place_.nodes(), manager);
   const bool by_another = place > 0 && place < place_.nodes().size();

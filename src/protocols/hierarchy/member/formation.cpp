@@ -1,13 +1,14 @@
-// Founding and changing. The root plans when it has a job and time for profiles is over. From then on it changes as
-// little as it can: who goes or comes moves those next to it (organisation.hpp), and only they are told.
+// Forms and changes the organisation. The root designs it once it has a job and registration has closed. Later changes
+// are minimal: a member that leaves or joins moves only its neighbours (organisation.hpp), and only the changed
+// branches get new charters.
 //
-//   somebody goes          its place is filled from below
-//   somebody comes         it gets a place in a team that has room; where none has, the root designs anew
-//   another job            the root designs anew if that gains more than the hand-over costs, and not again soon after
-//   a role is vacant       the root designs anew if that fills it
-//   a manager is late      the root halves the span
+// - If a member leaves, a member below it fills its place.
+// - If a member joins, it gets a place in a team with room. If no team has room, the root redesigns the organisation.
+// - For a new job, the root redesigns if the gain exceeds the cost of the hand-over, at most once per `calm`.
+// - If a role is vacant, the root redesigns if that fills it.
+// - If a manager is overloaded, the root halves the span.
 //
-// Every change is an epoch. Electors get a copy of the organisation, in case that one of them has to take over.
+// Every change begins an epoch. The electors get a copy of the organisation, in case one of them has to take over.
 
 #include <algorithm>
 
@@ -17,8 +18,8 @@ namespace conclave {
 
 namespace {
 
-/// The kinds of the tasks are the numbers of their roles. Where no roles are written there is one for all kinds; where
-/// only some are, the other kinds take no skill.
+/// Returns the job with each task's kind set to the index of its role. Without configured roles, all tasks get kind 0.
+/// A task that matches no configured role gets kNoSkill.
 HierarchyJobPtr with_kinds_of(const std::vector<RoleSection>& roles, const HierarchyJobPtr& job) {
   const auto kind_of = [&](const JobTask& task) -> std::uint32_t {
     if (roles.empty()) return 0;
@@ -37,7 +38,7 @@ HierarchyJobPtr with_kinds_of(const std::vector<RoleSection>& roles, const Hiera
 
 }  // namespace
 
-/// Of somebody without a place, if there is an organisation: it has come late, or has lost the one it had.
+/// Registers a member's profile. Once an organisation exists, the sender is a newcomer or has lost its place.
 void HierarchyMember::on_profile(const View& view, AgentId from, const HierarchyProfile& profile, Outbox& out) {
   const bool whole = profile.abilities.size() == profile_.abilities.size() &&
                      profile.capacity.size() == profile_.capacity.size() && profile.roles_max > 0;
@@ -50,7 +51,7 @@ void HierarchyMember::on_profile(const View& view, AgentId from, const Hierarchy
   office_.note_profile(from, {profile.abilities, profile.capacity, profile.roles_max, profile.machine});
   if (!rooted()) return;
   if (staffing_.add_newcomer(from))
-    out.set_timer({.name = kRegister}, options_.register_for);  // others may come with it
+    out.set_timer({.name = kRegister}, options_.register_for);  // collects further newcomers for the same change
 }
 
 void HierarchyMember::on_job(const View& view, AgentId from, const HierarchyJobPtr& job, Outbox& out) {
@@ -83,7 +84,7 @@ void HierarchyMember::registration_over(const View& view, Outbox& out) {
   rooted() ? admit(view, out) : found(view, out);
 }
 
-/// Again, if somebody has come for whom there is no room in the organisation as it is.
+/// Designs the first organisation of a term, or redesigns it for newcomers that found no room.
 void HierarchyMember::found(const View& view, Outbox& out) {
   if (!staffing_.registration_closed() || !leads_ || (!placed() && !office_.can_plan())) return;
   if (placed() && place_.epoch().term == known_.term) {  // a place from an earlier term is only one branch
@@ -100,7 +101,7 @@ void HierarchyMember::found(const View& view, Outbox& out) {
   enact(view, office_.found(view, known_, out), out);
 }
 
-/// Gives a place to those who have come since the last time, or designs anew if there is no room for one of them.
+/// Places the members that registered since the last call. Redesigns the organisation if one of them finds no room.
 void HierarchyMember::admit(const View& view, Outbox& out) {
   std::vector<OrgNode> nodes = place_.nodes();
   AgentId about = kNobody;
@@ -109,7 +110,7 @@ void HierarchyMember::admit(const View& view, Outbox& out) {
     const bool had_one = before != nodes.size();
     const std::uint32_t position = had_one ? nodes[before].position : 0;
     nodes = with_newcomer(without(std::move(nodes), each), each);
-    // It has lost its place unnoticed. With the same position its branch would look unchanged, and get no charter.
+    // The member lost its place unnoticed. At the same position its branch would look unchanged and get no charter.
     if (had_one && nodes.back().holder == each && nodes.back().position == position) nodes.back().position++;
     if (had_one || place_of(nodes, each) != nodes.size()) about = each;
     if (place_of(nodes, each) != nodes.size() || staffing_.waiting().contains(each)) {
@@ -120,10 +121,11 @@ void HierarchyMember::admit(const View& view, Outbox& out) {
   }
   if (!staffing_.waiting().empty() && may_change(view)) return found(view, out);
   if (about != kNobody) reorganise(view, std::move(nodes), "somebody has come", about, out);
-  found(view, out);  // when it may
+  found(view, out);  // schedules the redesign if newcomers still wait
 }
 
-/// With a place for the agent if there is room and it can do anything; otherwise it waits for one.
+/// Returns `nodes` with a place for the agent, if a role suits it and a team has room. An agent that lacks only room
+/// goes on the waiting list.
 std::vector<OrgNode> HierarchyMember::with_newcomer(std::vector<OrgNode> nodes, AgentId agent) {
   const std::uint32_t skills = office_.skills_for(agent, office_.full_roles(nodes));
   if (skills == 0) {
@@ -137,7 +139,7 @@ std::vector<OrgNode> HierarchyMember::with_newcomer(std::vector<OrgNode> nodes, 
   return nodes;
 }
 
-/// A change that somebody's going or coming has forced.
+/// Enacts a forced change, such as one for a newcomer or a new root, under the next revision.
 void HierarchyMember::reorganise(const View& view, std::vector<OrgNode> nodes, std::string reason, AgentId about,
                                  Outbox& out) {
   known_.revision++;
@@ -145,8 +147,8 @@ void HierarchyMember::reorganise(const View& view, std::vector<OrgNode> nodes, s
   enact(view, std::move(nodes), out);
 }
 
-/// A new job may be worth another shape: if what it gains is above what the hand-over costs by a margin, and the last
-/// such change is long enough ago.
+/// Redesigns the organisation for a new job if the gain exceeds the cost of the hand-over by `hysteresis`, and `calm`
+/// has passed since the last redesign.
 void HierarchyMember::reconsider(const View& view, Outbox& out) {
   if (!may_change(view)) return;
   const auto change = office_.better_design(view, place_.nodes(), options_.hysteresis);
@@ -162,7 +164,7 @@ void HierarchyMember::reconsider(const View& view, Outbox& out) {
   enact(view, office_.found(view, known_, out), out);
 }
 
-/// Before jobs begin: they may need a role that the jobs before them did not, or another mix of roles.
+/// Reassigns roles before jobs begin, because they may need a vacant role or another mix of roles than earlier jobs.
 void HierarchyMember::refill_roles(const View& view, Outbox& out) {
   if (office_.can_refill(view.self, place_.nodes()))
     return reorganise(view, place_.nodes(), "a job needs a vacant role", kNobody, out);
@@ -180,8 +182,8 @@ void HierarchyMember::refill_roles(const View& view, Outbox& out) {
   enact(view, office_.found(view, known_, out), out);
 }
 
-/// A manager that comes to its beats too late has more to hear than it can: the root halves the span, if that has gone
-/// on for a while and the last such change is long enough ago.
+/// Relieves overloaded managers, which show as late heartbeats. The root halves the span if the lag has persisted for
+/// several heartbeats, exceeds the cost of the change, and `calm` has passed since the last redesign.
 void HierarchyMember::ease(const View& view, Duration lag, Outbox& out) {
   if (!rooted() || !place_.ready() || options_.overload.count() == 0) return pulse_.relieved();
   if (!pulse_.overloaded(lag, options_.overload) || !office_.has_jobs() || !may_change(view)) return;
@@ -201,7 +203,7 @@ void HierarchyMember::ease(const View& view, Duration lag, Outbox& out) {
   enact(view, office_.found(view, known_, out), out);
 }
 
-/// The organisation is this from now on: managers that have none get an appointment, electors a copy.
+/// Makes `nodes` the organisation: appoints the managers that lack an appointment, and sends the electors a copy.
 void HierarchyMember::enact(const View& view, std::vector<OrgNode> nodes, Outbox& out) {
   if (office_.can_refill(view.self, nodes)) {
     nodes = office_.found(view, known_, out);

@@ -1,6 +1,6 @@
-// Leadership: the electors see to it that one of them stands at the root (succession.hpp says how they agree). A new
-// root takes the organisation as it last heard of it, and learns what is done and under way from those who take their
-// places again: hand-over costs charters, inventories and the results said again.
+// Replaces the root by one of the electors; succession.hpp has the election algorithms. A new root starts from its
+// latest copy of the organisation, and learns the finished and running tasks as the members rejoin. So a hand-over
+// costs new charters, the members' lists of tasks, and the retransmission of results.
 
 #include "protocols/hierarchy/member/member.hpp"
 #include "protocols/hierarchy/root/owner_check.hpp"
@@ -14,7 +14,7 @@ void HierarchyMember::call_election(const View& view, Outbox& out) {
   if (const auto won = succession_.call(view, known_, out)) lead(view, *won, out);
 }
 
-/// It has been elected: it stands where the old root stood, and everybody takes a place again.
+/// Takes over as root after winning an election. Every member gets a new charter.
 void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
   if (epoch < known_) return;
   leads_ = true;
@@ -36,7 +36,7 @@ void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
     std::vector<OrgNode> nodes = with_root(constitution_, view.self, ability);
     // The new term has to reach every branch: it makes workers send their results again, and names their root.
     for (OrgNode& node : nodes) node.appointment = nullptr;
-    office_.forget_all_but(nodes);  // the others may have crashed; those that live register again
+    office_.forget_all_but(nodes);  // members outside the tree may have crashed; live ones register again
     reorganise(view, std::move(nodes), "somebody else leads", view.self, out);
     // The office keeps the results of a job that waits for its owner's answer.
     office_.begin_jobs(view, known_, place_.nodes(), team_, out);
@@ -75,7 +75,7 @@ void HierarchyMember::step_down(const View& view, std::string reason, Outbox& ou
   if (alone) call_election(view, out);
 }
 
-/// It does not lead any more, and keeps no books.
+/// Stops leading, and discards the root's record of the jobs' progress.
 void HierarchyMember::resign(Outbox& out) {
   leads_ = false;
   staffing_.resign();
@@ -83,8 +83,9 @@ void HierarchyMember::resign(Outbox& out) {
   office_.forget_progress();
 }
 
-/// A root can outlive a later one of which it has never heard, and then cannot place those who have obeyed that one.
-/// A member that the later root still serves says nothing, so two live roots do not depose each other in turn.
+/// Tells a root whose charter was refused that a later term exists. A root can outlive a successor that it never knew
+/// of, and cannot place the members that obeyed the successor. A member that the successor still serves does not
+/// report, so two live roots do not depose each other in turn.
 void HierarchyMember::report_later_term(Epoch refused, Outbox& out) const {
   const bool has_root = root_ != kNobody && root_epoch_.term == known_.term;
   if (refused.term == known_.term || placed() || has_root) return;
@@ -94,7 +95,8 @@ void HierarchyMember::report_later_term(Epoch refused, Outbox& out) const {
   out.send(succession_.owner(refused), share(std::move(superseded)));
 }
 
-/// The next election is for a term above the reported one. Without the proof, any member could depose the root.
+/// Steps down, so that the next election is for a term above the reported one. Senders other than electors and job
+/// owners must prove that term, or any member could depose the root.
 void HierarchyMember::on_superseded(const View& view, AgentId from, const HierarchySuperseded& superseded,
                                     Outbox& out) {
   const Epoch later{superseded.epoch.term, 0};
@@ -108,7 +110,8 @@ void HierarchyMember::on_superseded(const View& view, AgentId from, const Hierar
   step_down(view, "a later term has begun", out);
 }
 
-/// A root by lease stops by itself when it may have lost its majority.
+/// Extends the root's lease from the electors' confirmations, and sets the timer that probes them before it expires.
+/// The root steps down at expiry, because it may have lost its majority.
 void HierarchyMember::keep_lease(const View& view, Outbox& out) {
   if (succession_.kind() != ElectionKind::lease || !oversight_.on() || succession_.electors().size() < 2) return;
   const Time end = succession_.lease_end(lease_.echoes(), view.now);

@@ -1,5 +1,5 @@
-// A hierarchy that has jobs done. The first agents of the group are its electors, of whom one stands at the root; the
-// others become managers or workers as the root decides.
+// A hierarchy of managers and workers that executes jobs. The first agents of the group are its electors, and one of
+// them is the root. The root makes the other agents managers or workers. In names, a `report` is often a subordinate.
 //
 //   everyone -> electors   profile                   what I can do
 //   owner    -> electors   job                       a graph of tasks
@@ -11,33 +11,33 @@
 //   report   -> manager    result
 //   root     -> owner      report                    what failed, and what the others add up to
 //
-// Without faults a tree of n members over L levels is in place after 2 (n - 1) messages and 2 L delays, and a task that
-// is done at depth l takes 2 l messages. The chapters:
+// Without faults a tree of n members over L levels forms in 2 (n - 1) messages and 2 L delays, and a task that is
+// executed at depth l takes 2 l messages. The handlers are in these files:
 //
-//   formation.cpp    the root designs an organisation, and changes it for those who come and for new jobs
-//   places.cpp       everybody takes a place and hands on those of the others
-//   work.cpp         orders go down, results come up
-//   moves.cpp        waiting tasks move to idle workers
-//   model_calls.cpp  tasks that are conversations with a language model
-//   direct_data.cpp  large results go from worker to worker
-//   failure_handling.cpp   who is missed, and what becomes of the work of the lost
-//   probes.cpp       what is asked of a member before it is missed
-//   retransmission.cpp   what is sent again after a loss
-//   trust.cpp        who keeps, favours or blames, and has to go
-//   leadership.cpp   who stands at the root
+//   formation.cpp         the root designs the organisation, and adapts it to newcomers and new jobs
+//   places.cpp            charters distribute the organisation down the tree
+//   work.cpp              delegation of tasks, and results
+//   moves.cpp             waiting tasks move to idle workers
+//   model_calls.cpp       tasks that are conversations with a language model
+//   direct_data.cpp       large results go from worker to worker
+//   failure_handling.cpp  failure detection, and reassignment of a failed member's tasks
+//   probes.cpp            probes of a silent member before it is suspected
+//   retransmission.cpp    retransmission of lost messages
+//   trust.cpp             detection of withheld tasks, favouritism and false alarms
+//   leadership.cpp        election of the root, and its lease
 //
-// An epoch is a term, of one root, and a revision, of one change that it made. A charter is obeyed if its sender shows
-// an appointment for that very epoch, signed by the elector whose term it is; nothing is obeyed whose epoch is lower
-// than one that has been obeyed. So a root or a manager that has been replaced and does not know it gets nowhere.
+// An epoch consists of a term, which belongs to one root, and a revision, which counts that root's changes. A member
+// obeys a charter only if the sender holds an appointment for that epoch, signed by the elector that owns the term. It
+// rejects epochs below one that it has obeyed. This fences off a root or a manager that was replaced unawares.
 //
-// What a member thinks with, in the folder above:
+// The supporting modules, here and elsewhere below protocols/hierarchy/:
 //
-//   task_graph  planning  assignment  structure  prediction  heft  organisation     pure functions of the root
-//   root_office  ledger  fairness  staffing                                         the root's books
-//   team  workforce  supervision                                                    a manager's
-//   exchange                                                                        a team leader's
-//   labour                                                                          a worker's
-//   oversight  pulse  discipline  succession  place  heartbeats  outgoing_results   everybody's
+//   task_graph  planning  assignment  structure  prediction  heft  organisation     the root's pure functions
+//   root_office  ledger  fairness  staffing                                         the root's state
+//   team  workforce  supervision                                                    a manager's state
+//   exchange                                                                        a team leader's state
+//   labour                                                                          a worker's state
+//   oversight  pulse  discipline  succession  place  heartbeats  outgoing_results   every member's state
 
 #include "protocols/hierarchy/member/member.hpp"
 
@@ -61,7 +61,7 @@ Profile labour_profile(Profile profile, const Deployment& deployment) {
   return profile;
 }
 
-/// In thousandths: the default, or the declared drift if that is larger.
+/// The clock drift that a lease allows for, in thousandths: the default, or the declared drift if that is larger.
 std::uint32_t lease_drift(const ClockBounds& bounds) {
   return std::max(Succession::Rules{}.drift, static_cast<std::uint32_t>((bounds.drift_ppm + 999) / 1000));
 }
@@ -177,7 +177,8 @@ void HierarchyMember::start_without_state(const View& view, Outbox& out) {
   listens ? out.set_timer({.name = kRootSearch}, 2 * options_.timeout) : call_election(view, out);
 }
 
-/// Timers are gone with the host; what it knows is as it was, and may be out of date: others will say so.
+/// Sets the timers again, which were lost when the host went down. The state has survived but may be outdated, and
+/// other members' messages will correct it.
 void HierarchyMember::restart(const View& view, Outbox& out) {
   for (const AgentId agent : oversight_.watched()) oversight_.unwatch(agent, out);
   neighbours_changed(view, out);

@@ -1,4 +1,4 @@
-// A member of a hierarchy: its state, and the handlers that the chapters define. See member.cpp for the map.
+// The state and the handlers of a member of a hierarchy. member.cpp describes the protocol and lists its files.
 #pragma once
 
 #include <map>
@@ -87,7 +87,7 @@ class HierarchyMember final : public Protocol {
   void leave_place(const View& view, std::string reason, Outbox& out);
   bool placed() const { return place_.placed(); }
   bool rooted() const { return leads_ && placed(); }
-  /// Of its charters to its reports. Requires a place of a manager.
+  /// The epoch of the charters that this member sends to its subordinates. Requires that it is a manager.
   Epoch charter_epoch() const { return place_.nodes()[0].appointment->epoch; }
   void refuse(AgentId from, Epoch sent, std::string_view message, Outbox& out) const;
 
@@ -185,14 +185,14 @@ class HierarchyMember final : public Protocol {
   void on_elector_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
   bool elector(AgentId agent) const { return succession_.rank(agent).has_value(); }
 
-  // Fixed.
+  // Configuration.
   const MemberOptions options_;
   const Profile profile_;
   const Duration transit_;  ///< the largest one-way latency between members
   const ClockTolerance clocks_;
   const std::unique_ptr<Scheduler> scheduler_;
 
-  // Its place.
+  // The member's place in the organisation.
   Epoch known_;            ///< the highest epoch that it has obeyed or heard of from a root
   AppointmentPtr obeyed_;  ///< from the last charter that it has obeyed; null before the first
   MemberPlace place_;
@@ -200,7 +200,7 @@ class HierarchyMember final : public Protocol {
   bool teams_ = false;                 ///< leaders of teams exchange work
   std::map<AgentId, Time> chartered_;  ///< by subordinate: when its latest charter was sent
 
-  // Its work.
+  // Tasks.
   Team team_;
   Exchange exchange_;
   const std::unique_ptr<ModelCaller> caller_;  ///< null without the option `caller`
@@ -210,7 +210,7 @@ class HierarchyMember final : public Protocol {
   bool load_stated_ = false;       ///< its manager believes that it has hidden load (team/load.hpp)
   Time idle_since_;                ///< when it last had work, or may have missed an order
 
-  // Care and discipline.
+  // Detection of failures and misbehaviour.
   Oversight oversight_;
   Supervision supervision_;
   Pulse pulse_;
@@ -218,20 +218,20 @@ class HierarchyMember final : public Protocol {
   HeartbeatLog heartbeats_;
   SendQueue send_queue_;
 
-  // An elector's.
+  // State that only electors use.
   Succession succession_;
   RootOffice office_;
-  std::vector<OrgNode> constitution_;  ///< the organisation as it last heard of it
-  AgentId root_;                       ///< whom it follows; kNobody while it looks for somebody
-  Epoch root_epoch_;                   ///< of that root
-  Time root_said_;                     ///< when its latest beat was sent
+  std::vector<OrgNode> constitution_;  ///< the latest organisation that this elector knows
+  AgentId root_;                       ///< the root that it follows; kNobody while it knows none
+  Epoch root_epoch_;                   ///< the epoch of that root
+  Time root_said_;                     ///< the send time of the root's latest heartbeat that it may confirm
 
-  // The root's.
+  // State that only the root uses.
   bool leads_ = false;
   RootLease lease_;
   Staffing staffing_;
-  std::set<AgentId> confirmed_idle_;  ///< in answer to its latest queries
-  TaskName queried_after_;            ///< the task whose result led to those
+  std::set<AgentId> confirmed_idle_;  ///< the members that answered the latest idle queries
+  TaskName queried_after_;            ///< the task whose result triggered those queries
 };
 
 }  // namespace conclave

@@ -21,7 +21,8 @@ void HierarchyMember::move_waiting_tasks(const View& view, Outbox& out) {
   seek_work(out);
 }
 
-/// Tells the manager the true load while it may differ from what the manager has given, and once more afterwards.
+/// Reports the branch's true load while it may differ from the manager's count (team/load.hpp), and once more
+/// afterwards.
 void HierarchyMember::state_load(Outbox& out) {
   if (place_.manager() == kNobody) return;
   const bool hides = !brought_.empty() || exchange_.has_loans() || team_.hides_load();
@@ -53,7 +54,8 @@ void HierarchyMember::on_reclaim(const View& view, AgentId from, const Hierarchy
   exchange_.forward_reclaim(request, missing, out);
 }
 
-/// False if the task has to go on to whoever gave it to this member.
+/// Handles a task that was returned untried. Returns false if it must be passed on to the member that delegated it
+/// here.
 bool HierarchyMember::on_returned(const View& view, AgentId from, TaskName name, Outbox& out) {
   if (const OrderPtr loan = exchange_.loan_to(from, name); loan && team_.has_idle_core_for(*loan)) {
     exchange_.settle(from, name);
@@ -70,13 +72,14 @@ bool HierarchyMember::on_returned(const View& view, AgentId from, TaskName name,
   return returned.handled;
 }
 
-/// A task that goes to the peer that it came from ends that loan, so that it can move again.
+/// Lends a task to a peer. A task that was borrowed from that peer is returned instead, so that it can move again.
 void HierarchyMember::lend(const View& view, AgentId peer, const OrderPtr& order, Outbox& out) {
   if (exchange_.last_creditor(order->name) == peer) return give_back(view, {order}, out);
   exchange_.lend(view, peer, order, place_.epoch(), out);
 }
 
-/// An order never leads here: while a job is being shared out, a leader is idle only until its own share arrives.
+/// Asks the peers for tasks for this team's idle cores. It is not called on an order, because while a job is being
+/// distributed a leader is idle only until its own share arrives.
 void HierarchyMember::seek_work(Outbox& out) {
   if (!exchange_.may_seek()) return;
   const Team::IdleCores idle = team_.idle_cores();
@@ -119,7 +122,8 @@ bool HierarchyMember::hear_moves(const View& view, const Message& message, Outbo
                            seek_work(out);
                          },
                          [&](const HierarchyLoad& load) {
-                           if (team_.note_load(from, load)) state_load(out);  // a heartbeat for each level is too slow
+                           // Forward it now, because waiting for a heartbeat on each level is too slow.
+                           if (team_.note_load(from, load)) state_load(out);
                          },
                          [&](const HierarchySpare&) {
                            if (!exchange_.has(from)) return;

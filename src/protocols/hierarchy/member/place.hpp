@@ -12,25 +12,25 @@ namespace conclave {
 
 class MemberPlace {
  public:
-  /// For each subordinate its node, followed by all that are below it.
+  /// One list for each subordinate: its node, followed by the nodes of its descendants.
   using Branches = std::vector<std::vector<OrgNode>>;
 
   bool placed() const { return !nodes_.empty(); }
-  /// Of the last place that it has taken.
+  /// The epoch in which the member last took a place.
   Epoch epoch() const { return epoch_; }
   /// kNobody at the root and without a place.
   AgentId manager() const { return manager_; }
-  /// Its own node and all that are below it.
+  /// The member's own node, followed by the nodes of its descendants.
   const std::vector<OrgNode>& nodes() const { return nodes_; }
   const Branches& branches() const { return branches_; }
-  /// True if all below have joined, or have had the time.
+  /// True once all subordinates have joined, or `join_within` has expired.
   bool ready() const { return ready_; }
-  /// True until those below have reported their work of earlier terms.
+  /// True in a new term until the subordinates have reported the tasks that they hold from earlier terms.
   bool new_term() const { return new_term_; }
-  /// True if it has had a place, or may have had one before a restart, and has none.
+  /// True if the member has lost its place, or may have lost one in a restart.
   bool homeless() const { return homeless_; }
 
-  /// Returns the branches of the previous place.
+  /// Takes a new place, and returns the branches of the previous one.
   Branches take(AgentId manager, Epoch epoch, std::vector<OrgNode> nodes) {
     new_term_ = epoch.term != epoch_.term || (new_term_ && manager == kNobody);
     epoch_ = epoch;
@@ -43,7 +43,7 @@ class MemberPlace {
     ready_ = true;
     new_term_ = false;
   }
-  /// Its readiness has to be reported again.
+  /// Clears ready(), so that the member reports its readiness again.
   void revoke_ready() { ready_ = false; }
   void forget_manager() { manager_ = kNobody; }
   void leave() {
@@ -66,9 +66,10 @@ class MemberPlace {
 /// Decides whether a manager that releases this member can have had a reason to suspect it.
 class ManagerContact {
  public:
-  /// When it last heard from any manager.
+  /// When the member last received a message from any of its managers.
   Time heard() const { return heard_; }
-  /// Its claim against the manager that last released it. It names kNobody if there is none.
+  /// The member's claim that the manager which last released it raised a false alarm. Names kNobody if there is no
+  /// claim.
   const HierarchyFalseAlarm& false_alarm() const { return false_alarm_; }
 
   void on_new_manager(Time now) { contact_ = managed_since_ = now; }

@@ -1,12 +1,11 @@
-// Places: everybody takes its own and hands on those of the others.
+// Distributes the organisation down the tree. Each member takes its own place and sends charters to its subordinates.
 //
-//   manager                          report
-//      |--- charter ------------------->|   its place, and the whole branch below it
-//      |                                |--- charters to those below it -->
-//      |<-- joined ---------------------|   when all of them have, or have had the time
+// 1. A manager sends each subordinate a `charter` with its place and the whole branch below it.
+// 2. The subordinate sends charters to its own subordinates.
+// 3. It answers `joined` when all of them have joined, or when `join_within` expires.
 //
-// With its answer a report says which tasks it has, so a manager that is new there need not have them done again. A
-// branch that is as it was is not told again.
+// The answer lists the tasks that the branch holds, so a new manager does not have them executed twice. An unchanged
+// branch gets no new charter.
 
 #include <algorithm>
 
@@ -16,7 +15,7 @@ namespace conclave {
 
 namespace {
 
-/// More tasks for each worker than any job has.
+/// A window that never limits, because no job has more tasks.
 constexpr std::uint32_t kNoWindow = kTasksMax;
 
 bool parents_first(const std::vector<OrgNode>& nodes) {
@@ -25,7 +24,7 @@ bool parents_first(const std::vector<OrgNode>& nodes) {
   return true;
 }
 
-/// The leaders of teams among the reports, ascending.
+/// The subordinates that lead teams, in ascending order.
 std::vector<AgentId> leaders_of(const std::vector<std::vector<OrgNode>>& branches) {
   std::vector<AgentId> leaders;
   for (const auto& branch : branches)
@@ -42,7 +41,7 @@ void HierarchyMember::refuse(AgentId from, Epoch sent, std::string_view message,
 
 void HierarchyMember::on_charter(const View& view, AgentId from, const HierarchyCharter& charter, Outbox& out) {
   if (charter.nodes.empty() || charter.nodes[0].holder != view.self || !parents_first(charter.nodes)) return;
-  // An elector may know of a later term than that of its place. Confirming that place obeys nothing new.
+  // An elector may know a later term than that of its place. It may still confirm the place, because nothing changes.
   const bool repeated = placed() && charter.epoch == place_.epoch() && from == place_.manager();
   if (charter.epoch < known_ && !repeated) {
     refuse(from, charter.epoch, HierarchyCharter::kName, out);
@@ -68,7 +67,7 @@ void HierarchyMember::on_cores(const View& view, AgentId from, const HierarchyCo
   on_charter(view, from, charter, out);
 }
 
-/// Whether the elector whose term it is has appointed the sender for it.
+/// True if the sender holds an appointment for the charter's epoch, signed by the elector that owns the term.
 bool HierarchyMember::entitled(const View& view, AgentId from, const HierarchyCharter& charter) const {
   const AppointmentPtr& manager = charter.manager;
   if (!manager || manager->holder != from || manager->epoch != charter.epoch) return false;
@@ -85,9 +84,10 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   const MemberPlace::Branches before = place_.take(manager, epoch, std::move(nodes));
   const std::set<AgentId> kept = unchanged_since(before);
   team_.reset(view, place_.nodes(), kept);
-  // Above teams everything is shared out at once: what waits, waits with the leaders, who exchange it.
+  // Managers above teams delegate all tasks immediately, so tasks queue at the team leaders, which can exchange them.
   team_.set_window(teams_ && !leads_team(place_.nodes()) ? kNoWindow : options_.window);
-  // A new root gives out all that nobody has, and learns who has the rest. A former subordinate may be at these tasks.
+  // A new root reassigns every task that no member reports. Drop the queue, because a former subordinate may already be
+  // executing these tasks.
   if (new_root) team_.give_away_all(), exchange_.forget_loans();
   if (!peers.empty()) exchange_.set_team(place_.nodes());
   std::sort(peers.begin(), peers.end());
@@ -104,7 +104,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   for (const auto& branch : place_.branches())
     if (!kept.contains(branch[0].holder)) send_charter(view, branch, out);
   neighbours_changed(view, out);
-  // A new root knows nothing of what is done: it is told again.
+  // A new root has no record of finished tasks, so send their results again.
   if (place_.new_term() && manager != kNobody)
     for (const auto& [name, done] : labour_.all_done()) send_result(manager, done, out);
   if (!team_.empty()) give_back(view, team_.take_hopeless(), out);
@@ -128,8 +128,8 @@ void HierarchyMember::drop_waiting_tasks() {
   brought_ = held();
 }
 
-/// A manager finishes what it had begun as a worker, and so do its subordinates, so nobody else gets that. The root
-/// also executes the tasks for which no other member is qualified.
+/// Keeps the tasks that this manager or its subordinates began earlier from being assigned again. The root also
+/// executes the tasks for which no other member is qualified.
 void HierarchyMember::take_own_tasks(const View& view, Outbox& out) {
   team_.adopt_inherited(view);
   const std::vector<TaskName> own = labour_.held();
@@ -139,7 +139,7 @@ void HierarchyMember::take_own_tasks(const View& view, Outbox& out) {
   for (const OrderPtr& order : team_.take_kinds(office_.own_kinds(), window - own.size())) do_myself(view, order, out);
 }
 
-/// The reports that need not be told: all is as it was below them, and team leaders have the same peers.
+/// The subordinates that need no new charter: their branch is unchanged and, for team leaders, so are their peers.
 std::set<AgentId> HierarchyMember::unchanged_since(const std::vector<std::vector<OrgNode>>& before) const {
   if (place_.new_term()) return {};  // a new root has to learn which results each worker holds
   const bool same_peers = !teams_ || leaders_of(before) == leaders_of(place_.branches());
@@ -177,7 +177,7 @@ void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>&
 void HierarchyMember::on_joined(const View& view, AgentId from, const HierarchyJoined& joined, Outbox& out) {
   if (!team_.has(from)) return;
   if (joined.epoch < charter_epoch()) return refuse(from, joined.epoch, HierarchyJoined::kName, out);
-  // It may have given them back because nobody holds their role any more, and its answer has overtaken that.
+  // The answer may lack tasks that the subordinate has returned because their role is vacant, and overtake that return.
   if (team_.note_joined(view, from, joined.members, joined.held)) {
     if (place_.new_term() && !leads_) team_.give_away_all();  // as in take_place()
     give_back(view, team_.take_hopeless(), out);
@@ -186,7 +186,8 @@ void HierarchyMember::on_joined(const View& view, AgentId from, const HierarchyJ
   give_out(view, out);
 }
 
-/// All below are in their places, or have had the time.
+/// Called when all subordinates have joined or `join_within` has expired. The root starts its jobs, and any other
+/// member sends `joined` to its manager.
 void HierarchyMember::in_place(const View& view, Outbox& out) {
   if (place_.ready() || !placed()) return;
   place_.become_ready();
@@ -209,7 +210,7 @@ void HierarchyMember::in_place(const View& view, Outbox& out) {
   give_out(view, out);
 }
 
-/// It has no manager any more, and asks for another place.
+/// Gives up the place, and registers with the electors for a new one.
 void HierarchyMember::leave_place(const View& view, std::string reason, Outbox& out) {
   if (!placed() || leads_) return;
   out.emit(PlaceLeft{.epoch = place_.epoch(), .position = place_.nodes()[0].position, .reason = std::move(reason)});

@@ -1,4 +1,5 @@
-// How late a member comes to its own heartbeats: a manager that has more to hear than it can is late again and again.
+// Detects overload from late heartbeats. A manager that receives more messages than it can process handles its own
+// heartbeat timer late.
 #pragma once
 
 #include <algorithm>
@@ -12,11 +13,12 @@ namespace conclave {
 
 class Pulse {
  public:
-  /// When the next beat should be.
+  /// Sets the time at which the next heartbeat is due.
   void expect(Time due) { due_ = due; }
-  /// What a report says of itself and those below it.
+  /// Records the largest lag that a subordinate reports for its branch.
   void note(AgentId report, Duration lag) { lags_[report] = lag; }
-  /// Of the member, now that it beats, or of whoever is latest below it. Forgets reports that it has not got any more.
+  /// Returns the largest lag of this member and its branches; call it at a heartbeat. Forgets each subordinate for
+  /// which `has` returns false.
   template <class Has>
   Duration lag(Time now, Has&& has) {
     std::erase_if(lags_, [&](const auto& each) { return !has(each.first); });
@@ -24,7 +26,7 @@ class Pulse {
     for (const auto& [report, theirs] : lags_) most = std::max(most, theirs);
     return most;
   }
-  /// Whether the lag has been above this for several beats in a row; then the count begins anew.
+  /// Counts one heartbeat. True if the lag has exceeded `most` at 3 or more in a row; relieved() resets the count.
   bool overloaded(Duration lag, Duration most) {
     constexpr std::uint32_t kBeats = 3;
     beats_late_ = lag > most ? beats_late_ + 1 : 0;
@@ -34,7 +36,7 @@ class Pulse {
 
  private:
   Time due_;
-  std::map<AgentId, Duration> lags_;  ///< by report: what its last beat said
+  std::map<AgentId, Duration> lags_;  ///< by subordinate: the lag in its latest heartbeat
   std::uint32_t beats_late_ = 0;
 };
 

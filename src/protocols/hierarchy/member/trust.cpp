@@ -1,5 +1,6 @@
-// Trust: what a member does about those who do harm and look alive. Results that are forged or false are seen when they
-// come (work.cpp); here is what shows in time only. Slow machines, long tasks and large results are no offence.
+// Detects members that send heartbeats but misbehave: they withhold tasks, favour one worker, or raise false alarms.
+// These offences show only over time, whereas work.cpp detects forged and false results on arrival. Slow machines, long
+// tasks and large results are no offence.
 
 #include <algorithm>
 
@@ -15,10 +16,12 @@ constexpr std::string_view kKeptTooLong = "tasks kept too long";
 
 }  // namespace
 
-/// Takes back what a report has kept too long, the longer the more levels are below it. Who does so again has to go.
+/// Takes back overdue tasks, and accuses a subordinate that repeatedly keeps tasks too long. The timeout is multiplied
+/// by the number of levels in the subordinate's branch.
 void HierarchyMember::press(const View& view, Outbox& out) {
   if (options_.task_timeout.count() == 0) return;
-  const std::vector<std::vector<OrgNode>> branches = place_.branches();  // an accusation may change them
+  // A copy, because an accusation may change the branches.
+  const std::vector<std::vector<OrgNode>> branches = place_.branches();
   for (const std::vector<OrgNode>& branch : branches) {
     const AgentId report = branch[0].holder;
     std::vector<std::uint32_t> depth(branch.size(), 1);
@@ -45,7 +48,8 @@ void HierarchyMember::accuse(const View& view, AgentId accused, std::string offe
   }
 }
 
-/// At the end of a job the root compares what the workers of each manager have done.
+/// Looks for favouritism at the end of a job. The root compares the tasks done by each manager's workers, and asks the
+/// workers that seem to have been left idle to confirm it.
 void HierarchyMember::look_for_favours(const View& view, TaskName last, Outbox& out) {
   confirmed_idle_.clear();
   queried_after_ = last;
@@ -63,7 +67,8 @@ void HierarchyMember::on_idle_query(const View& view, AgentId from, const Hierar
     out.send(from, share(HierarchyIdle{.epoch = query.epoch}));
 }
 
-/// An honest manager gives a task to an idle subordinate rather than queue it at another.
+/// Accuses a manager once enough of its workers confirm that they were idle. An honest manager gives a task to an idle
+/// subordinate rather than queue it at a busy one.
 void HierarchyMember::on_idle(const View& view, AgentId from, const HierarchyIdle& idle, Outbox& out) {
   if (!rooted() || idle.epoch != known_ || !confirmed_idle_.insert(from).second) return;
   const auto confirmed = [&](AgentId agent) { return confirmed_idle_.contains(agent); };
@@ -72,15 +77,16 @@ void HierarchyMember::on_idle(const View& view, AgentId from, const HierarchyIdl
       return accuse(view, each.manager, "work for one report only", queried_after_, out);
 }
 
-/// A manager that releases a member which it could reach all the time may have suspected it without reason.
+/// Leaves the place. If the contact was never interrupted, the member notes that the manager may have raised a false
+/// alarm.
 void HierarchyMember::on_released(const View& view, AgentId from, const HierarchyReleased& released, Outbox& out) {
   if (from != place_.manager() || released.epoch < place_.epoch()) return;
   contact_.on_release(view.now, from, options_.timeout, options_.join_within);
   leave_place(view, "released", out);
 }
 
-/// A member that returns at once after it was suspected may never have been gone. But its profile does not say which
-/// manager it heard from: a member that was moved across a partition still hears from its old one. So the root asks.
+/// Asks a member that returns soon after it was suspected whether the alarm was false. Its profile is not enough,
+/// because it does not name the manager: a member that was moved across a partition still hears from its old one.
 void HierarchyMember::query_alarm(const View& view, AgentId came, Time heard, Outbox& out) const {
   HierarchyAlarmQuery query;
   query.manager = discipline_.doubtful_alarm(came, clocks_.earliest_monotonic(came, heard, view.self), view.now);

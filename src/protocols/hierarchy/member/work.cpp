@@ -1,6 +1,6 @@
-// Work: down as orders, up as results. A manager gives a task to whoever below it is done with it soonest (team.hpp);
-// who has nobody below does it. Everything comes up through those who handed it down, each of whom looks whether it is
-// true. Leaders of teams also pass work to each other (moves.cpp).
+// Delegates tasks down the tree and passes results up. A manager assigns a task to the branch that would finish it
+// first (team.hpp), and a member without subordinates executes it. The result returns through the same managers, and
+// each verifies it. Team leaders also exchange tasks with each other (moves.cpp).
 
 #include <algorithm>
 
@@ -9,7 +9,7 @@
 namespace conclave {
 
 Team HierarchyMember::new_team() const {
-  // With a limit on time nobody is recalled, so that who only claims to work is found by it.
+  // With a task timeout, redundant copies are not recalled, so the timeout exposes a member that only claims to work.
   return Team({options_.window, options_.latency, bandwidth_of(options_), options_.task_timeout.count() == 0,
                options_.data == DataPath::direct, scheduler_->chooses() ? scheduler_.get() : nullptr,
                options_.all_cores ? std::min(profile_.machine.cores, kCoresMax) : 1, profile_.machine.memory},
@@ -19,7 +19,7 @@ Team HierarchyMember::new_team() const {
 void HierarchyMember::on_order(const View& view, AgentId from, const OrderPtr& order, Outbox& out) {
   idle_since_ = view.now;
   const bool peer = exchange_.has(from);
-  // Peers may have heard of the same term at different revisions.
+  // Peers may know different revisions of the same term, so only their terms are compared.
   const bool stale = peer ? order->epoch.term < place_.epoch().term : order->epoch < place_.epoch();
   if (stale) return refuse(from, order->epoch, HierarchyDelegate::kName, out);
   if ((from != place_.manager() && !peer) || !placed()) return;
@@ -89,13 +89,14 @@ void HierarchyMember::on_result(const View& view, AgentId from, const ResultPtr&
   seek_work(out);
 }
 
-/// Those above need to know too: they would give it to others.
+/// Forwards the notice that a task has finished, so that the managers above do not start a speculative copy.
 void HierarchyMember::on_finished(AgentId from, const HierarchyFinished& finished, Outbox& out) {
   if (team_.note_finished(from, finished.name) && place_.manager() != kNobody)
     out.send(place_.manager(), share(HierarchyFinished(finished)));
 }
 
-/// Whoever is always overtaken may lack ability: the root must know.
+/// Forwards the effort spent on a recalled task to the root. A worker whose copies never finish first may be less able
+/// than it claims, and the root has no results from which to see that.
 void HierarchyMember::on_effort(const View& view, AgentId from, const ResultPtr& effort, Outbox& out) {
   if (!team_.has(from) || !view.crypto.verify(*effort, effort->worker)) return;
   if (!rooted()) return place_.manager() == kNobody ? void() : out.send(place_.manager(), effort);
@@ -103,16 +104,17 @@ void HierarchyMember::on_effort(const View& view, AgentId from, const ResultPtr&
   move_unfit(view, out);
 }
 
-/// Those who cannot do what they work at get other work, if there is any for them.
+/// Reassigns the workers that have proved unfit for their roles, if another role suits them.
 void HierarchyMember::move_unfit(const View& view, Outbox& out) {
   for (const AgentId agent : office_.take_unfit()) {
-    staffing_.decline(agent);  // AbilityObserved has said why it may stay outside
+    staffing_.decline(agent);  // AbilityObserved already explains why it may get no place
     reorganise(view, with_newcomer(without(place_.nodes(), agent), agent), "somebody cannot do what it works at", agent,
                out);
   }
 }
 
-/// A result is its worker's own, and true: whoever passes on what is not, lies or has not looked.
+/// Verifies the signature and the value of a completed result. On failure it accuses the sender, which should have
+/// verified them too. For a wrong value, the root and the worker's own manager accuse the worker instead.
 bool HierarchyMember::believable(const View& view, AgentId from, const HierarchyResult& result, Outbox& out) {
   if (!result.completed) return true;
   if (!view.crypto.verify(result, result.worker)) {
@@ -124,10 +126,10 @@ bool HierarchyMember::believable(const View& view, AgentId from, const Hierarchy
   return false;
 }
 
-/// `result` is null if no task has ended.
+/// Reports the result of a task that this member executed itself. Does nothing if `result` is null.
 void HierarchyMember::report_own(const View& view, const ResultPtr& result, Outbox& out) {
   if (!result) return;
-  if (result->completed) team_.withdraw(result->name);  // it was a worker when it began
+  if (result->completed) team_.withdraw(result->name);  // the member may have become a manager since the task began
   report(view, result, out);
 }
 
@@ -139,7 +141,7 @@ void HierarchyMember::report(const View& view, const ResultPtr& result, Outbox& 
   if (to != kNobody) send_result(to, result, out);
 }
 
-/// The root enters it in its books.
+/// Records a result at the root, closes finished jobs, and dispatches the tasks that have become ready.
 void HierarchyMember::settle(const View& view, const HierarchyResult& result, Outbox& out) {
   office_.settle(view, known_, result, team_, out);
   if (close_jobs(view, out)) look_for_favours(view, result.name, out);
@@ -152,7 +154,7 @@ void HierarchyMember::send_result(AgentId to, const ResultPtr& result, Outbox& o
   const std::uint64_t bytes = size_of(result->output);
   if (!send_data(to, result, bytes, key, out)) return;
   outgoing_.add_report(result->name);
-  // Worth a message of its own if that is there much sooner.
+  // If the transfer takes longer than the latency, a short notice tells the manager early that the task has finished.
   if (to != place_.manager() || transfer_time(bytes, bandwidth_of(options_)) <= options_.latency) return;
   HierarchyFinished finished;
   finished.epoch = place_.epoch();
@@ -160,7 +162,7 @@ void HierarchyMember::send_result(AgentId to, const ResultPtr& result, Outbox& o
   out.send(place_.manager(), share(std::move(finished)));
 }
 
-/// These are not done here: whoever gave them may try otherwise.
+/// Returns these orders as untried, so that their senders can assign them elsewhere.
 void HierarchyMember::give_back(const View& view, const std::vector<OrderPtr>& orders, Outbox& out) {
   for (const OrderPtr& order : orders) {
     HierarchyResult failed;
@@ -171,7 +173,7 @@ void HierarchyMember::give_back(const View& view, const std::vector<OrderPtr>& o
   }
 }
 
-/// A recall that is lost is repeated, because heartbeats go on listing the tasks of a closed job.
+/// Cancels a job for its owner. A lost recall is sent again, because heartbeats still list the closed job's tasks.
 void HierarchyMember::on_cancel(const View& view, AgentId from, std::uint64_t job, Outbox& out) {
   if (!leads_ || job >> 32 != index(from) || office_.tell_again(from, job, known_, out)) return;
   team_.recall_job(view, job, known_, out);
@@ -183,7 +185,7 @@ void HierarchyMember::on_cancel(const View& view, AgentId from, std::uint64_t jo
   if (placed()) give_out(view, out);
 }
 
-/// True if a job is over.
+/// Closes the finished jobs and notifies the other electors. Returns true if there were any.
 bool HierarchyMember::close_jobs(const View& view, Outbox& out) {
   const std::vector<ReportPtr> finished = office_.take_finished();
   for (const ReportPtr& report : finished) {
@@ -197,7 +199,7 @@ bool HierarchyMember::close_jobs(const View& view, Outbox& out) {
   return !finished.empty();
 }
 
-/// All tasks that are in its charge, ascending.
+/// All tasks for which this member is responsible, in ascending order.
 std::vector<TaskName> HierarchyMember::held() const {
   std::vector<TaskName> all = team_.held();
   for (const std::vector<TaskName>& more : {labour_.held(), exchange_.all_lent()})

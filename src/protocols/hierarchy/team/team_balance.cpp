@@ -1,11 +1,11 @@
-// Tasks that move until they start. A manager assigns a task by estimates, and before a worker is free for it. So the
-// task can end up waiting in one branch while a worker of another is idle.
+// Moves tasks that have not started. A manager assigns a task by estimates, before a worker is free for it. So the task
+// can end up waiting in one branch while a worker of another is idle.
 //
-//   manager -> report    reclaim   return up to n of these tasks, if they have not started
-//   report  -> manager   result    untried
+//   manager     -> subordinate   reclaim   return up to n of these tasks, if they have not started
+//   subordinate -> manager       result    marked as untried
 //
-// A report passes the request on to its own reports, and only a worker knows for certain what has started. So a move
-// never discards work. If the returned task is lost, the report's heartbeat lacks it, and the order is sent again.
+// A subordinate forwards the request down its branch, because only a worker knows which tasks have started. So a move
+// never discards work. If the returned task is lost, the subordinate's heartbeat lacks it, and the order is sent again.
 //
 // A manager counts cores: a branch has an idle worker if it has fewer tasks of a kind than workers for it, and a
 // waiting task if it has more. A task stays if the idle worker would end it later, because it is slow or lacks the
@@ -27,17 +27,17 @@ namespace {
 /// A worker that is idle at only one heartbeat may be about to get a task anyway.
 constexpr std::uint32_t kIdleBeatsUntilReclaim = 2;
 
-/// A load that is not stated again for this many heartbeats has ended, and the message that said so was lost.
+/// A reported load expires after this many heartbeats, in case the message that ended it was lost.
 constexpr std::uint32_t kLoadBeatsMax = 3;
 
-/// Of two ends of a task, the later one is as good if it is within this part of the task's time.
+/// A later end of a task counts as equally good if the difference is at most 1 / kTolerance of the task's time.
 constexpr std::int64_t kTolerance = 8;
 
 bool needs_role(const HierarchyDelegate& order) {
   return order.kind == OrderKind::by_role && order.task.kind != kNoSkill;
 }
 
-/// A further attempt returns to its author, whatever the plan is.
+/// Returns the order without its planned worker. A further attempt at a task stays with its author.
 OrderPtr without_plan(const OrderPtr& order) {
   if (order->only == kNobody || details_of(order->task).previous != kNoTask) return order;
   HierarchyDelegate unplanned = *order;
@@ -128,7 +128,8 @@ Team::IdleCores Team::idle_cores() const {
   return idle;
 }
 
-/// The other team may have no worker that a restricted task fits, and an author stays with its task.
+/// True if a team with these skills may borrow the task. A restricted task is never lent, because that team may have no
+/// suitable worker, and an author keeps its task.
 bool Team::can_lend(const HierarchyDelegate& order, std::uint32_t skills) {
   const std::uint32_t kind = order.task.kind;
   return (!needs_role(order) || (kind < kKinds && (skills >> kind & 1) != 0)) && !details_of(order.task).restricted();
@@ -164,8 +165,8 @@ Team::Opening Team::opening_for(const View& view, const HierarchyDelegate& order
   return opening;
 }
 
-/// The estimates name a worker of the branch, but the branch decides for itself, and may have work that they lack. So
-/// they can show an idle worker in a branch that has none, and the count of cores has the last word.
+/// Replaces `best` by an idle worker that is about as fast, if the branch of `best` has no free core. The count of
+/// cores overrides the estimates, because a branch assigns tasks itself and may have work that the estimates lack.
 Workforce::Choice Team::or_idle(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best) const {
   if (best.worker == kNobody || order.kind == OrderKind::by_manager || follows_plan(order)) return best;
   const Report& report = reports_.at(agent(best.branch));
@@ -177,13 +178,14 @@ Workforce::Choice Team::or_idle(const View& view, const HierarchyDelegate& order
   return arrival + idle.takes <= best.done + best.takes / kTolerance && has_room_for(idle, order) ? idle : best;
 }
 
-/// A task that has not started needs all its time from now on, and one that is late may be as late again.
+/// True if ending at `done` is about as good as leaving the task where it is. There it needs at least its whole
+/// execution time and, if it is late, as long again as it is late.
 bool Team::ends_no_later(const View& view, const Given& given, Time done) const {
   const Duration left = std::max(std::chrono::abs(given.due - view.now), rules_.latency + given.takes);
   return done - view.now <= left + given.takes / kTolerance;
 }
 
-/// Those that it was given, and those that it has borrowed from another report.
+/// The tasks assigned to this subordinate, and those that it has borrowed from another, ordered by name.
 std::vector<Team::Given*> Team::tasks_in(Report& report) {
   std::vector<Given*> tasks;
   for (auto& [name, given] : report.given) tasks.push_back(&given);
@@ -321,8 +323,8 @@ Team::Returned Team::note_returned(const View& view, AgentId from, TaskName name
     held_.erase(name);
     return {true, order, given.claimant};
   }
-  // The estimates do not show which worker of a branch is idle, so they could choose a branch that has none.
-  // The branches that the task was reclaimed for come first, or those that became idle later could take every task.
+  // Choose by free cores, because the estimates could name a branch without an idle worker. The branches for which the
+  // task was reclaimed come first; otherwise those that became idle later could take every task.
   for (const std::uint32_t idle_beats : {kIdleBeatsUntilReclaim, 0U}) {
     const AgentId worker = report->second.members > 1 ? opening_for(view, *order, idle_beats).worker : kNobody;
     if (worker == kNobody) continue;

@@ -1,14 +1,14 @@
-// Deadlines, in two steps, because a member that is late may only have had a wrong estimate.
+// Deadlines of delegated tasks. There are two stages, because a late task may only have been underestimated.
 //
-//   overdue   A subordinate has kept a task for several times the estimate of all its work. The task waits for another
-//             subordinate. This one keeps its copy, and gets nothing new while such copies occupy all its workers.
-//   offence   It has still not delivered after several times the work that it can really have had. An estimate without
-//             a bound says nothing about that, so it counts only after somebody's result has shown the task's size.
+//   overdue   A subordinate has kept a task for several times the estimate of all its work. The task is queued for
+//             another subordinate. The first keeps its copy, and gets no new tasks while such copies fill its workers.
+//   offence   It has still not delivered after several times the most work that it can have had. If an estimate has no
+//             upper bound, this is decided only after another copy's result has shown the task's size.
 //
 // If a task of unknown size is overdue, it is probably long. So it gets no more speculative copies, and each overdue
 // copy doubles the time allowed for the next.
 //
-// Neither step assumes an order in which a subordinate executes its tasks.
+// Neither stage assumes an order in which a subordinate executes its tasks.
 //
 // Model calls can wait for a provider for any time, and no other result shows for how long. So a task with calls can be
 // overdue, but the time in which the team has one counts towards no offence.
@@ -25,7 +25,7 @@ namespace {
 constexpr double kTimesExpected = 3;
 
 constexpr double kBackoffPerCopy = 2;
-/// A team makes copies of its own, so it counts as several.
+/// An overdue copy in a team counts as this many, because the team makes further copies itself.
 constexpr std::uint32_t kCopiesPerTeam = 4;
 
 Duration stretched(Duration time, double factor) {
@@ -57,14 +57,16 @@ void Team::note_call_time(const Given& given, Duration elapsed) {
   overrun_.estimated += static_cast<double>(task.flops);
 }
 
-/// The share of one worker in all the work that the subordinate has had since it got this task.
+/// The estimated work per qualified worker that the subordinate has had since it got this task, and at least the task's
+/// own time.
 Duration Team::work_around(const Report& report, const Given& given) {
   const bool by_role = given.order->kind == OrderKind::by_role && given.order->task.kind != kNoSkill;
   const std::uint32_t able = by_role ? count_at(report.by_kind, given.order->task.kind) : report.workers;
   return std::max(given.takes, (report.had - given.before) / std::max<std::int64_t>(1, able));
 }
 
-/// The data of all tasks share the links. Those of a team may cross several of them.
+/// The transfer time to allow for this task. It covers the data of all concurrent tasks, which share the links, and is
+/// tripled for a team, in which data cross several links.
 Duration Team::data_around(const Report& report, const Given& given) const {
   const Bandwidth slowest{std::min(rules_.bandwidth.bits_per_second, slowest_link_)};
   return stretched(transfer_time(to_move_ - given.moved_before, slowest), report.members == 1 ? 1 : 3);
@@ -85,7 +87,7 @@ bool Team::has_overtaken_transfer(Time now, AgentId worker) const {
   return now - latest < stretched(transfer_time(bytes, slowest), kTimesExpected);
 }
 
-/// 0 unless the task may be of any size.
+/// The weighted number of the task's overdue copies, or 0 if its size is known or bounded.
 std::size_t Team::overdue_copies(const HierarchyDelegate& order) const {
   if (!unsized_.contains(order.name) || has_bounded_work(order.task)) return 0;
   std::size_t copies = 0;
@@ -120,7 +122,8 @@ std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Durati
   return names;
 }
 
-/// When the first task arrived whose size is still unknown. From then on, it may explain any delay.
+/// When the earliest task of still unknown size was assigned, or now if there is none. Such a task can explain any
+/// later delay.
 Time Team::sizes_known_until(const View& view) const {
   Time until = view.now;
   for (const auto& [agent, report] : reports_) {

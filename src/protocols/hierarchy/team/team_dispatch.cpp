@@ -1,4 +1,4 @@
-// Which subordinate gets which task, and which tasks are executed a second time.
+// Assigns waiting tasks to subordinates, and starts speculative copies of late tasks.
 
 #include <fmt/format.h>
 
@@ -11,11 +11,11 @@ namespace conclave {
 
 namespace {
 
-/// What a task has to wait for at one worker.
+/// The work at one worker that would delay a new task.
 struct WorkAhead {
   Duration equal_or_higher{};  ///< core time of the tasks that it cannot overtake
   std::uint32_t lower_slots = 0;
-  Duration lower_yields = kLongestDuration;  ///< until the first of the others gives way
+  Duration lower_yields = kLongestDuration;  ///< time until the first running task of lower priority yields
 };
 
 }  // namespace
@@ -37,7 +37,7 @@ bool Team::has_room(const Report& report, const HierarchyDelegate& order) const 
       if (any_worker || each->first.second == kind) given += each->second;
   }
   const std::uint64_t cores = any_worker ? report.workers : count_at(report.by_kind, kind);
-  // With a window of 1 no task queues below, so a wide one needs all its cores.
+  // With a window of 1 no task queues in the branch, so a task with several cores needs all of them free.
   if (rules_.window == 1) return given + std::max(1u, details_of(order.task).cores) <= cores;
   return given < rules_.window * cores;
 }
@@ -64,7 +64,8 @@ Workforce::Work Team::work_of(const HierarchyDelegate& order) {
   return {order.task.flops, order.task.kind, by_role, order.task.details ? &*order.task.details : nullptr};
 }
 
-/// Whether it has been planned who does the task, and it can be done so. A task that returns goes to its author.
+/// True if the order names a worker that can execute it. A plan is ignored once that worker's estimated speed has been
+/// corrected, but a further attempt still goes to the author of the previous one.
 bool Team::follows_plan(const HierarchyDelegate& order) const {
   if (order.only == kNobody || !workforce_.can(order.only, work_of(order))) return false;
   return !misjudged_.contains(order.only) || details_of(order.task).previous != kNoTask;
@@ -77,7 +78,7 @@ Time Team::arrival_time(const View& view, std::uint64_t bytes) const {
 
 Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order, AgentId but, bool now) {
   const std::uint64_t all = missing_bytes(order, kNobody);
-  std::vector<std::uint32_t> near;  // who has some of the data
+  std::vector<std::uint32_t> near;  // the branches that already hold some of the inputs
   if (all > kBulkBytes)
     for (const std::uint32_t before : order.task.after)
       if (const auto result = results_.find({order.name.job, before}); result != results_.end())
@@ -110,12 +111,12 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
     if (choice.worker == kNobody || choice.free >= view.now) return choice;
     const Load& load = loads_[choice.worker];
     if (load.tasks < workforce_.cores(choice.worker)) return choice;
-    // It should be free by now and is not: so late as it is, it may be once more.
+    // The worker should be free by now but is not. Assume that it needs as long again as it is already late.
     workforce_.set_free(choice.worker, view.now + std::max(view.now - load.due, Duration(1)));
   }
 }
 
-/// Like soonest(), for a task that overtakes those of lower priorities. Nobody if no worker can be given it now.
+/// Like soonest(), for a task that overtakes those of lower priorities. Chooses kNobody if no worker can take it now.
 Workforce::Choice Team::soonest_overtaking(const View& view, const HierarchyDelegate& order) {
   std::map<AgentId, WorkAhead> ahead;
   for (const auto& [agent, report] : reports_)
@@ -148,7 +149,7 @@ Workforce::Choice Team::soonest_overtaking(const View& view, const HierarchyDele
   return best;
 }
 
-/// Where all have kept a task too long, they may try it again. False if nobody has.
+/// Lets the subordinates at which this task was overdue receive it again. Returns false if there are none.
 bool Team::forgive(TaskName name) {
   std::size_t forgiven = 0;
   for (auto& [agent, report] : reports_) forgiven += report.missed.erase(name);
@@ -159,15 +160,15 @@ bool Team::has_room_for(const Workforce::Choice& choice, const HierarchyDelegate
   return choice.worker == kNobody || has_room(reports_.at(agent(choice.branch)), order);
 }
 
-/// The best has its fill. If another would have the task done hardly later, it need not wait: what waits for the very
-/// best again and again is overtaken by what is less urgent.
+/// Called when the best worker's branch is full. Prefers a worker with room that would finish almost as early, because
+/// less urgent tasks would overtake a task that always waits for the best worker.
 Workforce::Choice Team::or_now(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best) {
   if (follows_plan(order)) return best;
   const Workforce::Choice other = soonest(view, order, kNobody, true);
   return Workforce::hardly_later(other, best, view.now) ? other : best;
 }
 
-/// Nobody if no worker can be given the task now.
+/// Lets the configured scheduler choose among the workers that can take the task now. Chooses kNobody if there is none.
 Workforce::Choice Team::ask_scheduler(const View& view, const HierarchyDelegate& order) {
   const Workforce::Work work = work_of(order);
   std::vector<Workforce::Choice> choices;
@@ -209,8 +210,8 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     entry = queue_.erase(entry);
   };
   std::set<PlacementClass> hopeless, seen;
-  std::vector<Workforce::Choice> reserved;          // workers for whom something waits, and when they are free
-  std::map<std::uint32_t, std::uint64_t> blocking;  // by kind: the job whose wide task waits for enough free cores
+  std::vector<Workforce::Choice> reserved;          // provisional bookings for waiting tasks; undone below
+  std::map<std::uint32_t, std::uint64_t> blocking;  // by kind: the job whose task waits for several free cores
   const auto is_blocked = [&](const HierarchyDelegate& order) {
     const auto first = blocking.find(order.task.kind);
     return first != blocking.end() && first->second != order.name.job;
@@ -240,7 +241,7 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     const AgentId to = agent(choice.branch);
     Report& report = reports_.at(to);
     if (!has_room(report, *order)) {
-      // The room of a branch that accepts nothing is no reason to plan more than a task for each worker.
+      // Stop after one booking for each worker if the only branches with room accept no tasks.
       const bool planned_all = reserved.size() >= workers_;
       if (!anybody_has_room(*order) || (planned_all && !anybody_accepts(*order))) hopeless.insert(what);
       if (rules_.window == 1 && details_of(order->task).cores > 1)
@@ -268,13 +269,13 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
 
 void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
   if (!queue_.empty() || given_ >= workers_) return;
-  std::vector<std::tuple<Duration, TaskName, AgentId>> late;  // what is expected to take longest, and who has it
+  std::vector<std::tuple<Duration, TaskName, AgentId>> late;  // expected remaining time, task and holder
   for (const auto& [agent, report] : reports_)
     for (const auto& [name, given] : report.given) {
       if (given.over || given.finished || doubled_.contains(name) || given.order->kind == OrderKind::by_manager)
         continue;
       if (overdue_copies(*given.order) > 0) continue;
-      if (given.due >= view.now && follows_plan(*given.order)) continue;  // it is as it should be
+      if (given.due >= view.now && follows_plan(*given.order)) continue;  // on schedule
       late.emplace_back(given.due < view.now ? view.now - given.due : given.due - view.now, name, agent);
     }
   std::sort(late.rbegin(), late.rend());
@@ -283,7 +284,7 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
     const OrderPtr order = given.order;
     const Workforce::Choice choice = soonest(view, *order, holder, false);
     if (choice.worker == kNobody || (choice.done - view.now) * 5 > left * 4) continue;
-    const bool under_way = given.due - given.takes <= view.now;  // then only who has nothing else to do helps
+    const bool under_way = given.due - given.takes <= view.now;  // a running task is copied only to an idle core
     if (under_way && loads_[choice.worker].tasks >= workforce_.cores(choice.worker)) continue;
     const AgentId to = agent(choice.branch);
     if (!has_room(reports_.at(to), *order) || reports_.at(to).given.contains(name)) continue;

@@ -9,7 +9,8 @@ namespace conclave {
 
 namespace {
 
-/// A worker's speed is corrected if its work takes this many halves of the expected time, or the inverse.
+/// A worker's estimated speed is corrected if its actual and expected times differ by more than a factor of kHalvesOff
+/// / 2.
 constexpr std::int64_t kHalvesOff = 3;
 
 /// One or two heartbeats may list a finished task because they crossed its result.
@@ -40,7 +41,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   }
   leaving_.invalidate(agent, result.name);
   const auto given = report.given.find(result.name);
-  if (given == report.given.end()) {  // it has had the task from before a partition, or from another manager
+  if (given == report.given.end()) {  // the task was assigned before a partition, or by another manager
     if (result.completed) withdraw(result.name);
     if (result.completed && held_.erase(result.name) > 0) {
       doubled_.erase(result.name);
@@ -55,7 +56,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
     learn(result.worker, *given->second.order, result.elapsed);
   }
   const auto last = finished_.find(result.worker);
-  // Workers that wait for a provider seem to be idle, so work that queues beside them shows no favour.
+  // Workers that wait for a provider look idle, so with model calls a queue is no evidence of favouritism.
   if (!calls_seen_ && last != finished_.end() && given->second.at < last->second &&
       workforce_.cores(result.worker) == 1 && missing_bytes(*given->second.order, kNobody) <= kBulkBytes &&
       !details_of(given->second.order->task).restricted())
@@ -65,13 +66,13 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   take(view, report, given);
   if (over) return false;
   const bool another = doubled_.erase(result.name) > 0;
-  if (another && !result.completed) return false;  // somebody else is at it
+  if (another && !result.completed) return false;  // another copy may still succeed
   held_.erase(result.name);
   if (another) call_off_copies(view, result.name, result.epoch, out);
   return true;
 }
 
-/// Whoever else has the task need not do it.
+/// Marks the remaining copies of a completed task as redundant, and recalls them if the rules allow it.
 void Team::call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox& out) {
   for (auto& [other, theirs] : reports_) {
     const auto same = theirs.given.find(name);
@@ -79,7 +80,7 @@ void Team::call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox&
     const Given& late = same->second;
     note_size(late);
     const bool works = theirs.members == 1 && !late.waits && late.transfer == 0 && !late.finished;
-    // It has not finished, so its time so far can only show that it is slow.
+    // This copy has not finished, so its time so far can only show that the worker is slower than estimated.
     const bool underestimated = late.order->task.actual_flops > late.order->task.flops;
     const bool overtaken = priority_of(*late.order) < highest_priority_;
     if (works && late.due < view.now && !underestimated && !overtaken)
@@ -99,7 +100,8 @@ void Team::recall(const View& view, TaskName name, Outbox& out, Epoch epoch) {
   for (auto& [agent, report] : reports_) {
     const auto given = report.given.find(name);
     const bool inherited = std::erase(report.inherited, name) > 0;
-    if (given == report.given.end() ? !inherited : given->second.over) continue;  // what is over is kept to time it
+    // A redundant copy stays assigned, so that its deadline still applies.
+    if (given == report.given.end() ? !inherited : given->second.over) continue;
     HierarchyRecall recall;
     recall.epoch = given == report.given.end() ? epoch : given->second.order->epoch;
     recall.names = {name};
@@ -167,8 +169,8 @@ void Team::unload(const View& view, const Given& given) {
   workforce_.set_free(given.worker, load.due);
 }
 
-/// Corrects what is believed of the speed of a worker who has taken so long, or who is still at it. The task has a
-/// result by now, which shows its actual work: a wrong estimate says nothing about the worker.
+/// Corrects a worker's estimated speed from the time `taken` on a task, which it may not have finished. Some copy has a
+/// result by now, so the task's actual work is used: a wrong estimate of the task says nothing about the worker.
 void Team::learn(AgentId worker, const HierarchyDelegate& order, Duration taken) {
   const TaskDetails& details = details_of(order.task);
   if (order.kind != OrderKind::by_role || !workforce_.has(worker) || !details.follows_speed()) return;

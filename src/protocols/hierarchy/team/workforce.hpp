@@ -1,8 +1,7 @@
-// Who would have a task done soonest. Of each worker it is known how fast it is at which kind of task, when it is free,
-// and in whose branch it is; a task goes where its end is earliest, counted from when its data can be there (HEFT:
-// Topcuoglu, Hariri, Wu 2002). Workers that are alike differ only in when they are free, so the first of them stands
-// for all, unless it is in a branch that the task must not go to. Such a branch is passed over as a whole. A task with
-// cores, memory or a table of times is compared on every worker.
+// Finds the worker that would finish a task first, as in HEFT (Topcuoglu, Hariri, Wu 2002). It knows each worker's
+// speed for each kind of task, when the worker is free, and its branch. A task cannot start before its data arrive.
+// Equivalent workers differ only in when they are free, so only the earliest is compared, and branches that may not
+// take the task are skipped whole. A task that specifies cores, memory or a table of times is compared on every worker.
 #pragma once
 
 #include <algorithm>
@@ -21,20 +20,20 @@
 
 namespace conclave {
 
-/// How long work takes at a speed, in operations a second.
+/// The time for `flops` operations at `speed` operations per second.
 Duration work_time(std::uint64_t flops, std::uint64_t speed);
 
-/// How long so many bytes take on a link that has nothing else to do.
+/// The time to transfer `bytes` over an idle link.
 Duration transfer_time(std::uint64_t bytes, Bandwidth bandwidth);
 
 class Workforce {
  public:
-  /// What workers that are alike have in common.
+  /// The properties that equivalent workers share.
   struct Kind {
     std::uint32_t branch = 0;
-    std::uint32_t skills = 0;            ///< bit k: it works at tasks of kind k
-    std::uint64_t speed = 1;             ///< of its machine, in operations a second
-    std::vector<std::uint32_t> paces{};  ///< by kind of task, in thousandths of who is able; all able if empty
+    std::uint32_t skills = 0;            ///< bit k is set if the worker takes tasks of kind k
+    std::uint64_t speed = 1;             ///< of its machine, in operations per second
+    std::vector<std::uint32_t> paces{};  ///< by kind of task, in thousandths of `speed`; 1000 if missing
     auto operator<=>(const Kind&) const = default;
 
     std::uint64_t speed_at(std::uint32_t kind) const {
@@ -44,16 +43,17 @@ class Workforce {
   struct Work {
     std::uint64_t flops = 0;
     std::uint32_t kind = 0;                ///< of the task
-    bool by_role = true;                   ///< only those who work at such tasks may do it
+    bool by_role = true;                   ///< only workers with the skill for `kind` qualify
     const TaskDetails* details = nullptr;  ///< borrowed
-    std::uint32_t room = 0;                ///< unless 0, branches that are marked full with it need not be searched
+    /// Unless 0, the search may skip branches that mark_full() has marked with this value.
+    std::uint32_t room = 0;
   };
   struct Choice {
     AgentId worker = kNobody;
     std::uint32_t branch = 0;
-    Time free;                ///< when it begins to be idle, or has begun
-    Time done;                ///< kFarFuture if there is nobody
-    Duration takes{};         ///< the work alone
+    Time free;                ///< when the worker becomes idle, or became idle
+    Time done;                ///< when the task would end; kFarFuture if no worker qualifies
+    Duration takes{};         ///< the execution time, without waiting
     std::uint32_t slots = 1;  ///< cores that it reserves
   };
 
@@ -69,27 +69,28 @@ class Workforce {
   Duration time_on(AgentId worker, const Work& work) const;
   const Kind& kind(AgentId worker) const { return workers_.at(find(worker)).kind; }
   void set_free(AgentId worker, Time free);
-  /// 1 for an agent that is no worker here.
+  /// The worker's cores, or 1 for an unknown agent.
   std::uint32_t cores(AgentId worker) const;
-  /// The worker has one more task, until `done`. Returns when its first core is free. Requires has().
+  /// Books a task on the worker until `done`. Returns when its first core is free. Requires has().
   Time book(AgentId worker, Time done, std::uint32_t slots = 1);
-  /// Undoes book(), except for the time at which the worker is free. Returns that time as it follows from the other
-  /// tasks of a worker with several cores, and `now` if a core is idle.
+  /// Removes a booking, but leaves set_free() to the caller. Returns when the worker's first core is free according to
+  /// its other bookings, or `now` if a core is idle.
   Time release(AgentId worker, Time done, Time now, std::uint32_t slots = 1);
-  /// Those that may do the work, ascending.
+  /// The workers that qualify for the work, in ascending order.
   std::vector<AgentId> able_workers(const Work& work) const;
   void set_speed(AgentId worker, std::uint64_t speed);
   /// Requires has().
   void set_branch(AgentId worker, std::uint32_t branch);
-  /// Promises that `arrival` refuses the branch for all work with this `room`, until unmark(). Its first mark stays.
+  /// Promises that the `arrival` of soonest() rejects this branch for all work with this `room`, until unmark(). A
+  /// branch that is already marked keeps its mark.
   void mark_full(std::uint32_t branch, std::uint32_t room);
   void unmark(std::uint32_t branch);
 
-  /// That worker, to which the work could come then.
+  /// The times that result if this worker receives the work at `arrival`.
   Choice of(AgentId worker, const Work& work, Time arrival) const;
-  /// `arrival(branch)` says when the work could be there; kFarFuture where it must not go. No branch but those of
-  /// `near` has it before `there`, which is kFarFuture if it may go nowhere else. Of equal ends the worker that has
-  /// been idle longest.
+  /// Returns the worker that would finish first; a tie goes to the one that has been idle longest. `arrival(branch)`
+  /// returns when the work could reach a branch, or kFarFuture to exclude it. Only the branches in `near` can receive
+  /// it before `there`. If `there` is kFarFuture, only those are searched.
   template <class Arrival>
   Choice soonest(const Work& work, const std::vector<std::uint32_t>& near, Time there, Arrival&& arrival) const {
     if (!work.details || !work.details->constrained()) {
@@ -105,7 +106,7 @@ class Workforce {
     }
     return best;
   }
-  /// The one that ends first, or else has been idle longest.
+  /// Replaces `best` if `other` ends earlier, or ends at the same time and has been idle longer.
   static void keep_better(Choice& best, const Choice& other) {
     if (std::tie(other.done, other.free, other.worker) < std::tie(best.done, best.free, best.worker)) best = other;
   }
@@ -148,7 +149,7 @@ class Workforce {
     std::vector<Place> places_;          ///< by position
   };
 
-  /// The search among workers that are alike for the first one that can have the work by `there`.
+  /// A search among equivalent workers for the earliest free one that can receive the work by `there`.
   struct Search {
     Time there;
     Duration takes;
@@ -181,11 +182,12 @@ class Workforce {
     return best;
   }
 
-  /// Branches that the work would reach after `there` are compared with `best` on the way.
+  /// Searches the heap below `node`. Workers that the work would reach after `there` are compared with `best` directly.
   template <class Arrival>
   void descend(const Heap& heap, std::size_t node, Search& search, Choice& best, Arrival& arrival) const {
     const Slot& slot = heap[node];
-    if (!search.can_match(slot, best) || (search.first && *search.first < slot)) return;  // nor can those below it
+    // The slots below this one are free no earlier, so they cannot win either.
+    if (!search.can_match(slot, best) || (search.first && *search.first < slot)) return;
     const Time at = arrival(workers_[slot.position].kind.branch);
     if (at <= search.there) {
       search.first = &slot, search.arrival = at;
@@ -224,7 +226,7 @@ class Workforce {
                 {slot.worker, workers_[slot.position].kind.branch, slot.free, std::max(slot.free, at) + takes, takes});
   }
   static constexpr std::uint32_t kUnknown = UINT32_MAX;
-  /// Its position in `workers_`, or kUnknown.
+  /// The worker's position in `workers_`, or kUnknown.
   std::uint32_t find(AgentId worker) const;
   void move_free(std::uint32_t position, Time free);
   std::uint32_t mark_of(std::uint32_t branch) const;
@@ -232,8 +234,8 @@ class Workforce {
   void put(std::uint32_t position);
   void take(std::uint32_t position);
 
-  Heaps groups_;  ///< of all workers
-  Heaps alike_;   ///< of the first of each group, with the branch's mark in place of the branch
+  Heaps groups_;  ///< all workers, grouped by Kind
+  Heaps alike_;   ///< the earliest worker of each group, keyed by the branch's mark in place of the branch
   std::map<std::uint32_t, std::uint32_t> marks_;  ///< by full branch
   std::vector<Worker> workers_;
   std::vector<std::pair<AgentId, std::uint32_t>> positions_;  ///< ascending
