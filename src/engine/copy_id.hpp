@@ -1,4 +1,4 @@
-// What names a message from the step that sent it to the step that takes it up.
+// Identifies a message from the step that sends it to the step that processes it.
 #pragma once
 
 #include <cstdint>
@@ -8,22 +8,22 @@
 
 namespace conclave {
 
-/// Which copy of which message it is, wherever it is on its way.
+/// One copy of a message. It is the same in all representations that the executors use.
 struct CopyId {
   AgentId from{};
-  std::uint32_t copy = 0;    ///< 0 the message itself, more what a link rule added
-  std::uint64_t number = 0;  ///< the sender's, of the message
-  Time departed;             ///< when the step that sent it was done
+  std::uint32_t copy = 0;    ///< 0 for the original; higher for duplicates from a link rule
+  std::uint64_t number = 0;  ///< the sender's message number
+  Time departed;             ///< when the sending step ended
 
   CopyId with_copy(std::uint32_t other) const { return {from, other, number, departed}; }
-  /// As link rules see it, if it leaves at once.
+  /// The envelope that link rules see, for a copy that leaves without queueing.
   Envelope envelope(AgentId to) const { return {from, to, Envelope::identify(from, number), departed}; }
-  /// The same for a copy whose first and last bit leave at these times.
+  /// The envelope of a copy whose first bit leaves at `leaves` and whose last bit at `left`.
   Envelope envelope(AgentId to, Time leaves, Time left) const {
     return {from, to, Envelope::identify(from, number), departed, leaves, left};
   }
 
-  /// The entry of a queue which says that this happens to it, then and there.
+  /// The queue entry for the occurrence `what` of this copy, at `time` and at the agent `at`.
   QueueEntry entry(Occurrence what, Time time, AgentId at, std::uint32_t slot = 0) const {
     return {.time = time,
             .agent = at,
@@ -33,7 +33,7 @@ struct CopyId {
             .slot = slot,
             .number = number};
   }
-  /// The other way round: an entry has no room for when it departed.
+  /// The inverse of entry(). The caller supplies `departed`, which an entry does not store.
   static CopyId of(const QueueEntry& entry, Time departed) {
     return {AgentId{entry.source}, entry.copy, entry.number, departed};
   }

@@ -1,5 +1,6 @@
-// A rule that can end a run before `stop_at`. The run pauses at the times that the rule chooses, and shows it what is
-// pending. A pause changes no event, and what the rule sees does not depend on the executor or on threads.
+// A rule that can end a run before `stop_at`. The run pauses at the times that the rule chooses, and passes it a
+// summary of the pending inputs. A pause changes no event, and the summary does not depend on the executor or on
+// threads.
 #pragma once
 
 #include <cstdint>
@@ -12,32 +13,33 @@
 namespace conclave {
 
 struct PendingInputs {
-  /// By then all timers that are due before `stop_at` have expired, and messages in flight have crossed an undisturbed
-  /// network. Nothing if there is neither.
+  /// The time by which all timers that are due before `stop_at` will have expired, and all messages in flight will have
+  /// arrived if no fault delays them. Empty if there are no such timers or messages.
   std::optional<Time> until;
-  bool messages = false;      ///< some are in flight, or wait for their receivers
+  bool messages = false;      ///< a message is in flight, or waits for its receiver
   bool activities = false;    ///< a computation or a flow has not ended
-  std::vector<AgentId> busy;  ///< in ascending order: their processor or access link has a backlog
+  std::vector<AgentId> busy;  ///< the agents whose processor or access link has a backlog, ascending
   /// The last time at which a host or link goes down, returns or changes; nothing if none does. It is kNever if a link
   /// stays down or follows a profile.
   std::optional<Time> platform_changes;
-  std::uint64_t events = 0;  ///< of the run so far
+  std::uint64_t events = 0;  ///< the number of events so far
 };
 
-/// Where an EndRule has found that the run may end.
+/// The point at which an EndRule has found that the run may end.
 struct SettledPoint {
   Time at = kNever;
-  std::uint64_t events = 0;  ///< until then
+  std::uint64_t events = 0;  ///< the number of events up to `at`
 };
 
 class EndRule {
  public:
-  /// kNever for no pause. The engine rounds this time, and those of look(), up to a multiple of the lookahead.
+  /// The time of the first pause, or kNever for none. The engine rounds this time, and those that look() returns, up to
+  /// a multiple of the lookahead.
   virtual Time first_look() const = 0;
-  /// All observers have seen every event before `now`. Returns the time of the next look, or nothing if the run may
-  /// end.
+  /// Called at a pause, when all observers have seen every event before `now`. Returns the time of the next pause, or
+  /// nothing if the run may end.
   virtual std::optional<Time> look(Time now, const PendingInputs& pending) = 0;
-  /// True if the time of the last look replaces `stop_at`. Otherwise the rest of the run counts as having no events.
+  /// True if the time of the last pause replaces `stop_at`. Otherwise the rest of the run counts as having no events.
   virtual bool moves_end() const { return false; }
 
  protected:

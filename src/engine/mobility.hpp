@@ -1,4 +1,4 @@
-// What the exact executor tells and asks the model of positions and range (docs/movement.md).
+// The interface between the exact executor and the model of positions and radio range (docs/movement.md).
 #pragma once
 
 #include <memory>
@@ -13,10 +13,10 @@ namespace conclave {
 struct MovementLog;
 struct Scenario;
 
-/// `now` is the beginning of the current step, so it never decreases.
+/// In all methods, `now` is the beginning of the current step, so it never decreases.
 class Mobility {
  public:
-  /// What is needed to judge the copies of a transmission again.
+  /// The data of a transmission that loss() and interrupts() need when its copies arrive.
   struct Signal {
     AgentId from = kNobody;
     Time queued;
@@ -26,33 +26,34 @@ class Mobility {
 
   virtual ~Mobility() = default;
 
-  /// Valid until the next call. Null if the agent has no position.
+  /// The agent's position and speed, valid until the next call. Null if the agent has no position.
   virtual const BodyView* body(AgentId id, Time now) = 0;
-  /// Follows moves, crashes and restarts.
+  /// Applies a move, a crash or a restart to the agent's track.
   virtual void control(AgentId id, Time now, const WorkControl& control) = 0;
   virtual void switch_host(AgentId id, Time now, bool on) = 0;
 
-  /// Begins a transmission, and returns who gets a copy: each named receiver, but of a broadcast only those in range.
-  /// The result is valid until the next call.
+  /// Begins a transmission, and returns its receivers. Named receivers all stay, and a broadcast is narrowed to the
+  /// agents in range. The result is valid until the next call.
   virtual const Recipients& transmit(AgentId from, Time now, const Recipients& to) = 0;
   virtual const Signal& signal() const = 0;
-  /// What the distance would do to a copy of the latest transmission if it left at once.
+  /// The loss or delay that distance would cause to a copy of the latest transmission, if the copy left immediately.
   virtual Fate fate(AgentId to) = 0;
-  /// By how much that copy's distance may change without changing its fate.
+  /// How much the distance of the latest call of fate() may change without affecting whether the copy is lost.
   float latest_slack() const { return slack_; }
-  /// False if two agents cannot have moved that far in this time, so that loss() would return what was expected.
+  /// False if the distance of two agents cannot change by more than `slack` in `time`. The caller may then skip loss().
   bool may_exceed(float slack, Duration time) const { return 2 * speed_max_ * seconds(time) > slack; }
-  /// Why the distance has lost a copy that left during this time, which is over. `expected` is what fate() said.
+  /// Decides whether a copy is lost, from the positions during `leaving`, which must be in the past. Returns the
+  /// reason, or nothing if the copy arrives. `expected` is the loss that fate() predicted.
   virtual std::optional<DropReason> loss(const Signal& sent, AgentId to, TimeWindow leaving,
                                          std::optional<DropReason> expected) = 0;
-  /// True if the receiver of a flow, which fate() has let pass, was out of reach at some time while the flow left.
+  /// True if the receiver of a flow that passed fate() went out of reach during `leaving`.
   virtual bool interrupts(const Signal& sent, AgentId to, TimeWindow leaving) = 0;
 
   virtual std::shared_ptr<const MovementLog> log() const = 0;
 
  protected:
   float slack_ = 0;
-  double speed_max_ = 0;  ///< of all tracks so far
+  double speed_max_ = 0;  ///< the highest speed on any track so far
 };
 
 /// Null if no agent has a position.

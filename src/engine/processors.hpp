@@ -1,4 +1,4 @@
-// The cores of hosts, where agents share them: what an agent does waits until one is free.
+// The cores of hosts, for scenarios in which agents share them. An agent's work waits until a core is free.
 #pragma once
 
 #include <algorithm>
@@ -9,7 +9,7 @@
 
 namespace conclave {
 
-/// Scenarios state the time that work takes on a core of this speed, in operations a second.
+/// Scenarios state the time that work takes on a core of this speed, in operations per second.
 inline constexpr double kReferenceSpeed = 1e9;
 
 class Processors {
@@ -25,10 +25,10 @@ class Processors {
     hosts_.push_back(
         {static_cast<std::uint64_t>(std::max(1.0, kReferenceSpeed / speed * kOne)), std::vector<Time>(cores)});
   }
-  /// True if agents have a core each, as fast as the scenario says.
+  /// True if cores are not shared: each agent has its own, and times are not scaled.
   bool own() const { return hosts_.empty(); }
 
-  /// Gives work to the core of a host that is free first. What takes no time waits for none.
+  /// Schedules work on the host's earliest free core. Work that takes no time does not wait.
   Turn take(std::uint32_t host, Time now, Duration work) {
     if (work <= Duration::zero()) return {now, now};
     return take_until(host, now, scaled(host, work), kNever);
@@ -42,7 +42,8 @@ class Processors {
     return Duration(static_cast<std::int64_t>(std::min<Wide>(takes, kLongestDuration.count())));
   }
 
-  /// As take(), for a time that is scaled already. The core is not occupied beyond `limit`, although the turn is.
+  /// Like take(), for a time that is already scaled. The core is released at `limit`, even if the returned turn ends
+  /// later.
   Turn take_until(std::uint32_t host, Time now, Duration takes, Time limit) {
     std::vector<Time>& cores = hosts_[host].cores;
     Time& free = *std::min_element(cores.begin(), cores.end());
@@ -51,7 +52,7 @@ class Processors {
     return {begins, done};
   }
 
-  /// The host is back: nothing of what it was at is left.
+  /// Frees all cores of a host that returns from an outage.
   void restart(std::uint32_t host, Time now) {
     if (!own()) std::fill(hosts_[host].cores.begin(), hosts_[host].cores.end(), now);
   }
@@ -59,7 +60,7 @@ class Processors {
  private:
   static constexpr std::uint64_t kOne = 1'000'000'000;
   struct Host {
-    std::uint64_t slowness;   ///< how much longer work takes than at the reference speed, in billionths
+    std::uint64_t slowness;   ///< the factor on times at the reference speed, in billionths
     std::vector<Time> cores;  ///< when each is free
   };
   std::vector<Host> hosts_;

@@ -11,10 +11,10 @@ namespace conclave {
 
 namespace {
 
-/// Jobs of a generation. Early generations are small, so that the search learns quickly. Later jobs are larger, because
-/// each starts a process.
+/// The number of basic jobs in a generation. Early jobs are small, so that the search learns quickly. Later jobs are
+/// larger, because each starts a process.
 constexpr std::size_t kJobs = 16;
-constexpr std::uint64_t kParentsGrowth = 2;  ///< of a job, from one generation to the next
+constexpr std::uint64_t kParentsGrowth = 2;  ///< parents added to each job in each generation
 constexpr std::uint64_t kParentsMax = 20;
 /// If the budget ends within a generation, its jobs get this many schedules in turn, for each instance.
 constexpr std::uint64_t kTurn = 6;
@@ -24,7 +24,7 @@ constexpr double kStuckSeconds = 300;
 /// How long jobs have to return their results when the search stops.
 constexpr double kJobGraceSeconds = 1;
 
-/// Until then few schedules have been kept, and random ones find more than their variations.
+/// In the first generations the corpus is small, so random schedules find more than variations do.
 constexpr std::uint64_t kEarlyGenerations = 2;
 
 /// After the early generations, each has a round of further jobs for walks. Byzantine agents give walks many more
@@ -37,12 +37,13 @@ constexpr std::uint64_t kSustainedDivisor = 3;
 
 /// Each generation has a further job of permanent crashes and one of long outages.
 constexpr std::size_t kLastingJobs = 2;
-/// Early enough for a short search, and behind the first jobs that would show an ordinary bug with ordinary faults.
+/// The positions of those two jobs: early enough for a short search to reach them, but after the first jobs that would
+/// show an ordinary bug with ordinary faults.
 constexpr std::ptrdiff_t kCrashJobPosition = 3, kOutageJobPosition = 8;
-/// The events of a job of long outages, and of each of its executions, for each parent that other jobs have. Agents
-/// that retry throughout an outage make it expensive, so only later generations execute those to their end.
+/// The event budgets of a job of long outages and of each of its executions, multiplied by the parents per job. Agents
+/// that retry throughout an outage make it expensive, so only later generations complete such executions.
 constexpr std::uint64_t kOutageJobEvents = 1u << 15, kOutageEvents = 1u << 12;
-/// In one of so many generations, a single execution may take all the events of its job.
+/// Once in this many generations, a single execution may use the whole event budget of its job.
 constexpr std::uint64_t kPatientEvery = 3;
 
 /// Which of each 8 jobs try single deviations, while any remain.
@@ -107,14 +108,14 @@ class Search {
     if (options_.remember) options_.remember(state_);
   }
 
-  /// The next step is smaller than it would be without a bound. Who goes on later goes on from before it, or the bound
-  /// would change what is found.
+  /// Saves the state before a generation that a limit has shortened. A resumed search repeats that generation in full,
+  /// because otherwise the limit would change what it finds.
   void cut_short() {
     if (!cut_short_) remember();
     cut_short_ = true;
   }
 
-  /// One generation: each job adds to some of what is known.
+  /// Plans the jobs of one generation, executes them, and merges their results in the planned order.
   void run_generation() {
     std::vector<SearchJob> jobs = plan();
     fit_budget(jobs);
@@ -131,7 +132,7 @@ class Search {
 
   std::vector<SearchJob> plan() const {
     const Stream draws = Stream(options_.seed, "explore").child(state_.generation);
-    // Every job has as many schedules for each instance as it would have for that one alone.
+    // Scale the jobs, so that each instance gets as many schedules as if it were searched alone.
     const std::uint64_t parents = state_.instances * std::min(kParentsMax, kParentsGrowth * (state_.generation + 1));
     const SearchMethod chosen = options_.method;
     const bool early = state_.generation < kEarlyGenerations || !state_.all_single;
@@ -140,7 +141,7 @@ class Search {
     std::vector<SearchJob> jobs;
     std::uint64_t next_single = state_.next_single;
     std::size_t others = 0;
-    // The variations by view, which find most Byzantine attacks, only feed the concurrent workload.
+    // Variations by view find most Byzantine attacks, and their results serve only the concurrent workload.
     const std::uint64_t paced_every = context_.adversary.byzantine > 0 ? 4 : 2;
     std::array<std::uint64_t, 2> turns{state_.generation, state_.generation + 1};  // of timed and of random jobs
     for (std::size_t i = 0; i < kJobs; i++) {
@@ -180,8 +181,8 @@ class Search {
     return jobs;
   }
 
-  /// Every other turn has the paced workload, if there is one. Every other pair of turns adds crashes to kept
-  /// schedules.
+  /// Plans a job of permanent crashes or long outages. Odd turns use the paced workload, if there is one. In every
+  /// other pair of turns, the crashes are added to schedules from the corpus.
   SearchJob lasting_job(SearchMethod method, std::uint64_t turn, std::uint64_t parents, const Stream& draws) const {
     SearchJob job{.method = method, .schedules = parents * kChildren, .draws = draws};
     if (method == SearchMethod::crashes) {
@@ -199,7 +200,7 @@ class Search {
     return job;
   }
 
-  /// The last two jobs of a round have the paced and the sustained workload, if there are such.
+  /// Plans a job of random walks. The last two of a round use the paced and the sustained workload, if those exist.
   SearchJob walk_job(std::size_t position, std::uint64_t parents, const Stream& draws) const {
     SearchJob job{.method = SearchMethod::walk, .schedules = parents * kChildren, .draws = draws};
     if (position % kWalkJobs == 2 && context_.scenario.paced) job.workload = SearchWorkload::paced;
@@ -242,7 +243,8 @@ class Search {
     const SharedMemory<std::array<RunningSchedule, kJobs + kWalkRoundsMax * kWalkJobs + kLastingJobs>> running;
     Workers workers(options_.jobs, kNoTimeLimit);
     std::optional<double> stopped_s;
-    std::pair<std::uint64_t, double> progress(control_.schedules(), control_.elapsed_s());  // the latest, and when
+    // The latest count of schedules, and when it changed.
+    std::pair<std::uint64_t, double> progress(control_.schedules(), control_.elapsed_s());
     for (std::size_t next = 0; !stopped_s || control_.elapsed_s() < *stopped_s + kJobGraceSeconds;) {
       if (!stopped_s && control_.should_stop()) {
         stopped_s = control_.elapsed_s();
@@ -276,7 +278,7 @@ class Search {
     state_.schedules += seen.executions;
     if (job.method == SearchMethod::single && job.schedules > 0) {
       state_.single += seen.executions;
-      // The state counts a prefix of the deviations, which a shortened job ends.
+      // `next_single` counts a contiguous prefix of the list, so jobs after a shortened one do not advance it.
       if (job.first_single == state_.next_single) state_.next_single += seen.executions;
       state_.all_single = state_.next_single >= singles_;
     }

@@ -1,8 +1,9 @@
-// Searches for a schedule under which a check fails, in generations. Each shares its schedules among several methods:
-// single deviations, random faults, and variations of the schedules that reached something new.
+// Searches for a schedule under which a check fails. The search runs in generations, each of which divides its
+// schedules among several methods: single deviations, random faults, and variations of schedules that reached new
+// coverage.
 //
-// Deterministic: a generation is drawn from what is known when it begins, so neither the number of processes nor who
-// is quicker changes what is found.
+// The search is deterministic. A generation depends only on the state at its start, so neither the number of processes
+// nor their speed changes the result.
 #pragma once
 
 #include <cstdint>
@@ -23,8 +24,8 @@ struct SearchOptions {
   bool has_views = false;  ///< see Survey
   std::uint64_t seed = 1;
   unsigned jobs = 1;
-  const SearchState* known = nullptr;  ///< to go on with
-  /// Told what another search can go on with.
+  const SearchState* known = nullptr;  ///< a saved state to resume from, or null
+  /// Called with the state from which a later search can resume.
   std::function<void(const SearchState&)> remember{};
   std::uint64_t outage_events = 0;  ///< see OutagePlan
 };
@@ -32,7 +33,7 @@ struct SearchOptions {
 /// A process of the search ended abnormally.
 struct SearchCrash {
   std::string cause;
-  std::optional<Schedule> schedule{};  ///< that it was executing
+  std::optional<Schedule> schedule{};  ///< the schedule that it was executing
   SearchWorkload workload = SearchWorkload::concurrent;
 };
 
@@ -45,7 +46,8 @@ struct SearchResult {
   SeenAdvisories advisories;  ///< of the executions of this call
 };
 
-/// Ends within about a second once the context's control says so. Requires that this process has no SimGrid engine.
+/// Runs the search. Returns within about a second after `context.control` asks it to stop. Requires that this process
+/// has no SimGrid engine.
 SearchResult search(const SearchContext& context, const SearchOptions& options);
 
 }  // namespace conclave

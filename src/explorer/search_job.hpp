@@ -1,5 +1,5 @@
-// One job of a search: a share of a generation, which a process of its own executes. SimGrid allows one engine in a
-// process, so a job has a single workload.
+// One job of a search: a part of a generation that runs in a child process. SimGrid allows one engine in a process, so
+// a job has a single workload.
 #pragma once
 
 #include <algorithm>
@@ -19,7 +19,7 @@
 
 namespace conclave {
 
-/// How schedules are chosen. `all` shares the budget among the others, and is the method of no job.
+/// How schedules are chosen. `all` divides the budget among the other methods, so no single job has it.
 enum class SearchMethod {
   all,
   single,
@@ -34,7 +34,7 @@ enum class SearchMethod {
   varied_or_by_view
 };
 
-/// The schedules that a job derives from one parent.
+/// The number of schedules that a job derives from one parent.
 inline constexpr std::size_t kChildren = 12;
 
 struct SearchJob {
@@ -43,20 +43,21 @@ struct SearchJob {
   SearchWorkload workload = SearchWorkload::concurrent;
   std::uint64_t schedules = 0;
   std::uint64_t first_single = 0;
-  std::vector<std::size_t> parents{};  ///< positions in the state; without any, the parent is the empty schedule
+  /// Indices into SearchState::entries; if empty, the parent is the empty schedule.
+  std::vector<std::size_t> parents{};
   Stream draws{};
-  std::uint64_t execution_events = kExecutionEventsMax;  ///< after which an execution is cut
-  std::optional<std::uint64_t> events;                   ///< after which the job ends
+  std::uint64_t execution_events = kExecutionEventsMax;  ///< the event limit of each execution
+  std::optional<std::uint64_t> events;                   ///< the event limit of the whole job
 };
 
 struct SearchJobResult {
   std::uint64_t executions = 0;
-  std::uint64_t cut = 0;      ///< those that reached kExecutionEventsMax
+  std::uint64_t cut = 0;      ///< executions that reached kExecutionEventsMax
   std::uint64_t singles = 0;  ///< the number of all schedules with one deviation; set by a `single` job
   std::array<std::uint64_t, kSituations> situations{};
   BySearchedFault<std::uint64_t> tried{};
   Duration longest_outage{};  ///< see SearchState
-  bool stopped = false;       ///< before the job was complete
+  bool stopped = false;       ///< the search stopped before the job was complete
   std::vector<std::uint32_t> examined;
   std::optional<Counterexample> failing;
   std::vector<SearchState::Entry> novel;
@@ -92,7 +93,7 @@ class RunningSchedule {
   std::uint64_t begun_ = 0;
 };
 
-/// What all jobs read.
+/// The read-only inputs that all jobs share.
 struct SearchContext {
   const SearchScenario& scenario;
   const Adversary& adversary;
@@ -103,12 +104,14 @@ struct SearchContext {
 SearchJobResult run_search_job(const SearchJob& job, const SearchContext& context, const SearchState& state,
                                const Corpus& corpus, RunningSchedule& running);
 
-/// Other methods do not vary its schedules: those would have few agents left, or be slow.
+/// True for permanent crashes and long outages. Other methods do not vary such schedules, because the variations would
+/// have few live agents or be slow.
 constexpr bool has_lasting_faults(SearchMethod method) {
   return method == SearchMethod::crashes || method == SearchMethod::outages;
 }
 
-/// Whether executions of the method are also kept for a new coverage hash. Faults in time would yield too many.
+/// True if a new coverage hash is enough to add a schedule of this method to the corpus. Methods that place faults by
+/// time would produce too many distinct hashes.
 constexpr bool keeps_kinds(SearchMethod method) {
   return method != SearchMethod::timed && method != SearchMethod::random && method != SearchMethod::walk;
 }

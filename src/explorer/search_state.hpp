@@ -1,4 +1,4 @@
-// What a search knows between its steps: enough to go on with it later, in another process.
+// The state of a search between two generations. It can be saved, and resumed in another process.
 #pragma once
 
 #include <array>
@@ -15,30 +15,30 @@
 namespace conclave {
 
 struct SearchState {
-  /// A schedule whose play was unlike all before.
+  /// A schedule of the corpus. Its execution reached a new feature or had a new coverage hash.
   struct Entry {
     Schedule schedule;
-    std::uint64_t kind = 0;     ///< of play
-    std::uint32_t fitness = 0;  ///< of the execution
-    std::uint64_t chosen = 0;   ///< times that something was added to it
+    std::uint64_t kind = 0;     ///< Execution::coverage_hash
+    std::uint32_t fitness = 0;  ///< Execution::fitness()
+    std::uint64_t chosen = 0;   ///< how often it was chosen as a parent
     SearchWorkload workload = SearchWorkload::concurrent;
     std::uint32_t conflict = 0;            ///< see ReachedStates
-    std::vector<StateFeature> features{};  ///< that it was the first to reach
+    std::vector<StateFeature> features{};  ///< the features that it was the first to reach
     auto members() { return std::tie(schedule, kind, fitness, chosen, workload, conflict, features); }
   };
 
-  std::uint64_t schedules = 0;    ///< that were played
-  std::uint64_t single = 0;       ///< those of them with one deviation
-  std::uint64_t next_single = 0;  ///< the position in the list of those
+  std::uint64_t schedules = 0;    ///< the number of executed schedules
+  std::uint64_t single = 0;       ///< how many of them came from the list of single deviations
+  std::uint64_t next_single = 0;  ///< the next position in that list
   bool all_single = false;
   std::uint64_t generation = 0;
-  std::array<std::uint64_t, kSituations> situations{};  ///< plays that came to each
-  std::vector<Entry> entries;                           ///< in the order in which they were found
+  std::array<std::uint64_t, kSituations> situations{};  ///< executions that reached each CoverageGoal
+  std::vector<Entry> entries;                           ///< the corpus, in order of discovery
   BySearchedFault<std::uint64_t> tried{};               ///< schedules with each kind of fault
   std::map<StateFeature, std::uint64_t> hits{};         ///< executions that reached each feature
-  Duration longest_outage{};  ///< of the long outages whose executions were checked to their end
+  Duration longest_outage{};                            ///< the longest outage whose execution was checked to its end
   ReachedTally reached{};
-  std::uint64_t instances = 1;  ///< that are attacked; the list of single deviations depends on them
+  std::uint64_t instances = 1;  ///< the number of attacked instances, on which the list of single deviations depends
 };
 
 /// Identifies the search that a saved state belongs to.
@@ -47,13 +47,13 @@ struct SearchName {
   std::uint32_t byzantine = 0;
   std::uint64_t seed = 0;
   std::string hash;          ///< of the resolved scenario and the method; comparable only within one version
-  std::string first_hash{};  ///< that of a search of the first instance alone, which this one can continue
+  std::string first_hash{};  ///< the hash of a search of only the first instance, which this search can resume
 };
 
 struct SavedSearch {
   SearchState state;
-  std::string version;    ///< that wrote it
-  bool verified = false;  ///< it is known to belong to this scenario
+  std::string version;    ///< the version of Conclave that saved the state
+  bool verified = false;  ///< the state is known to belong to this scenario
 };
 
 std::string write_state(const SearchState& state, const SearchName& search);

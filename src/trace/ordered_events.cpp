@@ -17,7 +17,7 @@ void OrderedEvents::take(PackedEvents& events, PackedEvents& later, Time until) 
     first = std::min(first, events_.time(i));
     last = std::max(last, events_.time(i));
   }
-  if (first >= until) {  // or there are none
+  if (first >= until) {  // also true if there are no events
     for (std::size_t i = 0; i < events_.size(); i++) events_.move(i, later);
     return;
   }
@@ -40,7 +40,7 @@ void OrderedEvents::take(PackedEvents& events, PackedEvents& later, Time until) 
 
 void OrderedEvents::sort() {
   if (std::exchange(sorted_, true)) return;
-  // The exact executor gives them in order, unless steps take time.
+  // The exact executor produces events in order, unless steps take time.
   if (!std::is_sorted(places_.begin(), places_.end())) sort_places();
   order_equals();
   std::size_t in_place = 0;
@@ -50,11 +50,11 @@ void OrderedEvents::sort() {
   prefetches_ = events_.has_many_records();
 }
 
-/// By their upper halves, one digit after the other from the lowest on. Where many things happen in few moments, as is
-/// usual, this is faster than a sort that hopes for an even spread.
+/// Sorts `places_` by time offset, with a least-significant-digit radix sort. Events usually cluster at a few instants,
+/// so this is faster than a sort that assumes an even distribution.
 void OrderedEvents::sort_places() {
   constexpr int kDigitBitsMost = 11;
-  static thread_local Room<std::uint64_t> sorted;  // room that is used again
+  static thread_local Room<std::uint64_t> sorted;  // reused across calls
   // A digit has about as many values as there are places, so that counting costs no more than moving.
   const int widest = std::clamp(static_cast<int>(std::bit_width(places_.size())), 1, kDigitBitsMost);
   const int digits = (bits_ + widest - 1) / widest;
@@ -75,7 +75,7 @@ void OrderedEvents::sort_places() {
   }
 }
 
-/// What has the same offset is in order of position, which need not be that of agents and of their events.
+/// Sorts each range of equal offsets by time, agent and event number. The radix sort leaves them in order of insertion.
 void OrderedEvents::order_equals() {
   const auto before = [this](std::uint64_t a, std::uint64_t b) {
     const std::size_t first = position(a), second = position(b);

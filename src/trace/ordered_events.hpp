@@ -10,19 +10,20 @@ namespace conclave {
 
 class OrderedEvents {
  public:
-  /// Takes the events before `until`, and moves the others to the end of `later`; `events` is empty then. What was held
-  /// before is forgotten. They are in no order until sort().
+  /// Replaces the contents by the events before `until`, unsorted. Moves the other events to the end of `later`, and
+  /// leaves `events` empty.
   void take(PackedEvents& events, PackedEvents& later, Time until);
-  /// Once is enough, on any thread.
+  /// Sorts the events. It may run on another thread than take(), and further calls do nothing.
   void sort();
 
   std::size_t size() const { return places_.size(); }
-  /// The event of that rank, in `shortened` if it is short. Requires sort(), and that each is asked for once.
+  /// Returns the event at `rank`, using `shortened` as storage if it was packed. Requires sort(). Call it only once for
+  /// each rank.
   const Event& at(std::size_t rank, Event& shortened) {
     if (prefetches_) events_.prefetch_after(rank);
     return events_.unpack(rank, shortened);
   }
-  /// Forgets them; their room is used again.
+  /// Removes all events, and keeps the memory.
   void clear();
 
  private:
@@ -31,9 +32,10 @@ class OrderedEvents {
   void order_equals();
 
   PackedEvents events_;
-  /// When they happened (the upper half, from the first on) and where they stand (the lower half).
+  /// One sort key for each event: its time offset from the earliest event in the upper 32 bits, and its position in
+  /// `events_` in the lower.
   Room<std::uint64_t> places_;
-  int bits_ = 0;  ///< of the longest offset
+  int bits_ = 0;  ///< the bit width of the largest offset
   bool sorted_ = false;
   bool prefetches_ = false;
 };

@@ -1,4 +1,4 @@
-// Events on their way from the engine to those who want to see them.
+// A compact buffer for events between the engine and the observers.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 namespace conclave {
 
-/// A message that its receiver's protocol has been given.
+/// A message that has been delivered to its receiver's protocol.
 struct Delivery {
   Time time;
   AgentId from;
@@ -18,7 +18,8 @@ struct Delivery {
   Duration latency;
 };
 
-/// Leaves new items as the memory has them, for each is written at once. Requires items that are nothing but bytes.
+/// An allocator that leaves new items uninitialised, because the caller overwrites them. Requires trivially copyable
+/// items.
 template <class Item>
 struct Uncleared : std::allocator<Item> {
   void construct(Item*) noexcept {}
@@ -26,18 +27,18 @@ struct Uncleared : std::allocator<Item> {
 template <class Item>
 using Room = std::vector<Item, Uncleared<Item>>;
 
-/// Events in a third of their room. Most are messages that have arrived, or say something, and short: what does not fit
-/// stands apart.
+/// Stores events in about a third of their usual size. Most fit into a `Short`, without a record (`bare`) or with one
+/// (`says_something`). The others are stored `whole` in a separate list.
 class PackedEvents {
   enum class Form : std::uint8_t { bare, says_something, whole };
   struct Short {
     union Subject {
       const RecordType* type;
-      std::size_t record;  ///< if it says something, where the record stands
+      std::size_t record;  ///< for Form::says_something, the index into `records_`
     } subject;
     AgentId agent;
     AgentId peer;
-    std::uint32_t number;  ///< if it is whole, where it stands
+    std::uint32_t number;  ///< the agent's event number; for Form::whole, the index into `wholes_`
     std::uint32_t message;
     std::uint32_t amount;
     EventKind kind;
@@ -72,8 +73,8 @@ class PackedEvents {
               static_cast<std::uint16_t>(event.copy)};
     if (event.record) put_record(std::move(event.record), packed);
   }
-  /// So many messages that an agent was given, to which link rules did nothing: its events from `number` on. `nth`
-  /// gives each by position, `type` its kind.
+  /// Adds `count` deliveries to one agent that no link rule has affected, with event numbers from `number` on. nth(i)
+  /// returns the i-th Delivery, and type(i) its record type.
   template <class Nth, class Type>
   void add(AgentId agent, std::uint64_t number, std::size_t count, const Nth& nth, const Type& type) {
     const std::size_t before = size();
@@ -106,7 +107,8 @@ class PackedEvents {
       }
     }
   }
-  /// What stands at that place, in `shortened` if it is short. Its record goes with it: each is asked for once.
+  /// Returns the event at `place`, using `shortened` as storage if it was packed. Moves the record out, so call it only
+  /// once for each event.
   const Event& unpack(std::size_t place, Event& shortened) {
     const Short& packed = shorts_[place];
     if (packed.form == Form::whole) return wholes_[packed.number];
@@ -148,12 +150,12 @@ class PackedEvents {
     constexpr std::size_t kCachedRecordsMax = 1024;
     return records_.size() + wholes_.size() > kCachedRecordsMax;
   }
-  /// Keeps `count` of them, and puts them where they are wanted: `nth` gives the place from which each comes.
+  /// Reorders the events and keeps `count` of them. nth(i) is the old position of the event that goes to position i.
   template <class Nth>
   void arrange(std::size_t count, const Nth& nth) {
-    constexpr std::size_t kAhead = 16;  // events were written agent by agent: each would be waited for
+    constexpr std::size_t kAhead = 16;  // events were written agent by agent, so each read would miss the cache
     static thread_local Room<Short> shorts;
-    static thread_local Room<Time> times;  // room that is used again
+    static thread_local Room<Time> times;  // both buffers are reused across calls
     shorts.resize(count);
     times.resize(count);
     for (std::size_t i = 0; i < count; i++) {
@@ -167,7 +169,7 @@ class PackedEvents {
     shorts_.swap(shorts);
     times_.swap(times);
   }
-  /// Moves what stands at that place to the end of the other.
+  /// Moves the event at `place` to the end of `to`.
   void move(std::size_t place, PackedEvents& to) {
     Short packed = shorts_[place];
     if (packed.form == Form::whole) {

@@ -1,5 +1,5 @@
-// Links whose latency or bandwidth changes while a run goes on, as the profiles of a platform file say. The route table
-// has each of them at its best; here is what a message finds that sets out at a given time.
+// Links whose latency or bandwidth follows a profile of the platform file. The route table holds each link's best
+// values. This class gives the extra latency and the current rate for a message that is sent at a given time.
 #pragma once
 
 #include <cstdint>
@@ -20,20 +20,21 @@ class ChangingLinks {
   ChangingLinks() = default;
   explicit ChangingLinks(const Profiles& profiles);
 
-  /// In seconds; `now` for a link that does not change.
+  /// The link's lowest latency in seconds, or the value `now` if its latency never changes.
   double least_latency(const std::string& link, double now) const;
-  /// In bytes a second; `now` for a link that does not change.
+  /// The link's highest bandwidth in bytes per second, or the value `now` if its bandwidth never changes.
   double most_bandwidth(const std::string& link, double now) const;
 
-  /// Takes in who sends over the links. Of access links only the latency counts here: LinkFaults cuts their bandwidth.
+  /// Records which hosts and pairs of zones use each link. For access links only the latency is handled here, because
+  /// LinkFaults limits their bandwidth.
   void carry(const std::map<std::string, LinkUse>& uses);
-  /// False if every message finds what the route table says.
+  /// False if the route table alone is correct for every message.
   bool any() const { return !up_.empty() || !down_.empty() || !between_.empty(); }
-  /// The slowest that links from this zone to others ever are.
+  /// The lowest rate that any changing link on a route from this zone ever has.
   SerialisationRate slowest_from(std::uint32_t zone) const;
 
   struct Way {
-    Duration longer{};  ///< than in the route table
+    Duration longer{};  ///< latency in addition to that of the route table
     SerialisationRate rate = SerialisationRate::instant();
   };
   struct Ends {
@@ -45,16 +46,16 @@ class ChangingLinks {
   Way way(const Ends& hosts, Time at) const;
 
  private:
-  /// What holds from each time on; ascending, the first from the start.
+  /// A step function: each value applies from its time on. The times ascend from 0.
   template <class Value>
   using Steps = std::vector<std::pair<Time, Value>>;
   struct Link {
-    double least_latency = -1;  ///< s; below 0 if it does not change
-    double most_bandwidth = 0;  ///< bytes a second; 0 if it does not change
+    double least_latency = -1;  ///< seconds; negative if the latency does not change
+    double most_bandwidth = 0;  ///< bytes per second; 0 if the bandwidth does not change
     Steps<Duration> longer;
     Steps<SerialisationRate> rates;
   };
-  using Places = std::vector<std::uint32_t>;  ///< in links_
+  using Places = std::vector<std::uint32_t>;  ///< indices into `links_`
 
   template <class Value>
   static Value value_at(const Steps<Value>& steps, Time at);
@@ -62,7 +63,7 @@ class ChangingLinks {
 
   std::vector<Link> links_;
   std::map<std::string, std::uint32_t> names_;
-  std::map<std::uint32_t, Places> up_, down_;  ///< by host: those that change their latency
+  std::map<std::uint32_t, Places> up_, down_;  ///< by host: its access links whose latency changes
   std::map<std::uint64_t, Places> between_;    ///< by RouteTable::pair
 };
 

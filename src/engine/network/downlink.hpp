@@ -1,10 +1,9 @@
-// A receiver's access link, and when it was busy: a message waits for what is before it, and never for time in which
-// the link was free to carry it.
+// A receiver's access link, with the intervals in which it was busy. The link is work-conserving: a message waits for
+// earlier messages, but may use any time in which the link was idle while the message was arriving.
 //
-// A message can use the link from when its first bit can be there. Up to its last bit it takes the latest time that is
-// free; what it lacks then follows all that the link has taken on. So a large message loses what small ones take while
-// it comes in, and no more. Messages of one size come out as from a queue: each when the link has had time for it since
-// it was last free.
+// A message first uses the idle time between the arrival of its first and its last bit, latest first. The remainder
+// queues behind all messages that the link has accepted. So a large message is delayed by exactly the time that small
+// ones take while it arrives. For messages of one size, the link behaves as a FIFO queue.
 #pragma once
 
 #include <algorithm>
@@ -16,31 +15,31 @@ namespace conclave {
 
 class Downlink {
  public:
-  /// When a message can use the link.
+  /// When the first and the last bit of a message reach the link.
   struct Presence {
     Time first_bit;
     Time last_bit;
   };
 
  private:
-  /// Busy without a break.
+  /// An interval in which the link is continuously busy.
   struct Stretch {
     Time from;
     Time until;
   };
 
  public:
-  /// When all that has come so far is through.
+  /// When all messages accepted so far have passed the link.
   Time free_at() const { return latest_.until; }
-  /// True if the link is free for the `takes` up to a message's last bit: then nothing is in its way.
+  /// True if the link is idle for the time `takes` before `last_bit`, so that the message need not wait.
   bool idle_for(Duration takes, Time last_bit) const { return last_bit - takes >= latest_.until; }
-  /// Requires idle_for(takes, last_bit): the message is through with its last bit. `reach` is as in pass().
+  /// A faster pass() for a message that completes at `last_bit`. Requires idle_for(takes, last_bit).
   [[gnu::always_inline]] void pass_idle(Duration takes, Time last_bit, Duration reach) {
     keep(latest_, last_bit - reach);
     latest_ = {last_bit - takes, last_bit};
   }
-  /// When a message is through that needs the link for `takes`. Requires that last bits ascend, and that no first bit
-  /// to come is more than `reach` before the last bit at hand.
+  /// Accepts a message that occupies the link for `takes`, and returns when it has passed. Requires calls in order of
+  /// `last_bit`, and that no later message's first bit arrives more than `reach` before this message's last bit.
   Time pass(Duration takes, const Presence& message, Duration reach) {
     const Time next = latest_.until + takes;
     if (message.first_bit < latest_.from || message.first_bit > latest_.until || message.last_bit > next)
@@ -48,8 +47,8 @@ class Downlink {
     return latest_.until = std::min(next, kFarFuture);
   }
 
-  /// Messages one after the other that all need the link for no longer than their last bits take to come: mostly each
-  /// comes out right behind the one before, and all that is to be known of that stays in registers.
+  /// Passes a series of messages while keeping the latest busy interval in registers. Most of them only extend that
+  /// interval. The destructor writes it back, so do not use the link directly in the meantime.
   class Turn {
    public:
     explicit Turn(Downlink& link) : link_(link), latest_(link.latest_) {}
@@ -57,7 +56,7 @@ class Downlink {
     Turn(const Turn&) = delete;
     Turn& operator=(const Turn&) = delete;
 
-    /// The same as pass() for a message whose first bit comes `takes` before the last.
+    /// Like Downlink::pass(), for a message whose first bit arrives `takes` before its last.
     [[gnu::always_inline]] Time pass(Duration takes, Time last_bit, Duration reach) {
       const Time first_bit = last_bit - takes;
       if (first_bit >= latest_.until) {
@@ -72,13 +71,14 @@ class Downlink {
     }
 
    private:
-    /// Where a stretch follows each of many messages, old ones are forgotten so many at a time.
+    /// The minimum capacity of `earlier_`, so that old intervals are removed in batches.
     static constexpr std::size_t kRoomOfTurns = 16;
     Downlink& link_;
     Stretch latest_;
   };
 
-  /// The link is busy for so long from `start`, or from when it is free. No first bit to come is before `before`.
+  /// Occupies the link for `takes`, from `start` or from when it is free. Requires that no later message's first bit
+  /// arrives before `before`.
   void occupy(Time start, Duration takes, Time before) {
     if (start > latest_.until) {
       keep(latest_, before);
@@ -87,29 +87,31 @@ class Downlink {
     latest_.until = std::min(latest_.until + takes, kFarFuture);
   }
 
-  /// Takes all that is free between two times, and says how much was not. Requires that no message has come in later.
+  /// Marks the whole interval as busy, and returns how much of it was busy already. Requires that no message has
+  /// arrived after it.
   Duration fill(Time from, Time until);
 
-  /// The link is free from now on, and no time before counts.
+  /// Empties the link. It is idle from `now` on, and no message can use earlier time.
   void restart(Time now) {
     earlier_.clear();
     latest_ = {Time::min(), now};
   }
 
  private:
-  /// Remembers a stretch behind which time is free, if any message to come can have been there before this time.
+  /// Appends a busy interval to `earlier_`. If it ends before `before`, no future message can overlap it, so the whole
+  /// history is dropped instead.
   [[gnu::always_inline]] void keep(Stretch stretch, Time before, std::size_t room_least = 1) {
     if (stretch.until < before) return earlier_.clear();
     if (earlier_.size() == earlier_.capacity()) make_room(before, room_least);
     earlier_.push_back(stretch);
   }
-  /// What latest_ becomes.
+  /// The slow path of Turn::pass(). Returns the new value of `latest_`.
   Stretch pass_apart(Stretch latest, Duration takes, Time last_bit, Duration reach);
   void make_room(Time before, std::size_t least);
   Time fit_in(Duration takes, const Presence& message, Duration reach);
 
   Stretch latest_;
-  std::vector<Stretch> earlier_;  ///< ascending, with free time between them
+  std::vector<Stretch> earlier_;  ///< the busy intervals before `latest_`, in order of time
 };
 
 }  // namespace conclave

@@ -1,4 +1,5 @@
-// What messages carry over each link, as time goes on: flows get the rest of it. Kept only where there can be both.
+// Counts the bytes of messages on each link over time, so that FlowLinks can give flows the remaining bandwidth. Only
+// runs that can have both messages and flows keep these counts.
 #pragma once
 
 #include <cstdint>
@@ -12,17 +13,18 @@ namespace conclave {
 /// The messages on one link.
 class LinkTraffic {
  public:
-  /// Bytes that cross evenly between two times. Requires that nobody asks about times before `now` any more.
+  /// Adds bytes that cross at a constant rate from `begins` to `ends`. Later queries must not be for times before
+  /// `now`.
   void add(Time begins, Time ends, std::uint64_t bytes, Time now) {
     if (going_.size() == going_.capacity()) make_room(now);
     going_.push_back({begins, ends, bytes});
   }
-  /// Bytes carried up to now, which is as in add().
+  /// The bytes carried up to `now`. Later queries must not be for earlier times.
   double carried(Time now) {
     settle(now);
     return carried_by(now);
   }
-  /// And up to a later time, by what has been sent already.
+  /// The bytes that will have been carried by `at`, counting only messages that are already sent.
   double carried_by(Time at) const {
     double bytes = static_cast<double>(over_);
     for (const Crossing& each : going_) bytes += each.carried_by(at);
@@ -51,22 +53,22 @@ class LinkTraffic {
   void make_room(Time now) {
     const std::size_t size = going_.size();
     settle(now);
-    // Unless half of them go, more room costs less than moving the others again and again.
+    // Grow unless at least half of the entries were removed, which keeps the amortised cost of add() constant.
     if (2 * going_.size() > size) going_.reserve(2 * size);
   }
 
-  std::uint64_t over_ = 0;  ///< bytes of those that are across
+  std::uint64_t over_ = 0;  ///< the bytes of completed crossings
   std::vector<Crossing> going_;
 };
 
-/// Those of all links.
+/// The message traffic of all links.
 struct MessageTraffic {
-  Time now{};                      ///< of the message that is sent
+  Time now{};                      ///< the time of the message that is being sent
   std::vector<LinkTraffic> up;     ///< by host, from its agents
-  std::vector<LinkTraffic> down;   ///< and to them
-  std::deque<LinkTraffic> trunks;  ///< as in the route table
+  std::vector<LinkTraffic> down;   ///< by host, to its agents
+  std::deque<LinkTraffic> trunks;  ///< by index in the route table
 
-  /// Of a trunk, which may have been found just now.
+  /// The traffic of a trunk. Extends the list, because routes that are looked up on demand can add trunks.
   LinkTraffic& over(std::uint32_t trunk) {
     if (trunk >= trunks.size()) trunks.resize(trunk + 1);
     return trunks[trunk];

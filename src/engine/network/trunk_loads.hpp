@@ -1,5 +1,5 @@
-// How much of the links between access links messages would have taken. Without TCP, messages do not queue there, so a
-// trunk can be asked for more than it has: whoever reads the results must know.
+// Measures the load that messages offer to trunks, which are the links between access links. Without TCP, messages do
+// not queue there, so the load can exceed a trunk's capacity. The run then warns the user.
 #pragma once
 
 #include <array>
@@ -25,16 +25,16 @@ class TrunkLoads {
   void add(TrunkCrossings& crossings) {
     for (const TrunkCrossing& each : crossings.take()) add(each);
   }
-  /// No crossing that is added later begins before this time.
+  /// Promises that no crossing added later begins before this time.
   void settle(Time before) { settled_ = before.time_since_epoch() / kLoadSlice; }
 
-  /// What each trunk was asked for, up to the end of the run.
+  /// The load offered to each trunk up to `until`.
   std::vector<TrunkUse> uses(Time until) const;
-  /// Names each trunk that would have had to carry more than it can, and what to write to have it modelled.
+  /// Warns of each overloaded trunk, and names the setting that would model its queue.
   void report(std::vector<Advisory>& warnings) const;
 
  private:
-  // Slices of time, twice as long whenever the run outgrows them: their number stays.
+  // The load is kept in this many slices of time. Their length doubles whenever the run outgrows them.
   static constexpr std::size_t kSlices = 64;
 
   /// The queue that a trunk would have had, in slices of kLoadSlice. It shows a short overload in a long run.
@@ -57,7 +57,7 @@ class TrunkLoads {
   };
 
   void stretch_to(Duration slice);
-  /// The load of its busiest slice.
+  /// The load in the trunk's busiest slice.
   double peak(std::size_t trunk) const;
   double capacity(std::size_t trunk) const;
 

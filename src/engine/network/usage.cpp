@@ -13,7 +13,7 @@ namespace conclave {
 
 namespace {
 
-/// What agents still have to wait for counts up to now.
+/// The total time that inputs have waited for the agent. Inputs that are still in its inbox count up to `until`.
 Duration waited_for(const Agent& agent, Time until) {
   Duration waited = agent.stepping.waited;
   agent.inbox.each([&](const WaitingInput& input) {
@@ -23,7 +23,7 @@ Duration waited_for(const Agent& agent, Time until) {
   return waited;
 }
 
-/// What it has to do after the run does not count: that is one stretch, up to this end.
+/// The part of `busy` that lies before `until`. The resource is continuously busy from `until` to `ends`.
 Duration within(Duration busy, Time ends, Time until) {
   return std::max(busy - std::max(ends - until, Duration::zero()), Duration::zero());
 }
@@ -32,7 +32,7 @@ Duration mean(Duration sum, std::uint64_t count) {
   return count == 0 ? Duration::zero() : sum / static_cast<std::int64_t>(count);
 }
 
-/// What a host's link has carried in one direction or both, up to when it was last busy.
+/// The busy time of a host's link in one or both directions, and when it was last busy.
 struct Load {
   Duration busy{};
   Time last{};
@@ -41,7 +41,7 @@ struct Load {
     busy += within(more, ends, until);
     if (more > Duration::zero()) last = std::max(last, std::min(ends, until));
   }
-  /// Whatever meets for less than this does nobody harm.
+  /// Utilisation is measured over at least this time, because a shorter overload is harmless.
   static constexpr Duration kShortest = std::chrono::milliseconds(10);
   double share() const { return seconds(busy) / seconds(std::max(last - kStartOfRun, kShortest)); }
 };
@@ -51,9 +51,10 @@ struct LinkLoad {
   Load received;
 };
 
-/// Agents of one host have had more of its link than there is, for each has one of its own.
+/// Warns if the agents of one host have together exceeded its link's bandwidth. That is possible because the message
+/// model gives each agent its own link.
 void warn_of_shared_links(const HostUse& host, const LinkLoad& load, bool one_link, std::vector<Advisory>& warnings) {
-  constexpr double kMuch = 1.01;  // what is under way when the run ends counts as a whole
+  constexpr double kMuch = 1.01;  // a tolerance, because messages in flight at the end count in full
   const Load both{load.sent.busy + load.received.busy, std::max(load.sent.last, load.received.last)};
   const double most = one_link ? both.share() : std::max(load.sent.share(), load.received.share());
   if (host.agents == 1 || most <= kMuch) return;
@@ -129,7 +130,7 @@ void UsageSampler::conclude(Executor& executor, Metrics& metrics, std::vector<Ad
   std::vector<HostUse> uses(hosts_.size());
   std::vector<LinkLoad> loads(hosts_.size());
   const NetworkSection& network = simulation_.scenario.network;
-  // When a flow was under way, only SimGrid knows.
+  // Only SimGrid knows when flows were active, so with flows the utilisation refers to the whole run.
   const bool flows = network.model == NetworkModel::flow || network.flow_above || metrics.transfers > 0;
   Duration sending{}, receiving{}, handling{};
   std::uint64_t messages = 0;

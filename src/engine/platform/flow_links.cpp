@@ -13,14 +13,16 @@ namespace {
 
 namespace sg = simgrid::s4u;
 
-/// In the time that a flow takes if it is alone.
+/// The target length of a slice is 1 / kSlices of the time that the newest flow would take alone, or of its age if that
+/// is longer.
 constexpr std::int64_t kSlices = 64;
 constexpr Duration kShortestSlice = std::chrono::microseconds(1);
-/// Less than this share of a slice adds up before SimGrid is told: a thousandth of the time of a flow.
+/// SimGrid is updated only if the reservation changes by more than this share of the bandwidth. Over one slice, that is
+/// about 0.1% of a flow's time.
 constexpr double kNoticed = 1.0 / 16;
-/// From this share on, what flows leave of a link shows that they are slower elsewhere.
+/// If flows leave more than this share of their bandwidth unused, their bottleneck is another link.
 constexpr double kSpare = 1e-3;
-/// What flows get where messages take all: SimGrid knows no bandwidth of 0.
+/// The share that flows keep on a link that messages saturate, because SimGrid does not accept a bandwidth of 0.
 constexpr double kLeast = 1e-6;
 
 bool shared(const sg::Link& link) {
@@ -28,7 +30,7 @@ bool shared(const sg::Link& link) {
          link.get_sharing_policy() != sg::Link::SharingPolicy::WIFI;
 }
 
-/// Bytes a second of all flows on the link. SimGrid 4 calls it load.
+/// The total rate of the flows on the link, in bytes per second. SimGrid 3 calls it usage, and SimGrid 4 load.
 template <class AnyLink>
 double rate_of_flows(const AnyLink& link) {
   if constexpr (requires { link.get_load(); }) {
@@ -129,7 +131,8 @@ std::uint32_t FlowLinks::place_of(sg::Link& link) {
   return known->second;
 }
 
-/// Messages queue at access links; what lies between them is a trunk of the route table.
+/// Connects the first or last link of a route to its message counters: those of a trunk if the route table lists the
+/// link as one, and otherwise those of the host's access link.
 void FlowLinks::add_end(Link& link, std::uint32_t host, bool sends) {
   if (!link.hosts.insert(host).second || !simulation_.traffic) return;
   if (link.messages.empty()) find_trunk(link);
@@ -145,7 +148,7 @@ void FlowLinks::find_trunk(Link& link) const {
     link.messages.push_back(&simulation_.traffic->over(trunk->second));
 }
 
-/// Agents of one host share its link as flows: so they share their limits.
+/// Applies the lowest bandwidth limit of the agents on the link's hosts, because their flows share the link.
 void FlowLinks::limit(Link& link, Time now) const {
   link.limited = std::numeric_limits<double>::max();
   for (const std::uint32_t host : link.hosts)
@@ -154,7 +157,7 @@ void FlowLinks::limit(Link& link, Time now) const {
         link.limited = std::min(link.limited, limit->bytes_per_second());
 }
 
-/// For the first flow after some time.
+/// Resets the accounting when a flow starts on a link that had none.
 void FlowLinks::begin(Link& link, Time now) const {
   limit(link, now);
   link.since = link.until = now;
@@ -164,7 +167,7 @@ void FlowLinks::begin(Link& link, Time now) const {
   link.owed = simulation_.traffic && shared(*link.link) ? backlog(link, now) : 0;
 }
 
-/// What messages that have come in still wait for.
+/// The bytes of messages that are still queued at this link's receivers.
 double FlowLinks::backlog(const Link& link, Time now) const {
   double bytes = 0;
   for (const std::uint32_t host : link.hosts) {
@@ -190,7 +193,8 @@ void FlowLinks::slice(std::uint32_t place, Time now) {
   const Duration wanted = std::max(link.shortest, (now - link.begun) / kSlices);
   const auto step = static_cast<std::int64_t>(std::bit_floor(static_cast<std::uint64_t>(wanted.count())));
   link.since = now;
-  link.until = Time(Duration((nanoseconds(now) / step + 2) * step));  // many change together: SimGrid shares once
+  // Align the ends of slices, so that many links change at once and SimGrid recomputes its shares only once.
+  link.until = Time(Duration((nanoseconds(now) / step + 2) * step));
   link.carried = carried;
   const double length = seconds(link.until - now);
   double foreseen = -carried;
@@ -202,7 +206,7 @@ void FlowLinks::slice(std::uint32_t place, Time now) {
   const auto left_out = [&] { return link.owed / length + link.foreseen + link.unforeseen; };
   const auto noticed = [&] { return std::abs(left_out() - link.left_out) > kNoticed * most; };
   if (!noticed()) return;
-  // What flows do not want, because they are slower elsewhere, messages had for nothing.
+  // Bandwidth that flows left unused, because their bottleneck is elsewhere, repays what they owe to messages.
   const double for_flows = most - link.left_out;
   const double spare = for_flows - rate_of_flows(*link.link);
   if (spare > kSpare * for_flows) link.owed = std::max(0.0, link.owed - spare * ended);

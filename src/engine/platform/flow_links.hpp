@@ -1,10 +1,13 @@
-// Links that SimGrid's flows take. Messages go first there, as if no flow were: what they carry is taken from what the
-// flows get, and so is what limits of agents' links say.
+// Shares links between messages and SimGrid's flows. Messages have priority, and are never delayed by a flow. Flows get
+// the bandwidth that remains after the messages and after any limits on the agents' links.
 //
-// SimGrid shares a link among flows by its bandwidth. So that is lowered by what messages need, for one slice of time
-// after the other: by what they have had more than was left to them, by what is on its way, and by as much again as
-// came unforeseen in the slice before. Over a few slices messages and flows together get what the link has, no more and
-// no less. Slices are short when a flow has just begun, and grow with its age.
+// SimGrid divides a link's bandwidth among its flows, so this class lowers that bandwidth by a reservation for
+// messages. For each slice of time, the reservation is the sum of:
+// - the bytes that messages have used beyond the earlier reservations
+// - the messages that are already in flight
+// - the unexpected traffic of the previous slice, as a forecast
+// Over a few slices, messages and flows together get exactly the link's bandwidth. Slices are short when a flow has
+// just begun, and grow with its age.
 #pragma once
 
 #include <algorithm>
@@ -29,21 +32,21 @@ class FlowLinks {
 
   explicit FlowLinks(Simulation& simulation);
 
-  /// A flow begins now. Its links are to be given back when it ends.
+  /// Registers a flow that begins now. Pass the result to give_back() when the flow ends.
   Places take(const std::vector<simgrid::s4u::Link*>& route, const StartFlow& flow, Time now);
   void give_back(const Places& places);
-  /// Limits of agents' links have changed.
+  /// Applies the bandwidth limits of the agents' links after they have changed.
   void hold_to_limits(Time now);
-  /// SimGrid has changed a bandwidth, as a profile says.
+  /// Records a bandwidth that SimGrid has changed according to a profile.
   void note_bandwidth(const simgrid::s4u::Link& changed);
 
   /// When the next slice ends; kNever if none does.
   Time next_look() const { return looks_.empty() ? kNever : looks_.begin()->first; }
-  /// Goes on to the next slice where one has ended. True if SimGrid is to be told something at this instant.
+  /// Starts a new slice on each link whose slice has ended. Returns true if tell() must be called at this instant.
   bool look(Time now);
   /// Until the next tell(), SimGrid sees these links without limits and messages.
   void show_own_bandwidths(const Places& places);
-  /// Tells SimGrid, whose clock must be there.
+  /// Passes the changed bandwidths to SimGrid. Requires that SimGrid's clock has reached the current time.
   void tell();
 
  private:
@@ -51,19 +54,19 @@ class FlowLinks {
     simgrid::s4u::Link* link;
     double own;                            ///< bytes/s, without limits and messages
     double limited;                        ///< bytes/s, by the limits of the agents on `hosts`
-    std::set<std::uint32_t> hosts{};       ///< whose access link it is: both, where it lies between two
-    std::vector<LinkTraffic*> messages{};  ///< that take it, too
+    std::set<std::uint32_t> hosts{};       ///< the hosts that use it as their access link; two for a direct link
+    std::vector<LinkTraffic*> messages{};  ///< the counters of the messages on this link
     std::uint32_t flows = 0;
-    double left_out = 0;  ///< bytes/s that flows do without
+    double left_out = 0;  ///< bytes/s reserved for messages
     bool told = true;
 
-    Time begun{};           ///< when the latest flow did
-    Duration shortest{};    ///< slice, for that one
-    Time since{}, until{};  ///< the slice
+    Time begun{};           ///< when the newest flow began
+    Duration shortest{};    ///< the lower bound on the target length of a slice, from that flow
+    Time since{}, until{};  ///< the current slice
     double carried = 0;     ///< bytes of messages up to `since`
-    double foreseen = 0;    ///< bytes/s of them in the slice, as far as they were on their way at `since`
-    double unforeseen = 0;  ///< bytes/s that came on top in the slice before
-    double owed = 0;        ///< bytes that messages had and flows did not do without
+    double foreseen = 0;    ///< bytes/s in this slice of the messages that were in flight at `since`
+    double unforeseen = 0;  ///< bytes/s by which messages exceeded `foreseen` in the previous slice
+    double owed = 0;        ///< bytes that messages have used beyond the reservations
   };
 
   std::uint32_t place_of(simgrid::s4u::Link& link);
@@ -76,10 +79,10 @@ class FlowLinks {
   void want_told(std::uint32_t place);
 
   Simulation& simulation_;
-  std::vector<std::vector<AgentId>> agents_;  ///< by host; empty if SimGrid need not be told anything
-  std::vector<Link> links_;                   ///< that flows have taken
+  std::vector<std::vector<AgentId>> agents_;  ///< by host; empty if no bandwidth ever needs adjusting
+  std::vector<Link> links_;                   ///< every link that a flow has used
   std::map<std::string, std::uint32_t> places_;
-  std::set<std::pair<Time, std::uint32_t>> looks_;  ///< by `until`
+  std::set<std::pair<Time, std::uint32_t>> looks_;  ///< the end of each current slice, and its link
   std::vector<std::uint32_t> untold_;
   bool telling_ = false;
 };

@@ -19,10 +19,10 @@ namespace {
 
 namespace sg = simgrid::s4u;
 
-// A line for each change: what it is about, when, the new value, whose.
+// The child process writes one line for each change: its kind, the time in ns, the new value, and the resource's name.
 constexpr std::string_view kHost = "host", kLink = "link", kRate = "rate", kLatency = "latency", kSpeed = "speed";
 
-/// When a host or a link goes off or on, which SimGrid 4 calls otherwise than SimGrid 3.
+/// Subscribes to hosts or links going off and on. The signal has different names in SimGrid 3 and 4.
 template <class Thing>
 void on_switched(const std::function<void(const Thing&)>& call) {
   if constexpr (requires { Thing::on_onoff_cb(call); }) {
@@ -49,7 +49,7 @@ class Player {
     flush();
   }
 
-  /// SimGrid says when a bandwidth changes, but not when a latency does: here latencies are bandwidths.
+  /// SimGrid signals changes of bandwidth but not of latency, so this loads the latency profiles as bandwidth profiles.
   void play_latencies(const PlatformFile& platform, Duration until) {
     sg::Link::on_bandwidth_change_cb([this](const sg::Link& link) { note_change(kLatency, link); });
     play(platform, until, KeptProfiles::latencies_as_bandwidths,
@@ -58,7 +58,8 @@ class Player {
   }
 
  private:
-  /// `begins_with` says what a link has that nothing changes at the very start: that happens while the platform loads.
+  /// `begins_with` reads a link's initial value. It is not used for a link whose profile changes it at time 0, which
+  /// happens while the platform loads.
   void play(const PlatformFile& platform, Duration until, KeptProfiles profiles,
             double (*begins_with)(const sg::Link&)) {
     const std::unique_ptr<sg::Engine> engine = make_engine(kOnlyCritical);
@@ -75,7 +76,8 @@ class Player {
     if (text_.size() > kBufferMax) flush();
   }
 
-  /// Its bandwidth may stand for something else.
+  /// Writes a change of the link, preceded by its initial value the first time. For kLatency, the bandwidth holds a
+  /// latency.
   void note_change(std::string_view what, const sg::Link& link) {
     std::optional<double>& first = untold_[&link];
     if (first) text_ += fmt::format("{} 0 {} {}\n", what, *first, link.get_name());
@@ -95,8 +97,8 @@ class Player {
   const int out_;
   std::string text_;
   std::size_t changes_ = 0;
-  std::map<const sg::Link*, std::optional<double>> untold_;  ///< with what links begin, until they change
-  std::map<std::string, double> speeds_;  ///< the lowest of those hosts whose speed changes, as a share
+  std::map<const sg::Link*, std::optional<double>> untold_;  ///< initial values that are not written yet
+  std::map<std::string, double> speeds_;  ///< by host whose speed changes: its lowest share of the full speed
 };
 
 std::string read_back(int memory) {
@@ -110,7 +112,7 @@ std::string read_back(int memory) {
 
 Profiles read_changes(const std::string& text) {
   Profiles profiles;
-  std::map<std::pair<std::string, std::string>, std::size_t> off;  // by kind and name: its outage
+  std::map<std::pair<std::string, std::string>, std::size_t> off;  // by kind and name: index of the open outage
   std::istringstream lines(text);
   std::string what, whose;
   std::int64_t ns = 0;

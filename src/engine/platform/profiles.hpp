@@ -1,6 +1,6 @@
-// What the profiles of a platform file do while a run goes on: hosts and links that are off, links that change their
-// bandwidth or latency, hosts that change their speed. SimGrid says, by playing them alone in a child process: so they
-// mean what they mean there, and both executors know of them before anything happens.
+// The changes that the profiles of a platform file cause: outages of hosts and links, and changes of bandwidth, latency
+// and host speed. SimGrid runs the profiles alone in a child process. So they keep SimGrid's semantics, and both
+// executors know all changes before the run begins.
 #pragma once
 
 #include <map>
@@ -14,20 +14,20 @@
 namespace conclave {
 
 struct Profiles {
-  /// From this time on a link has this.
+  /// A link's bandwidth or latency from a given time on.
   struct Change {
     Time from;
     double value;
   };
-  using Changes = std::vector<Change>;  ///< ascending, the first at the start
+  using Changes = std::vector<Change>;  ///< ordered by time; the first is at time 0
 
   std::vector<OutageSection> outages;
-  std::map<std::string, Changes> rates;         ///< bytes a second, by SimGrid's name of the link
-  std::map<std::string, Changes> latencies;     ///< seconds, as rates
-  std::map<std::string, double> lowest_speeds;  ///< by host whose speed changes, the least share of it that it has
+  std::map<std::string, Changes> rates;         ///< bytes per second, by SimGrid's name of the link
+  std::map<std::string, Changes> latencies;     ///< seconds, by SimGrid's name of the link
+  std::map<std::string, double> lowest_speeds;  ///< by host whose speed changes: its lowest share of the full speed
 };
 
-/// Changes of all profiles at most.
+/// The limit on the changes of all profiles together.
 inline constexpr std::size_t kProfileChangesMax = 1'000'000;
 
 /// Plays the profiles of a platform file up to `until`. Requires that no engine exists in this process. Throws

@@ -1,6 +1,6 @@
 // The unit in which TCP is simulated: a burst of segments of one connection that are sent back to back.
 //
-// A burst cuts through links. It joins a link's queue when its first segment is there, and it is acknowledged as a
+// Links forward a burst cut-through: it joins a link's queue when its first segment arrives. It is acknowledged as a
 // whole when that segment has reached the receiver. So the sender keeps the path full with a few events per window.
 #pragma once
 
@@ -28,11 +28,11 @@ struct StreamRange {
 struct TcpMessage {
   CopyId id;
   RecordPtr body;
-  std::uint64_t end = 0;      ///< in the stream
-  Time released{};            ///< when the window let its last byte go, less the time in which it was stalled
-  Duration stalled_before{};  ///< the total of its connection's stalls when it was written
-  Duration held_before{};     ///< and of the times in which its socket buffers were full
-  std::uint32_t copies = 1;   ///< of the message, to all receivers
+  std::uint64_t end = 0;      ///< the stream offset after its last byte
+  Time released{};            ///< when the window admitted its last byte, minus the time that it was stalled
+  Duration stalled_before{};  ///< the connection's total stall time when the message was written
+  Duration held_before{};     ///< the connection's total time with full socket buffers, at that moment
+  std::uint32_t copies = 1;   ///< the number of copies to all receivers
   bool awaited = false;       ///< the receiver reports when it reads the message
 };
 
@@ -42,7 +42,7 @@ struct CoreHop {
   Duration after;  ///< latency from the previous hop, or from the sender's access link
 };
 
-/// What a queue entry of TCP stands for. It is the entry's `copy`.
+/// The kind of a TCP queue entry, stored in the entry's field `copy`.
 enum class TcpEvent : std::uint8_t {
   at_core,
   at_receiver,
@@ -61,8 +61,8 @@ inline TcpEvent tcp_event_of(const QueueEntry& entry) {
   return static_cast<TcpEvent>(entry.copy);
 }
 
-/// Events of core links happen at kNobody, after those of all agents at the same time. A burst reaches a receiver's
-/// link in one order with the messages that bypass their connections.
+/// Makes the queue entry of a TCP event. Events of core links belong to kNobody, and follow those of all agents at the
+/// same time. A burst's arrival is ordered together with those of the messages that bypass their connections.
 inline QueueEntry tcp_entry(TcpEvent event, Time time, AgentId at, std::uint32_t source, std::uint64_t number = 0) {
   Occurrence what = Occurrence::transport;
   if (event == TcpEvent::at_receiver) what = Occurrence::arrival;
@@ -82,24 +82,24 @@ struct Burst {
   AgentId from{};
   AgentId to{};
   std::uint64_t number = 0;              ///< among all bursts of the sender, from 1
-  std::uint64_t connection = kDatagram;  ///< among those of the sender
+  std::uint64_t connection = kDatagram;  ///< the connection's id at the sender
   StreamRange range{};
   std::uint64_t bytes = 0;  ///< on the wire
 
-  Time sent{};       ///< when the window let it go
-  Time left{};       ///< its last bit, from the sender's link
-  Time head{};       ///< when its first segment is at the next link
-  Time tail{};       ///< and its last
+  Time sent{};       ///< when the window admitted it
+  Time left{};       ///< when its last bit left the sender's link
+  Time head{};       ///< when its first segment reaches the next link
+  Time tail{};       ///< when its last segment reaches the next link
   Duration ahead{};  ///< latency from the next link to the receiver's
-  /// In the queues behind the sender's link.
+  /// The time that it has queued at the links after the sender's.
   Duration queued{};
-  const CoreHop* hop = nullptr;  ///< the next one
+  const CoreHop* hop = nullptr;  ///< the next core link
   std::uint32_t hops_left = 0;
-  std::uint32_t receiver_outages = 0;  ///< that the receiver has had when the connection is open
+  std::uint32_t receiver_outages = 0;  ///< the number of the receiver's outages before the connection opened
 
   std::uint16_t segments = 1;
-  std::uint16_t arrived = 1;       ///< those that are not lost
-  std::uint16_t last_arrived = 0;  ///< the index of the last of them
+  std::uint16_t arrived = 1;       ///< the number of segments that are not lost
+  std::uint16_t last_arrived = 0;  ///< the index of the last segment that is not lost
   bool sparse = false;             ///< it may overtake in a fair queue
   bool thin = false;               ///< see connection.hpp
   bool retransmission = false;
@@ -107,10 +107,11 @@ struct Burst {
   bool departed = false;  ///< it has passed the sender's link
   /// Why its messages are dropped, or why its acknowledgement does not reach the sender.
   std::optional<DropReason> lost{};
-  std::vector<TcpMessage> messages{};  ///< that the receiver can read when the burst is there
+  std::vector<TcpMessage> messages{};  ///< the messages that this burst completes at the receiver
 
   std::uint64_t first_segment_bytes() const { return std::min(bytes, kSegmentBytes + kSegmentHeaderBytes); }
-  /// Passes a link that begins with it at `start`, and that needs `all` for it and `first` for its first segment.
+  /// Advances `head` and `tail` over a link that starts sending at `start`. The link needs `all` for the whole burst,
+  /// and `first` for its first segment.
   void cross(Time start, Duration all, Duration first) {
     head = std::min(start + first, kFarFuture);
     tail = std::min(std::max(start + all, tail + first), kFarFuture);
@@ -138,13 +139,13 @@ class BurstStore {
     pool_[entry.slot] = std::move(burst);
     return entry;
   }
-  /// An empty burst for an event that has none.
+  /// Removes and returns the entry's burst, or an empty one if the event has none.
   Burst take(const QueueEntry& entry) {
     if (tcp_event_of(entry) >= TcpEvent::timer) return {};
     pool_.give_back(entry.slot);
     return std::move(pool_[entry.slot]);
   }
-  /// A burst has usually left the cache during its latency. Requires an entry of TCP.
+  /// Prefetches the entry's burst, which has usually left the cache while in flight. Requires a TCP entry.
   [[gnu::always_inline]] void fetch_ahead(const QueueEntry& entry) const {  // GCC 12 drops a call that only prefetches
     if (tcp_event_of(entry) >= TcpEvent::timer) return;
     constexpr std::size_t kCacheLine = 64;
@@ -159,9 +160,10 @@ class BurstStore {
 /// The event queue of an executor, as the transport uses it.
 class TcpScheduler {
  public:
-  /// Requires at least the lookahead until the entry's time, unless it is for the running agent or for a core link.
+  /// Schedules an event with a burst. It must be at least the lookahead away, unless it is for the running agent or for
+  /// a core link.
   virtual void post(const QueueEntry& entry, Burst&& burst) = 0;
-  /// An event without a burst, for the running agent or core link.
+  /// Schedules an event without a burst, for the running agent or core link.
   virtual void remind(const QueueEntry& entry) = 0;
 
  protected:

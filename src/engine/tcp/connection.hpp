@@ -1,4 +1,4 @@
-// One direction between two agents. All its state is at the sender.
+// One direction of a TCP connection between two agents. All its state is at the sender.
 //
 // The sender learns which segments of a burst are lost when the burst leaves. So it knows which messages the burst
 // completes in order, and the receiver needs no reassembly. The sender reacts to a loss only when TCP would notice it:
@@ -25,10 +25,10 @@
 
 namespace conclave {
 
-/// Segments of a burst at most: 64 kB, as with segmentation offload.
+/// The maximum number of segments in a burst: 64 kB, as with segmentation offload.
 inline constexpr std::uint32_t kBurstSegmentsMax = 44;
 
-/// True if so many bytes are one thin burst, behind so many thin segments in flight.
+/// True if `bytes` form one thin burst while `in_flight` thin segments are unacknowledged.
 bool is_thin(const NetworkSection& options, std::uint64_t in_flight, std::uint64_t bytes);
 
 /// The segments of a burst that are lost.
@@ -50,16 +50,16 @@ class TcpConnection {
         smoothed_(round_trip),
         least_round_trip_(round_trip) {}
 
-  /// True if all that was written is acknowledged.
+  /// True if all written bytes are acknowledged.
   bool idle() const { return in_flight_ == 0 && unsent_bytes() == 0; }
   /// True if a new connection would behave in the same way.
   bool is_initial() const { return idle() && thick_end_ == 0 && !repair_ && !buffers_.awaits_reader(); }
   std::uint32_t window_segments() const { return window_.segments(); }
   std::uint64_t unsent_bytes() const { return written_ - sent_ + (repair_ ? repair_->resend.bytes() : 0); }
   std::uint64_t unacknowledged_bytes() const { return idle() ? 0 : written_ - acknowledged_; }
-  /// Those that no burst has completed.
+  /// The number of messages that no burst has completed yet.
   std::size_t queued_messages() const { return messages_.size(); }
-  /// An estimate of the time until the windows have let all bytes go.
+  /// An estimate of the time until the windows have admitted all written bytes.
   Duration window_wait(Time now) const;
 
   /// Appends a message of at least 1 byte. It becomes `awaited` unless it is thin.
@@ -69,11 +69,11 @@ class TcpConnection {
   bool may_bypass(std::uint64_t bypassed, std::uint64_t bytes) const {
     return sends_thin(bypassed, bytes) && !buffers_.awaits_reader();
   }
-  /// Such a message is sent without the connection.
+  /// Records that a message is sent without the connection. Requires may_bypass().
   void bypass(Time now, std::uint64_t bypassed);
-  /// Takes over one that is still in flight, as this burst, whose acknowledgement will come.
+  /// Takes over a bypassed message that is still in flight, as `burst`. The caller schedules its acknowledgement.
   void adopt(std::uint64_t bytes, Burst& burst);
-  /// Gives the burst, which has its number, the next bytes. False if there are none or they must wait.
+  /// Fills a numbered burst with the next bytes to send. Returns false if there are none or they must wait.
   bool fill(Time now, Burst& burst);
   /// Calls visit(message) for each message with bytes in a range that the receiver lacks.
   template <class Visit>
@@ -83,7 +83,8 @@ class TcpConnection {
       if (messages_[i].end >= range.end) return;
     }
   }
-  /// Moves the messages that it completes into a burst that leaves. Bursts must leave in the order of their numbers.
+  /// Records a burst's departure, and moves the messages that it completes into it. Bursts must leave in the order of
+  /// their numbers.
   void depart(Burst& burst, const SegmentLosses& losses, TcpMetrics& metrics);
   void acknowledge(Time now, const Burst& burst);
   /// The receiver has read the awaited message of this number.
@@ -91,9 +92,9 @@ class TcpConnection {
 
   /// When expire() is to be called; kNever if nothing is lost.
   Time deadline() const;
-  /// False if the connection breaks.
+  /// Handles the expiry of deadline(). Returns false if the connection breaks.
   bool expire(Time now, TcpMetrics& metrics);
-  /// Why it lost something last.
+  /// The reason for the latest loss.
   DropReason last_loss() const { return repair_ ? repair_->reason : DropReason::loss; }
   /// Takes the messages that no burst has completed.
   std::vector<TcpMessage> abandon();
@@ -102,7 +103,7 @@ class TcpConnection {
   /// Consecutive lost segments of one burst, whose loss the sender has not noticed.
   struct Hole {
     std::uint64_t burst;
-    std::uint32_t position;  ///< of the first of them in the burst
+    std::uint32_t position;  ///< the index of the first lost segment in the burst
     std::uint32_t segments;
     StreamRange range;
     Time left;
@@ -111,10 +112,10 @@ class TcpConnection {
   /// The state that only a connection with losses needs.
   struct Repair {
     std::vector<Hole> holes;    ///< in the order of sending
-    StreamRanges resend;        ///< noticed, and waiting for the window
-    StreamRanges missing;       ///< all that has left and that the receiver lacks
+    StreamRanges resend;        ///< detected losses that wait for room in the window
+    StreamRanges missing;       ///< all sent bytes that the receiver lacks
     std::uint32_t unheard = 0;  ///< segments in flight whose acknowledgements were lost
-    std::uint64_t recover = 0;  ///< losses up to this burst belong to the last reduction
+    std::uint64_t recover = 0;  ///< losses up to this burst do not reduce the window again
     Time reordering_ends = kNever;
     std::uint32_t backoff = 0;
     Time stall_began{};  ///< the first timeout of this backoff
@@ -154,10 +155,10 @@ class TcpConnection {
   const NetworkSection& options_;
   CongestionWindow window_;
   SocketBuffers buffers_;
-  Fifo<TcpMessage> messages_;       ///< that no burst has completed
-  std::uint64_t written_ = 0;       ///< bytes
-  std::uint64_t sent_ = 0;          ///< of these, given to bursts
-  std::uint64_t left_ = 0;          ///< of these, past the sender's link
+  Fifo<TcpMessage> messages_;       ///< the messages that no burst has completed
+  std::uint64_t written_ = 0;       ///< bytes written by the agent
+  std::uint64_t sent_ = 0;          ///< bytes assigned to bursts
+  std::uint64_t left_ = 0;          ///< bytes that have passed the sender's link
   std::uint64_t acknowledged_ = 0;  ///< the end of the furthest acknowledged burst
   std::uint64_t thick_end_ = 0;     ///< the end of the last burst that was not thin
   std::uint64_t round_end_ = 0;     ///< the first acknowledgement beyond it begins a round of HyStart
@@ -168,9 +169,9 @@ class TcpConnection {
   Duration least_round_trip_;
   Time last_sent_{};
   Time held_since_ = kNever;
-  Duration held_{};  ///< before that
+  Duration held_{};  ///< the value of held() at `held_since_`
   Time armed_{};     ///< the retransmission timer counts from here
-  Time progress_{};  ///< and `user_timeout` from here
+  Time progress_{};  ///< `user_timeout` counts from here
   std::unique_ptr<Repair> repair_;
 };
 

@@ -10,9 +10,9 @@ namespace conclave {
 
 namespace {
 
-/// What the message model must add to a copy's time, so that it arrives with its first segment, as a burst does.
-/// Nothing if the receiver's link could run out of segments, because a direct copy keeps that link busy until it is
-/// delivered.
+/// The offset that the message model must add to a copy's time, so that it arrives with its first segment, as a burst
+/// does. Returns nothing if the receiver's link could have to wait for segments, because a direct copy keeps that link
+/// busy until it is delivered.
 std::optional<Duration> first_segment_offset(SerialisationRate up, SerialisationRate down, std::uint64_t bytes) {
   const std::uint64_t first = std::min(bytes, with_segment_headers(kSegmentBytes));
   if (up.of(first) == Duration::zero() || down.of(first) == Duration::zero()) return std::nullopt;
@@ -66,18 +66,18 @@ TcpTransport::DirectFlight TcpTransport::direct_flight(const Agent& from, AgentI
   return flight;
 }
 
-/// `segments` are those in flight past the socket, which may be null.
+/// True if the message may bypass `socket`, which may be null. `segments` have already bypassed it and are in flight.
 bool TcpTransport::may_bypass(const Outgoing& message, const TcpSocket* socket, std::uint64_t segments) const {
   if (!socket) return is_thin(simulation_.scenario.network, segments, message.payload);
   return socket->clear_at <= message.departure.id.departed && socket->connection.may_bypass(segments, message.payload);
 }
 
-/// Also tells the sockets in the range of the message, if it may bypass them all.
+/// True if a broadcast may bypass the sockets of all its receivers. If so, it records the bypass in each socket.
 bool TcpTransport::bypass_range(const Outgoing& message) {
   const Agent& from = message.from;
   const AgentRange range = message.departure.to.as_range();
   TcpEndpoint& endpoint = network_.endpoint(from.id);
-  std::uint64_t segments = 0;  // to any one receiver, at most
+  std::uint64_t segments = 0;  // an upper bound on the direct segments in flight to any one receiver
   endpoint.direct.each([&](const DirectSends::Copies& copies) {
     if (copies.acknowledged > now_ && copies.last >= range.first && copies.first <= range[range.count - 1])
       segments += segments_for(copies.payload);
@@ -116,7 +116,8 @@ bool TcpTransport::broadcast_directly(const Outgoing& message) {
   return true;
 }
 
-/// False if the copy needs its connection. `follows` says that the message's previous copy went directly.
+/// Sends one copy directly, or returns false if it needs its connection. `follows` is true if the message's previous
+/// copy was sent directly.
 bool TcpTransport::send_directly(const Outgoing& message, AgentId to, const TcpPath& path, bool follows) {
   const Departure& departure = message.departure;
   Agent& from = message.from;
@@ -150,7 +151,7 @@ bool TcpTransport::send_directly(const Outgoing& message, AgentId to, const TcpP
   return true;
 }
 
-/// Gives a connection the direct messages that are in flight before the message of this number.
+/// Transfers the direct messages that are still in flight to the connection, before it sends the message `number`.
 void TcpTransport::adopt_direct(const Agent& from, AgentId to, TcpSocket& socket, std::uint64_t number) {
   each_direct_in_flight(from, to, &socket, [&](const DirectSends::Copies& copies, Time acknowledged) {
     Burst burst{.from = from.id, .to = to, .number = ++network_.endpoint(from.id).bursts, .connection = socket.id};

@@ -34,7 +34,7 @@ void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath&
     burst.bytes = message.departure.bytes;
     burst.sent = burst.head = burst.tail = now;
     burst.sparse = message.payload <= kSegmentBytes;
-    burst.segments = burst.sparse ? 1 : 2;  // only fair queues ask
+    burst.segments = burst.sparse ? 1 : 2;  // the count matters only to fair queues
     burst.messages.push_back(std::move(copy));
     return enter_uplink(from, std::move(burst), path.local);
   }
@@ -46,7 +46,8 @@ void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath&
   pump(from, to, *socket, path.local);
 }
 
-/// Null if the receiver's host will be down when the first bytes get there.
+/// Finds or opens the socket to `to`. Returns null if it has none and the receiver's host will be down when the first
+/// bytes arrive.
 TcpSocket* TcpTransport::open(Agent& from, AgentId to, const TcpPath& path, Time now) {
   TcpEndpoint& endpoint = network_.endpoint(from.id);
   if (TcpSocket* known = find_live(from, to, now)) return known;
@@ -57,7 +58,7 @@ TcpSocket* TcpTransport::open(Agent& from, AgentId to, const TcpPath& path, Time
   return &endpoint.sockets.add(to, std::move(socket));
 }
 
-/// Closes the socket first if its receiver has reset it.
+/// Returns the socket to `to`, or null if there is none. A socket that the receiver has reset is closed instead.
 TcpSocket* TcpTransport::find_live(Agent& from, AgentId to, Time now) {
   TcpSocket* socket = network_.endpoint(from.id).sockets.find(to);
   if (!socket || now < socket->reset_at) return socket;
@@ -77,8 +78,8 @@ void TcpTransport::close(Agent& from, AgentId to, DropReason reason, std::uint64
   sockets.erase(to);
 }
 
-/// For messages that use no link: those to the sender itself, and those that are dropped at the sender. The receiver
-/// records the drop, after the latency.
+/// Schedules messages that use no link: those to the sender itself, and those that are dropped at the sender. The
+/// receiver records the drop after the latency.
 void TcpTransport::deliver_later(Agent& from, AgentId to, std::vector<TcpMessage> messages,
                                  std::optional<DropReason> lost) {
   if (messages.empty()) return;
@@ -91,7 +92,7 @@ void TcpTransport::deliver_later(Agent& from, AgentId to, std::vector<TcpMessage
   driver_.post(delivery, std::move(burst));
 }
 
-/// Sends what the windows allow.
+/// Sends as many bursts as the windows allow, and arms the socket's timer.
 void TcpTransport::pump(Agent& from, AgentId to, TcpSocket& socket, bool local) {
   TcpEndpoint& endpoint = network_.endpoint(from.id);
   for (;;) {
@@ -143,13 +144,13 @@ void TcpTransport::on_timer(Agent& from, AgentId to) {
   pump(from, to, socket, is_local(from, to));
 }
 
-/// The peer's process was restarted at `reset.sent`.
+/// Closes the connection if it was opened before the peer's process restarted, which was at `reset.sent`.
 void TcpTransport::on_reset(Agent& from, const Burst& reset) {
   const TcpSocket* found = find_live(from, reset.from, now_);
   if (found && found->opened < reset.sent) close(from, reset.from, DropReason::host_off, counters().reset);
 }
 
-/// For a burst that has begun to leave at `start`.
+/// Applies the link faults to a burst that began to leave at `start`, and sends its surviving segments on.
 void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   const AgentId to = burst.to;
   const TcpPath path = network_.path(from, to);

@@ -18,14 +18,14 @@
 
 namespace conclave {
 
-/// What the transport needs of an executor.
+/// The operations that an executor provides to the transport.
 class TcpDriver : public TcpScheduler {
  public:
   /// Sends a message as the message model does.
   virtual void launch(Agent& from, const Departure& departure) = 0;
-  /// The running agent can read a message now, or will never get it.
+  /// Delivers a message to the running agent now, or drops it if `lost` is set.
   virtual void deliver(Agent& to, const Carried& message, std::optional<DropReason> lost) = 0;
-  /// Likewise, and calls TcpTransport::report_read() when the agent takes the message up.
+  /// Delivers a message, and calls TcpTransport::report_read() when the agent processes it.
   virtual void deliver_awaited(Agent& to, const Carried& message) = 0;
 
  protected:
@@ -33,7 +33,7 @@ class TcpDriver : public TcpScheduler {
   ~TcpDriver() = default;
 };
 
-/// Each thread of an executor has its own. It holds no state of the run.
+/// Each thread of an executor has one instance. The state of the run is in the shared TcpNetwork.
 class TcpTransport final : private ConnectionsView {
  public:
   /// Borrows all three. Requires `simulation.tcp`.
@@ -44,20 +44,20 @@ class TcpTransport final : private ConnectionsView {
   std::uint64_t bytes_on_wire(const Record& body, std::uint64_t payload) const;
   /// `payload` is the size without any header.
   void send(Time now, Agent& from, const Departure& departure, std::uint64_t payload);
-  /// An event at an agent.
+  /// Handles a TCP event at an agent.
   void handle(const QueueEntry& entry, Burst&& burst);
-  /// The agent reads an awaited message, which opens its window.
+  /// Reports to the sender that the agent has read an awaited message, which opens the receive window.
   void report_read(Time now, const Agent& agent, const CopyId& message);
-  /// The agent's host goes down now.
+  /// Called when the agent's host goes down.
   void stop(Time now, Agent& agent);
-  /// Its process crashes, and loses what has not left by `at`. Requires the exact executor.
+  /// Called when the agent's process crashes. Drops the data that have not left by `at`. Requires the exact executor.
   void lose_unsent(Time now, Agent& agent, Time at);
-  /// The time that its link needs for the bytes in its socket buffers.
+  /// The time that the agent's link needs for the bytes in its socket buffers.
   Duration send_backlog(const Agent& agent) const;
-  /// A step that begins now has emitted this. If it reports a restart, the agent's connections are reset at once, so
-  /// that those which peers open during the first step stay.
+  /// Inspects a record emitted by a step that begins now. If it reports a restart, the agent's connections are reset
+  /// immediately, so that connections which peers open during that first step survive.
   void observe(Time now, Agent& agent, const Record& emitted);
-  /// Valid until the next call.
+  /// The agent's view of its connections, valid until the next call.
   const ConnectionsView* view(Time now, const Agent& agent) {
     now_ = now;
     viewer_ = agent.id;
@@ -72,9 +72,9 @@ class TcpTransport final : private ConnectionsView {
     std::uint64_t payload;
     std::uint32_t copies;
     bool datagram;
-    bool sampled;  ///< it is awaited even if it is thin
+    bool sampled;  ///< the receiver reports reading it, even if it is thin
   };
-  /// What a sender has in flight to one peer past their connection.
+  /// The data in flight to one peer that have bypassed the connection.
   struct DirectFlight {
     std::uint64_t segments = 0;
     std::uint64_t bytes = 0;
@@ -83,7 +83,7 @@ class TcpTransport final : private ConnectionsView {
   struct Reception {
     Time acknowledged;
     Duration waited{};
-    bool ends_with_link = false;  ///< the link was never short of its segments
+    bool ends_with_link = false;  ///< the link never had to wait for one of its segments
   };
 
   std::uint64_t unsent_bytes(AgentId peer) const override;
@@ -98,7 +98,8 @@ class TcpTransport final : private ConnectionsView {
   bool bypass_range(const Outgoing& message);
   bool broadcast_directly(const Outgoing& message);
   bool send_directly(const Outgoing& message, AgentId to, const TcpPath& path, bool follows);
-  /// Calls visit(copies, time of the acknowledgement) for those that the socket, which may be null, has not adopted.
+  /// Calls visit(copies, time of the acknowledgement) for each unacknowledged direct message to `to` that the socket
+  /// has not adopted. `socket` may be null.
   template <class Visit>
   void each_direct_in_flight(const Agent& from, AgentId to, const TcpSocket* socket, Visit&& visit) const;
   DirectFlight direct_flight(const Agent& from, AgentId to, const TcpSocket* socket) const;

@@ -1,6 +1,7 @@
-// What an agent's link will let through in later windows, in order. Where everybody speaks to everybody these are
-// millions of messages. Most are of one size and come through one right after the other, so each takes four bytes, and
-// four more if the time since the one before is another. Broadcasts that wait for a busy agent are stored the same way.
+// A compact FIFO queue of the broadcasts that will pass an agent's link in later windows. All-to-all traffic queues
+// millions of them. Most have the same size and pass back to back, so an entry is only the broadcast's slot, in 4
+// bytes. The gap to the previous entry is stored only when it changes. Broadcasts that wait for a busy agent use the
+// same queue.
 #pragma once
 
 #include <cstdint>
@@ -17,12 +18,13 @@ class Backlog {
   using Words = Blocks<std::uint32_t, 256>;
 
   bool empty() const { return read_ == words_.size(); }
-  /// When the last one is through.
+  /// When the last message will have passed the link.
   Time last() const { return written_.through; }
-  /// When the next one is. Requires that there is one.
+  /// When the first message will have passed the link. Requires !empty().
   Time next() const { return read(read_, taken_).end.through; }
 
-  /// The broadcast of this slot, below 2^31, comes through then. Requires that times ascend.
+  /// Appends the broadcast in `slot`, which passes the link at `through`. Requires ascending times and a slot below
+  /// 2^31.
   [[gnu::always_inline]] void add(Time through, std::uint32_t slot, Words::Store& store) {
     const Duration gap = through - written_.through;
     if (gap != written_.gap) add_gap(gap, store);
@@ -30,7 +32,7 @@ class Backlog {
     written_ = {through, gap};
   }
 
-  /// Takes out what comes through before this time: visit(through, slot), in order.
+  /// Removes the messages that pass before `before`, and calls visit(through, slot) for each in order.
   template <class Visit>
   void take(Time before, Words::Store& store, const Visit& visit) {
     take_while(
@@ -41,7 +43,7 @@ class Backlog {
         });
   }
 
-  /// Copies the first messages, and takes out nothing. Requires that there are as many as `first` has room for.
+  /// Fills `first` with the first messages without removing them. Requires at least first.size() messages.
   void peek(std::span<PendingArrival> first) const {
     Read next{taken_, read_};
     for (PendingArrival& message : first) {
@@ -50,11 +52,11 @@ class Backlog {
     }
   }
 
-  /// Takes out messages in order as long as accept(through, slot) returns true.
+  /// Removes messages in order as long as accept(through, slot) returns true.
   template <class Accept>
   [[gnu::always_inline]] void take_while(Words::Store& store, const Accept& accept) {
     if (empty()) return;
-    End taken = taken_;  // what accept() writes might be where this is in memory
+    End taken = taken_;  // a local copy, because the compiler must assume that accept() writes to the member
     std::size_t at = read_;
     for (const std::size_t size = words_.size(); at < size;) {
       const Read next = read(at, taken);
@@ -75,18 +77,18 @@ class Backlog {
  private:
   // Words that announce a new gap.
   static constexpr std::uint32_t kShortGap = std::uint32_t{1} << 31;  ///< plus the gap in nanoseconds
-  static constexpr std::uint32_t kLongGap = ~std::uint32_t{0};        ///< two words say which, the lower half first
+  static constexpr std::uint32_t kLongGap = ~std::uint32_t{0};        ///< the gap follows in two words, low half first
 
-  /// Up to a message: when it is through, and how long after the one before.
+  /// The state of the encoding after a message: when it has passed the link, and its gap to the previous one.
   struct End {
     Time through{};
     Duration gap{};
   };
   struct Read {
     End end;
-    std::size_t at;  ///< where its slot stands
+    std::size_t at;  ///< the position of the message's slot in `words_`
   };
-  /// The one that stands there, behind `taken`.
+  /// Decodes the message at position `at`. `taken` is the state after the previous message.
   [[gnu::always_inline]] Read read(std::size_t at, const End& taken) const {
     const std::uint32_t word = words_[at];
     if (word < kShortGap) return {{taken.through + taken.gap, taken.gap}, at};
@@ -107,7 +109,7 @@ class Backlog {
   }
 
   Words words_;
-  std::size_t read_ = 0;  ///< the first that has not been taken
+  std::size_t read_ = 0;  ///< the position of the first unread word
   End taken_;
   End written_;
 };

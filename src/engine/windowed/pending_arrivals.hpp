@@ -1,4 +1,4 @@
-// Broadcasts that reach the agent that runs, in order.
+// The broadcasts that reach the currently running agent, in order of arrival.
 #pragma once
 
 #include <algorithm>
@@ -14,9 +14,9 @@ namespace conclave {
 struct PendingArrival {
   enum class Fate : std::uint32_t { arrives, comes_through, first_loss };
 
-  Time at{};                    ///< when it arrives, or has come through the agent's link
+  Time at{};                    ///< when it reaches the agent's link or, if through(), when it has passed it
   std::uint32_t broadcast = 0;  ///< its slot
-  Fate fate{};                  ///< or a DropReason, counted from the first loss
+  Fate fate{};                  ///< for a lost copy, `first_loss` plus its DropReason
 
   static Fate fate_of(std::optional<DropReason> lost) {
     return lost ? Fate(static_cast<std::uint32_t>(Fate::first_loss) + static_cast<std::uint32_t>(*lost))
@@ -29,24 +29,24 @@ struct PendingArrival {
   }
 };
 
-/// First in, first out. There are millions of them, so they are written right where they wait.
+/// A FIFO queue. A run has millions of arrivals, so callers can write them in place with room() and add_up_to().
 class PendingArrivalQueue {
  public:
   bool empty() const { return front_ == back_; }
   std::size_t size() const { return back_ - front_; }
-  /// Requires !empty(). Those behind it follow in memory.
+  /// Requires !empty(). The other items follow the front contiguously in memory.
   const PendingArrival& front() const { return items_[front_]; }
   void push(const PendingArrival& item) {
     *room(1) = item;
     back_++;
   }
-  /// Room for so many more, one after the other. Who has written some of them says so with add_up_to().
+  /// Returns contiguous space for `count` more items. Call add_up_to() with the end of those that were written.
   PendingArrival* room(std::size_t count) {
     if (items_.size() - back_ < count) items_.resize(std::max(2 * items_.size(), back_ + count));
     return items_.data() + back_;
   }
   void add_up_to(const PendingArrival* end) { back_ = static_cast<std::size_t>(end - items_.data()); }
-  /// Takes out so many. Requires that there are as many.
+  /// Removes the first `count` items. Requires count <= size().
   void drop(std::size_t count) {
     front_ += count;
     if (front_ == back_) front_ = back_ = 0;
@@ -58,7 +58,7 @@ class PendingArrivalQueue {
   }
 
  private:
-  std::vector<PendingArrival> items_;  ///< those that wait stand between the two marks
+  std::vector<PendingArrival> items_;  ///< the queue is the range [front_, back_)
   std::size_t front_ = 0;
   std::size_t back_ = 0;
 };

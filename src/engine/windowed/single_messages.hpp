@@ -1,5 +1,5 @@
-// What messages to single agents carry while they are on their way. The entry that announces an arrival says from whom,
-// to whom, which one, when and whether, and has the slot of the rest. Copies that one step sends of one body share it.
+// Stores the bodies of unicast messages in flight. An arrival's queue entry holds the sender, receiver, number, time
+// and loss of a copy, and refers to a slot here for the rest. Copies of one body from the same step share a slot.
 #pragma once
 
 #include <cstdint>
@@ -10,19 +10,19 @@
 
 namespace conclave {
 
-/// Never in two cache lines.
+/// Aligned so that it never spans two cache lines.
 struct alignas(32) SingleMessage {
   static constexpr std::uint64_t kBytesMost = (std::uint64_t{1} << 56) - 1, kCopiesMost = 255;
 
   RecordPtr body;  ///< null while its slot is free
   Time departed;
   std::uint64_t bytes : 56 = 0;
-  std::uint64_t copies : 8 = 0;  ///< that are still to arrive
+  std::uint64_t copies : 8 = 0;  ///< the number that are still in flight
 };
 
 class SingleMessages {
  public:
-  /// The slot for one more copy. Requires a body whose bytes are the same each time, kBytesMost at most.
+  /// Adds a copy and returns its slot. Requires that `bytes` is at most kBytesMost, and equal for all copies of a body.
   [[gnu::always_inline]] std::uint32_t add(const RecordPtr& body, Time departed, std::uint64_t bytes) {
     if (!last_ || last_->body != body || last_->departed != departed || last_->copies == SingleMessage::kCopiesMost) {
       last_slot_ = pool_.take();
@@ -36,7 +36,7 @@ class SingleMessages {
     }
     return last_slot_;
   }
-  /// Stays where it is until its last copy has arrived.
+  /// The reference stays valid until the message's last copy has arrived.
   const SingleMessage& operator[](std::uint32_t slot) const { return pool_[slot]; }
   [[gnu::always_inline]] void arrived(std::uint32_t slot) {
     SingleMessage& message = pool_[slot];
@@ -44,7 +44,7 @@ class SingleMessages {
     message.body.reset();
     pool_.give_back(slot);
   }
-  /// After a rush others need the memory.
+  /// Frees the pool if a burst of traffic has made it large and it is now empty.
   void shrink() {
     constexpr std::uint32_t kKeptMost = 4096;
     if (pool_.made() > kKeptMost && pool_.all_free()) *this = {};

@@ -1,9 +1,10 @@
-// Broadcasts whose copies are spread thinly over many windows, as those between continents are. In a lane every
-// receiver would look for them in every window. Here they find their receivers, and cost as much as they have copies.
+// Delivers broadcasts whose copies are spread over many windows, such as those between continents. In a lane, every
+// receiver would check for them in every window. Here each broadcast finds its receivers, so the cost is proportional
+// to the number of copies.
 //
-// Receivers that are about equally far from everybody form a latency class. A broadcast reaches those of a latency
-// class one after the other, so all that is kept of it is a cursor for each latency class: who is next, noted for the
-// window in which that can be.
+// Receivers with similar latencies from all senders form a latency class. A broadcast reaches the members of a class in
+// order, so it needs only one cursor for each class. The cursor names the next receiver, and is filed under the first
+// window in which that copy can arrive.
 #pragma once
 
 #include <cstdint>
@@ -19,55 +20,56 @@ namespace conclave {
 /// How a broadcast leaves its sender.
 struct SparseBroadcast {
   Time head;           ///< when the first copy's first bit has crossed the sender's link
-  Duration turn;       ///< of one copy on that link
+  Duration turn;       ///< the time that one copy occupies that link
   std::uint32_t host;  ///< of the sender
   std::uint32_t slot;  ///< of the broadcast
 };
 
-/// What they bring to the agents of one worker.
+/// The sparse broadcasts to the agents of one worker thread.
 class SparseBroadcasts {
  public:
   SparseBroadcasts(const WindowState& state, AgentRange agents) : state_(state), agents_(agents) {}
 
-  /// Requires that no copy arrives before `window`, which is still to be opened.
+  /// Requires that no copy arrives before `window`, and that this window has not been opened yet.
   void add(const SparseBroadcast& sparse, std::int64_t window);
   /// The first window in which something can arrive.
   std::optional<std::int64_t> first() const {
     return pages_.empty() ? std::nullopt : std::optional(pages_.begin()->first.first);
   }
-  /// Copies of a broadcast that link rules have held back have arrived after this time.
+  /// The latest arrival so far of a copy that a link rule has delayed. The slot must not be reused before then.
   Time late_until(std::uint32_t slot) const { return slot < late_until_.size() ? late_until_[slot] : Time(); }
 
-  /// Begins a window. Requires that no earlier one has anything left.
+  /// Begins a window. Requires that all copies of earlier windows have been collected.
   void open(std::int64_t window);
-  /// The next agent that gets something in the window, in ascending order, or kNobody.
+  /// The next agent that receives a copy in this window, in ascending order, or kNobody.
   AgentId next() const { return taken_ < copies_.size() ? copies_[taken_].to : kNobody; }
-  /// Appends the keys of what comes to next(), which must be somebody.
+  /// Appends the arrival keys (window_state.hpp) of the copies for next(). Requires next() != kNobody.
   void collect(std::vector<std::uint64_t>& keys);
 
  private:
   struct LatencyClass {
     std::uint32_t zone;
-    Duration down_latency;   ///< the least
-    SerialisationRate down;  ///< the fastest
+    Duration down_latency;   ///< the lowest of the receivers' access links
+    SerialisationRate down;  ///< the fastest of the receivers' access links
     std::vector<AgentId> receivers;
   };
   struct Cursor {
     SparseBroadcast sparse;
     std::uint32_t latency_class;
-    std::uint32_t next;  ///< of its receivers
+    std::uint32_t next;  ///< index into the class's `receivers`
   };
   struct Copy {
     AgentId to;
-    std::uint32_t offset;  ///< the two halves of its key
+    std::uint32_t offset;  ///< the upper half of the arrival key; `fate_and_slot` is the lower half
     std::uint32_t fate_and_slot;
   };
-  /// A window and a part of the agents: so few that their copies stay in the cache until they are handed over.
+  /// The key of a page: a window and a block of kPart agents. A block's copies stay in the cache until they are
+  /// collected.
   using Place = std::pair<std::int64_t, std::uint32_t>;
   static constexpr std::uint32_t kPart = 128;
   struct Page {
     std::vector<Cursor> cursors;
-    std::vector<Copy> copies;  ///< that come later than their cursor did
+    std::vector<Copy> copies;  ///< copies that were computed in an earlier window
   };
   using Pages = std::map<Place, Page>;
   static constexpr std::size_t kRecent = 2048;
@@ -84,10 +86,10 @@ class SparseBroadcasts {
 
   const WindowState& state_;
   const AgentRange agents_;
-  std::vector<LatencyClass> classes_;  ///< none before the first broadcast
+  std::vector<LatencyClass> classes_;  ///< empty until the first broadcast
   Pages pages_;
-  std::vector<Pages::pointer> recent_;  ///< by a hash of the place, or null: most pages are written on many times
-  std::vector<Time> late_until_;        ///< by slot, of the broadcast that is there or of an earlier one
+  std::vector<Pages::pointer> recent_;  ///< a cache of lookups in `pages_`, by a hash of the key; entries may be null
+  std::vector<Time> late_until_;        ///< by slot; may stem from an earlier broadcast in that slot
 
   // The page that is open.
   std::int64_t window_ = 0;

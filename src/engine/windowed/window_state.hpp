@@ -1,4 +1,4 @@
-// What all workers of the windowed executor read within a window, and nobody writes.
+// The state that all workers of the windowed executor share. It is read-only during a window.
 #pragma once
 
 #include <cstdint>
@@ -12,12 +12,12 @@
 
 namespace conclave {
 
-// A key of 64 bits stands for the arrival of a broadcast: the offset in the window in its upper half, then why it is
-// lost (0 if it is not, else its DropReason and 1), and the slot of the broadcast.
+// An arrival key encodes the arrival of a broadcast in 64 bits. The upper 32 bits are the offset in the window. The
+// next 3 are 0 if the copy arrives, and otherwise its DropReason plus 1. The lowest 29 are the broadcast's slot.
 inline constexpr int kSlotBits = 29;
 inline constexpr std::uint32_t kSlotMask = (1U << kSlotBits) - 1;
 
-/// Of two windows that need not be.
+/// The earlier of two optional windows; nothing if both are absent.
 inline std::optional<std::int64_t> sooner(std::optional<std::int64_t> a, std::optional<std::int64_t> b) {
   return !b || (a && *a < *b) ? a : b;
 }
@@ -36,7 +36,7 @@ struct WindowState {
     return broadcast.first_leaves + colocation.turns_before(to, broadcast.to, host) * turn;
   }
 
-  /// The window's number at an instant.
+  /// The number of the window that contains `time`.
   std::int64_t window_of(Time time) const { return nanoseconds(time) / lookahead.count(); }
 };
 

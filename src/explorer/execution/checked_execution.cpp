@@ -18,15 +18,16 @@ namespace conclave {
 
 namespace {
 
-/// A failure stands after this many executions that each outlast the pending timers of the one before.
+/// A liveness failure is accepted after at most this many extensions past pending timers.
 constexpr int kOutlastingsMax = 6;
-/// A timer is long if it fits into the time from `heal_at` to the verdict fewer times than this.
+/// A timer is long if it lasts at least 1 / kLongTimerFits of the time from `heal_at` to the verdict.
 constexpr std::int64_t kLongTimerFits = 16;
-/// A timer has had its chance if this many ended without faults before it was set, each of at least an eighth of its
-/// length. That holds for a periodic timer, and for a backoff by doubling.
+/// A pending timer is not awaited if its agent has already had kChances timers since `heal_at`, each at least 1 /
+/// kChanceShare as long. That excludes periodic timers and exponential backoff, which would never end.
 constexpr std::int64_t kChances = 3, kChanceShare = 8;
 
-/// The latest deadline of the long timers that are pending near the verdict, and have not had their chance.
+/// The time until which an execution must run so that the long timers pending near the verdict can take effect. Returns
+/// nothing if no timer is worth waiting for.
 std::optional<Time> awaited_deadline(const std::vector<TimerSetting>& timers, Time heal_at, Time judged_at) {
   const Duration long_timer = (judged_at - heal_at) / kLongTimerFits;
   std::optional<Time> latest;
@@ -44,7 +45,8 @@ std::optional<Time> awaited_deadline(const std::vector<TimerSetting>& timers, Ti
   return latest;
 }
 
-/// kNever if one has no end.
+/// When the scenario's own faults have ended, and at least `heal_at`. A permanent stop counts at its start, and any
+/// other fault without an end gives kNever.
 Time end_of_own_faults(const Scenario& scenario) {
   Time end(scenario.heal_at);
   for (const BehaviourFault& fault : scenario.faults) {
@@ -120,11 +122,11 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
     judgement.reached = sources->reached();
   }
   for (std::uint32_t i = 0; i < results.size(); i++) {
-    // Faults can leave a history from which nothing follows.
+    // Faults can leave a history on which a checker cannot decide. That counts as vacuous, not as a violation.
     const bool undecided = results[i].verdict.kind == "undecided" && failure_is_final(timed_, i);
     if (undecided || results[i].state() == CheckState::vacuous || results[i].vacuity == Vacuity::family_absent)
       judgement.vacuous.push_back(i);
-    // An exception in a user's module is the cause of whatever else fails.
+    // An exception in a user's module takes precedence, because it causes the other failures.
     if (!undecided && results[i].violated() &&
         (wanted ? i == *wanted : !judgement.failure || results[i].name == kExceptionCheck))
       judgement.failure = Failure{i, std::move(results[i].verdict), state_changes_of(checkers[i])};
@@ -156,7 +158,7 @@ Judgement judge_extended(const Run& run, Scenario& variant, const SearchVariant&
     CheckedExecution(run, probed, timed).run({}, stop);
     const std::optional<Time> deadline = awaited_deadline(probe.take(), heal_at, judged_at);
     if (!deadline) return judgement;
-    // Doubling leaves few lengths to load.
+    // Each distinct length loads the scenario again, and doubling keeps their number small.
     while (searched.judged_at(stop_at) < *deadline && stop_at < kLongestDuration)
       stop_at = std::min(2 * stop_at, kLongestDuration);
   }

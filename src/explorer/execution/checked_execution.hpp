@@ -1,4 +1,5 @@
-// One execution of a scenario under its checks, without moving SimGrid's clock, and the rule for work that is late.
+// Executes a scenario once with its checkers, without advancing SimGrid's clock. judge_extended() distinguishes work
+// that is late from work that is stuck.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +16,7 @@
 
 namespace conclave {
 
-/// Events that one execution may have at most: a protocol that runs in circles is stopped there.
+/// The event limit of one execution, which stops a protocol that loops.
 inline constexpr std::uint64_t kExecutionEventsMax = 1u << 20;
 /// An execution evaluates its StopCondition once in this many events.
 inline constexpr std::uint64_t kEventsPerPoll = 4096;
@@ -28,31 +29,32 @@ struct ExecutionStopped : std::exception {};
 struct Failure {
   std::uint32_t check = 0;  ///< index into the scenario's checks
   Verdict verdict;
-  std::vector<std::string> state_changes{};  ///< the last ones that the checker has seen; see kStateChanges
-  /// The same checker has failed on the same things and agents.
+  std::vector<std::string> state_changes{};  ///< the last state changes that the checker saw; see kStateChanges
+  /// True if the same check has failed, with the same agents and things as its subject.
   bool same_as(const Failure& other) const;
 };
 
 struct Judgement {
   std::optional<Failure> failure;
   std::vector<std::uint32_t> vacuous;   ///< checks that examined nothing, by index
-  Duration stop_at{};                   ///< of the execution that decided
-  std::optional<Time> cut_at;           ///< it had kExecutionEventsMax events by then, and was stopped
+  Duration stop_at{};                   ///< the length of the execution that gave this judgement
+  std::optional<Time> cut_at;           ///< when the event limit stopped the execution, if it did
   std::uint64_t events = 0;             ///< rounded down to a multiple of kEventsPerPoll
   std::vector<RunAdvisory> advisories;  ///< only after CheckedExecution::collect_advisories()
-  std::vector<ReachedCode> reached;     ///< likewise
+  std::vector<ReachedCode> reached;     ///< only after CheckedExecution::collect_advisories()
 };
 
 class CheckedExecution {
  public:
-  /// `variant` has the faults and the seed, and gets the length of `timed`, which has the checks. Borrows all.
+  /// Takes the faults and the seed from `variant`, and the checks from `timed`. Sets `variant.stop_at` to that of
+  /// `timed`. Borrows all arguments.
   CheckedExecution(const Run& run, Scenario& variant, const Scenario& timed);
 
-  /// For observers. As in a timed run, a suspect is faulty from the moment that its fault triggers.
+  /// The roster for observers. As in a timed run, a suspect is faulty from the moment that its fault triggers.
   const Roster& roster() const { return changing_ ? *changing_ : variant_.roster; }
-  /// Ends the execution by the rule of run/judge/settled_end.hpp, once `heal_at` and the faults of `timed` are this
-  /// long past, and so is the last emitted event. Work that is open then fails its check. Has no effect unless all
-  /// components are idle when silent.
+  /// Ends the execution early (run/judge/settled_end.hpp) once `quiet` has passed since `heal_at`, the faults of
+  /// `timed` and the last emitted event. Work that is still open then fails its check. Has no effect unless all
+  /// components have the trait `idle_when_silent`.
   void end_when_quiet(Duration quiet) { quiet_ = quiet; }
   /// Interrupts the execution at this time, so the checks do not judge liveness.
   void end_at(Duration end) { variant_.stop_at = end, ends_early_ = true; }
@@ -78,12 +80,13 @@ class CheckedExecution {
 /// False if more time can undo a failure of this check.
 bool failure_is_final(const Scenario& scenario, std::uint32_t check);
 
-/// Judges the variant in the extended execution. While it fails and a timer is pending that may still complete the
-/// work, it is judged again in one that outlasts that timer. Throws ExecutionStopped.
+/// Executes the variant until `searched.extended_stop`. If it fails while a pending timer may still complete the work,
+/// it is executed again past that timer, a limited number of times. Throws ExecutionStopped.
 Judgement judge_extended(const Run& run, Scenario& variant, const SearchVariant& searched, const StopCondition& stop,
                          std::optional<std::uint32_t> wanted = std::nullopt);
 
-/// Between two agents. Of a large roster, only the first agents are compared with all others.
+/// The longest latency between two agents. In a large roster, only pairs with one of the first kExploredAgentsMax
+/// agents are compared.
 Duration longest_latency(const Run& run, const Roster& roster);
 
 }  // namespace conclave

@@ -19,17 +19,17 @@
 
 namespace conclave {
 
-/// Messages of one sender that are for the same thing: a place for a deviation.
+/// The messages of one sender with the same kind, view and slot, which a deviation can target.
 struct InjectionPoint {
   AgentId from{};
   const RecordType* kind = nullptr;
   NumberFilter view;
   NumberFilter slot;
-  std::uint64_t count = 0;                ///< of such messages
-  const RecordType* statement = nullptr;  ///< what the sender has signed in it, if that is not the message itself
+  std::uint64_t count = 0;                ///< the number of such messages
+  const RecordType* statement = nullptr;  ///< the kind of the sender's signed statement, if one is nested in it
   bool of_layer = false;                  ///< a layer's own message, which the protocol never sees
   Time first{};                           ///< when the first of them was sent
-  RecordPtr sample{};                     ///< that first one
+  RecordPtr sample{};                     ///< the first of them, or an early one with more fields to alter
 };
 
 /// The innermost record of a message that declares a role, or the innermost one if none does.
@@ -39,16 +39,16 @@ const Record& protocol_message(const Record& message);
 /// the others change with any edit of the code that uses the stream.
 bool is_stream_packet(const Record& message);
 
-/// What an execution came to that is worth knowing.
+/// A situation on the way to disagreement, which the search counts and steers towards.
 enum class CoverageGoal : std::uint8_t {
-  view_change,      ///< somebody wished to leave a view
-  later_view,       ///< somebody proposed in a view that is not the first
-  decided_earlier,  ///< and something had been decided before
-  lonely_decision,  ///< and it was one agent alone that had decided
+  view_change,      ///< an agent asked for a view change
+  later_view,       ///< an agent proposed in a later view than the first
+  decided_earlier,  ///< such a proposal followed a decision
+  lonely_decision,  ///< such a proposal came when exactly one honest agent had decided
   double_proposal,  ///< two proposals of a Byzantine agent for one view and slot
   rival_votes,      ///< honest agents voted for two values of one slot
-  vote_against,     ///< one of them though another knew that a quorum was for the other value
-  rival_quorums,    ///< honest agents saw a quorum for each
+  vote_against,     ///< an honest agent voted for a value after a quorum for another was seen
+  rival_quorums,    ///< honest agents saw quorums for two values of one slot
 };
 inline constexpr std::size_t kSituations = 8;
 std::string_view describe(CoverageGoal situation);
@@ -60,30 +60,31 @@ struct Counterexample {
   std::uint32_t check = 0;  ///< index into the scenario's checks
   std::string detail;
   std::optional<Time> cut_at;  ///< see Judgement
-  Duration stop_at{};          ///< likewise
+  Duration stop_at{};          ///< see Judgement
   SearchWorkload workload = SearchWorkload::concurrent;
-  std::string generator;  ///< that drew it; empty for a single deviation
+  std::string generator;  ///< the generator of the schedule; empty for a single deviation
   auto members() { return std::tie(schedule, check, detail, cut_at, stop_at, workload, generator); }
 };
 
 struct Execution : Judgement {
-  std::vector<InjectionPoint> injection_points;  ///< in the order in which they came
-  std::vector<CrashPoint> crash_points;          ///< likewise; empty without disks
-  std::uint8_t situations = 0;                   ///< a bit for each
+  std::vector<InjectionPoint> injection_points;  ///< in order of first occurrence
+  std::vector<CrashPoint> crash_points;          ///< in order of occurrence; empty without disks
+  std::uint8_t situations = 0;                   ///< a bit for each CoverageGoal that was reached
   bool came_to(CoverageGoal situation) const { return situations >> static_cast<unsigned>(situation) & 1u; }
-  /// How many steps it went towards disagreement, up to kFitnessMax.
+  /// How close the execution came to disagreement, from 0 to kFitnessMax.
   std::uint32_t fitness() const;
-  /// What each agent has said and decided, whoever it was: equal for executions that differ in names only.
+  /// A hash of each agent's kinds of messages, with their views and slots, and of its decisions. Swapping honest agents
+  /// of one group does not change it.
   std::uint64_t coverage_hash = 0;
-  std::vector<Time> moments;  ///< at which something was said, ascending
+  std::vector<Time> moments;  ///< the times at which an agent sent or emitted a record, ascending
   ReachedStates states;
-  std::vector<TimerSetting> timers;  ///< only of ScheduleRunner::run_with_timers()
+  std::vector<TimerSetting> timers;  ///< set by run_with_timers() and timers_until()
 };
 
-/// What can go wrong within a view or a few can go wrong in the first ones: a search looks no further.
+/// The search considers only this many views, because a bug that spans a few views can also occur in the first ones.
 inline constexpr std::uint64_t kViewsOfInterest = 12;
 
-/// Of ScheduleRunner::timers_until().
+/// The event limit of ScheduleRunner::timers_until().
 inline constexpr std::uint32_t kSurveyedEvents = 2 * kEventsPerPoll;
 
 class ScheduleRunner {
@@ -101,7 +102,7 @@ class ScheduleRunner {
 
   /// One execution without deviations, which is not extended.
   Execution observe(Observer& observer);
-  /// A failure counts only if judge_extended() confirms it.
+  /// Executes the schedule. A failure counts only if judge_extended() confirms it.
   Execution run(const Schedule& schedule);
   /// One execution that is not extended, and records the timers.
   Execution run_with_timers(const Schedule& schedule);

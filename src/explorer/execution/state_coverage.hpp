@@ -5,9 +5,9 @@
 //   - two different steps in a row at one agent
 //   - the number of agents that have emitted each of the first few distinct events of a kind
 //
-// If messages have views, a step also tells whether its message is older or newer than the receiver's view. If agents
-// emit the events of consensus, the standing of the rival values of each slot is a feature too. Executions in
-// which values conflict are told apart more finely: by who had sent what by then, and by the steps that follow.
+// If messages have views, a step also records whether its message is older or newer than the receiver's view. If agents
+// emit consensus events, the support for the competing values of each slot is a feature too. A conflict between values
+// adds finer features: the senders of each kind of message up to then, and the steps that follow.
 #pragma once
 
 #include <cstdint>
@@ -28,13 +28,14 @@ using StateFeature = std::uint32_t;
 /// Features are hashes below this number.
 inline constexpr StateFeature kStateFeatures = 1u << 18;
 
-/// Of the executions in which a message with this tag is sent.
+/// The feature that an execution reaches by sending a message with this tag.
 StateFeature sending_feature(std::uint32_t tag);
 
-/// The most final thing that a step has emitted.
+/// The strongest commitment among the events that a step has emitted.
 enum class Finality : std::uint8_t { none, certificate, decision };
 
-/// A step in which an agent sent or emitted something, and that differs from its earlier steps: no mere heartbeat.
+/// A step in which an agent sent or emitted a record, and that differs from its earlier steps. This excludes repeated
+/// heartbeats.
 struct NotableStep {
   Time at;
   AgentId agent{};
@@ -46,14 +47,14 @@ struct NotableStep {
 struct ReachedStates {
   std::vector<StateFeature> features;  ///< ascending
   std::vector<NotableStep> steps;      ///< ascending by time
-  /// 1 if a slot had rival values; 2 if one was final while an agent held a rival of a later view; 3 if an agent
-  /// supported a rival after that.
+  /// The degree of conflict: 1 if a slot had competing values; 2 if one was final while an agent supported another from
+  /// a later view; 3 if an agent supported a competing value after that.
   std::uint32_t conflict = 0;
   Time conflict_at{};  ///< when it reached that degree
 };
 
-/// For each agent, a number that it shares with those whose slots and events may be compared with its own. It is 0 for
-/// the first instance of each family, and less than the number of groups.
+/// Returns an instance number for each agent. Only the slots and events of agents with equal numbers are compared. The
+/// first instance of each family has 0, and all numbers are below the number of groups.
 std::vector<std::uint32_t> instances_by_agent(const Scenario& scenario);
 
 class StateCoverage final : public Observer {
@@ -71,11 +72,11 @@ class StateCoverage final : public Observer {
     std::optional<std::uint64_t> view;
   };
   struct AgentState {
-    NotableStep step;            ///< in progress; `kind` is its input so far
+    NotableStep step;            ///< the current step; until it ends, `kind` covers only its input
     std::uint64_t outputs = 0;   ///< a set of kinds, as bits
     std::uint64_t subjects = 0;  ///< a hash of the views, slots and events of the outputs
     std::uint64_t previous = 0;  ///< the kind of the last different step
-    std::uint64_t view = 0;      ///< the highest in a message that it has sent
+    std::uint64_t view = 0;      ///< the highest view in the agent's sent messages
     std::vector<std::uint64_t> notable;
     std::vector<Sent> sent;  ///< by the number of the message, because a delivery has no body
   };
@@ -85,8 +86,8 @@ class StateCoverage final : public Observer {
   };
   struct Rival {
     Digest digest;
-    AgentSet holders = 0;    ///< whose latest proposal or vote in the slot is for it
-    std::uint64_t view = 0;  ///< the highest of those
+    AgentSet holders = 0;    ///< the agents whose latest proposal or vote in the slot is for this value
+    std::uint64_t view = 0;  ///< the highest view of such a proposal or vote
     std::uint64_t first_view = 0;
     bool certified = false;
     bool decided = false;

@@ -12,22 +12,25 @@ namespace conclave {
 
 namespace {
 
-// Faults may last for kTimeoutsWanted of the longest timer, which allows for six doublings. But periodic timers make
-// time expensive. So faults end when some agent's timers have fired kFiringsWanted times, unless that leaves fewer than
-// kTimeoutsNeeded. They always end at kFiringsMax. The timers of clients count kClientTimeouts times.
+// These constants determine `heal_at`. Ideally faults last kTimeoutsWanted times the longest timer, which allows six
+// doublings. Periodic timers make long executions expensive, so faults end once some agent's timers have fired
+// kFiringsWanted times. If that covers fewer than kTimeoutsNeeded timeouts, they may continue up to kFiringsMax
+// firings. For a client's timer, kClientTimeouts replaces both numbers of timeouts.
 constexpr std::int64_t kTimeoutsWanted = 64;
 constexpr std::int64_t kTimeoutsNeeded = 6;
 constexpr std::int64_t kClientTimeouts = 2;
 constexpr std::size_t kFiringsWanted = 40;
 constexpr std::size_t kFiringsMax = 200;
 
-/// Without messages timers back off, so only the first setting of an agent's first few keys counts.
+/// Timers back off when no message arrives, so only the first setting of each of an agent's first kKeysMax timers
+/// counts.
 constexpr std::size_t kKeysMax = 4;
-/// The length of the surveyed executions, so that the extended one of a search still fits.
+/// The length of a surveyed execution. It leaves room for a search's extended executions within kLongestDuration.
 constexpr Duration kHorizon = kLongestDuration / 100;
 constexpr double kTimerSurveyGraceSeconds = 2;
 
-/// The time by which the timers of some agent have fired this often, or else the end of the execution.
+/// The earliest time by which one agent's timers have fired `count` times, or else the end of the execution. Ignores
+/// timers shorter than `shortest`.
 Duration time_of_firing(const Execution& execution, std::size_t count, Duration shortest) {
   std::map<AgentId, std::set<Time>> firings;
   for (const TimerSetting& setting : execution.timers)
@@ -49,7 +52,8 @@ std::vector<TimerSetting> first_settings(const std::vector<TimerSetting>& settin
   return first;
 }
 
-/// Of lengths within a factor of 1.5, such as those of a randomised timeout, the longest stands for all.
+/// The distinct lengths of the timers, ascending. Lengths within a factor of 1.5, such as those of a randomised
+/// timeout, are merged into the longest.
 std::vector<Duration> distinct_lengths(const std::vector<TimerSetting>& settings) {
   std::set<Duration, std::greater<>> lengths;
   for (const TimerSetting& setting : settings) lengths.insert(setting.length());
@@ -60,7 +64,7 @@ std::vector<Duration> distinct_lengths(const std::vector<TimerSetting>& settings
   return distinct;
 }
 
-/// How far the survey has come. The parent process reads it after a crash.
+/// The survey's progress, in shared memory, which the parent process reads after a crash.
 struct SurveyProgress {
   AgentSet cut_off = 0;
   Time at{};

@@ -1,4 +1,4 @@
-// The schedules that a search has kept, and the choice of those to vary next.
+// The corpus holds the schedules that reached new coverage, and selects the parents of further variations.
 #pragma once
 
 #include <array>
@@ -11,21 +11,21 @@
 
 namespace conclave {
 
-/// An index of the entries of a state, which it borrows and extends.
+/// An index of SearchState::entries. It borrows the state, and appends entries to it.
 class Corpus {
  public:
   explicit Corpus(SearchState& state);
 
   /// Whether a kept execution of the concurrent workload had this coverage hash.
   bool knows(std::uint64_t kind) const { return kinds_.contains(kind); }
-  /// Keeps the entry if one of its features is still new or, with `by_kind`, if its kind is.
+  /// Keeps the entry if it has a feature that no other entry has or, with `by_kind`, a new coverage hash.
   void offer(SearchState::Entry entry, bool by_kind);
 
-  /// For variations by view: entries that were chosen least, more often those of a high fitness. Returns positions in
-  /// the state.
+  /// Selects parents for variations by view, preferring entries with high fitness that were seldom chosen. Returns
+  /// indices into SearchState::entries.
   std::vector<std::size_t> choose_by_kind(std::size_t count, Random& random) const;
-  /// For variations in time: entries with the rarest features, more often those with much conflict. Empty if the
-  /// workload has no entry.
+  /// Selects parents for variations in time, preferring entries with rare features and a high degree of conflict.
+  /// Returns none if the workload has no entry.
   std::vector<std::size_t> choose_by_feature(SearchWorkload workload, std::size_t count, Random& random) const;
 
  private:
@@ -37,7 +37,7 @@ class Corpus {
 
   SearchState& state_;
   std::set<std::uint64_t> kinds_;
-  std::vector<bool> claimed_;  ///< by feature: an entry has it
+  std::vector<bool> claimed_;  ///< by feature: true if some entry has it
   Strata by_fitness_;
   std::array<Strata, kSearchWorkloads> by_conflict_;
 };

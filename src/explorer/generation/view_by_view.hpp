@@ -1,5 +1,6 @@
-// Generators that draw faults for each view: some agents are cut off, one kind of message reaches few, or a Byzantine
-// agent's twin speaks to some. That is how agreement is violated: one agent sees a decision, and the others forget it.
+// Generators that choose faults view by view: a partition, the loss of one kind of message, or messages from a
+// Byzantine agent's twin. They aim at the usual violation of agreement, in which one agent decides a value and the
+// others enter a later view without it.
 #pragma once
 
 #include <optional>
@@ -9,20 +10,20 @@
 namespace conclave {
 
 std::optional<Schedule> draw_views(const GeneratorInput& input);
-/// Keeps the parent up to some view, and draws the later ones anew.
+/// Keeps the parent's faults up to a random view, and generates new ones for the later views.
 std::optional<Schedule> with_later_views(const GeneratorInput& input);
-/// Only what Twins (Bano et al., 2021) has: which agent has a twin, and who hears whom in each view.
+/// Uses only the faults of Twins (Bano et al., 2021): one agent has a twin, and each view has a partition.
 std::optional<Schedule> draw_twin_partitions(const GeneratorInput& input);
-/// One leader after another is cut off, and takes away what it alone knows.
+/// Isolates successive leaders, so that the other replicas lack the state that only those leaders have.
 std::optional<Schedule> draw_isolated_leaders(const GeneratorInput& input);
-/// Several Byzantine agents work with one side of the honest replicas, and from some view on with the other.
+/// Several Byzantine agents cooperate with one part of the honest replicas, and from some view on with the other part.
 std::optional<Schedule> draw_fork(const GeneratorInput& input);
 
-// These need a message with both a view and a slot.
+// The following generators apply only if some message has both a view and a slot.
 
-/// A Byzantine agent hides what it learnt in one view from the next, and shows it later.
+/// A Byzantine agent hides the messages that it received in one view during the next, and reveals them later.
 std::optional<Schedule> draw_concealment(const GeneratorInput& input);
-/// One of the views that the parent reached also loses all messages of a slot, and so has to end.
+/// Adds the loss of all messages of one slot in a view that the parent reached, which forces a view change.
 std::optional<Schedule> with_stalled_view(const GeneratorInput& input);
 
 }  // namespace conclave

@@ -1,5 +1,5 @@
-// Random walks: each schedule adds to the one before it, whether or not that reached anything new. So a walk reaches
-// faults that depend on each other sooner than variations of kept schedules, which compete with thousands of others.
+// Random walks: each schedule extends the previous one, whether or not that reached new coverage. A walk therefore
+// finds faults that depend on each other sooner than variations do, whose parents compete with thousands in the corpus.
 #pragma once
 
 #include <cstdint>
@@ -12,17 +12,18 @@
 
 namespace conclave {
 
-/// One walk after another. Borrows the state, the roster and the adversary.
+/// Generates the schedules of successive walks. Borrows the state, the roster and the adversary.
 class Walks {
  public:
-  /// `baseline` is the fault-free execution, with its timers. The state tells what is rare.
+  /// `baseline` is the fault-free execution, with its timers. The counts in `state` decide which coverage is rare.
   Walks(Execution baseline, const SearchState& state, const Roster& roster, const Adversary& adversary, Duration hop,
         Stream draws);
 
-  /// Pass the schedule as it was executed to advance() before the next call.
+  /// Returns the next schedule. Execute it and call advance() before calling this again.
   Generated next();
-  /// The first execution with a rare situation holds the walk: many schedules then add to that same one. The first
-  /// with a rare kind of message interrupts the walk, until each field of that message has been forged.
+  /// Continues the walk from the executed schedule. The first execution to reach a rare CoverageGoal becomes the fixed
+  /// parent of many schedules. The first to send a rare kind of message suspends the walk until each field of that
+  /// message has been forged.
   void advance(const Schedule& schedule, Execution execution);
 
  private:
@@ -36,16 +37,16 @@ class Walks {
   const Adversary& adversary_;
   const Duration hop_;
   Random random_;
-  std::uint8_t rare_ = 0;   ///< situations that no walk has reached yet
-  std::uint64_t left_ = 0;  ///< schedules of this walk
+  std::uint8_t rare_ = 0;   ///< a bit for each rare CoverageGoal that these walks have not reached
+  std::uint64_t left_ = 0;  ///< the schedules that remain in this walk
   bool held_ = false;
   Schedule parent_;
-  std::optional<Execution> execution_;  ///< of `parent_`; the baseline stands for it at first
-  /// Kinds of messages without a role that only faults have caused, such as those that fetch or repeat others.
+  std::optional<Execution> execution_;  ///< of `parent_`; empty at the start of a walk, which uses the baseline
+  /// The kinds of messages that have no role and appear only under faults, such as fetches and retransmissions.
   std::vector<const RecordType*> repairs_;
   std::vector<const RecordType*> forged_;  ///< the rare kinds whose forgeries have been planned
-  std::vector<Schedule> forgeries_;        ///< those that are still to be executed
-  bool interrupted_ = false;               ///< the latest schedule was one of them
+  std::vector<Schedule> forgeries_;        ///< planned forgeries that have not been executed
+  bool interrupted_ = false;               ///< the latest schedule was such a forgery
 };
 
 }  // namespace conclave

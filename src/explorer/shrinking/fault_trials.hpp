@@ -1,4 +1,4 @@
-// Executes a failing scenario with other lists of faults, and tells whether it still fails.
+// Executes a failing scenario with other lists of faults, and reports whether it still fails.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@
 
 namespace conclave {
 
-/// All that makes one execution of a scenario differ from another.
+/// The inputs that vary between the executions of one scenario.
 struct FaultCase {
   FaultList faults;
   std::uint64_t seed = 0;
@@ -20,31 +20,33 @@ struct FaultCase {
 
 struct TrialSubject {
   const Scenario& scenario;
-  std::uint32_t check = 0;                  ///< the one that fails, by index
-  const SearchVariant* searched = nullptr;  ///< if set, `scenario` is its quick one, and late work is no failure
+  std::uint32_t check = 0;  ///< the index of the failing check
+  /// If set, `scenario` is its `quick` scenario, and late work gets an extended execution.
+  const SearchVariant* searched = nullptr;
 };
 
-/// All members that execute throw ExecutionStopped.
+/// Every method that executes the scenario can throw ExecutionStopped.
 class FaultTrials {
  public:
   /// Creates the process's SimGrid engine. Borrows what the subject refers to.
   FaultTrials(const TrialSubject& subject, StopCondition stop);
 
-  /// The full judgement. Its failure, if any, is the one that fails_alike() compares with from now on.
+  /// Executes the case in full. Its failure, if any, becomes the reference for fails_alike().
   const Judgement& establish(const FaultCase& tried);
-  /// Of the last case that was established or failed alike.
+  /// The judgement of the last case that was passed to establish(), or for which fails_alike() returned true.
   const Judgement& judgement() const { return judgement_; }
-  /// Whether the check fails on the same subject. A final failure must come about as early as the established one,
-  /// and may have any subject in a search.
+  /// True if the check fails on the same subject as the reference. A final failure (see is_final()) must also occur
+  /// about as early, but in a search it may have any subject.
   bool fails_alike(const FaultCase& tried);
   /// Whether the check fails at all. Without `extend`, work that is late counts as failed.
   bool fails(const FaultCase& tried, bool extend = false);
-  /// Empty if the faults are invalid. It ends where fails_alike() does.
+  /// Executes the case up to the same horizon as fails_alike(), and returns its log. The log is empty if the faults are
+  /// invalid.
   std::unique_ptr<ExecutionLog> log(const FaultCase& tried);
 
-  /// The established failure stands, however the execution continues.
+  /// True if no continuation of the execution can undo the reference failure, as with a safety violation.
   bool is_final() const { return final_; }
-  /// A time soon after a final failure, by which it has happened.
+  /// Finds by bisection a time shortly after a final failure has occurred.
   Duration failed_by(const FaultCase& failing);
 
   const Scenario& scenario() const { return subject_.scenario; }
@@ -67,7 +69,8 @@ class FaultTrials {
   std::uint64_t cost_per_poll_ = 1;  ///< of the current execution
   Judgement judgement_;
   bool final_ = false;
-  std::optional<Duration> horizon_;  ///< 2 to 4 times as long as the established failure takes, if that is final
+  /// When trials end: 2 to 4 times the time of the reference failure, if it is final.
+  std::optional<Duration> horizon_;
 };
 
 }  // namespace conclave

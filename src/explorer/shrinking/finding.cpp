@@ -24,13 +24,14 @@ namespace {
 
 /// How many further searches may look for a better counterexample.
 constexpr std::uint64_t kFurtherSearchesMax = 3;
-/// Each has this many times the schedules of the first search, within these bounds.
+/// A further search gets this multiple of the first search's schedules, within these bounds.
 constexpr std::uint64_t kFurtherSchedulesFactor = 4, kFurtherSchedulesMin = 1000, kFurtherSchedulesMax = 20'000;
 
-/// A counterexample with more faults gets the first further search, and one with more than kDeviationsMax gets all.
+/// A counterexample with more faults than this gets one further search. With more than kDeviationsMax it gets all of
+/// them.
 constexpr std::size_t kShortFaults = 4;
 
-/// How often a failing schedule is executed again to see that it repeats.
+/// How often a failing schedule is executed again to check that the failure is deterministic.
 constexpr int kRepetitions = 6;
 
 /// Runs in a child process, on the timed engine. Also returns the events at the point of no return, for which the trace
@@ -45,7 +46,8 @@ TrialResult<std::vector<std::string>> confirm(const Finding& found, const std::o
   return trial;
 }
 
-/// Runs in a child process. Executions without faults come in between, so that objects get other addresses each time.
+/// True if the schedule fails in every repetition. Runs in a child process. Fault-free executions in between give
+/// objects different addresses each time.
 std::optional<bool> fails_each_time(const SearchContext& context, const Counterexample& origin) {
   const SearchVariant& variant = context.scenario.of(origin.workload);
   const Run run(variant.quick);
@@ -58,8 +60,8 @@ std::optional<bool> fails_each_time(const SearchContext& context, const Countere
   return true;
 }
 
-/// Ends the faults and the requests with the violation. The run then lasts long enough for a repaired protocol to
-/// finish its work: as long again, because timers back off, and some timeouts.
+/// Returns a scenario whose faults and requests end at `over_at`, soon after the violation. The run continues long
+/// enough for a fixed protocol to finish its work: for `over_at` again, because timers back off, plus several timeouts.
 Value ending_soon(const SearchedDocuments& documents, const Adversary& model, const FaultCase& faults,
                   Duration over_at) {
   constexpr std::int64_t kTimeouts = 8;
@@ -70,7 +72,7 @@ Value ending_soon(const SearchedDocuments& documents, const Adversary& model, co
   return documents.of(faults, documents.variant.overrides(heal_at, std::min(stop_at, kLongestDuration)));
 }
 
-/// Without a document it has the length of the execution.
+/// Builds a finding with its `expect` section. Without `document`, the scenario lasts as long as the failing execution.
 Finding unconfirmed_finding(const SearchedDocuments& documents, const std::string& check,
                             const ExactCounterexample& exact, std::optional<Value> document = std::nullopt) {
   const std::string& out = documents.request.out;
@@ -88,7 +90,8 @@ Finding unconfirmed_finding(const SearchedDocuments& documents, const std::strin
   return found;
 }
 
-/// Nothing if a timed run passes, or the scenario is invalid.
+/// Confirms a finding on the timed engine. Returns nothing if that run passes or the scenario is invalid, and an
+/// unconfirmed finding if a limit stops the run.
 std::optional<Finding> confirmed_finding(const SearchedDocuments& documents, const SearchControl& control,
                                          const std::string& check, const ExactCounterexample& exact,
                                          std::optional<Value> document = std::nullopt) {
@@ -147,14 +150,14 @@ Finding finding_of(const ExplorationOptions& request, const InputRecord& inputs,
   return std::move(*found);
 }
 
-/// An error, such as a lack of processes, must not cost the counterexample that is already known.
+/// Ignores errors, such as a failed fork, so that the known counterexample is not lost.
 std::optional<Counterexample> search_again(const SearchContext& context, const SearchOptions& options) try {
   return search(context, options).found;
 } catch (const std::runtime_error&) {
   return std::nullopt;
 }
 
-/// Of a counterexample; less is better.
+/// Ranks counterexamples. The smaller value is the better one.
 struct Weakness {
   bool fragile = false;    ///< it can pass with other latencies
   bool random = false;     ///< it has a random fault, and needs its seed
@@ -215,8 +218,9 @@ std::string SearchedDocuments::command(const Schedule& schedule, bool layered) c
   return line;
 }
 
-/// Shrinking stays close to one execution. It cannot widen every race with a timer, because no fault makes a message
-/// faster, nor shorten a long way to the failure. So a weak counterexample is replaced by those of further searches.
+/// Shrinking only makes small changes to one execution. It cannot shorten a long path to the failure, or make every
+/// race with a timer robust, because no fault speeds a message up. So further searches try to replace a weak
+/// counterexample.
 Finding best_finding(const ExplorationOptions& request, const InputRecord& inputs, const SearchContext& context,
                      SearchOptions options, const Counterexample& first, std::uint64_t schedules) {
   Finding best = finding_of(request, inputs, context, first);
@@ -229,7 +233,7 @@ Finding best_finding(const ExplorationOptions& request, const InputRecord& input
   options.remember = nullptr;
   options.schedules = std::min(
       options.schedules, std::clamp(kFurtherSchedulesFactor * schedules, kFurtherSchedulesMin, kFurtherSchedulesMax));
-  // Random faults take a long way to a failure, and faults at single steps a short one. So those are tried first.
+  // Faults at single steps give shorter counterexamples than random faults, so the method `timed` is tried first.
   const Weakness weakness = weakness_of(best);
   const std::uint64_t timed = options.method == SearchMethod::all && (weakness.random || weakness.excess > 0) ? 1 : 0;
   for (std::uint64_t further = 1; further <= timed + kFurtherSearchesMax && weakness_of(best) != Weakness();
@@ -245,7 +249,7 @@ Finding best_finding(const ExplorationOptions& request, const InputRecord& input
     }
     Finding found = finding_of(request, inputs, context, *other);
     found.further_searches = further;
-    // After a stop it may be untested.
+    // If the search was stopped, the robustness of this finding may not have been tested.
     if (found.exact && !context.control.should_stop() && weakness_of(found) < weakness_of(best))
       best = std::move(found);
   }
