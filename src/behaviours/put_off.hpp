@@ -1,4 +1,4 @@
-// What a behaviour does later: each thing waits for a timer of its own, whose id it is given here.
+// Stores the actions that a behaviour has postponed, and assigns each the id of the timer that will release it.
 #pragma once
 
 #include <cstddef>
@@ -12,24 +12,24 @@ namespace conclave {
 template <class What>
 class PutOff {
  public:
-  /// Things that wait at once at most: whoever wants more must do it without delay, and say so in the trace.
+  /// The limit on postponed actions. When full(), the caller must act immediately and record that in the trace.
   static constexpr std::size_t kMost = 65'536;
 
   /// Ids begin at `first`; they are part of the fingerprint.
   explicit PutOff(std::uint64_t first = 0) : next_(first) {}
 
   bool full() const { return waiting_.size() >= kMost; }
-  /// Returns the id for its timer. Requires !full().
+  /// Stores an action and returns the id for its timer. Requires !full().
   std::uint64_t add(What what) {
     waiting_.emplace(next_, std::move(what));
     return next_++;
   }
-  /// What waited for the timer of that id, if it still does.
+  /// Removes and returns the action for this timer id, if it is still stored.
   std::optional<What> take(std::uint64_t id) {
     auto found = waiting_.extract(id);
     return found ? std::optional<What>(std::move(found.mapped())) : std::nullopt;
   }
-  /// When the host was off: what was in memory went with the timers.
+  /// Call this after a host's outage, in which the timers were lost.
   void clear() { waiting_.clear(); }
 
  private:

@@ -1,14 +1,14 @@
-// Second self: everybody deals with an honest agent, which keeps a second instance of itself that misses some messages.
-// Where the scenario says so, somebody hears what that one has to say instead.
+// Second self: the agent runs its protocol honestly, and also runs a twin instance that misses some messages. Selected
+// receivers get the twin's messages instead of the first instance's.
 //
-//   all messages ───────► first instance ──► everybody
-//        └─ but `misses` ► second instance ─► only where `tells` says so, in place of the first
+//   all messages ──────────► first instance ──► all receivers
+//        └─ except `misses` ► twin ───────────► the receivers in `tells`, in place of the first instance
 //
-// In what goes out, `alters` makes one field say something else, signed anew, and `withholds` keeps some of it back.
+// In the outgoing messages, `alters` changes one field and signs again, and `withholds` drops selected copies.
 //
-// A liar made of honest code: it hides a certificate in one view and shows it in the next, or proposes one request here
-// and another there, and all of it is sound and properly signed. Unlike `twins`, it says for each message whom it tells
-// what.
+// This makes a Byzantine agent from honest code. It can hide a certificate in one view and reveal it in the next, or
+// propose different requests to different replicas, and the twin's messages are well formed and correctly signed.
+// Unlike `twins`, it chooses the instance separately for each message and receiver.
 
 #include <algorithm>
 
@@ -21,7 +21,7 @@
 
 namespace conclave {
 
-/// What a field says instead.
+/// The value that replaces an altered field; see the option `says`.
 enum class FalseWord { nothing, one, next, earlier, invented };
 template <>
 struct Choices<FalseWord> {
@@ -32,7 +32,7 @@ struct Choices<FalseWord> {
                                                                       {FalseWord::invented, "invented"}};
 };
 
-/// What has two instances. core/stack.cpp places the behaviour accordingly.
+/// The part of the agent that is duplicated. core/stack.cpp places the behaviour accordingly.
 enum class TwinScope { stack, protocol };
 template <>
 struct Choices<TwinScope> {
@@ -42,7 +42,7 @@ struct Choices<TwinScope> {
 
 namespace {
 
-/// Some messages between the agent and some others.
+/// Selects messages by peer, kind and protocol step.
 struct Part {
   std::vector<std::string> agents;
   MessageKinds kinds;
@@ -57,7 +57,7 @@ struct Part {
   }
 };
 
-/// A false word in some of them.
+/// Alters one field in the selected messages.
 struct Alteration : Part {
   std::string field;
   FalseWord says = FalseWord::nothing;
@@ -90,7 +90,7 @@ void check_field_path(const std::string& path, Diagnostics& found) {
   }
 }
 
-/// Each is a bit in a mask.
+/// Each alteration is a bit in a 64-bit mask.
 constexpr std::size_t kAlterationsMax = 64;
 
 class SecondSelf final : public TwoInstances {
@@ -150,9 +150,9 @@ class SecondSelf final : public TwoInstances {
 
  private:
   struct Scope {
-    std::vector<AgentId> agents;  ///< empty for everybody
+    std::vector<AgentId> agents;  ///< empty selects all agents
     Part part;
-    std::map<AgentId, std::uint64_t> met{};  ///< such messages so far, by who is at the other end
+    std::map<AgentId, std::uint64_t> met{};  ///< by peer: the matching messages so far, for `nth`
     bool covers(AgentId other, const Record& message) {
       if (!agents.empty() && std::find(agents.begin(), agents.end(), other) == agents.end()) return false;
       if (!part.kinds.matches(message)) return false;
@@ -168,7 +168,7 @@ class SecondSelf final : public TwoInstances {
     return all;
   }
   bool covered(const View& view, std::vector<Scope>& scopes, AgentId other, const Record& message) const {
-    bool any = false;  // each counts for itself
+    bool any = false;  // no early exit, because every scope must count the message
     for (Scope& scope : scopes) any = scope.covers(other, message) || any;
     return any && acts(view);
   }
@@ -180,12 +180,12 @@ class SecondSelf final : public TwoInstances {
     for (const Effect& effect : spoken.effects()) alter(view, effect, out);
   }
 
-  /// Sends it on, changed for those who are to be told something else.
+  /// Forwards an effect. For a message, it applies `withholds` and `alters` to each receiver's copy.
   void alter(const View& view, const Effect& effect, Outbox& out) {
     const std::optional<Outgoing> message = outgoing(view, effect);
     const auto* send = std::get_if<Send>(&effect);
     if (!message || !send) return out.put(effect);
-    std::map<std::uint64_t, std::vector<AgentId>> told;  // by the alterations that are for them, a bit each
+    std::map<std::uint64_t, std::vector<AgentId>> told;  // receivers, by the mask of their alterations
     std::vector<AgentId> left_out;
     each_receiver(view, effect, [&](AgentId to) {
       if (covered(view, withheld_, to, *message->body)) return left_out.push_back(to);
@@ -207,14 +207,14 @@ class SecondSelf final : public TwoInstances {
       }
     }
     for (const Record* part : parts_of(*message->body)) {
-      remember(RecordPtr(message->body, part));  // lives as long as the message
+      remember(RecordPtr(message->body, part));  // shares ownership with the whole message
       if (const Record* statement = own_statement(*part, view.self)) remember(RecordPtr(message->body, statement));
     }
   }
 
   void remember(const RecordPtr& record) { earlier_[record->type->tag] = record; }
 
-  /// The message as it is told; itself if there is no such field, or the agent cannot sign it.
+  /// Returns the altered message, or the original if it has no such field or the agent cannot sign the result.
   RecordPtr version(const View& view, const RecordPtr& message, const Alteration& alteration) {
     const RecordPtr part(message, &part_to_alter(view, *message, alteration));
     const RecordPtr changed = version_of_part(view, part, alteration);
@@ -256,7 +256,7 @@ class SecondSelf final : public TwoInstances {
     }
     const RecordPtr changed = altered(*statement, alteration.field, alteration.says);
     if (!changed) return message;
-    // The statement goes back to the field that it came from.
+    // Put the altered statement back, by trying each field until one holds it.
     const RecordPtr made = view.crypto.sign_again(*changed);
     Encoding record = made->encode(), field;
     const auto length = static_cast<std::uint32_t>(record.bytes.size());
@@ -303,7 +303,7 @@ class SecondSelf final : public TwoInstances {
     return before == earlier_.end() ? nullptr : transplanted(record, *before->second, field);
   }
 
-  /// Returns nullptr if the field has no such leaf, or if that says the same already.
+  /// Alters one value within a field. Returns nullptr if the field has no such leaf, or if the value would not change.
   static RecordPtr with_altered_leaf(const Record& record, const LeafName& leaf, FalseWord says) {
     const std::shared_ptr<Record> copy = record.type->make(&record);
     if (const FieldReference field = find_field(*copy, leaf.field); field.type && leaf.position)
@@ -311,7 +311,7 @@ class SecondSelf final : public TwoInstances {
     return copy->encode().bytes == record.encode().bytes ? nullptr : copy;
   }
 
-  /// All agents invent the same digest. Returns nullptr if the field has none.
+  /// Replaces each digest in the field by a fixed one, the same for all agents. Returns nullptr if the field has none.
   static RecordPtr with_invented_digests(const Record& record, const std::string& name) {
     struct Invent final : FieldEditor {
       void digest(std::string_view, Digest& value) override {
@@ -327,7 +327,7 @@ class SecondSelf final : public TwoInstances {
     return invent.done ? copy : nullptr;
   }
 
-  /// With one added to the number.
+  /// Returns a copy in which the numeric field is 1 higher.
   static RecordPtr raised(const Record& record, const std::string& field) {
     struct Raise final : FieldEditor {
       explicit Raise(std::string_view name) : wanted(name) {}
@@ -347,9 +347,9 @@ class SecondSelf final : public TwoInstances {
   std::vector<Scope> misses_;
   std::vector<Scope> tells_;
   const std::vector<Alteration> alterations_;
-  std::vector<Scope> altered_;  ///< the messages that each is about
+  std::vector<Scope> altered_;  ///< by alteration: the messages that it applies to
   std::vector<Scope> withheld_;
-  std::map<std::uint32_t, RecordPtr> earlier_;  ///< by kind: the last message of it
+  std::map<std::uint32_t, RecordPtr> earlier_;  ///< by tag: the latest outgoing record of that kind
 };
 
 const bool registered = BehaviourCatalog::add<SecondSelf>(

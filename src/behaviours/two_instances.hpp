@@ -1,8 +1,8 @@
-// An agent that is two instances of itself under one name and one key. Each is honest; what they hear, and who hears
-// them, differs, so together they say two things at once.
+// The base of behaviours that run two instances of an agent with one identity and one key. Each instance is honest, but
+// they receive different messages and reach different receivers, so together they equivocate.
 //
-// Start, restarts and requests of the workload reach both, and so does what the agent sends to itself. Timers and work
-// are kept apart by a bit in their keys (kSecondTwin in ids.hpp).
+// Both instances get the start, restarts, the workload's requests and the agent's messages to itself. A bit in the keys
+// of timers and work tells which instance owns them (kSecondTwin in ids.hpp).
 #pragma once
 
 #include <memory>
@@ -22,9 +22,9 @@ class TwoInstances : public Behaviour {
 
   enum class Instance { first, second };
 
-  /// Whether this instance hears a message of another agent. Asked once for each instance, the first one first.
+  /// Whether the instance receives this message from another agent. Called for the first instance, then for the second.
   virtual bool hears(const View& view, Instance instance, const Message& message) = 0;
-  /// Whether another agent hears this message of this instance. Asked once for each receiver, in ascending order.
+  /// Whether the instance's message is sent to `to`. Called once for each other receiver, in ascending order.
   virtual bool speaks(const View& view, Instance instance, AgentId to, const Record& message) = 0;
 
   void on_input(const View& view, const Input& input, Outbox& out) override {

@@ -1,10 +1,10 @@
-// Withhold: keeps messages from some of their receivers, and shows them later, if at all: when the agent says something
-// of another moment of the protocol.
+// Withhold: keeps messages from some of their receivers. With `shown`, it releases them after the agent's next message
+// of that protocol step.
 //
-//   vote of view 1 ──► kept back                     new-view of view 1 ──► sent, and with it the vote
+//   vote of view 1 ──► withheld                      new-view of view 1 ──► sent, followed by the vote
 //
-// What is said too late is the sharpest lie without a false word: a vote that makes a quorum when nobody waits for it
-// any more binds the one replica that counts it to a value that the others have given up.
+// This attack needs no false message. A late vote can complete a quorum at a single replica, which binds that replica
+// to a value that the others have abandoned.
 
 #include <algorithm>
 #include <string>
@@ -47,7 +47,7 @@ class Withhold final : public Behaviour {
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
-    if (std::holds_alternative<Restarted>(input)) held_.clear();  // it was in memory
+    if (std::holds_alternative<Restarted>(input)) held_.clear();  // they were only in memory
     forward(view, input, out);
   }
 
@@ -67,7 +67,7 @@ class Withhold final : public Behaviour {
   }
 
  private:
-  /// Messages that are kept back at once at most: beyond that they are sent, and the trace says so.
+  /// The limit on withheld messages. Further ones are sent normally, and the trace records that.
   static constexpr std::size_t kHeldMax = 65'536;
 
   void hold(const View& view, const Effect& wanted, const Send& send, Outbox& out) {
@@ -86,7 +86,7 @@ class Withhold final : public Behaviour {
     if (shown_) held_.emplace_back(std::move(denied), send.body);
   }
 
-  const std::vector<AgentId> to_;  ///< empty for everybody
+  const std::vector<AgentId> to_;  ///< empty selects all receivers
   const std::optional<Moment> shown_;
   std::vector<std::pair<std::vector<AgentId>, RecordPtr>> held_;
 };

@@ -14,12 +14,12 @@
 
 namespace {
 
-/// Memory that this thread has freed, to be used again: a simulation takes and gives back small pieces all the time, of
-/// a few sizes. All of it comes from malloc, and what is too much goes back there. Messages between two agents take a
-/// twelfth less time so than with mimalloc or jemalloc, and a fifth less than with malloc alone.
+/// One thread's free lists, by size class. A simulation constantly allocates and frees small blocks of a few sizes. All
+/// blocks come from malloc, and return there if their list is full. With these lists, messages between two agents take
+/// about 8% less time than with mimalloc or jemalloc, and 20% less than with malloc alone.
 struct Freed {
   static constexpr std::size_t kStep = 16, kLargest = 520, kKeptMost = 4096;
-  /// The pieces of glibc have 8 bytes more than a multiple of the step.
+  /// The usable size of a glibc block is a multiple of kStep plus this many bytes.
   static constexpr std::size_t kSpare = 8;
   struct Piece {
     Piece* next;
@@ -30,13 +30,13 @@ struct Freed {
   };
   static constexpr std::size_t rank(std::size_t size) { return (size + kStep - 1 - kSpare) / kStep; }
   std::array<Pieces, kLargest / kStep + 1> by_rank;
-  bool some;  ///< was ever kept
+  bool some;  ///< this thread has cached a block before
 };
 constinit thread_local Freed freed{};
-/// True once the operator new below has been called: the program has none of its own.
+/// True once the operator new below has allocated a small block, which shows that the program has not replaced it.
 constinit std::atomic<bool> sizes_are_rounded = false;
 
-/// When a thread ends, malloc gets back what it has kept, and what it frees from then on.
+/// Frees a thread's cached blocks when it ends. It marks the lists as full, so later deletions go directly to free().
 struct GiveBack {
   ~GiveBack() {
     for (Freed::Pieces& pieces : freed.by_rank) {
@@ -47,14 +47,14 @@ struct GiveBack {
 };
 [[gnu::noinline]] void keep_first(void* piece) {
   freed.some = true;
-  if (gettid() != getpid()) {  // what the first thread keeps goes with the program
+  if (gettid() != getpid()) {  // the main thread's blocks are released when the process exits
     static thread_local GiveBack at_end;
     static_cast<void>(&at_end);
   }
   operator delete(piece);
 }
 
-/// Requires that the piece has room for any size of this rank.
+/// Caches or frees a block. Requires that it is large enough for every size of the class `rank`.
 [[gnu::always_inline]] inline void keep(void* piece, std::size_t rank) {
   if (rank >= freed.by_rank.size()) return std::free(piece);
   Freed::Pieces& pieces = freed.by_rank[rank];
@@ -67,14 +67,14 @@ struct GiveBack {
 
 }  // namespace
 
-// Weak: a program that has its own keeps it.
+// The operators are weak symbols, so a program's own definitions take precedence.
 
 [[gnu::weak]] void* operator new(std::size_t size) {
   if (size <= Freed::kLargest) [[likely]] {
     Freed::Pieces& pieces = freed.by_rank[Freed::rank(size)];
     if (Freed::Piece* const piece = pieces.first) [[likely]] {
       pieces.first = piece->next;
-      __builtin_prefetch(pieces.first, 1);  // it may have been freed long ago
+      __builtin_prefetch(pieces.first, 1);  // the next block may have left the cache
       pieces.count--;
       return piece;
     }
@@ -86,14 +86,14 @@ struct GiveBack {
   throw std::bad_alloc();
 }
 
-/// What was allocated elsewhere comes here, too: malloc knows the size, at least what was asked for.
+/// Takes the size class from malloc's usable size, so it also works for blocks that were allocated elsewhere.
 [[gnu::weak]] void operator delete(void* piece) noexcept {
   if (!piece) return;
   const std::size_t size = malloc_usable_size(piece);
   size < Freed::kSpare ? std::free(piece) : keep(piece, (size - Freed::kSpare) / Freed::kStep);
 }
 
-/// Many programs replace only `new` and the `delete` above: theirs must get what their `new` has given.
+/// Many programs replace only `new` and the unsized `delete`. Their blocks must then go to their own `delete`.
 [[gnu::weak]] void operator delete(void* piece, std::size_t size) noexcept {
   if (!piece || !sizes_are_rounded.load(std::memory_order_relaxed)) [[unlikely]]
     return operator delete(piece);

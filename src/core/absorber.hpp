@@ -1,6 +1,6 @@
-// What a protocol may offer besides step(): to take votes in runs. Where everybody votes before everybody, nearly every
-// message adds one to a count and does nothing else. A protocol that derives from Absorber as well as from Protocol is
-// handed such messages many at a time, and no more of them than it has to know; for all others nothing changes.
+// Vote batching, an optional interface for protocols. In all-to-all voting, nearly every message only increments a
+// count. A protocol that derives from both Absorber and Protocol receives such votes in batches, each reduced to a
+// Ballot. Other protocols receive every message through step().
 #pragma once
 
 #include <atomic>
@@ -12,13 +12,13 @@
 
 namespace conclave {
 
-/// A message as those see it who only count it: its sender, and what it is a vote for.
+/// A vote, reduced to its sender and the id of the value that it supports.
 struct Ballot {
   AgentId from;
   std::uint32_t tally;
 };
 
-/// A number for something that is voted on. It is no other's in this process; 0 when there are no more.
+/// Returns an id for a value that is voted on, unique within this process. Returns 0 once the ids are exhausted.
 inline std::uint32_t new_tally() {
   static std::atomic<std::uint64_t> tallies{0};
   const std::uint64_t number = ++tallies;
@@ -27,13 +27,14 @@ inline std::uint32_t new_tally() {
 
 class Absorber {
  public:
-  /// What the message is a vote for, once step() has handled it: a new_tally() that all its receivers know, and under
-  /// which its sender votes for nothing else. 0 if receivers have to read the message.
+  /// Returns the id of the value that the message votes for, or 0 if receivers must read the message. Called after
+  /// step() has handled it. The id comes from new_tally(). All receivers must know it, and the sender must not use it
+  /// for another vote.
   virtual std::uint32_t tally_of(const Message& message) const = 0;
 
-  /// Counts the first ballots of a run, and returns how many: those for which step() would have asked for nothing,
-  /// spent no time, and used neither the clock nor a random word. The next one comes through step(). It is asked only
-  /// where checking a signature takes no simulated time.
+  /// Counts a prefix of the batch, and returns its length. It may include only ballots for which step() would append no
+  /// effect, spend no time, and use neither the clock nor random numbers. The next ballot goes through step(). Called
+  /// only if verifying a signature takes no simulated time.
   virtual std::size_t absorb(std::span<const Ballot> run) = 0;
 
  protected:

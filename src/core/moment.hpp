@@ -1,6 +1,6 @@
-// A moment of a protocol, told by what its messages are for (core/meaning.hpp). A fault that is tied to one strikes at
-// the same point of the protocol whatever the timeouts and latencies are; one that is tied to a time may silently test
-// something else when these change.
+// Selects a protocol step by the meaning of its messages (core/meaning.hpp). A fault that is tied to a step triggers at
+// the same point of the protocol for any timeouts and latencies. A fault that is tied to a time may silently test
+// something else when those change.
 //
 //   when: { view: 2, phase: prepare }
 #pragma once
@@ -16,7 +16,7 @@
 
 namespace conclave {
 
-/// NumberRanges such as `3`, `2..4`, `5..` or `[1, 3..7]`.
+/// A set of numbers, written as `3`, `2..4`, `5..` or `[1, 3..7]`.
 struct NumberRanges {
   struct Range {
     std::uint64_t first;
@@ -42,7 +42,7 @@ extern template struct ParamKindOf<std::optional<MessageRole>>;
 struct FieldValues {
   std::vector<std::pair<std::string, std::string>> values;
 
-  /// Those that hold a flag, an integer or a text, in the order of their declaration.
+  /// The record's fields that hold a flag, an integer or a text, in the order of their declaration.
   static FieldValues of(const Record& record);
   bool match(const Record& record) const;
 };
@@ -55,22 +55,23 @@ struct ParamType<FieldValues> {
   static Value write(const FieldValues& fields);
 };
 
-/// Messages that say all that is asked for: one that says nothing of a view is in none.
+/// Matches the messages that satisfy all given conditions. A message without a view matches no condition on `view`.
 struct Moment {
   std::optional<MessageRole> role;
   std::optional<std::string> phase;
   std::optional<NumberRanges> view;
   std::optional<NumberRanges> slot;
-  /// Which of them, counted from 1 for each sender. Whoever asks covers() does the counting.
+  /// Ordinals among the matching messages, from 1 for each sender. The caller counts them; covers() and matches() do
+  /// not.
   std::optional<NumberRanges> nth;
   std::optional<FieldValues> fields{};
-  /// Like `nth`, but counted for each sender and receiver. Only link faults can count so.
+  /// Like `nth`, but counted for each pair of sender and receiver. Only link faults support it.
   std::optional<NumberRanges> nth_on_link{};
 
   bool covers(const Meaning& meaning) const;
   /// True if it covers the meaning and the fields of the message, or of one that the message encloses or forwards.
   bool matches(const Record& message) const;
-  /// False if no message can be of both.
+  /// False if no message can match both.
   bool overlaps(const Moment& other) const;
   static const ParamTable& params();
 };

@@ -1,5 +1,5 @@
-// What a link rule may offer besides judge(): to say in data what it does, where that is simple. Where everybody speaks
-// to everybody the engine then draws it for many copies at a time. For all other rules nothing changes.
+// An optional interface for simple link rules, which describes the effect of judge() as data. The engine can then apply
+// the rule to many copies of all-to-all traffic at a time. Other rules are evaluated with judge().
 #pragma once
 
 #include <optional>
@@ -9,15 +9,15 @@
 
 namespace conclave {
 
-/// What becomes of each copy that a rule befalls.
+/// The effect on each copy that the rule applies to.
 struct PlainFate {
   std::optional<DropReason> lost{};
-  Duration delay_most{};  ///< it is held back by draw_below(word 1 of its draws, this)
+  Duration delay_most{};  ///< the delay is draw_below(word 1 of the copy's random stream, delay_most)
 };
 
 class PlainRule {
  public:
-  /// The same that judge() does; nullopt if that has to be asked.
+  /// Returns an effect that is equivalent to judge(), or nothing if judge() must be called.
   virtual std::optional<PlainFate> plainly() const = 0;
 
  protected:

@@ -1,4 +1,4 @@
-// What a process does that is there for one job.
+// The child's side of a job that runs in a forked process.
 #pragma once
 
 #include <sys/types.h>
@@ -9,16 +9,17 @@
 
 namespace conclave {
 
-/// From now on this process dies with `parent`, whose child it is, and Ctrl-C does not reach it.
+/// Makes this process die with its parent, and moves it to its own process group so that Ctrl-C does not reach it.
 void belong_to(pid_t parent);
 
-/// As far as anybody listens.
+/// Writes the whole text, but stops silently on an error, such as a closed pipe.
 void write_all(int file, std::string_view text);
 
-/// False if the file ends before that many bytes.
+/// Reads exactly `bytes` bytes. Returns false on an error, or if the file ends first.
 bool read_all(int file, void* to, std::size_t bytes);
 
-/// Hands over what the job returns, or the text of its exception, and ends. It dies with `parent`, whose child it is.
+/// Runs the job, writes its result or the text of its exception to `output`, and exits. Standard output and standard
+/// error go to `errors`. The process dies with `parent`.
 [[noreturn]] void be_child(const std::function<std::string()>& job, pid_t parent, int output, int errors);
 
 }  // namespace conclave

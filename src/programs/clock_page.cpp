@@ -20,8 +20,8 @@
 #include <utility>
 #include <vector>
 
-// What the page holds: the members of ClockPage::Shared, then functions that take the place of the kernel's. They run
-// in the program, wherever the page lies there, and may change the registers that every function may change.
+// The contents of the page: the members of ClockPage::Shared, followed by replacements for the vDSO's functions. These
+// run inside the program, so they are position-independent and change only caller-saved registers.
 asm(R"(
   .pushsection .rodata
   .balign 64
@@ -113,9 +113,10 @@ extern const std::byte conclave_clock_page, conclave_clock_gettime, conclave_get
 namespace conclave {
 
 struct ClockPage::Shared {
-  std::int64_t shown = 0;   ///< at the last look
-  std::uint64_t looks = 0;  ///< in this step
-  /// Looks that take a nanosecond each. Whoever looks more often waits for time to pass, and is helped.
+  std::int64_t shown = 0;   ///< the time returned by the last read, in ns
+  std::uint64_t looks = 0;  ///< the reads of the clock in this step
+  /// This many reads in a step advance the clock by 1 ns each. Further reads indicate busy waiting, and advance it by
+  /// `slow_look` ns.
   std::uint64_t quick_looks = 10'000;
   std::int64_t slow_look = 10'000;
   std::int64_t booted = kBooted, epoch = kEpoch, second = kSecond;
@@ -125,12 +126,13 @@ namespace {
 
 void* const kNowhere = reinterpret_cast<void*>(-1);  // NOLINT(performance-no-int-to-ptr): what shmat returns
 
-/// A function of the kernel's and the one that takes its place: offsets in the vDSO and in the page.
+/// The offset of a function in the vDSO, and that of its replacement in the page.
 struct Replacement {
   std::uint64_t at, by;
 };
 
-/// For all that have to do with time and chance. Every process is given the same vDSO.
+/// The replacements for the functions that return time, the CPU number or randomness. The offsets come from this
+/// process's vDSO, which is the same in every process.
 std::vector<Replacement> replacements() {
   std::vector<Replacement> all;
   void* own = dlopen("linux-vdso.so.1", RTLD_LAZY | RTLD_NOLOAD);
@@ -146,19 +148,19 @@ std::vector<Replacement> replacements() {
   return all;
 }
 
-/// Writes also where the program itself may not.
+/// Writes a word into the traced process, even into read-only memory.
 bool poke(pid_t process, std::uint64_t address, std::uint64_t word) {
   return ptrace(PTRACE_POKETEXT, process, address, word) == 0;
 }
 
-/// Lets the process go on to the beginning or the end of a system call.
+/// Resumes the process until the next entry to or exit from a system call.
 bool to_next_call(pid_t process) {
   int status = 0;
   return ptrace(PTRACE_SYSCALL, process, nullptr, nullptr) == 0 && waitpid(process, &status, __WALL) == process &&
          WIFSTOPPED(status) && WSTOPSIG(status) == (SIGTRAP | 0x80);
 }
 
-/// Has the process attach the shared memory; where, or nothing.
+/// Injects a call of shmat into the process. Returns the page's address there, or nothing on failure.
 std::optional<std::uint64_t> attach(pid_t process, int id) {
   constexpr std::uint64_t kSystemCall = 0x050f;
   user_regs_struct before{};
@@ -185,7 +187,7 @@ ClockPage::ClockPage() {
   const auto size = static_cast<std::size_t>(&conclave_clock_page_end - &conclave_clock_page);
   id_ = shmget(IPC_PRIVATE, size, 0600);
   void* memory = id_ < 0 ? kNowhere : shmat(id_, nullptr, 0);
-  if (id_ >= 0) shmctl(id_, IPC_RMID, nullptr);  // it goes with the last who uses it
+  if (id_ >= 0) shmctl(id_, IPC_RMID, nullptr);  // the segment is freed when its last user detaches
   if (memory == kNowhere) {
     id_ = -1;
     alone_ = std::make_unique<Shared>();

@@ -31,7 +31,7 @@ namespace {
 
 constexpr int kPipeBytes = 1 << 20;
 
-/// What makes runtimes repeat themselves: set unless the user says otherwise.
+/// Environment variables that make language runtimes deterministic. The user's settings take precedence.
 constexpr std::string_view kCalm[] = {"PYTHONHASHSEED=0", "GOMAXPROCS=1", "GODEBUG=asyncpreemptoff=1"};
 
 constexpr Duration kBusyCheckEvery = std::chrono::milliseconds(100);
@@ -63,14 +63,14 @@ std::vector<char*> pointers(std::vector<std::string>& words) {
   return all;
 }
 
-/// A reader in Go waits for its input without keeping a thread, if the pipe allows it; else the program looks idle
-/// while it still works. Others cannot read from such a pipe.
+/// True if the file is a Go executable. Those get a non-blocking input pipe, on which a read occupies no thread. With a
+/// blocking pipe the program would look idle while it still has work. Other runtimes cannot read a non-blocking pipe.
 bool is_go(const std::string& file) {
   std::ifstream in(file, std::ios::binary);
   char magic[4] = {};
   if (!in.read(magic, sizeof magic) || std::string_view(magic + 1, 3) != "ELF") return false;
   const std::string rest((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
-  return rest.find("Go buildinf:") != std::string::npos;  // how its linker marks what it has made
+  return rest.find("Go buildinf:") != std::string::npos;  // the marker that Go's linker writes
 }
 
 struct Pipe {
@@ -115,7 +115,7 @@ void Program::start(const ProgramCommand& command, Prepare prepare) {
   reads_without_waiting_ = is_go(words[0]);
   if (reads_without_waiting_) fcntl(input.out, F_SETFL, O_NONBLOCK);
   signal(SIGPIPE, SIG_IGN);
-  prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0);  // who leaves its parent comes to us, and is found at the end
+  prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0);  // adopt orphaned descendants, so that end() finds them
   const pid_t parent = getpid();
   pid_ = fork();
   if (pid_ == 0) {  // only calls that are safe between fork and exec
@@ -138,7 +138,7 @@ void Program::start(const ProgramCommand& command, Prepare prepare) {
   for (const int end : {input_, output_.fd, log_.fd}) fcntl(end, F_SETFL, O_NONBLOCK);
   int problem = pid_ < 0 ? errno : 0;
   if (pid_ > 0) attach();
-  if (pid_ > 0) static_cast<void>(!read(failure.out, &problem, sizeof problem));  // waits until it is the program
+  if (pid_ > 0) static_cast<void>(!read(failure.out, &problem, sizeof problem));  // blocks until exec succeeds or fails
   close(failure.out);
   if (problem == 0) return;
   if (pid_ > 0 && !ended_) reap();
@@ -146,7 +146,8 @@ void Program::start(const ProgramCommand& command, Prepare prepare) {
   throw UserError(fmt::format("cannot start the program `{}`: {}", words[0], std::strerror(problem)));
 }
 
-/// First the tree, then those who had left it: they are our children by now, and know its folder by their environment.
+/// Kills the process tree, and then its orphans. This process has adopted those, and recognises them by `mark_` in
+/// their environment.
 void Program::end() {
   if (pid_ <= 0) return;
   const std::vector<pid_t> tree = process_tree(pid_);
@@ -178,7 +179,7 @@ void Program::feed() {
   while (!unread_.empty()) {
     const ssize_t wrote = write(input_, unread_.data(), unread_.size());
     if (wrote <= 0) {
-      if (wrote < 0 && errno == EPIPE) unread_.clear();  // it has closed its input: its own affair
+      if (wrote < 0 && errno == EPIPE) unread_.clear();  // the program has closed its input, which is no error
       return;
     }
     unread_.erase(0, static_cast<std::size_t>(wrote));
@@ -303,11 +304,11 @@ class RealProgram final : public Program {
 
  private:
   using Clock = std::chrono::steady_clock;
-  /// How often it is looked at although it hears nothing.
+  /// The interval at which the program is checked for output when it gets no input.
   static constexpr Duration kStep = std::chrono::milliseconds(10);
 
   Time now_;
-  std::optional<Clock::time_point> began_;  ///< when the run would have begun
+  std::optional<Clock::time_point> began_;  ///< the real time that corresponds to simulated time 0
 };
 
 }  // namespace

@@ -1,6 +1,5 @@
-// A program that runs beside the simulator, as a process of its own, and speaks through its standard input and output.
-// The simulator gives it one line at a time and waits until it has nothing left to do; so its answers do not hang on
-// how fast the machine is.
+// An external program in a child process, which communicates through its standard input and output. The simulator
+// writes one line at a time and waits until the program is idle, so the answers do not depend on the machine's speed.
 #pragma once
 
 #include <sys/stat.h>
@@ -35,16 +34,16 @@ class ProgramFolder {
 struct ProgramCommand {
   std::vector<std::string> words;         ///< the file and its arguments; started without a shell
   std::vector<std::string> environment;   ///< NAME=value, beside the user's own
-  std::uint64_t memory_bytes = 0;         ///< that it may write to
-  std::uint64_t seed = 0;                 ///< of what it draws from the system
+  std::uint64_t memory_bytes = 0;         ///< the limit on its data (RLIMIT_DATA); 0 for none
+  std::uint64_t seed = 0;                 ///< for the random bytes that it gets from the system
   std::uint64_t process_number = 0;       ///< determines its simulated process ID
   Duration busy_limit{};                  ///< CPU time that it may use for one input
   std::shared_ptr<ProgramFolder> folder;  ///< its working folder; required
 };
 
-/// What a program may write without a break. One that writes more is stopped.
+/// The limit in bytes on a program's output in one step, and on its unread input. A program that exceeds it is stopped.
 inline constexpr std::size_t kProgramOutputMax = 64u << 20;
-/// Lines that are kept to explain an end.
+/// How many of the latest lines are kept to explain a failure.
 inline constexpr std::size_t kLastLinesMax = 32;
 
 class Program {
@@ -53,13 +52,13 @@ class Program {
   Program(const Program&) = delete;
   Program& operator=(const Program&) = delete;
 
-  /// Gives it a line to read, without its end.
+  /// Writes a line to the program's input, and appends the newline.
   void hear(std::string_view line);
-  /// Lets it do all that it does at this instant.
+  /// Runs the program at this simulated time until it is idle.
   void run(Time now);
   /// How far its wall clock is ahead of its monotonic clock from the next run() on. No effect in real time.
   virtual void set_wall_offset(Duration) {}
-  /// When it wants to go on although it hears nothing.
+  /// When the program must run next if it gets no input.
   virtual Time wakes() const = 0;
 
   /// Whole lines that it has written since the last call.
@@ -67,33 +66,33 @@ class Program {
   std::vector<std::string> take_log() { return take_lines(log_); }
   /// Whether its output ends with a line that has no newline yet. Requires that take_output() was called.
   bool has_unfinished_line() const { return !output_.text.empty(); }
-  /// Why it does not run any more; nothing while it does.
+  /// The reason why the program has ended; nothing while it runs.
   const std::optional<std::string>& ended() const { return ended_; }
-  /// The end of what it has written, whole lines or not.
+  /// The last lines of its output and its log, including unfinished ones.
   std::string last_lines() const;
 
  protected:
   Program() = default;
-  /// Called between fork and exec: only what is safe there. False with errno set if it did not work.
+  /// Called between fork and exec, so it must be async-signal-safe. On failure it returns false and sets errno.
   using Prepare = bool (*)();
   /// Starts it. Throws UserError if it cannot be started.
   void start(const ProgramCommand& command, Prepare prepare);
-  /// Ends it and all that it has left behind. To be called by the destructors of those who derive.
+  /// Kills the program and all its descendants. The destructor of each derived class must call it.
   void end();
 
-  /// The child is there, but need not be the program yet.
+  /// Called in the parent after the fork, possibly before the child's exec.
   virtual void attach() {}
-  /// Waits until it has nothing left to do.
+  /// Waits until the program is idle.
   virtual void settle(Time now) = 0;
-  /// Sees off a process that was killed.
+  /// Waits for the killed process, so that it leaves no zombie.
   virtual void reap() = 0;
 
-  /// Takes over what it has written; false if there was nothing.
+  /// Reads the available output and log. Returns false if there was none.
   bool drain();
-  /// Gives it what still waits to be read, as far as the pipe has room.
+  /// Writes pending input, as far as the pipe has room.
   void feed();
   bool has_heard_all() const;
-  /// Whether its input never lets it wait: it then asks the system when there is more.
+  /// True if the program's input pipe was made non-blocking, so that it polls for input.
   bool reads_without_waiting() const { return reads_without_waiting_; }
   /// Whether the file is the pipe through which it gets its input.
   bool is_input(const struct stat& file) const {
@@ -124,9 +123,9 @@ class Program {
   std::size_t written_ = 0;  ///< in this step, in bytes
   std::optional<std::string> ended_;
   std::shared_ptr<ProgramFolder> folder_;
-  std::string mark_;  ///< in the environment of all that it starts
+  std::string mark_;  ///< an environment entry that identifies the program's descendants
   Duration busy_limit_{};
-  /// Of this step. Most steps end before the first check, so they never read the CPU time.
+  /// The state of stop_if_overdue() in this step. Most steps end before the first check, and never read the CPU time.
   struct BusyChecks {
     Duration next{};  ///< on the machine's clock
     int count = 0;
@@ -134,8 +133,8 @@ class Program {
   } busy_;
 };
 
-/// A program that lives in the time of the machine. The simulation then keeps step with that: no two runs are the same.
-/// Throws UserError if it cannot be started.
+/// Starts a program that runs in real time. The simulation keeps pace with the machine's clock, so runs are not
+/// reproducible. Throws UserError if the program cannot be started.
 std::unique_ptr<Program> start_real_program(const ProgramCommand& command);
 
 }  // namespace conclave

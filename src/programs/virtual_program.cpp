@@ -46,11 +46,12 @@ namespace conclave {
 namespace {
 
 constexpr std::int64_t kForever = INT64_MAX;
-/// Looks for something to read in a row that take no time. Whoever never waits would have none pass, and is made to.
+/// After this many non-blocking polls in a row, a thread is made to wait for kShortWait ns. A thread that spins would
+/// otherwise stop simulated time.
 constexpr unsigned kLooksMax = 1000;
 constexpr std::int64_t kShortWait = 5'000'000;
 constexpr std::size_t kRandomBytesMax = 1 << 20;
-constexpr unsigned long long kFilesMax = 1 << 20;  ///< that select is asked about
+constexpr unsigned long long kFilesMax = 1 << 20;  ///< the limit on descriptors in a call of select
 
 /// Attempts to find a thread stopped before the simulator sleeps between attempts.
 constexpr unsigned kSpinsMax = 256;
@@ -109,7 +110,7 @@ constexpr Filter make_filter() {
 }
 constinit Filter filter = make_filter();
 
-/// In the child, before it becomes the program.
+/// Puts the child under ptrace, traps rdtsc and installs the seccomp filter. Runs between fork and exec.
 bool submit() {
   if (ptrace(PTRACE_TRACEME, 0, nullptr, nullptr) != 0) return false;
   raise(SIGSTOP);
@@ -126,7 +127,7 @@ bool is_among(const auto& calls, const Registers& all) {
   return std::find(calls.begin(), calls.end(), static_cast<long>(all.orig_rax)) != calls.end();
 }
 
-/// A file of another process that is held open here as well.
+/// Owns a duplicate of another process's file descriptor.
 class Borrowed {
  public:
   Borrowed() = default;
@@ -154,10 +155,10 @@ class Borrowed {
 struct Thread {
   enum class State {
     ready,   ///< may run
-    input,   ///< wants to read what it is sent
-    futex,   ///< until somebody wakes it
-    sleep,   ///< until its deadline
-    poll,    ///< until something is there; asked again whenever anything has happened
+    input,   ///< blocked on reading the node's input
+    futex,   ///< blocked until a futex wake or its deadline
+    sleep,   ///< blocked until its deadline
+    poll,    ///< blocked in poll, select or epoll; checked again after any activity
     kernel,  ///< waits in a system call that is not watched
     gone,
   };
@@ -171,11 +172,11 @@ struct Thread {
   bool follows_wall = false;   ///< the deadline is a time of the wall clock, so it moves when that clock is set
   std::uint64_t address = 0;   ///< of a futex
   std::uint32_t expected = 0;  ///< its value when the thread began to wait
-  Registers again{};           ///< to ask once more
-  Borrowed events{};           ///< that it waits for, if that can be seen from here: it need not ask again
-  std::uint64_t asked = 0;     ///< what had happened when it asked last
-  unsigned looks = 0;          ///< for something to read, without waiting for it, since it last waited
-  int signal = 0;              ///< to be delivered when it goes on
+  Registers again{};           ///< the registers that repeat its polling call
+  Borrowed events{};           ///< its epoll descriptor, if the simulator can poll that without repeating the call
+  std::uint64_t asked = 0;     ///< `changes_` at its last poll
+  unsigned looks = 0;          ///< its non-blocking polls since it last blocked
+  int signal = 0;              ///< to be delivered when it resumes
 };
 
 class VirtualProgram final : public Program {
@@ -211,7 +212,7 @@ class VirtualProgram final : public Program {
   /// What a descriptor reads from.
   enum class Source { input, random, other };
 
-  /// An address in the other process: the kernel wants it as a pointer, and nobody here follows it.
+  /// Converts an address in the traced process to the pointer that the kernel expects. It is never dereferenced here.
   static void* there(std::uint64_t address) {
     return reinterpret_cast<void*>(address);  // NOLINT(performance-no-int-to-ptr)
   }
@@ -241,21 +242,21 @@ class VirtualProgram final : public Program {
     return all;
   }
   static void set(const Thread& thread, const Registers& all) { ptrace(PTRACE_SETREGS, thread.tid, nullptr, &all); }
-  /// Lets a system call that has not begun return this instead.
+  /// Skips a system call that is about to begin, and makes it return `value`.
   static void answer(const Thread& thread, Registers all, std::int64_t value) {
     all.orig_rax = ~0ull;
     all.rax = static_cast<std::uint64_t>(value);
     set(thread, all);
   }
 
-  /// A span of time that the program names; forever if there is none.
+  /// Reads a timespec from the program, in ns. Returns kForever if it is null, unreadable or too large.
   std::int64_t span(const Thread& thread, std::uint64_t address) const {
     timespec given{};
     if (address == 0 || !get(thread, address, &given, sizeof given)) return kForever;
     return given.tv_sec > kForever / kSecond / 4 ? kForever : given.tv_sec * kSecond + given.tv_nsec;
   }
   std::int64_t after(std::int64_t span) const { return span == kForever ? kForever : now_ + span; }
-  /// A time that one of its clocks will show.
+  /// Converts a deadline on the program's wall clock (`of_day`) or monotonic clock to simulated time.
   std::int64_t until(std::int64_t shown, bool of_day) const {
     return shown == kForever ? kForever : std::max<std::int64_t>(0, shown - (of_day ? clock_.epoch() : kBooted));
   }
@@ -305,11 +306,11 @@ class VirtualProgram final : public Program {
   ProcessIds ids_;
   std::int64_t now_ = 0;
   ClockPage clock_;
-  bool input_waits_ = true;    ///< when it reads and there is nothing
-  std::uint64_t changes_ = 1;  ///< grows whenever somebody who polls might find something new
+  bool input_waits_ = true;    ///< the input is in blocking mode
+  std::uint64_t changes_ = 1;  ///< incremented whenever a polling thread might find a new event
 };
 
-/// Brings the child up to the point at which it is the program.
+/// Sets up tracing, and runs the child until its exec.
 void VirtualProgram::attach() {
   int status = 0;
   waitpid(pid_, &status, __WALL);
@@ -337,7 +338,7 @@ void VirtualProgram::settle(Time now) {
     wake_due();
     wake_reader();
     if (ready_.empty() && !look_into_kernel() && !ask_again()) {
-      if (drain()) continue;  // it may have waited for a pipe that was full
+      if (drain()) continue;  // a thread may have been blocked on a full output pipe
       threads_.remove_if([](const Thread& thread) { return thread.state == State::gone; });
       return;
     }
@@ -356,14 +357,14 @@ void VirtualProgram::wake_due() {
   }
 }
 
-/// One of those who want to read goes on if there is something.
+/// Wakes the first thread that is blocked on input, if there is unread input.
 void VirtualProgram::wake_reader() {
   const auto reader =
       std::find_if(threads_.begin(), threads_.end(), [](const Thread& it) { return it.state == State::input; });
   if (reader != threads_.end() && !has_heard_all()) wake(*reader);
 }
 
-/// Those who poll ask once more if anything has happened since; true if one of them goes on.
+/// Repeats the polls of blocked threads after any activity, or at their deadlines. Returns true if a thread progressed.
 bool VirtualProgram::ask_again() {
   for (Thread& thread : threads_) {
     if (thread.state != State::poll || (thread.asked == changes_ && thread.deadline > now_)) continue;
@@ -381,14 +382,15 @@ bool VirtualProgram::ask_again() {
     thread.state = State::ready;
     thread.deadline = deadline;
     resume(thread);
-    // A call that finds nothing is one stop. After more, the thread has worked, even if it waits as it did before.
+    // A poll that finds nothing causes one stop. More stops mean that the thread has worked, even if it now waits
+    // again.
     if (changes_ != before + 1 || thread.state != State::poll || thread.deadline != deadline) return true;
-    thread.asked = changes_ = before;  // it found nothing: for the others nothing has happened
+    thread.asked = changes_ = before;  // an empty poll is no activity for the other threads
   }
   return !ready_.empty();
 }
 
-/// Whether a thread that waited in the kernel does something again.
+/// Checks the threads that are blocked in unwatched system calls. Returns true if any has continued.
 bool VirtualProgram::look_into_kernel() {
   bool any = false;
   for (Thread& thread : threads_) {
@@ -403,7 +405,8 @@ bool VirtualProgram::look_into_kernel() {
   return any;
 }
 
-/// Waits until the thread stops; nothing if it waits in the kernel.
+/// Waits for the thread's next ptrace stop, and returns its status. Returns nothing if the thread blocks in the kernel,
+/// is gone, or exceeds the time limit.
 std::optional<int> VirtualProgram::next_stop(Thread& thread) {
   int asleep = 0;
   for (unsigned looks = 1;; looks++) {
@@ -421,7 +424,8 @@ std::optional<int> VirtualProgram::next_stop(Thread& thread) {
   }
 }
 
-/// A process is not over before all of its threads have been waited for. A stop must stay for next_stop() to find.
+/// Reaps the process's other threads that have exited, because the kernel reports its end only after theirs. It waits
+/// only for zombies, so that it consumes no stop that next_stop() needs.
 void VirtualProgram::collect_ended_threads(const Thread& thread) {
   for (Thread& other : threads_) {
     if (&other == &thread || other.process != thread.process || other.state == State::gone) continue;
@@ -430,7 +434,7 @@ void VirtualProgram::collect_ended_threads(const Thread& thread) {
   }
 }
 
-/// Runs a thread until it waits.
+/// Runs a thread until it blocks.
 void VirtualProgram::resume(Thread& thread) {
   for (;;) {
     const int signal = std::exchange(thread.signal, 0);
@@ -445,7 +449,7 @@ void VirtualProgram::resume(Thread& thread) {
   }
 }
 
-/// True if the thread can go on at once.
+/// Handles a status from waitpid. Returns true if the thread can continue immediately.
 bool VirtualProgram::go_on_after(Thread& thread, int status) {
   if (!WIFSTOPPED(status)) return leave(thread, status), false;
   switch (const int event = status >> 16) {
@@ -466,7 +470,7 @@ bool VirtualProgram::go_on_after(Thread& thread, int status) {
         threads_.push_back({id, id, {simulated, simulated, thread.simulated.process}});
       ready_.push_back(&threads_.back());
       if (event != PTRACE_EVENT_VFORK) return true;
-      ptrace(PTRACE_CONT, thread.tid, nullptr, nullptr);  // it waits until the child has become another program
+      ptrace(PTRACE_CONT, thread.tid, nullptr, nullptr);  // the parent blocks until the child calls exec
       return wait(thread, State::kernel, kForever), false;
     }
     default: break;
@@ -482,14 +486,14 @@ void VirtualProgram::leave(Thread& thread, int status) {
   thread.deadline = kForever;
   ids_.remove(thread.simulated.thread);
   if (thread.tid == pid_) return note_end(status);
-  for (Thread& other : threads_) {  // the kernel tells those who wait for a thread's end by a futex
+  for (Thread& other : threads_) {  // the kernel signals a thread's exit by changing a futex
     std::uint32_t value = 0;
     if (other.state == State::futex && get(other, other.address, &value, sizeof value) && value != other.expected)
       wake(other);
   }
 }
 
-/// A system call that is about to begin; true if the thread can go on at once.
+/// Handles a watched system call at its entry. Returns true if the thread can continue immediately.
 bool VirtualProgram::call(Thread& thread) {
   const Registers all = registers(thread);
   switch (static_cast<long>(all.orig_rax)) {
@@ -662,7 +666,8 @@ bool VirtualProgram::call_futex(Thread& thread, const Registers& all) {
   }
   if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET)
     return answer(thread, all, wake_waiters(thread, all, all.rdi, static_cast<std::int32_t>(all.rdx))), true;
-  // Others wake some and move some. To be woken for nothing does no harm.
+  // The other operations wake some waiters and requeue others. Waking all is safe, because futexes allow spurious
+  // wake-ups.
   const std::int64_t woken = wake_waiters(thread, all, all.rdi, INT32_MAX);
   if (operation == FUTEX_REQUEUE || operation == FUTEX_CMP_REQUEUE) return answer(thread, all, woken), true;
   wake_waiters(thread, all, all.r8, INT32_MAX);
@@ -681,7 +686,7 @@ std::int64_t VirtualProgram::wake_waiters(const Thread& waker, const Registers& 
   return woken;
 }
 
-/// For how long poll or one of its kin is to wait.
+/// The timeout of a call of poll, select or epoll, in ns.
 std::int64_t VirtualProgram::poll_span(const Thread& thread, const Registers& all) const {
   const auto milliseconds = [](std::uint64_t value) {
     return static_cast<std::int32_t>(value) < 0 ? kForever : static_cast<std::int32_t>(value) * (kSecond / 1000);
@@ -693,7 +698,7 @@ std::int64_t VirtualProgram::poll_span(const Thread& thread, const Registers& al
     case SYS_epoll_pwait2: return span(thread, all.r10);
     case SYS_ppoll: return span(thread, all.rdx);
     case SYS_select: {
-      const std::int64_t given = span(thread, all.r8);  // whose second part is in microseconds
+      const std::int64_t given = span(thread, all.r8);  // a timeval, whose fraction is in microseconds
       return given == kForever ? kForever : given / kSecond * kSecond + given % kSecond * 1000;
     }
     default: return span(thread, all.r8);
@@ -705,7 +710,7 @@ bool VirtualProgram::call_poll(Thread& thread, const Registers& all) {
   if (given != 0) {
     thread.looks = 0;
   } else if (!ready_.empty()) {
-    ready_.push_back(&thread);  // what it looks for may be what another thread is to do
+    ready_.push_back(&thread);  // yield, because another thread may produce the awaited event
     return false;
   } else if (++thread.looks <= kLooksMax) {
     return true;
@@ -726,12 +731,13 @@ bool VirtualProgram::call_poll(Thread& thread, const Registers& all) {
   return true;
 }
 
-/// Lets the call ask without waiting; the waiting is done in simulated time.
+/// Executes a polling call with a timeout of 0. If it finds nothing, the thread waits in simulated time. Returns true
+/// if the thread can continue immediately.
 bool VirtualProgram::ask(Thread& thread, const Registers& all) {
-  constexpr std::uint64_t kBelowStack = 256;  // beyond what a function may use without saying so
-  std::vector<Memory> sets;                   // of select, whose answer stands where the question stood
+  constexpr std::uint64_t kBelowStack = 256;  // beyond the red zone of the stack
+  std::vector<Memory> sets;                   // copies of the descriptor sets, which select overwrites
   Registers once = all;
-  std::optional<Memory> spare;  // what stood where the time is put for which it is to wait: none
+  std::optional<Memory> spare;  // the stack bytes that the zero timeout overwrites
   const auto point_to_nothing = [&](auto& argument) {
     spare = memory(thread, all.rsp - kBelowStack, sizeof(timespec));
     argument = spare->address;
@@ -766,7 +772,8 @@ bool VirtualProgram::ask(Thread& thread, const Registers& all) {
   return wait(thread, State::poll, thread.deadline), false;
 }
 
-/// The processor's counter, by which some measure time and others begin their draws. True if that was it.
+/// Emulates rdtsc and rdtscp, which programs use as a clock or a random seed. Returns false if another instruction
+/// caused the fault.
 bool VirtualProgram::read_counter(Thread& thread) {
   Registers all = registers(thread);
   std::uint8_t code[3] = {};
@@ -782,15 +789,15 @@ bool VirtualProgram::read_counter(Thread& thread) {
   return true;
 }
 
-/// At the end of an exec, the kernel has left on the stack where to read clocks without a system call, and 16 random
-/// bytes. The clocks there become ours. Where that is not possible, the program is told of none and makes the call.
+/// Patches the auxiliary vector after an exec. It replaces the 16 bytes of AT_RANDOM, and redirects the vDSO's clocks
+/// to the ClockPage. If that fails it hides the vDSO, so that the program reads clocks with system calls.
 void VirtualProgram::rule_start(const Thread& thread) {
   if (std::error_code failed; on_program_opens_file)
     on_program_opens_file(std::filesystem::read_symlink(fmt::format("/proc/{}/exe", thread.tid), failed), false);
   std::uint64_t at = registers(thread).rsp, word = 0;
   get(thread, at, &word, sizeof word);
-  at += 8 * (word + 2);  // the number of arguments, they, and a zero
-  do {                   // the environment, and a zero
+  at += 8 * (word + 2);  // skip argc, argv and its terminating null
+  do {                   // skip the environment and its terminating null
     if (!get(thread, at, &word, sizeof word)) return;
     at += 8;
   } while (word != 0);
@@ -808,7 +815,8 @@ void VirtualProgram::rule_start(const Thread& thread) {
 }
 
 void VirtualProgram::reap() {
-  for (auto thread = threads_.rbegin(); thread != threads_.rend(); ++thread) {  // the first of a process is over last
+  // In reverse order, because a process's main thread can only be reaped last.
+  for (auto thread = threads_.rbegin(); thread != threads_.rend(); ++thread) {
     if (thread->state == State::gone) continue;
     kill(thread->tid, SIGKILL);  // it may have left the process group
     see_off(thread->tid);

@@ -1,5 +1,6 @@
-// Two replicas, or one that forgot, have decided a slot in two ways. Each side hangs on a proposal and on a quorum of
-// votes, and two quorums have members in common: these have voted for both, because they lie or because they forgot.
+// Explains two different decisions for one slot, by two replicas or by one that lost its state. Each decision rests on
+// a proposal and a quorum. The members of both quorums have voted twice, because they are Byzantine or lost their
+// state.
 
 #include <fmt/format.h>
 
@@ -22,7 +23,7 @@ namespace {
 
 using Agents = std::set<std::uint32_t>;
 
-/// One of the two decisions, and what it hangs on.
+/// One of the two decisions, with its proposal and its quorum.
 struct Side {
   std::size_t decided = 0;
   std::string_view digest;
@@ -33,7 +34,7 @@ struct Side {
   Agents voters;
 };
 
-/// Empty if their group has no fixed stake. Requires a voter.
+/// A clause with the voters' stake; empty if their group has no fixed stake. Requires at least one voter.
 std::string stake_of_voters(const Agents& voters, const Roster& roster) {
   if (*voters.begin() >= roster.size()) return {};
   const Group& group = roster.group_of(agent(*voters.begin()));
@@ -81,7 +82,7 @@ Side side_of(const CausalTrace& trace, std::size_t decided) {
       continue;
     if (name == "proposed" && !side.proposed) side.proposed = i;
     if (name == "voted" && !side.certified) side.voters.insert(row.agent);
-    // The replica's own sight of a quorum says more than that of others.
+    // Prefer the quorum that the deciding replica saw itself.
     if (name == "certified" && (!side.certified || row.agent == trace.rows()[decided].agent ||
                                 trace.rows()[*side.certified].agent != trace.rows()[decided].agent)) {
       side.certified = i;
@@ -91,7 +92,7 @@ Side side_of(const CausalTrace& trace, std::size_t decided) {
   return side;
 }
 
-/// The last lie of an agent up to a row, by its behaviour; empty if it is honest, or has only benign faults.
+/// The name of the last Byzantine behaviour that acted at the agent up to the row `until`; empty if there is none.
 std::string lie_of(const CausalTrace& trace, std::uint32_t agent, std::size_t until) {
   for (std::size_t i = until + 1; i-- > 0;) {
     const CausalTraceRow& row = trace.rows()[i];
@@ -113,13 +114,13 @@ std::optional<std::size_t> last_configured(const CausalTrace& trace, std::size_t
   return std::nullopt;
 }
 
-/// The messages by which the proposal reached the voters, and the votes that the one who counted them had taken up.
+/// Adds arrows for the proposal's messages to the voters, and for the votes that the counting replica had processed.
 void add_arrows(const CausalTrace& trace, const Side& side, std::uint32_t number,
                 std::vector<ExplanationArrow>& arrows) {
   const CausalRows& rows = trace.rows();
   const std::size_t counted = side.certified.value_or(side.decided);
-  std::map<std::uint32_t, std::size_t> proposals, votes;  // the last of each agent
-  std::set<std::size_t> proposing;                        // rows by which the proposal left, at once or one by one
+  std::map<std::uint32_t, std::size_t> proposals, votes;  // one row of delivery for each voter
+  std::set<std::size_t> proposing;                        // the rows that sent the proposal
   if (side.proposed) {
     const CausalTraceRow& proposed = rows[*side.proposed];
     for (std::size_t i = *side.proposed + 1; i < rows.size() && rows[i].time_ns == proposed.time_ns; i++) {
@@ -142,7 +143,7 @@ void add_arrows(const CausalTrace& trace, const Side& side, std::uint32_t number
     arrows.push_back({rows[side.decided].cause, number});
 }
 
-/// `request 1 of client[0], 5e1aab3d28a6f7d7`
+/// Describes the value behind a digest: `request 1 of client[0], 5e1aab3d28a6f7d7`.
 std::string meaning_of(const CausalTrace& trace, std::string_view digest) {
   std::string requests;
   for (const CausalTraceRow& row : trace.rows()) {
@@ -156,7 +157,8 @@ std::string meaning_of(const CausalTrace& trace, std::string_view digest) {
   return requests.empty() ? std::string(digest) : fmt::format("{}, {}", requests, digest);
 }
 
-/// Those who have voted for both: why they could.
+/// The step that explains why these agents voted for both values: a restart that lost the vote, or a Byzantine
+/// behaviour.
 ExplanationStep step_of_both(const CausalTrace& trace, const Agents& both, const std::array<Side, 2>& sides) {
   const std::size_t later = std::max(sides[0].certified.value_or(0), sides[1].certified.value_or(0));
   const std::size_t earlier = std::min(sides[0].certified.value_or(0), sides[1].certified.value_or(0));

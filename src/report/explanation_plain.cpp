@@ -1,4 +1,4 @@
-// Stories of runs in which nothing went wrong: how one request went, and what happened in a while.
+// Explanations that need no violation: the path of one unit of work, and the messages within a period.
 
 #include <algorithm>
 #include <iterator>
@@ -20,11 +20,11 @@ struct Course {
   std::string_view work;  ///< its name in a heading
   std::string_view beginning;
   std::string_view end;
-  std::string_view field{};       ///< where timers lie between the steps, it tells which records belong to the work
+  std::string_view field{};       ///< the field that identifies the unit's records where timers break the causal chain
   std::string_view task_end{};    ///< the first such record selects the one task that is followed
-  std::string_view milestones{};  ///< the records that are told, each between spaces; empty for nearly all
+  std::string_view milestones{};  ///< the records to show, each between spaces; if empty, nearly all
 };
-/// A run with several families is told by the first of these that it has.
+/// In a run with several families, the first entry with a completed unit is explained.
 constexpr Course kCourses[] = {
     {"job", "job_submitted", "job_accepted", "job", "task_settled",
      " performance_predicted job_started task_started task_finished task_settled job_finished "},
@@ -39,13 +39,13 @@ constexpr Course kCourses[] = {
     {"message", "message_submitted", "message_received"},
     {"failure detection", "probe_failed", "member_dead", "member", {}, " member_suspected suspicion_confirmed "}};
 
-/// More messages than that cannot be told apart.
+/// A diagram with more arrows is unreadable.
 constexpr std::size_t kArrowsMax = 80;
 
-/// Beginnings that are looked at for one that came to its end.
+/// How many units are examined to find one that completed.
 constexpr int kTriesMax = 20;
 
-/// Records that are many, or say little to who reads how it went.
+/// Records that are omitted, because they are numerous or explain little.
 constexpr std::string_view kUntold[] = {"voted",           "buffer_level",      "capability_assessed",
                                         "message_held",    "message_submitted", "message_received",
                                         "message_settled", "program_log",       "gossip_published",
@@ -73,7 +73,7 @@ class WorkFilter {
 
   bool led_to(std::size_t row) const { return led_[row]; }
 
-  /// Requires an emitted record.
+  /// True if the row belongs to the unit. Requires that it is an emitted record.
   bool contains(std::size_t at) const {
     const CausalTraceRow& row = trace_.rows()[at];
     const std::string& name = trace_.subject(row);
@@ -124,7 +124,8 @@ class WorkFilter {
   std::optional<UnitProgress> request_;
 };
 
-/// The messages that the beginning led to, unless they are too many, and those that led to the steps.
+/// Adds arrows for the messages that led to the steps, and for all messages that the unit caused unless they are too
+/// many.
 void add_arrows(const CausalTrace& trace, const WorkFilter& work, Explanation& story) {
   std::set<std::size_t> arrivals;
   for (std::size_t i = story.steps.front().row; i < story.steps.back().row && arrivals.size() <= kArrowsMax; i++)
@@ -136,7 +137,7 @@ void add_arrows(const CausalTrace& trace, const WorkFilter& work, Explanation& s
   for (const std::size_t arrival : arrivals) story.add_arrow(trace, arrival);
 }
 
-/// From its beginning, a row, to its end; no steps if it does not come to its end.
+/// Explains the unit that begins at the row `first`. The result has no steps if the unit never ends.
 Explanation tell_course(const CausalTrace& trace, const Course& course, std::size_t first) {
   const CausalRows& rows = trace.rows();
   const WorkFilter work(trace, course, first);

@@ -1,5 +1,4 @@
-// Orders of leaders: those that a scenario gives to a protocol, and what others may know of them before the run.
-// Also which leaders a replica has stopped waiting for.
+// Helpers for the order of leaders: validation of the options that set it, and tracking of absent leaders.
 #pragma once
 
 #include <fmt/format.h>
@@ -15,7 +14,7 @@
 
 namespace conclave {
 
-/// Reports ranks that nobody in the group has, at the option `leaders`.
+/// Reports an error for each rank in the option `leaders` that is outside the group.
 inline void check_leaders(const std::vector<std::uint32_t>& leaders, const Deployment& deployment, const Value& written,
                           Diagnostics& diagnostics) {
   const std::uint32_t n = deployment.group.agents.count;
@@ -27,7 +26,7 @@ inline void check_leaders(const std::vector<std::uint32_t>& leaders, const Deplo
                         fmt::format("replicas count from 0: the last one has rank {}", n - 1));
 }
 
-/// Reports a rank that nobody in the group has, at the option `first_leader`.
+/// Reports an error if the option `first_leader` is outside the group, or is set although the group has stake.
 inline void check_first_leader(std::optional<std::uint32_t> rank, const Deployment& deployment, const Value& written,
                                Diagnostics& diagnostics) {
   const std::uint32_t n = deployment.group.agents.count;
@@ -40,7 +39,7 @@ inline void check_first_leader(std::optional<std::uint32_t> rank, const Deployme
                     fmt::format("replicas count from 0: the last one has rank {}", n - 1));
 }
 
-/// Options that have been read before, from what was written of them then.
+/// Parses options that have already been validated and resolved, so it discards the diagnostics.
 template <class Options>
 Options resolved_options(const Value& written) {
   Options options;
@@ -76,9 +75,9 @@ class AbsentLeaders {
       : replicas_(replicas), self_(self), absent_(enabled ? replicas.count : 0) {}
 
   bool contains(AgentId replica) const { return !absent_.empty() && absent_[replicas_.rank(replica)]; }
-  /// The wait for this replica has expired.
+  /// Marks a replica as absent after a timeout, unless it is this one.
   void on_timeout(AgentId replica) { mark(replica, replica != self_); }
-  /// To be called for batched votes too.
+  /// Marks the sender as present. Call it for batched votes too.
   void on_message(AgentId from) { mark(from, false); }
 
  private:

@@ -1,6 +1,6 @@
-// What a sender says of messages that will never come, so that nobody waits for them. At once, as others wait behind
-// them; or a while later, when there was no room for that, or when the declaration was given up as well. Neighbours
-// have become one by then: to a receiver that is off for long there is one declaration, however much is given up.
+// A sender's declarations that messages will never arrive, so that receivers stop waiting for them. A declaration is
+// normally sent immediately, because later messages wait behind the gap. It is postponed if the reliable layer had no
+// room, or gave up the declaration too. Postponed ranges merge, so a receiver that is down for long needs only one.
 #pragma once
 
 #include <cstdint>
@@ -33,21 +33,21 @@ struct SequencedDiscard : RecordOf<SequencedDiscard> {
 
 class Declarations {
  public:
-  /// The receiver, and the stream of numbers to it.
+  /// A receiver, and the conversation or key whose messages are numbered together.
   using Lane = std::pair<AgentId, std::uint32_t>;
 
-  /// What could not be said is said again after `again`.
+  /// Postponed declarations are sent after the time `again`.
   explicit Declarations(Duration again, AfterDeadLetter policy = AfterDeadLetter::skip)
       : again_(again), policy_(policy) {}
 
-  /// The sender numbers in this epoch from now on.
+  /// Sets the sender's epoch for all further declarations.
   void begin(std::uint64_t epoch) { epoch_ = epoch; }
-  /// Its host was off, and the timer is gone.
+  /// Sets the timer again after a host's outage, if declarations are pending.
   void restart(TimerKey timer, Outbox& out) const {
     if (!unsaid_.empty() || !undiscarded_.empty()) out.set_timer(timer, again_);
   }
 
-  /// Says that first, first + 1… up to one less than `below` will never come.
+  /// Declares that the numbers in [first, below) will never arrive.
   void say(const Lane& to, std::uint64_t first, std::uint64_t below, Outbox& out) const {
     declare<SequencedSkip>(to, first, below, out);
   }
@@ -57,11 +57,11 @@ class Declarations {
     if (unsaid_.empty() && undiscarded_.empty()) out.set_timer_after_send(timer, again_);
     undiscarded_[to].add(first, below);
   }
-  /// Says so to a receiver that has lost its memory, of all up to `last` but what is still to come.
+  /// Declares all numbers up to `last`, except those in `awaited`, to a receiver that has restarted without state.
   void say_all_but(const std::vector<std::uint64_t>& awaited, const Lane& to, std::uint64_t last, Outbox& out) const {
     each_gap(awaited, 1, last, [&](std::uint64_t first, std::uint64_t below) { say(to, first, below, out); });
   }
-  /// The timer has fired.
+  /// Sends the postponed declarations. Call it when the timer fires.
   void say_again(Outbox& out) {
     for (const auto& [to, ranges] : std::exchange(unsaid_, {}))
       ranges.each([&, &lane = to](std::uint64_t first, std::uint64_t below) { say(lane, first, below, out); });
@@ -71,15 +71,15 @@ class Declarations {
       });
   }
 
-  /// A layer outside has ended the message under this number. What was never tried found no room: its declaration would
-  /// find none either.
+  /// Handles the reliable layer's notice about the message `number`. A message without attempts found no room in that
+  /// layer. Its declaration would find none either, so it is postponed.
   void on_end(const DeliveryNotice& notice, std::uint32_t lane, std::uint64_t number, TimerKey timer, Outbox& out) {
     if (notice.state == "delivered") return;
     const Lane to{notice.to, lane};
     if (policy_ != AfterDeadLetter::skip) return discard(to, number, number + 1, timer, out);
     notice.attempts > 0 ? say(to, number, number + 1, out) : say_later(to, number, number + 1, timer, out);
   }
-  /// The same for a declaration; false if the notice is about something else.
+  /// Handles a notice about a declaration, and schedules it again if it was given up. Returns false for other notices.
   bool hear(const DeliveryNotice& notice, TimerKey timer, Outbox& out) {
     if (const auto* dead = notice.body->as<SequencedDiscard>()) {
       if (notice.state != "delivered") discard({notice.to, dead->lane}, dead->first, dead->below, timer, out);

@@ -1,5 +1,5 @@
-// Numbers of messages that will never come, as ranges: what a sender has still to say, and what a receiver passes over
-// when their turn has come. However many there are, neighbours take the room of one.
+// A set of sequence numbers that will never arrive, stored as merged ranges. A sender keeps those that it has yet to
+// declare, and a receiver those that it has yet to skip.
 #pragma once
 
 #include <algorithm>
@@ -10,7 +10,7 @@
 
 namespace conclave {
 
-/// Time between two questions about what is missing doubles so often.
+/// The maximum number of doublings of the interval between requests for missing messages.
 inline constexpr std::uint32_t kPatienceDoubled = 6;
 
 class GoneNumbers {
@@ -20,7 +20,7 @@ class GoneNumbers {
   /// Requires that it is not empty.
   std::uint64_t lowest() const { return ranges_.begin()->first; }
 
-  /// Adds first, first + 1… up to one less than `below`.
+  /// Adds the range [first, below).
   void add(std::uint64_t first, std::uint64_t below) {
     if (first >= below) return;
     auto next = ranges_.lower_bound(first);
@@ -40,7 +40,8 @@ class GoneNumbers {
     return after != ranges_.begin() && std::prev(after)->second > number;
   }
 
-  /// The first number from `number` on that is in none of the ranges. What lies below `number` is forgotten.
+  /// Returns the first number from `number` on that is not in the set. Removes the ranges that lie entirely below
+  /// `number`.
   std::uint64_t past(std::uint64_t number) {
     while (!ranges_.empty() && ranges_.begin()->second <= number) ranges_.erase(ranges_.begin());
     return ranges_.empty() || ranges_.begin()->first > number ? number : ranges_.begin()->second;
@@ -56,7 +57,7 @@ class GoneNumbers {
   std::map<std::uint64_t, std::uint64_t> ranges_;  ///< the first number, and one more than the last
 };
 
-/// Calls visit(first, below) for each range of next, next + 1… `last` that is not among `awaited`, which ascend.
+/// Calls visit(first, below) for each range within [next, last] that has no number of `awaited`, which must be sorted.
 template <class Visit>
 void each_gap(const std::vector<std::uint64_t>& awaited, std::uint64_t next, std::uint64_t last, Visit&& visit) {
   for (const std::uint64_t number : awaited) {

@@ -1,4 +1,4 @@
-// What an order layer tells a reliable layer outside of the messages that it holds until their turn.
+// Lets an ordering layer report the messages that it buffers to the reliable layer around it.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@ namespace conclave {
 
 class Turns {
  public:
-  /// Whether that is the reliable layer's word that it is there. Without one nobody is told.
+  /// Returns true if `body` is the reliable layer's DeliveryCarried. No reports are sent until one has arrived.
   bool hear(const Record& body) {
     const auto* carried = body.as<DeliveryCarried>();
     carried_ = carried_ || carried;
@@ -18,10 +18,10 @@ class Turns {
     return carried;
   }
   bool carried() const { return carried_; }
-  /// Senders are told of each delivery.
+  /// True if the reliable layer notifies the sender of each delivery.
   bool confirmed() const { return confirmed_; }
 
-  /// The message at hand has to wait. Returns its ticket, to be given back when it has had its turn.
+  /// Reports that the current message is buffered. Returns a ticket to pass to had() when it leaves the buffer.
   std::uint64_t wait(AgentId self, Outbox& out) {
     tell(self, true, ++last_, out);
     return last_;

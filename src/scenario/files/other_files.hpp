@@ -1,6 +1,6 @@
-// Files beside the scenario's own that its text comes from: tables of options, and scenarios that it includes. What is
-// in them has a Location like everything that is written, so whoever finds a mistake need not know of them: told() says
-// which place of which file it is.
+// Tracks the further files that a scenario's text comes from: tables of options, and included scenarios. Their values
+// have ordinary Locations with offset line numbers, so validation code need not know about files. told() translates
+// those back into file, line and column.
 #pragma once
 
 #include <cstdint>
@@ -15,21 +15,22 @@ namespace conclave {
 
 class OtherFiles {
  public:
-  /// Lines of one of them at most. Those of the n-th file are counted from n times as many, so that all are told apart.
+  /// The maximum number of lines in a file. The lines of the n-th file are offset by n * kLinesMax.
   static constexpr std::uint32_t kLinesMax = 1u << 24;
   static constexpr std::size_t kFilesMax = 200;
 
   /// `folder` is that of the scenario.
   explicit OtherFiles(std::filesystem::path folder) : folder_(std::move(folder)) {}
 
-  /// The lines that stand before the first one of a file; nothing if there are too many files, which is reported. `at`
-  /// is where it is named, as `name`.
+  /// Registers a file that is named as `name` at `at`, and returns the offset for its line numbers. If there are too
+  /// many files, it reports an error and returns nothing.
   std::optional<std::uint32_t> add(const std::string& name, const std::filesystem::path& path, Location at,
                                    Diagnostics& diagnostics);
-  /// That which relative paths start from that are written there.
+  /// The folder against which a relative path written at this location is resolved.
   std::filesystem::path folder(Location at) const;
 
-  /// The same errors; those in other files say file, line and column, at the place where the scenario names the file.
+  /// Returns the errors for display. An error in another file moves to where the scenario names that file, and its
+  /// message begins with the file, line and column.
   Diagnostics told(const Diagnostics& found) const;
 
  private:
@@ -38,7 +39,7 @@ class OtherFiles {
     std::filesystem::path folder;
     Location at;
   };
-  /// Null for the scenario itself.
+  /// The file that contains the location; null for the scenario itself.
   const Named* file_of(Location at) const;
 
   std::filesystem::path folder_;

@@ -1,5 +1,5 @@
-// What a bidder can do, and what that costs it. It is the bidder's own secret: told at the start to the observers of
-// the run, and to nobody else, so that a benchmark can count those who never heard of an auction.
+// A bidder's private abilities and costs. It emits them at the start, so observers see them and other agents do not.
+// The optimum with which a run is compared can then include bidders that never received a call for bids.
 #pragma once
 
 #include <cstdint>
@@ -17,17 +17,17 @@ namespace conclave {
 /// The position of a task's column: the one of exactly that name, or else the first that differs only in letter case.
 std::optional<std::size_t> cost_column(const std::vector<std::string>& columns, std::string_view task);
 
-/// What tasks cost one agent, where its scenario says so instead of having it drawn.
+/// One agent's costs of tasks, if the scenario lists them instead of having them sampled.
 struct KnownCosts {
-  std::vector<std::string> tasks;                ///< their names; none if only their numbers count
-  std::vector<std::optional<Millionths>> costs;  ///< in the same order; nothing for what it cannot do
+  std::vector<std::string> tasks;                ///< the tasks' names; empty if tasks are matched by number
+  std::vector<std::optional<Millionths>> costs;  ///< in the same order; nothing for a task that it cannot do
   static void fields(auto& self, auto& field) {
     field("tasks", self.tasks);
     field("costs", self.costs);
   }
   bool any() const { return !costs.empty(); }
-  /// By the task's name if there are names and it has one of its own, else by its number, from 1, in turn. Requires
-  /// any().
+  /// Looks a cost up by name if both the list and the task have names. Otherwise it uses the task's number, which
+  /// counts from 1 and wraps around the list. Requires any().
   std::optional<Millionths> of(const std::string& name, std::uint64_t number) const;
 };
 
@@ -45,11 +45,11 @@ struct BidderResources {
 
 struct BidderAbility : RecordOf<BidderAbility> {
   static constexpr std::string_view kName = "bidder_ability";
-  Millionths cost_least = 0;  ///< its cost is drawn for each task, from here
-  Millionths cost_most = 0;   ///< to here
-  KnownCosts known;           ///< unless it is known
+  Millionths cost_least = 0;  ///< the minimum of the cost that is sampled for each task
+  Millionths cost_most = 0;   ///< the maximum of that cost
+  KnownCosts known;           ///< listed costs, which replace the sampling
   std::optional<Place> place;
-  Millionths way_cost = 0;  ///< of a unit of the way to a task, where both have a place
+  Millionths way_cost = 0;  ///< per unit of distance to a task, if both have a place
   Millionths quality = 0;
   Millionths performance = 0;
   /// A bidder emits its ability again, with these, when it first hears of a task that needs cores or memory.
@@ -64,8 +64,8 @@ struct BidderAbility : RecordOf<BidderAbility> {
     field("performance", self.performance);
     optional_part(field, "resources", self.resources);
   }
-  /// What a task of that auctioneer costs it; nothing if it cannot do it, or if the task has calls. The key is its
-  /// Roster::random_key().
+  /// The bidder's cost for a task; nothing if it cannot do the task, or if the task has model calls. `auctioneer_key`
+  /// is the auctioneer's Roster::random_key().
   std::optional<Millionths> cost(const Stream& draws, std::uint64_t auctioneer_key, const AuctionTask& task) const;
   /// Ignores `random_streams: by_name`.
   std::optional<Millionths> cost(const Stream& draws, AgentId auctioneer, const AuctionTask& task) const {
@@ -73,20 +73,21 @@ struct BidderAbility : RecordOf<BidderAbility> {
   }
 };
 
-/// What a bidder draws its costs and its quality from. The key is its Roster::random_key().
+/// The random stream for a bidder's costs and quality. `bidder_key` is its Roster::random_key().
 Stream bidder_draws(std::uint64_t seed, std::uint64_t bidder_key);
 /// Ignores `random_streams: by_name`.
 inline Stream bidder_draws(std::uint64_t seed, AgentId bidder) {
   return bidder_draws(seed, index(bidder));
 }
 
-/// How well a task is done, and what that costs.
+/// The quality at which a task is done, and the resulting cost.
 struct DoneSo {
   Millionths cost = 0;
   Millionths quality = 0;
 };
-/// The best that a bidder can do for itself and its buyer together. Where scores are in money and worth grows with the
-/// root of quality, it chooses its quality, and `cost` is that of a unit of it (Che 1993, see strategy.hpp).
+/// The cost and quality that maximise the joint surplus of bidder and buyer. If scores are quasi-linear and worth grows
+/// with the square root of quality, the bidder chooses its quality, and `cost` is per unit of quality (Che 1993; see
+/// strategy.hpp).
 DoneSo best_done(const AuctionTerms& terms, Millionths cost, Millionths quality);
 
 }  // namespace conclave

@@ -1,5 +1,5 @@
-// What auctions emit: the vocabulary shared by their protocols, checkers and outcome. An auction is named by who holds
-// it and that agent's own number; a task by the auctioneer's number for it.
+// The events that auctions emit, and that their checkers and their outcome read. An auction or a task is identified by
+// its auctioneer and the number that this auctioneer gave it.
 #pragma once
 
 #include <cstdint>
@@ -32,10 +32,10 @@ struct AuctionOpened : RecordOf<AuctionOpened> {
   std::uint64_t auction = 0;
   AuctionTerms terms;
   std::vector<AuctionTask> tasks;
-  std::uint32_t asked = 0;  ///< bidders
+  std::uint32_t asked = 0;  ///< the number of bidders that were called
   std::vector<AskedBidders> bidders;
   Time deadline;           ///< bids that arrive later do not count
-  Duration ends_within{};  ///< every task is done or reported by then, counted from the deadline
+  Duration ends_within{};  ///< the time after the deadline within which every task is done or has failed
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("terms", self.terms);
@@ -47,8 +47,7 @@ struct AuctionOpened : RecordOf<AuctionOpened> {
   }
 };
 
-/// A bidder has made up its mind about a task. Its true cost and quality are told here to the observers of the run, and
-/// to nobody else.
+/// A bidder has decided its bid for a task. The event reveals its true cost and quality, which only observers see.
 struct BidPlaced : RecordOf<BidPlaced> {
   static constexpr std::string_view kName = "bid_placed";
   AgentId auctioneer = kNobody;
@@ -69,7 +68,7 @@ struct BidPlaced : RecordOf<BidPlaced> {
   }
 };
 
-/// An auctioneer has taken a bid, or will not, and why.
+/// An auctioneer has admitted a bid. BidRefused reports one that it has rejected.
 struct BidTaken : RecordOf<BidTaken> {
   static constexpr std::string_view kName = "bid_taken";
   std::uint64_t auction = 0;
@@ -92,17 +91,17 @@ struct BidRefused : RecordOf<BidRefused> {
   }
 };
 
-/// What an auctioneer expects of a bidder, from experience.
+/// An auctioneer's assessment of a bidder, from their past contracts.
 struct CapabilityAssessed : RecordOf<CapabilityAssessed> {
   static constexpr std::string_view kName = "capability_assessed";
   std::uint64_t auction = 0;
   AgentId bidder = kNobody;
-  std::uint64_t contracts = 0;         ///< that the experience is from
-  Millionths quality_calibration = 0;  ///< delivered over promised, as predicted
+  std::uint64_t contracts = 0;         ///< the number of those contracts
+  Millionths quality_calibration = 0;  ///< the predicted ratio of delivered to promised quality
   Millionths performance_calibration = 0;
   Millionths reliability = 0;  ///< lower quantile of the posterior
-  Millionths failure = 0;      ///< its mean chance of failing
-  Millionths risk = 0;         ///< loss to expect in the worst cases
+  Millionths failure = 0;      ///< the mean probability of failure
+  Millionths risk = 0;         ///< the expected loss in the worst cases
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("bidder", self.bidder);
@@ -118,18 +117,18 @@ struct CapabilityAssessed : RecordOf<CapabilityAssessed> {
 /// The limit that an infeasible bid misses. `ability` is a bound of the criterion quality or performance.
 enum class BidLimit : std::uint8_t { none, reserve, within, due, quality_least, ability, criteria };
 
-/// A bid for a task as it was judged when bidding was over. Bids that cannot be considered have a reason and no score.
+/// The evaluation of a bid for one task after bidding has closed. An infeasible bid has a reason and no score.
 struct BidScored : RecordOf<BidScored> {
   static constexpr std::string_view kName = "bid_scored";
   std::uint64_t auction = 0;
   std::uint64_t task = 0;
   AgentId bidder = kNobody;
-  std::string infeasible;  ///< why; empty if the bid is considered
+  std::string infeasible;  ///< the reason; empty if the bid is feasible
   Millionths price = 0;
   std::vector<Millionths> measured;  ///< in the order of the criteria
   std::vector<Millionths> parts;     ///< what each criterion adds to the score
   Millionths risk = 0;
-  Millionths score = 0;  ///< all parts, less what the risk costs
+  Millionths score = 0;  ///< the sum of the parts, minus the penalty for risk
   std::uint64_t tie = 0;
   BidLimit missed{};  ///< not encoded
   static void fields(auto& self, auto& field) {
@@ -146,7 +145,7 @@ struct BidScored : RecordOf<BidScored> {
   }
 };
 
-/// Bidding in rounds is over: the price that each task has come down to, and who holds it.
+/// An auction with rounds has ended, with this final price and holder for each task.
 struct PricesAgreed : RecordOf<PricesAgreed> {
   static constexpr std::string_view kName = "prices_agreed";
   std::uint64_t auction = 0;
@@ -161,7 +160,7 @@ struct PricesAgreed : RecordOf<PricesAgreed> {
   }
 };
 
-/// A task has been awarded: the `attempt`-th bidder to whom it is offered.
+/// A task has been awarded. `attempt` counts the bidders to which it has been offered.
 struct TaskAwarded : RecordOf<TaskAwarded> {
   static constexpr std::string_view kName = "task_awarded";
   static constexpr bool kDecision = true;
@@ -183,7 +182,7 @@ struct TaskAwarded : RecordOf<TaskAwarded> {
   }
 };
 
-/// A bidder holds a task from now on, or no longer.
+/// A bidder holds a task from this event until TaskLeft.
 struct TaskHeld : RecordOf<TaskHeld> {
   static constexpr std::string_view kName = "task_held";
   AgentId auctioneer = kNobody;
@@ -193,7 +192,7 @@ struct TaskHeld : RecordOf<TaskHeld> {
     field("task", self.task);
   }
 };
-/// It begins to compute it: perhaps later, where it does one task after the other.
+/// A bidder starts computing a task. This can be later than TaskHeld if the task had to queue.
 struct TaskBegun : RecordOf<TaskBegun> {
   static constexpr std::string_view kName = "task_begun";
   AgentId auctioneer = kNobody;
@@ -217,8 +216,8 @@ struct TaskLeft : RecordOf<TaskLeft> {
   }
 };
 
-/// How a contract ended for the auctioneer. It calls one off when the task is due and its data have taken the time that
-/// the bidder had asked for: that is nobody's fault.
+/// How a contract ended for the auctioneer. `called_off` does not count against the bidder: the task was withdrawn, or
+/// became due before the bidder had its promised time, for example after a slow transfer of its data.
 enum class ContractEnd : std::uint8_t {
   fulfilled,
   declined,
@@ -241,7 +240,7 @@ struct ContractEnded : RecordOf<ContractEnded> {
   AgentId bidder = kNobody;
   ContractEnd end{};
   Millionths quality_promised = 0;
-  Millionths quality_due = 0;  ///< less than that is below specification
+  Millionths quality_due = 0;  ///< the minimum quality that meets the specification
   Millionths quality_delivered = 0;
   Millionths performance_promised = 0;
   Millionths performance_delivered = 0;
@@ -291,7 +290,7 @@ struct TaskClosed : RecordOf<TaskClosed> {
   std::uint64_t auction = 0;
   std::uint64_t task = 0;
   bool done = false;
-  AgentId bidder = kNobody;  ///< who has done it
+  AgentId bidder = kNobody;  ///< the bidder that completed it
   std::string reason;        ///< why it failed
   TaskSetback setback{};
   bool withdrawn = false;  ///< its seller no longer wants it, which is no failure; not encoded
@@ -304,13 +303,12 @@ struct TaskClosed : RecordOf<TaskClosed> {
   }
 };
 
-/// An agent of CBBA has begun: what each task is worth to it, how many it can take, how far apart the group's members
-/// are.
+/// A CBBA agent has started, with its valuation of each task, its capacity in tasks, and the diameter of its group.
 struct BundlesBegun : RecordOf<BundlesBegun> {
   static constexpr std::string_view kName = "bundles_begun";
   BundleWorth worth;  ///< task 1 is at position 0
   std::uint32_t capacity = 0;
-  std::uint32_t diameter = 0;  ///< of the graph of who talks to whom
+  std::uint32_t diameter = 0;  ///< of the communication graph
   static void fields(auto& self, auto& field) {
     field("worth", self.worth);
     field("capacity", self.capacity);
@@ -318,11 +316,11 @@ struct BundlesBegun : RecordOf<BundlesBegun> {
   }
 };
 
-/// An agent of CBBA has heard nothing new for long enough and takes these tasks as its own.
+/// A CBBA agent's table has been stable for long enough, and it commits to these tasks.
 struct BundleAgreed : RecordOf<BundleAgreed> {
   static constexpr std::string_view kName = "bundle_agreed";
   static constexpr bool kDecision = true;
-  std::uint64_t rounds = 0;          ///< until what it knows changed for the last time
+  std::uint64_t rounds = 0;          ///< the rounds until its table last changed
   std::vector<std::uint64_t> tasks;  ///< in the order in which it will do them
   static void fields(auto& self, auto& field) {
     field("rounds", self.rounds);

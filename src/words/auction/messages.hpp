@@ -1,6 +1,6 @@
 // The messages of auctions, named after the acts of FIPA's contract net interaction protocol (SC00029H): cfp, propose,
-// refuse, accept-proposal, reject-proposal, inform-result, failure, cancel. Here rather than with the protocols,
-// because misbehaving bidders and auctioneers make messages of their own.
+// refuse, accept-proposal, reject-proposal, inform-result, failure, cancel. They are declared apart from the protocols,
+// because the behaviours of Byzantine bidders and auctioneers create them too.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@
 
 namespace conclave {
 
-/// From the layer `auctioned` to the auctioneer of the same agent: so much work is for sale.
+/// From the layer `auctioned` to the auctioneer of the same agent: a request to auction this work.
 ///
 /// A protocol inside that layer may emit one directly before a computation, to describe it. The layer removes it, and
 /// takes `operations` from the computation.
@@ -38,15 +38,15 @@ struct WorkWanted : RecordOf<WorkWanted> {
   }
 };
 
-/// cfp: what is to be done, how bids will be judged, and until when.
+/// cfp: announces the tasks, the terms by which bids are scored, and the deadline.
 struct CallForBids : RecordOf<CallForBids> {
   static constexpr std::string_view kName = "call_for_bids";
   std::uint64_t auction = 0;
   AuctionTerms terms;
   std::vector<AuctionTask> tasks;
   Time deadline;
-  Time answer_by;    ///< losers know by then that they have lost
-  Time valid_until;  ///< offers stand so long
+  Time answer_by;    ///< losers are notified by this time
+  Time valid_until;  ///< offers are binding until this time
   /// Present if only bidders that have room now may bid, although the mechanism confirms.
   std::optional<bool> needs_room{};
   static void fields(auto& self, auto& field) {
@@ -80,13 +80,13 @@ struct TaskOffer {
 /// Offers for one task.
 using TaskOffers = std::vector<std::pair<AgentId, TaskOffer>>;
 
-/// propose: signed, and bound to one auction of one auctioneer, so that nobody can bring it anywhere else. One bid for
-/// each auction; where bidding goes on in rounds, one for each round. Who signs two has contradicted itself.
+/// propose: a signed bid. It names its auctioneer and its auction, so it cannot be replayed in another. A bidder may
+/// sign one bid for each auction, or for each round if there are rounds; two different ones are equivocation.
 struct Bid : RecordOf<Bid> {
   static constexpr std::string_view kName = "bid";
   AgentId auctioneer = kNobody;
   std::uint64_t auction = 0;
-  std::uint32_t round = 0;  ///< from 1 where bidding goes on in rounds
+  std::uint32_t round = 0;  ///< from 1 in an auction with rounds
   AgentId bidder = kNobody;
   std::vector<TaskOffer> offers;
   Signature signature;
@@ -102,8 +102,8 @@ struct Bid : RecordOf<Bid> {
 };
 using BidPtr = std::shared_ptr<const Bid>;
 
-/// An auctioneer shows others of its trade what a bidder has told it. Read as testimony: a bid says how fast its bidder
-/// is, and that is the same for all auctions.
+/// An auctioneer forwards a signed bid to other auctioneers, as evidence. A bid states the bidder's performance, which
+/// must be the same in all auctions.
 struct BidShown : RecordOf<BidShown> {
   static constexpr std::string_view kName = "bid_shown";
   BidPtr bid;
@@ -112,7 +112,7 @@ struct BidShown : RecordOf<BidShown> {
   bool signed_by(AgentId bidder, Court& court) const;
 };
 
-/// Where bidding goes on in rounds: what each task can be had for, and who holds it. Who holds nothing may undercut.
+/// The current price and holder of each task in an auction with rounds. A bidder that holds no task may undercut.
 struct PriceQuote : RecordOf<PriceQuote> {
   static constexpr std::string_view kName = "price_quote";
   std::uint64_t auction = 0;
@@ -131,7 +131,7 @@ struct PriceQuote : RecordOf<PriceQuote> {
 inline constexpr std::string_view kBusyReason = "busy";
 inline constexpr const char* kTooExpensiveReason = "want more than the reserve";
 
-/// refuse: no bid, and why.
+/// refuse: the bidder does not bid.
 struct BidDeclined : RecordOf<BidDeclined> {
   static constexpr std::string_view kName = "bid_declined";
   std::uint64_t auction = 0;
@@ -149,8 +149,8 @@ struct BidWithdrawn : RecordOf<BidWithdrawn> {
   static void fields(auto& self, auto& field) { field("auction", self.auction); }
 };
 
-/// accept-proposal: the task is this bidder's, to be answered by then. Where awards are acknowledged, work begins with
-/// the Start that follows the answer; otherwise at once.
+/// accept-proposal: awards a task to the bidder, which must answer by `answer_by`. If `acknowledged`, the work begins
+/// with the ContractStart that follows the answer, and otherwise immediately.
 struct Award : RecordOf<Award> {
   static constexpr std::string_view kName = "award";
   std::uint64_t auction = 0;
@@ -159,8 +159,8 @@ struct Award : RecordOf<Award> {
   Millionths payment = 0;
   Time answer_by;
   bool acknowledged = false;
-  Time until;                     ///< the contract ends then, done or not; where the award is the start
-  std::optional<Filler> input{};  ///< as in ContractStart; where the award is the start
+  Time until;                     ///< as in ContractStart, if the work begins immediately
+  std::optional<Filler> input{};  ///< as in ContractStart, if the work begins immediately
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);
@@ -193,7 +193,7 @@ struct ContractStart : RecordOf<ContractStart> {
   std::uint64_t auction = 0;
   std::uint64_t task = 0;
   std::uint32_t attempt = 0;
-  Time until;                     ///< the contract ends then, done or not
+  Time until;                     ///< when the contract expires, even if the task is unfinished
   std::optional<Filler> input{};  ///< see TaskNeeds
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
@@ -204,13 +204,13 @@ struct ContractStart : RecordOf<ContractStart> {
   }
 };
 
-/// reject-proposal: nothing is expected of the bidder any more.
+/// reject-proposal: releases the bidder from its offer.
 struct BidRejected : RecordOf<BidRejected> {
   static constexpr std::string_view kName = "bid_rejected";
   std::uint64_t auction = 0;
   static void fields(auto& self, auto& field) { field("auction", self.auction); }
 };
-/// cancel: the contract is over.
+/// cancel: the auctioneer ends the contract.
 struct ContractCancelled : RecordOf<ContractCancelled> {
   static constexpr std::string_view kName = "contract_cancelled";
   std::uint64_t auction = 0;
@@ -223,7 +223,7 @@ struct ContractCancelled : RecordOf<ContractCancelled> {
   }
 };
 
-/// inform-result or failure. `quality` stands for what an examination of the result shows.
+/// inform-result or failure. `quality` models what the auctioneer would find by inspecting the result.
 struct ContractResult : RecordOf<ContractResult> {
   static constexpr std::string_view kName = "contract_result";
   std::uint64_t auction = 0;
@@ -243,7 +243,7 @@ struct ContractResult : RecordOf<ContractResult> {
     optional_part(field, "answer", self.answer);
   }
 };
-/// With the bulk data of a task, to its winner before it is told to start.
+/// Carries a task's bulk input to the winner, before the winner is told to start.
 struct TaskData : RecordOf<TaskData> {
   static constexpr std::string_view kName = "task_data";
   std::uint64_t auction = 0;
@@ -253,7 +253,7 @@ struct TaskData : RecordOf<TaskData> {
     field("task", self.task);
   }
 };
-/// The work is done and its result, which is large, under way.
+/// Announces that the work is done, while its large result is still being transferred.
 struct ResultReady : RecordOf<ResultReady> {
   static constexpr std::string_view kName = "result_ready";
   std::uint64_t auction = 0;
@@ -277,7 +277,7 @@ struct ContractPayment : RecordOf<ContractPayment> {
   }
 };
 
-/// The agents of CBBA that have one agent's news up to `stamp`.
+/// The CBBA agents that have received one agent's updates up to `stamp`.
 struct BundleReceipt {
   Time stamp{};
   std::vector<std::uint64_t> witnesses{};  ///< one bit for each rank
@@ -287,13 +287,13 @@ struct BundleReceipt {
   }
 };
 
-/// What an agent of CBBA knows: the winning bid of each task, by whom, and when it last had word of each agent.
+/// A CBBA agent's state: the winning bid and the winner of each task, and the time of its latest news from each agent.
 struct BundleTable : RecordOf<BundleTable> {
   static constexpr std::string_view kName = "bundle_table";
   std::vector<Millionths> bids;
   std::vector<AgentId> winners;
   std::vector<Time> heard;                               ///< by rank in the group
-  std::optional<std::vector<BundleReceipt>> receipts{};  ///< likewise; only with `quorum`
+  std::optional<std::vector<BundleReceipt>> receipts{};  ///< by rank; only with `quorum`
   static void fields(auto& self, auto& field) {
     field("bids", self.bids);
     field("winners", self.winners);

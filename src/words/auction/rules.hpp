@@ -1,6 +1,6 @@
-// The pure parts of an auction, picked by name: how bids are scored, and who wins and is paid what. Both are functions
-// of the published terms and the bids, without memory, so that a checker can ask them again: what if this losing bid
-// had not been there, or had come later, or had asked for a little more?
+// The interfaces of scoring rules, which score bids, and of mechanisms, which choose winners and payments. Both are
+// pure functions of the published terms and the bids. So a checker can evaluate them again with a bid removed,
+// reordered or repriced.
 #pragma once
 
 #include <Eigen/Core>
@@ -15,7 +15,8 @@
 
 namespace conclave {
 
-/// A row for each bid, a column for each criterion. Of integers: Eigen may sum in whatever order it likes.
+/// A row for each bid, a column for each criterion. The entries are integers, so Eigen's order of summation is
+/// irrelevant.
 using CriteriaMatrix = Eigen::Matrix<Millionths, Eigen::Dynamic, Eigen::Dynamic>;
 using ScoreColumn = Eigen::Matrix<Millionths, Eigen::Dynamic, 1>;
 using WeightRow = Eigen::Matrix<Millionths, 1, Eigen::Dynamic>;
@@ -30,9 +31,9 @@ class ScoringRule {
   virtual ~ScoringRule() = default;
   /// Requires that every measure lies within the bounds of its criterion.
   virtual Scores score(const std::vector<Criterion>& criteria, const CriteriaMatrix& measured) const = 0;
-  /// The promise that the score of a bid does not hang on the other bids: deleting a losing bid changes nothing.
+  /// True if a bid's score does not depend on the other bids, so that deleting a losing bid changes nothing.
   virtual bool independent() const { return true; }
-  /// Whether the score is worth minus price, in money: only then do score and price trade one for one.
+  /// True if the score is worth minus price, in money. Only then does a unit of price equal a unit of score.
   virtual bool quasi_linear() const { return false; }
 };
 
@@ -44,17 +45,17 @@ struct ScoringKind {
 using ScoringCatalog = Catalog<ScoringKind>;
 extern template class Catalog<ScoringKind>;
 
-/// A bid for one task that has passed the filter.
+/// A feasible bid for one task, with its score.
 struct ScoredBid {
   AgentId bidder{};
   std::size_t task = 0;  ///< position among the tasks of the auction
   Millionths price = 0;
   Millionths score = 0;
-  std::uint64_t tie = 0;  ///< a lot, drawn when bidding was over
+  std::uint64_t tie = 0;  ///< a random tie-breaker, sampled after bidding closed
 };
 
-/// What a buyer that need not buy would rather do than lose by it, as a bid of nobody for each task: it brings nothing
-/// and costs nothing. Where prices decide, the reserve says as much.
+/// Adds the buyer's outside option, unless it must buy: a bid of kNobody with price and score 0 for each task. If the
+/// price decides instead of the score, the reserve already has that effect.
 inline void add_doing_without(const AuctionTerms& terms, bool by_score, std::size_t tasks,
                               std::vector<ScoredBid>& bids) {
   if (terms.must_buy || !by_score) return;
@@ -62,7 +63,7 @@ inline void add_doing_without(const AuctionTerms& terms, bool by_score, std::siz
     bids.push_back({.bidder = kNobody, .task = task, .tie = ~std::uint64_t{0}});
 }
 
-/// Who gets a task for how much.
+/// The winning bid and the payment for one task.
 struct Settled {
   std::size_t task = 0;
   std::size_t bid = 0;
@@ -75,20 +76,20 @@ enum class Disclosure : std::uint8_t { none, winner, bids };
 class Mechanism {
  public:
   virtual ~Mechanism() = default;
-  /// At most one entry for each task, and for each bidder; ascending by task. `tasks` says the reserves.
+  /// Returns at most one entry for each task and for each bidder, ordered by task. `tasks` supplies the reserves.
   virtual std::vector<Settled> settle(const std::vector<AuctionTask>& tasks,
                                       const std::vector<ScoredBid>& bids) const = 0;
   /// Whether several tasks can be auctioned at once.
   virtual bool many_tasks() const { return false; }
   /// Whether the winner is found by score; otherwise by price.
   virtual bool by_score() const { return true; }
-  /// Whether score and price must trade one for one.
+  /// Whether the mechanism requires a quasi-linear scoring rule.
   virtual bool needs_quasi_linear() const { return false; }
-  /// The claim that to ask for one's true cost is best whatever the others do.
+  /// Whether the mechanism claims that bidding one's true cost is a dominant strategy.
   virtual bool truthful() const { return false; }
-  /// Whether bidding goes on in rounds of falling prices.
+  /// Whether the auction has rounds with falling prices.
   virtual bool in_rounds() const { return false; }
-  /// Whether bidders promise nothing before the award: they are asked then.
+  /// Whether bids are non-binding, so that the winner must confirm its award.
   virtual bool confirms() const { return false; }
   /// PublishingMechanism makes this an option.
   virtual Disclosure publishes() const { return Disclosure::none; }
@@ -117,7 +118,7 @@ Scores checked_scores(const AuctionTerms& terms, const ScoringRule& rule, const 
 std::vector<Settled> checked_settlement(const AuctionTerms& terms, const Mechanism& mechanism,
                                         const std::vector<AuctionTask>& tasks, const std::vector<ScoredBid>& bids);
 
-/// Whether `a` stands before `b` in a ranking by score, and in one by price. Ties are broken by lot, then by number.
+/// Whether `a` ranks before `b`, by score or by price. Ties are broken by `tie`, then by the bidder's index.
 inline bool better_score(const ScoredBid& a, const ScoredBid& b) {
   return std::tuple(-a.score, a.tie, index(a.bidder)) < std::tuple(-b.score, b.tie, index(b.bidder));
 }
@@ -125,7 +126,7 @@ inline bool better_price(const ScoredBid& a, const ScoredBid& b) {
   return std::tuple(a.price, a.tie, index(a.bidder)) < std::tuple(b.price, b.tie, index(b.bidder));
 }
 
-/// Positions of the best bid and the next, or of as many as there are. Requires that all are for one task.
+/// The positions of the best and the second-best bid, if they exist. All bids must be for one task.
 struct BestTwo {
   std::optional<std::size_t> first;
   std::optional<std::size_t> second;
@@ -144,7 +145,7 @@ BestTwo best_two(const std::vector<ScoredBid>& bids, Before&& before) {
   return best;
 }
 
-/// A measure as a share of the way from the worst to the best bound: 0 to kOne. Requires least < most.
+/// Normalises a measure from 0 at its worst bound to kOne at its best. Requires least < most.
 inline Millionths share_of_range(const Criterion& criterion, Millionths measured) {
   const Millionths range = criterion.most - criterion.least;
   const Millionths above = criterion.better == Better::higher ? measured - criterion.least : criterion.most - measured;

@@ -1,8 +1,8 @@
-// What an auction is about, published before anyone bids: the tasks, the criteria with their units, directions, bounds
-// and weights, the mechanism, the scoring rule. Shared by the protocols of the family, its checkers and its outcome.
+// The terms that an auctioneer publishes before bidding: the tasks, the criteria with their units, directions, bounds
+// and weights, the mechanism and the scoring rule. The family's protocols, checkers and outcome share them.
 //
 // All quantities are integers: money and measures in millionths of their unit, scores in millionths, time in
-// nanoseconds. So sums are exact in any order, and no result hangs on a compiler.
+// nanoseconds. So sums are exact in any order, and no result depends on the compiler.
 #pragma once
 
 #include <cmath>
@@ -19,11 +19,11 @@
 
 namespace conclave {
 
-/// A number in millionths: of a unit of money, of a criterion's unit, of one.
+/// A fixed-point number with six decimals: an amount of money, a measure or a ratio.
 using Millionths = std::int64_t;
 inline constexpr Millionths kOne = 1'000'000;
 
-/// Largest amount, measure or score: a million million millionths. Products of two fit 128 bits with room.
+/// The largest amount, measure or score: 10^12 millionths. The product of two fits easily into 128 bits.
 inline constexpr Millionths kMillionthsMax = kOne * kOne;
 
 /// a * b / c, rounded towards minus infinity. Requires c > 0 and that the result fits.
@@ -36,9 +36,9 @@ constexpr Millionths scaled(Millionths a, Millionths b, Millionths c) {
   return static_cast<Millionths>(quotient - (product % c != 0 && product < 0 ? 1 : 0));
 }
 
-/// What of a bid is judged. Cost, quality and performance are what it says (the last two corrected by experience),
-/// reliability and innovation are what the auctioneer knows of the bidder and of past work. Completion is the
-/// promised duration in seconds, including the bidder's queue. Custom measures are components (bid_measure.hpp).
+/// The property of a bid that a criterion scores. The bid states cost, quality and performance, and the auctioneer
+/// corrects the last two by experience. Reliability and innovation come from the auctioneer's history. Completion is
+/// the promised duration in seconds, including the bidder's queue. Custom measures are components (bid_measure.hpp).
 enum class Measure : std::uint8_t { cost, quality, performance, reliability, innovation, completion, custom };
 inline constexpr std::string_view kMeasureNames[] = {"cost",       "quality",    "performance", "reliability",
                                                      "innovation", "completion", "custom"};
@@ -47,7 +47,7 @@ constexpr std::string_view name(Measure measure) {
 }
 
 enum class Better : std::uint8_t { lower, higher };
-/// What a bid is worth that does not say a measure: nothing at all, or what the worst bound is worth.
+/// How to treat a bid that omits a measure: reject it, or assume the worst bound.
 enum class Missing : std::uint8_t { refused, worst };
 /// How worth grows with a measure, for quasi-linear scores: in proportion, or with its square root.
 enum class Curve : std::uint8_t { linear, root };
@@ -57,11 +57,11 @@ struct Criterion {
   Measure of{};
   std::string unit;
   Better better{};
-  Millionths least = 0;  ///< bounds: a bid outside of them is not considered
+  Millionths least = 0;  ///< a bid outside [least, most] is infeasible
   Millionths most = kOne;
   Millionths ideal = 0;   ///< for spotis: the best value, within the bounds
-  Millionths weight = 0;  ///< of all criteria together kOne
-  Millionths worth = 0;   ///< for quasi_linear: money for one unit (for the root of one)
+  Millionths weight = 0;  ///< the weights of all criteria sum to kOne
+  Millionths worth = 0;   ///< for quasi_linear: money per unit of the measure, or of its square root
   Curve curve{};
   Missing missing{};
   std::string custom{};  ///< for Measure::custom: the published name of the component
@@ -86,7 +86,7 @@ inline std::string_view name(const Criterion& criterion) {
   return criterion.of == Measure::custom ? custom.substr(0, custom.find('{')) : name(criterion.of);
 }
 
-/// Somewhere on a plane, in whatever unit the scenario measures ways in.
+/// A point on a plane, in the scenario's unit of distance.
 struct Place {
   Millionths x = 0;
   Millionths y = 0;
@@ -94,7 +94,7 @@ struct Place {
     field("x", self.x);
     field("y", self.y);
   }
-  /// In the same unit.
+  /// The Euclidean distance, in whole units rather than millionths.
   static double distance(const Place& from, const Place& to) {
     const double x = static_cast<double>(from.x - to.x), y = static_cast<double>(from.y - to.y);
     return std::sqrt(x * x + y * y) / static_cast<double>(kOne);
@@ -104,7 +104,7 @@ struct Place {
 /// The name of a task that has none of its own.
 inline constexpr std::string_view kUnnamedTask = "task";
 
-/// Of a conversation with `max_tokens` or `tool_time`.
+/// The further terms of a conversation that sets `max_tokens` or `tool_time`.
 struct AuctionedCallTerms {
   std::optional<std::uint64_t> max_tokens;
   std::vector<Duration> tool_times;
@@ -132,7 +132,7 @@ struct AuctionedCalls {
   }
 };
 
-/// What a task of a job brings to its auction, besides its work and its bulk data.
+/// The requirements of a job's task, besides its operations and its bulk data.
 struct TaskNeeds {
   std::uint32_t cores = 1;  ///< that share its operations
   std::uint64_t memory_bytes = 0;
@@ -156,11 +156,11 @@ struct AuctionTask {
   std::uint64_t number = 0;  ///< the auctioneer's own, from 1
   std::string name;
   std::uint64_t operations = 0;    ///< computed on the winner's host
-  std::uint64_t input_bytes = 0;   ///< sent to the winner before
-  std::uint64_t result_bytes = 0;  ///< sent back after
-  Millionths reserve = 0;          ///< the most that is paid
+  std::uint64_t input_bytes = 0;   ///< sent to the winner before the work
+  std::uint64_t result_bytes = 0;  ///< sent back after the work
+  Millionths reserve = 0;          ///< the maximum payment
   Millionths quality_least = 0;
-  Duration within{};  ///< the longest that a bidder may ask for
+  Duration within{};  ///< the longest duration that a bid may offer
   std::optional<Place> place{};
   std::optional<AuctionedCalls> calls{};
   std::optional<TaskNeeds> needs{};
@@ -183,11 +183,11 @@ struct AuctionTask {
 /// The rules of an auction.
 struct AuctionTerms {
   std::string mechanism;  ///< with its options: see published_name.hpp
-  std::string scoring;    ///< likewise
+  std::string scoring;    ///< with its options, in the same form
   std::vector<Criterion> criteria;
-  Millionths risk_aversion = 0;  ///< score that a certain total loss costs
-  Millionths epsilon = 0;        ///< for bertsekas: the least by which a price rises
-  bool must_buy = true;          ///< also where the best bid is worth less than it costs, in money
+  Millionths risk_aversion = 0;  ///< the penalty on the score for a certain total loss
+  Millionths epsilon = 0;        ///< for bertsekas: the minimum price decrement
+  bool must_buy = true;          ///< award a task even if the best bid costs more than it is worth
   static void fields(auto& self, auto& field) {
     field("mechanism", self.mechanism);
     field("scoring", self.scoring);

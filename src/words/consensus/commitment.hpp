@@ -1,5 +1,5 @@
-// Messages that replicas must agree on before anybody believes them: the layer `committed` speaks and emits these. Here
-// rather than with the layer, because misbehaving senders make messages of their own.
+// The messages and events of the layer `committed`, whose receivers accept a message only after replicas have agreed on
+// it. They are declared apart from the layer, because the behaviours of Byzantine senders create them too.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@
 
 namespace conclave {
 
-/// What is agreed on: the words and whom they are for. So nobody can bring them to somebody else.
+/// The value that the replicas agree on. It includes the receivers, so the message cannot be replayed to others.
 struct AddressedMessage : RecordOf<AddressedMessage> {
   static constexpr std::string_view kName = "addressed_message";
   Addressees to;
@@ -28,7 +28,7 @@ struct AddressedMessage : RecordOf<AddressedMessage> {
 };
 using AddressedMessagePtr = std::shared_ptr<const AddressedMessage>;
 
-/// A message and what proves it: the answers of replicas that have executed a request about it, each signed.
+/// A message with its proof: the signed replies of replicas that have executed the request to record it.
 struct CommittedMessage : RecordOf<CommittedMessage> {
   static constexpr std::string_view kName = "committed_message";
   AddressedMessagePtr message;
@@ -39,7 +39,7 @@ struct CommittedMessage : RecordOf<CommittedMessage> {
   }
 };
 
-/// A replica has executed a request about a message: all honest replicas have it on record.
+/// A replica has executed the request to record a message, so the message is in the replicated log.
 struct MessageRecorded : RecordOf<MessageRecorded> {
   static constexpr std::string_view kName = "message_recorded";
   AgentId sender = kNobody;
@@ -50,10 +50,10 @@ struct MessageRecorded : RecordOf<MessageRecorded> {
   }
 };
 
-/// A message that has waited for replicas to agree on it leaves now.
+/// A sender releases a message, because the replicas have agreed on it.
 struct MessageCommitted : RecordOf<MessageCommitted> {
   static constexpr std::string_view kName = "message_committed";
-  std::uint64_t request = 0;  ///< the agent's own, which the replicas have executed
+  std::uint64_t request = 0;  ///< the sender's number for the request that recorded the message
   std::string kind;           ///< of the message
   Digest message;
   static void fields(auto& self, auto& field) {
@@ -63,7 +63,7 @@ struct MessageCommitted : RecordOf<MessageCommitted> {
   }
 };
 
-/// A receiver has seen the proof, and hands the message over to whoever is inside.
+/// A receiver has verified the proof, and delivers the message to its inner protocol.
 struct MessageAdmitted : RecordOf<MessageAdmitted> {
   static constexpr std::string_view kName = "message_admitted";
   AgentId from = kNobody;
@@ -76,7 +76,7 @@ struct MessageAdmitted : RecordOf<MessageAdmitted> {
   }
 };
 
-/// A receiver does not believe that replicas stand behind a message, and says why.
+/// A receiver has rejected a message for lack of a valid proof.
 struct MessageRefused : RecordOf<MessageRefused> {
   static constexpr std::string_view kName = "message_refused";
   AgentId from = kNobody;

@@ -1,11 +1,12 @@
-// The data context of a consensus: which requests its replicas are willing to order at all. Protocols ask it before
-// they propose a request and before they vote for a proposal; a scenario picks one by name:
+// A data context is the external validity predicate of a consensus group: it decides which requests may be ordered.
+// Protocols evaluate it before they propose a request and before they vote for a proposal. A scenario selects it by
+// name:
 //
 //   pbft: { context: any }
 //   pbft: { context: { payload_max: { bytes: 1KiB } } }
 //
-// All honest replicas of a group have the same context and a context is a pure function, so a proposal that one of them
-// refuses is refused by all, and its proposer has broken the rules.
+// A context is a pure function, and the same at all honest replicas of a group. So if one of them rejects a proposal,
+// all do, and the proposer has violated the protocol.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +19,7 @@
 
 namespace conclave {
 
-/// What a context may know of a request: what every replica knows alike.
+/// The facts of a request that a context may use. They are equal at all replicas.
 struct RequestFacts {
   AgentId client;
   std::uint64_t number;
@@ -28,7 +29,7 @@ struct RequestFacts {
 class DataContext {
  public:
   virtual ~DataContext() = default;
-  /// Why the request must not be ordered, in a few words; empty if it may be.
+  /// Returns a short reason if the request is invalid, and otherwise an empty string.
   virtual std::string refusal(const RequestFacts& request) const = 0;
 };
 
@@ -40,7 +41,8 @@ struct DataContextKind {
 using DataContextCatalog = Catalog<DataContextKind>;
 extern template class Catalog<DataContextKind>;
 
-/// While there is one, protocols that are made on this thread get no context: so a liar is made, who orders anything.
+/// While an instance exists, protocols constructed on this thread get no context. This builds a Byzantine replica that
+/// orders invalid requests.
 class WithoutContext {
  public:
   WithoutContext() { alive_++; }
@@ -53,11 +55,11 @@ class WithoutContext {
   static thread_local int alive_;
 };
 
-/// A context as a parameter of a protocol; unless it is written, `any`.
+/// A protocol's option that selects a context. The default is `any`.
 struct DataContextChoice {
   DataContextCatalog::Chosen chosen{.name = "any", .options = {}, .make = nullptr, .check = nullptr};
 
-  /// Null when anything may be ordered.
+  /// Returns null if every request is valid.
   std::shared_ptr<const DataContext> make(const Deployment& deployment) const {
     if (!chosen.make || WithoutContext::any()) return nullptr;
     return std::shared_ptr<const DataContext>(chosen.make(deployment));

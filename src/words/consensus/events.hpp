@@ -1,4 +1,4 @@
-// What consensus protocols emit: the vocabulary shared by all of them, by their checkers and by their outcome.
+// The events that all consensus protocols emit, and that their checkers and their outcome read.
 #pragma once
 
 #include <cstdint>
@@ -13,12 +13,12 @@
 
 namespace conclave {
 
-/// A client has asked the group to execute an operation. The digest names the request from here on.
+/// A client has asked the group to execute an operation. Later events identify the request by this digest.
 struct RequestIssued : RecordOf<RequestIssued> {
   static constexpr std::string_view kName = "request_issued";
   std::uint64_t request = 0;  ///< the client's own number, from 1
   Digest digest;
-  bool read_only = false;  ///< it need not be ordered, for it changes nothing
+  bool read_only = false;  ///< the request changes no state, so it need not be ordered
   static void fields(auto& self, auto& field) {
     field("request", self.request);
     field("digest", self.digest);
@@ -39,7 +39,7 @@ struct Proposed : RecordOf<Proposed> {
   }
 };
 
-/// A replica will not vote for a proposal, and says why: `digest mismatch`, `outside the watermarks`…
+/// A replica refuses to vote for a proposal, for a reason such as `digest mismatch` or `outside the watermarks`.
 struct ProposalRefused : RecordOf<ProposalRefused> {
   static constexpr std::string_view kName = "proposal_refused";
   AgentId proposer = kNobody;
@@ -56,7 +56,7 @@ struct ProposalRefused : RecordOf<ProposalRefused> {
   }
 };
 
-/// A replica has cast its vote in a phase of a slot: `prepare`, `commit`, `prevote`… Proposing may be voting.
+/// A replica has voted in a phase of a slot, such as `prepare`, `commit` or `prevote`. A proposal may count as a vote.
 struct Voted : RecordOf<Voted> {
   static constexpr std::string_view kName = "voted";
   std::string phase;
@@ -90,7 +90,7 @@ struct Certified : RecordOf<Certified> {
   }
 };
 
-/// A replica has given up on a phase: what it waited for did not come in time.
+/// A replica's timeout for a phase has expired.
 struct PhaseTimedOut : RecordOf<PhaseTimedOut> {
   static constexpr std::string_view kName = "phase_timed_out";
   std::string phase;
@@ -103,7 +103,7 @@ struct PhaseTimedOut : RecordOf<PhaseTimedOut> {
   }
 };
 
-/// A replica has entered a view (a term, a round), led by `leader`; kNobody where nobody leads yet.
+/// A replica has entered a view, term or round. `leader` is kNobody if there is no leader yet.
 struct ViewEntered : RecordOf<ViewEntered> {
   static constexpr std::string_view kName = "view_entered";
   std::uint64_t view = 0;
@@ -114,7 +114,7 @@ struct ViewEntered : RecordOf<ViewEntered> {
   }
 };
 
-/// A replica's state up to and including `sequence` is stable: what lies before it may be forgotten.
+/// A replica's state up to and including `sequence` is stable, so it may discard the log before it.
 struct Checkpointed : RecordOf<Checkpointed> {
   static constexpr std::string_view kName = "checkpointed";
   std::uint64_t sequence = 0;
@@ -127,22 +127,22 @@ struct Checkpointed : RecordOf<Checkpointed> {
 
 /// Ways to break a consensus protocol.
 enum class Offence : std::uint8_t {
-  invalid_signature,         ///< a signature that does not fit what it signs
-  inconsistent_attestation,  ///< a vote for something else than what was proposed
+  invalid_signature,         ///< a signature that does not verify
+  inconsistent_attestation,  ///< a vote for a value that was not proposed
   equivocation,              ///< two different statements where one is allowed
-  replay,                    ///< an old statement, said again where it no longer holds
-  bad_view,                  ///< a statement for a view that it cannot be in, or from one who does not lead it
-  bad_sequence,              ///< a slot outside of what is allowed
-  invalid_proposal,          ///< a proposal that its data context refuses
-  invalid_certificate,       ///< a proof that proves nothing
+  replay,                    ///< an old statement, sent again where it is no longer valid
+  bad_view,                  ///< a statement for an impossible view, or from an agent that does not lead it
+  bad_sequence,              ///< a slot outside the permitted range
+  invalid_proposal,          ///< a proposal that violates the validity predicate (DataContext)
+  invalid_certificate,       ///< a certificate that does not verify
 };
 inline constexpr std::string_view kOffenceNames[] = {
     "invalid signature", "inconsistent attestation", "equivocation",       "replay", "bad view",
     "bad sequence",      "invalid proposal",         "invalid certificate"};
 
-/// A replica has caught another one lying. The evidence is signed statements of the accused; when `transferable`,
-/// anyone who has the public keys can verify from it alone that the accused broke the protocol. When not, it convinces
-/// only the accuser, who knows from the network who sent what.
+/// A replica accuses another of an offence, with the accused's signed statements as evidence. If it is `transferable`,
+/// any holder of the public keys can verify the offence from the evidence alone. Otherwise it convinces only the
+/// accuser, which knows the sender from the network.
 struct Accused : RecordOf<Accused> {
   static constexpr std::string_view kName = "accused";
   AgentId accused = kNobody;
@@ -174,9 +174,9 @@ struct Decided : RecordOf<Decided> {
   }
 };
 
-/// A replica has applied a request to its state. A slot holds a batch of them, executed one after the other; `digest`
-/// is the slot's, `request_digest` the request's own, `result` what the client is told. This is the decision, not
-/// `Decided`: it comes in the order of the slots, and does not say in which view.
+/// A replica has applied a request to its state. A slot holds a batch of requests, which are executed in order.
+/// `digest` is that of the slot, `request_digest` that of the request, and `result` is the reply to the client. The
+/// decision fingerprint uses this event rather than `Decided`, because it follows the order of slots and names no view.
 struct Executed : RecordOf<Executed> {
   static constexpr std::string_view kName = "executed";
   static constexpr bool kDecision = true;

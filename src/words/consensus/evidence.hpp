@@ -1,14 +1,14 @@
-// Evidence of misbehaviour: when do signed records, by themselves, prove to a third party that their signer broke its
-// protocol? There are two ways. Either two records of one signer contradict each other, or one record should never have
-// been signed, whatever its signer has seen. A protocol says so for each kind of its records that is signed:
+// Decides whether signed records alone prove to a third party that their signer violated its protocol. Either two
+// records of one signer contradict each other, or one record is invalid whatever its signer has seen. A protocol
+// defines these methods for each signed kind of record:
 //
-//   Pledge pledge() const;                               what the record binds its signer to
+//   Pledge pledge() const;                               the statement to which the record commits its signer
 //   bool forbidden(AgentId signer, Court&) const;        optional: no honest agent would sign this record
-//   bool denies(const Record& earlier) const;            optional: nor one who has signed that one before
-//   bool signed_by(AgentId, Court&) const;               optional: for a record that holds what is signed
+//   bool denies(const Record& earlier) const;            optional: no honest agent would sign it after `earlier`
+//   bool signed_by(AgentId, Court&) const;               optional: verifies a signature that is nested in the record
 //
-// and registers the kind with `Law::add<Kind>()`. An honest agent, whatever the network does, signs only one content
-// for each (domain, view, sequence); on that promise of the protocol rests that nobody honest is convicted.
+// It registers the kind with `Law::add<Kind>()`. The protocol must ensure that an honest agent signs only one content
+// for each (domain, view, sequence), whatever the network does. Otherwise an honest agent could be convicted.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@
 
 namespace conclave {
 
-/// What a signed record binds its signer to.
+/// The statement to which a signed record commits its signer.
 struct Pledge {
   std::string_view domain;
   std::uint64_t view = 0;
@@ -35,7 +35,7 @@ struct Pledge {
   }
 };
 
-/// What a third party has: the public keys, who belongs to which group, and the options of each group.
+/// A third party that verifies accusations. It knows only the public keys, the groups and their options.
 class Court {
  public:
   Court(const KeyRing& keys, const Roster& roster, const NetworkEstimate& estimate = ideal_network())
@@ -47,7 +47,7 @@ class Court {
   Crypto& crypto() { return crypto_; }
   /// True if the evidence alone proves the offence of the accused.
   bool proves(const Accused& accusation);
-  /// True if the record binds this agent, as its signature shows.
+  /// True if the record carries a valid signature of this agent.
   bool binds(const Record& record, AgentId signer);
 
  private:
@@ -56,7 +56,7 @@ class Court {
   Crypto crypto_;
 };
 
-/// What the court knows of the kinds of records.
+/// The registry of the rules that the Court applies to each kind of record.
 class Law {
  public:
   template <class Kind>

@@ -1,10 +1,10 @@
-// Forensics: once agreement is broken, what do the transcripts of honest replicas prove, and against whom? Sheng, Wang,
-// Nayak, Kannan and Viswanath, "BFT Protocol Forensics", CCS 2021.
+// Identifies the culprits of a violation of agreement from the transcripts of honest replicas. See Sheng, Wang, Nayak,
+// Kannan and Viswanath, "BFT Protocol Forensics", CCS 2021.
 //
-// Agreement breaks when more than t of 3t + 1 replicas lie. Two decisions then rest on two quorums, which share t + 1
-// replicas at least, and each of these has signed something that no honest one signs: two votes for one place, or a
-// vote against what it had promised before. A protocol says how to find that in its messages; the court judges it, who
-// has nothing but the evidence and the public keys.
+// Agreement can fail only if more than t of 3t + 1 replicas are Byzantine. The two decisions then rest on quorums that
+// share at least t + 1 replicas. Each of those has signed two votes for one view and slot, or a vote that breaks an
+// earlier commitment. A protocol's Investigation finds such evidence in its messages. The Court (evidence.hpp) verifies
+// it without access to any replica's state.
 #pragma once
 
 #include <algorithm>
@@ -30,13 +30,13 @@ class Investigation {
   Investigation(const Investigation&) = delete;
   Investigation& operator=(const Investigation&) = delete;
 
-  /// A message that an honest replica has received.
+  /// Adds a message that an honest replica has received.
   virtual void read(const RecordPtr& message) = 0;
-  /// All honest replicas have decided this slot alike: what was said of it, and before it, matters no more.
+  /// Reports that all honest replicas have decided `digest` for this slot. Messages up to that slot may be discarded.
   virtual void settle(std::uint64_t slot, const Digest& digest) = 0;
-  /// Who is guilty, with evidence; each once.
+  /// Returns one accusation, with evidence, for each culprit.
   virtual std::vector<Accused> accusations() = 0;
-  /// What has happened at a slot and cannot be proven, in a few words; empty if there is no such thing.
+  /// Briefly describes misbehaviour at this slot that cannot be proven; empty if there is none.
   virtual std::string unproven(std::uint64_t slot) const { return static_cast<void>(slot), std::string(); }
 
  protected:
@@ -48,17 +48,17 @@ class Investigation {
   const AgentRange replicas_;
 };
 
-/// Statements by what they are about; finds who has made two that contradict each other.
+/// Indexes signed statements by sequence, view and domain, and finds the signers of two that conflict.
 class Statements {
  public:
-  /// Requires that the statement binds the signer to this pledge. One about what is forgotten is ignored.
+  /// Requires that the statement binds the signer to this pledge. Ignores statements about forgotten sequence numbers.
   void note(AgentId signer, const Pledge& pledge, const RecordPtr& statement);
   void forget_up_to(std::uint64_t sequence) {
     forgotten_ = std::max(forgotten_, sequence);
     places_.erase(places_.begin(), places_.lower_bound({forgotten_ + 1, 0, {}}));
   }
   std::uint64_t forgotten() const { return forgotten_; }
-  /// Adds an accusation of each who has contradicted himself and is not accused yet.
+  /// Adds an accusation for each equivocating signer that `accused` does not contain yet.
   void accuse(std::map<AgentId, Accused>& accused) const;
 
  private:
@@ -72,15 +72,15 @@ class Statements {
   std::map<AgentId, Accused> contradicted_;
 };
 
-/// An accusation that rests on two records, at the place of the first.
+/// Builds an accusation with two records as evidence, at the view and sequence of `where`.
 Accused accusation_of(AgentId accused, Offence offence, const Pledge& where, RecordPtr first, RecordPtr second);
 std::vector<Accused> in_order(const std::map<AgentId, Accused>& accused);
 
 using MakeInvestigation = std::unique_ptr<Investigation> (*)(Court& court, AgentRange replicas);
 
-/// For a protocol to call before main.
+/// Registers a protocol's investigation. Call it during static initialisation.
 bool declare_forensics(std::string_view protocol, MakeInvestigation make);
-/// nullptr for a protocol of which nobody has said what proves a lie.
+/// Returns nullptr if the protocol has registered no investigation.
 std::unique_ptr<Investigation> investigation(std::string_view protocol, Court& court, AgentRange replicas);
 
 }  // namespace conclave

@@ -1,6 +1,6 @@
-// Contracts of delivery as data: what can be promised of messages, in which order, against which faults, and by which
-// layers. `conclave explain contracts` prints them; tests/unit/delivery/delivery_contracts.cpp runs each that holds,
-// and for each that is impossible an attack that shows it.
+// The table of delivery contracts. For each guarantee, order and fault model, it names the layers that provide it.
+// `conclave explain contracts` prints it. tests/unit/delivery/delivery_contracts.cpp tests each contract that holds,
+// and runs a counterexample for each that is impossible.
 #pragma once
 
 #include <cstdint>
@@ -12,12 +12,13 @@ namespace conclave {
 
 enum class Guarantee : std::uint8_t { at_most_once, at_least_once, effectively_once };
 enum class DeliveryOrder : std::uint8_t { none, fifo, per_key, dag, causal, total };
-/// Of agents, besides links that lose, double, delay and reorder but let some of what is repeated through.
+/// The faults of agents. In every model links are fair-loss: they may lose, duplicate, delay and reorder messages, but
+/// some retransmission arrives.
 enum class FaultModel : std::uint8_t {
   no_crash,
-  crash_stop,      ///< some agents stop for good
-  crash_recovery,  ///< agents are off for a time and come back with what they knew
-  byzantine        ///< some agents do anything
+  crash_stop,      ///< some agents stop permanently
+  crash_recovery,  ///< agents are down for a time, and return with their state
+  byzantine        ///< some agents behave arbitrarily
 };
 enum class ContractStatus : std::uint8_t { holds, impossible, not_offered };
 
@@ -31,17 +32,17 @@ struct DeliveryContract {
   DeliveryOrder order;
   FaultModel faults;
   ContractStatus status;
-  std::string_view stack;   ///< layers with commas, outermost first, or `pbft`, a protocol; empty if there is none
+  std::string_view stack;   ///< comma-separated layers, outermost first, or the protocol `pbft`; may be empty
   std::string_view reason;  ///< why it is impossible or not offered; a remark otherwise, perhaps empty
 };
 
 /// All combinations, ordered by guarantee, order and faults.
 const std::vector<DeliveryContract>& contracts();
 
-/// The checkers that judge a contract which layers keep, as a scenario names them.
+/// The checkers that test a contract provided by layers, by their names in a scenario.
 std::vector<std::string> checks_of(const DeliveryContract& contract);
 
-/// For people: a matrix for each fault model, and what the cells mean.
+/// The table as text: a matrix for each fault model, and a legend.
 std::string contracts_text();
 
 }  // namespace conclave

@@ -1,4 +1,4 @@
-// What delivery layers put around messages, what they say to each other, and what they tell whoever runs inside them.
+// The envelopes and control messages of delivery layers, and their notices to the layers and the protocol inside them.
 #pragma once
 
 #include <cstdint>
@@ -13,16 +13,16 @@
 
 namespace conclave {
 
-/// A message within the numbering that its sender keeps for this receiver.
+/// A message with a sequence number. The sender numbers its messages to each receiver separately.
 struct DeliveryEnvelope : RecordOf<DeliveryEnvelope> {
   static constexpr std::string_view kName = "delivery_envelope";
-  std::uint64_t epoch = 0;     ///< life of the sender: it numbers from 1 again when it has lost its memory
+  std::uint64_t epoch = 0;     ///< the sender's incarnation; numbering starts again after a restart without state
   std::uint64_t sequence = 0;  ///< among its messages to this receiver, from 1
-  std::uint64_t floor = 0;     ///< nothing below is on its way any more: delivered, or given up
+  std::uint64_t floor = 0;     ///< all lower numbers have been delivered or given up
   std::uint32_t attempt = 0;   ///< from 1
-  Duration patience{};         ///< its receiver may wait so long with the answer, to give one for several
+  Duration patience{};         ///< how long the receiver may delay its acknowledgement, to combine several
   RecordPtr body;
-  Memo<std::uint64_t> content{};  ///< not a field: it stands for the body, which each receiver compares
+  Memo<std::uint64_t> content{};  ///< a cached hash of the body, which receivers compare; not encoded
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("sequence", self.sequence);
@@ -33,16 +33,16 @@ struct DeliveryEnvelope : RecordOf<DeliveryEnvelope> {
   }
 };
 
-/// The receiver has a message, and all up to `low`.
+/// Acknowledges the message `sequence` and, cumulatively, all messages up to `low`.
 struct DeliveryAck : RecordOf<DeliveryAck> {
   static constexpr std::string_view kName = "delivery_ack";
   std::uint64_t epoch = 0;  ///< of the sender
   std::uint64_t sequence = 0;
-  std::uint32_t attempt = 0;   ///< of which attempt this is the answer
-  bool accepted = true;        ///< false: it was beyond the window, or of another life, and was thrown away
-  std::uint64_t low = 0;       ///< it has handed everything over up to here
-  std::uint32_t credit = 0;    ///< it takes as many beyond
-  std::uint64_t receiver = 0;  ///< life of the receiver
+  std::uint32_t attempt = 0;   ///< the attempt that this acknowledgement answers
+  bool accepted = true;        ///< false if it was dropped: beyond the window, or from another incarnation
+  std::uint64_t low = 0;       ///< the receiver has delivered all messages up to this number
+  std::uint32_t credit = 0;    ///< how many messages beyond `low` the receiver accepts
+  std::uint64_t receiver = 0;  ///< the receiver's incarnation
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("sequence", self.sequence);
@@ -54,11 +54,11 @@ struct DeliveryAck : RecordOf<DeliveryAck> {
   }
 };
 
-/// The receiver has a message, and an order layer inside keeps it until its turn. Its sender need not repeat it, but
-/// must not forget it either: it would be lost with the receiver's memory.
+/// The receiver's ordering layer has buffered this message. The sender stops retransmitting it but must keep it,
+/// because the receiver may still lose its state.
 struct DeliveryHeld : RecordOf<DeliveryHeld> {
   static constexpr std::string_view kName = "delivery_held";
-  std::uint64_t epoch = 0;  ///< this and the others as in DeliveryAck
+  std::uint64_t epoch = 0;  ///< all fields are as in DeliveryAck
   std::uint64_t sequence = 0;
   std::uint32_t attempt = 0;
   std::uint64_t low = 0;
@@ -81,7 +81,7 @@ struct BulkEnvelope : RecordOf<BulkEnvelope> {
   static void fields(auto& self, auto& field) { field("body", self.body); }
 };
 
-/// A message in its place among those of one lane: a conversation, or a key.
+/// A message with its sequence number within a lane. A lane is a conversation or a key.
 struct SequencedEnvelope : RecordOf<SequencedEnvelope> {
   static constexpr std::string_view kName = "sequenced_envelope";
   std::uint64_t epoch = 0;
@@ -96,7 +96,7 @@ struct SequencedEnvelope : RecordOf<SequencedEnvelope> {
   }
 };
 
-/// The receiver misses these.
+/// A negative acknowledgement: the receiver lacks the numbers from `first` to `last`.
 struct SequencedNak : RecordOf<SequencedNak> {
   static constexpr std::string_view kName = "sequenced_nak";
   std::uint64_t epoch = 0;
@@ -111,7 +111,7 @@ struct SequencedNak : RecordOf<SequencedNak> {
   }
 };
 
-/// What is missing of these numbers will never come.
+/// The sender declares that the missing messages in [first, below) will never arrive.
 struct SequencedSkip : RecordOf<SequencedSkip> {
   static constexpr std::string_view kName = "sequenced_skip";
   std::uint64_t epoch = 0;
@@ -126,30 +126,29 @@ struct SequencedSkip : RecordOf<SequencedSkip> {
   }
 };
 
-// Between a layer and what is inside it. These come as messages of the agent to itself and never travel: a layer
-// swallows those that come from outside.
+// The following records pass between the layers of one agent, as messages to itself. They never cross the network, and
+// a layer drops any that come from another agent.
 
-/// To an order layer: a reliable layer is outside. What is missing comes, or is said to be gone, so nobody has to ask
-/// for it; and what is held back the order layer tells (DeliveryTurn).
+/// Tells an ordering layer that it runs inside a reliable layer. Missing messages will then arrive or be declared lost,
+/// so it need not request them. It must report the messages that it buffers, with DeliveryTurn.
 struct DeliveryCarried : RecordOf<DeliveryCarried> {
   static constexpr std::string_view kName = "delivery_carried";
-  bool confirms = false;  ///< it tells of each delivery, not only of what was given up
+  bool confirms = false;  ///< the reliable layer also reports deliveries, not only messages that it gives up
   static void fields(auto& self, auto& field) { field("confirms", self.confirms); }
 };
 
-/// From an order layer to the reliable layer outside: a message waits for its turn, or has had it.
+/// From an ordering layer to the reliable layer: a message has been buffered (`waits`), or has left the buffer.
 struct DeliveryTurn : RecordOf<DeliveryTurn> {
   static constexpr std::string_view kName = "delivery_turn";
   bool waits = false;
-  std::uint64_t ticket = 0;  ///< by which the order layer knows it: of the message at hand when it begins to wait
+  std::uint64_t ticket = 0;  ///< identifies the message; with `waits`, it is assigned to the one being processed
   static void fields(auto& self, auto& field) {
     field("waits", self.waits);
     field("ticket", self.ticket);
   }
 };
 
-/// What has become of a message: told without being asked when it is given up, and with `confirm` also when it is
-/// delivered.
+/// Reports the outcome of a sent message: always if it is given up, and with the option `confirm` also on delivery.
 struct DeliveryNotice : RecordOf<DeliveryNotice> {
   static constexpr std::string_view kName = "delivery_notice";
   std::uint64_t token = 0;
@@ -166,27 +165,27 @@ struct DeliveryNotice : RecordOf<DeliveryNotice> {
   }
 };
 
-/// A receiver has lost its memory. What it had been handed, it will not get again.
+/// A receiver has restarted without its state. Messages that it had delivered are not sent again.
 struct DeliveryForgotten : RecordOf<DeliveryForgotten> {
   static constexpr std::string_view kName = "delivery_forgotten";
   AgentId to = kNobody;
-  std::vector<RecordPtr> awaited;  ///< what it is still to get, in the order in which it was sent
+  std::vector<RecordPtr> awaited;  ///< the messages that it will still receive, in order of sending
   static void fields(auto& self, auto& field) {
     field("to", self.to);
     field("awaited", self.awaited);
   }
 };
 
-/// Sent by an agent to itself: what is the state of this token? Copies of messages have the tokens 1, 2, 3… in the
-/// order in which they are given to the layer, those of one multicast in the order of their receivers. Token 0 stands
-/// for the last that was given: so whoever has just written a message learns its token.
+/// Asks the reliable layer for the state of a token. Copies of messages get the tokens 1, 2, 3… in the order of their
+/// submission, and those of one multicast in the order of their receivers. Token 0 means the latest copy, so a protocol
+/// can learn the token of a message that it has just sent.
 struct DeliveryQuery : RecordOf<DeliveryQuery> {
   static constexpr std::string_view kName = "delivery_query";
   std::uint64_t token = 0;
   static void fields(auto& self, auto& field) { field("token", self.token); }
 };
 
-/// The answer: in_flight, delivered, dead_lettered, expired or unknown.
+/// The answer to a DeliveryQuery: in_flight, delivered, dead_lettered, expired or unknown.
 struct DeliveryState : RecordOf<DeliveryState> {
   static constexpr std::string_view kName = "delivery_state";
   std::uint64_t token = 0;

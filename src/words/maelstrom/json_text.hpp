@@ -1,5 +1,5 @@
-// A field that holds a JSON document: what programs write to each other. In a trace it stands as the JSON that it is,
-// and a FieldEditor is shown its members by their names, so whoever lies about records lies about it as well.
+// A record field that holds a JSON document, such as a message between external programs. A trace shows it as nested
+// JSON. A FieldEditor visits its members by name, so behaviours that alter fields can alter these too.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -19,9 +19,9 @@ struct JsonText {
 
   JsonText() = default;
   explicit JsonText(const Json& value) : text(exact_json_line(value)) {}
-  /// Discarded if it is no JSON: bytes that have been changed on the way need not be.
+  /// Returns a discarded value if the text is not valid JSON, as can happen after corruption in transit.
   Json parse() const { return parse_exact_json(text); }
-  /// What the member `name` of the object is, without quotes if it is a text; empty if there is none. Borrows.
+  /// The text of the object's member `name`, without the quotes of a string; empty if it is absent. Points into `text`.
   std::string_view member(std::string_view name) const;
 
   bool operator==(const JsonText&) const = default;

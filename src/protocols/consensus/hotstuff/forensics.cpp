@@ -1,13 +1,14 @@
-// What the transcripts of honest replicas prove when chained HotStuff has committed two branches.
+// Finds the culprits in the transcripts of honest replicas after chained HotStuff has committed two branches.
 //
-// If a view has certified two blocks, who has voted for both is guilty. If not, there is a first certified block b*
-// that does not descend from the block b that was committed earlier:
+// If two blocks were certified in one view, the replicas that voted for both have equivocated. Otherwise there is a
+// first certified block b* that does not descend from the earlier committed block b:
 //
-//   a <------- b <------- b' <------- b''    whoever votes for b'' has seen the certificate of b': it is locked on b
+//   a <------- b <------- b' <------- b''    a voter for b'' has seen the certificate of b', so it is locked on b
 //   ^
-//   '----------------------------------- b*  certifies a block from before b: who is locked on b does not vote for it
+//   '----------------------------------- b*  extends a block before b, so a replica locked on b must not vote for it
 //
-// A header tells what its block certifies, so two votes convict who has cast both, with the headers of their blocks.
+// A header names the block that it certifies. So the votes for b'' and b*, with their headers, convict a replica that
+// cast both.
 
 #include "words/consensus/forensics.hpp"
 
@@ -22,7 +23,7 @@
 namespace conclave {
 namespace {
 
-/// A vote, alone or in a certificate, with what its voter knew: the headers of the block and of its parent.
+/// A vote, alone or in a certificate, with the headers of the block and of its parent, which the voter must have known.
 struct HotStuffTestimony : RecordOf<HotStuffTestimony> {
   static constexpr std::string_view kName = "hotstuff_testimony";
   RecordPtr vote;
@@ -33,7 +34,7 @@ struct HotStuffTestimony : RecordOf<HotStuffTestimony> {
     field("block", self.block);
     field("parent", self.parent);
   }
-  /// The view on whose block the voter is locked at least.
+  /// A lower bound on the view of the voter's locked block.
   std::uint64_t lock() const { return parent ? parent->justify_view : 0; }
   Pledge pledge() const { return {"hotstuff vote", block->view, 0, block->name().digest}; }
   bool signed_by(AgentId signer, Court& court) const {
@@ -43,7 +44,7 @@ struct HotStuffTestimony : RecordOf<HotStuffTestimony> {
     const BlockName voted = single ? single->block : joint ? joint->block : BlockName{};
     return voted == block->name() && court.binds(*vote, signer);
   }
-  /// A vote against the lock.
+  /// True if this vote violates the lock that the earlier vote proves.
   bool denies(const Record& earlier) const {
     const auto* before = earlier.as<HotStuffTestimony>();
     return before && before->block->view < block->view && block->justify_view < before->lock();
@@ -73,7 +74,7 @@ class HotStuffInvestigation final : public Investigation {
                   });
   }
 
-  /// No branch can leave this block any more, so what matters begins with it.
+  /// Discards the evidence from earlier views, because no fork can begin before this block any more.
   void settle(std::uint64_t slot, const Digest& digest) override {
     const auto header = headers_.find({slot, digest});
     if (header == headers_.end()) return;
@@ -85,7 +86,7 @@ class HotStuffInvestigation final : public Investigation {
 
   std::vector<Accused> accusations() override {
     std::map<AgentId, Accused> accused = caught_;
-    std::map<AgentId, HotStuffTestimonyPtr> locking;  // of the votes of each so far, the one that binds it most
+    std::map<AgentId, HotStuffTestimonyPtr> locking;  // by voter: its vote with the highest lock so far
     for (const auto& [place, vote] : votes_) {
       const AgentId voter = place.second;
       const HotStuffTestimonyPtr testimony = testimony_of(vote);
@@ -123,7 +124,7 @@ class HotStuffInvestigation final : public Investigation {
     note_header(block->header());
   }
 
-  /// Each comes by many times.
+  /// Records the votes in a certificate. The same certificate arrives many times, and is read once.
   void read_certificate(const HotStuffCertificatePtr& certificate) {
     if (!certificate || certificate->genesis() || certificate->view < settled_) return;
     std::set<BlockName>& certified = certified_[certificate->view];
@@ -148,9 +149,9 @@ class HotStuffInvestigation final : public Investigation {
 
   std::uint64_t settled_ = 0;                                ///< the view of the last block that all have decided
   std::map<std::pair<std::uint64_t, AgentId>, Vote> votes_;  ///< by view and voter: the first one
-  std::map<std::uint64_t, std::set<BlockName>> certified_;   ///< by view: whose certificates have been read
+  std::map<std::uint64_t, std::set<BlockName>> certified_;   ///< by view: the blocks whose certificates were read
   std::map<BlockName, std::shared_ptr<const HotStuffHeader>> headers_;
-  std::map<AgentId, Accused> caught_;  ///< with two votes of one view
+  std::map<AgentId, Accused> caught_;  ///< the replicas that voted twice in one view
 };
 
 const bool registered =

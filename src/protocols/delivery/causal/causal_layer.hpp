@@ -39,14 +39,14 @@ class CausalLayer final : public Layer {
   struct Waiting {
     RecordPtr envelope;
     Time since;
-    std::uint64_t arrival = 0;  ///< in the order in which they came
+    std::uint64_t arrival = 0;  ///< its position in the order of arrival
     std::uint64_t ticket = 0;
-    Time truly_since{};  ///< for the trace
+    Time truly_since{};  ///< `since` in true time, for the trace
   };
-  /// What waits of one stream. Only the first can be next.
+  /// The buffered messages of one stream. Only the first can be delivered next.
   struct Queue {
     std::map<std::uint64_t, Waiting> messages;  ///< by number; not empty
-    std::optional<CausalNeed> missing;          ///< what the first waits for
+    std::optional<CausalNeed> missing;          ///< the dependency that blocks the first message
   };
   using Queues = std::map<CausalStream, Queue>;
   static AgentId sender(const CausalStream& stream) { return std::get<2>(stream); }
@@ -62,7 +62,7 @@ class CausalLayer final : public Layer {
   /// A message of the inner protocol that has not left yet.
   struct Unsent {
     Send send;
-    std::uint64_t permits = 0;  ///< it waits until this many are no longer awaited
+    std::uint64_t permits = 0;  ///< it waits until `permits_ended_` reaches this number
   };
   struct OwedPermit {
     std::uint64_t serial = 0;
@@ -119,29 +119,29 @@ class CausalLayer final : public Layer {
   const Options options_;
   const bool counts_unicasts_;              ///< `algorithm: matrix`
   const bool carries_unicasts_;             ///< `algorithm: hybrid`
-  const std::vector<AgentRange> audience_;  ///< of its announcement; empty for the first instance of an agent
+  const std::vector<AgentRange> audience_;  ///< the receivers of CausalRestarted; empty in the first incarnation
   std::uint64_t epoch_ = 0;
   CausalKnowledge knowledge_;
   Queues waiting_;
   std::uint64_t held_ = 0;  ///< messages in waiting_
   std::uint64_t arrivals_ = 0;
   Turns turns_;
-  std::map<CausalStream, GoneNumbers> gone_;                            ///< that will never come, until their turn
-  std::map<std::pair<AgentId, CausalStream>, GoneNumbers> undeclared_;  ///< gone, to be said to this receiver
+  std::map<CausalStream, GoneNumbers> gone_;                            ///< declared lost, and not yet skipped
+  std::map<std::pair<AgentId, CausalStream>, GoneNumbers> undeclared_;  ///< postponed declarations, by receiver
   bool asking_ = false;                                                 ///< the timer for questions is set
-  std::uint32_t asked_ = 0;                                             ///< times since nothing waited
+  std::uint32_t asked_ = 0;                                             ///< questions since the buffer was empty
   HighWater high_water_;
-  std::set<AgentId> unannounced_, unpermitted_;  ///< whose announcement or permit was given up
+  std::set<AgentId> unannounced_, unpermitted_;  ///< receivers whose announcement or permit must be sent again
 
   // `algorithm: acknowledged` and `hybrid`.
   UnconfirmedUnicasts unicasts_;
   OverdueUnicasts overdue_;
   std::deque<OwedPermit> owed_;
   std::deque<AwaitedPermit> awaited_;
-  std::uint64_t permits_ended_ = 0;     ///< that have left awaited_
+  std::uint64_t permits_ended_ = 0;     ///< the number of entries removed from `awaited_`
   FlatTable<std::uint64_t> permitted_;  ///< the highest serial number from each sender
   std::deque<Unsent> unsent_;
-  std::vector<RecordPtr> notices_;  ///< of messages that found no room in unsent_
+  std::vector<RecordPtr> notices_;  ///< dead-letter notices for messages that found `unsent_` full
   Time patience_armed_ = kNever;
 };
 

@@ -1,10 +1,10 @@
 // How `causal` stops waiting for messages that will never come.
 //
-// A message that is given up is declared gone by its sender. An agent that restarts without state announces that to
-// all others, which recovers from the restart in one round trip:
+// A sender declares each message that it gives up, with CausalGone. An agent that restarts without state announces that
+// to all others, and recovers in one round trip:
 //
-//   - Nobody waits any longer for the messages of its former life.
-//   - Each sender tells it where the streams to it continue, and when the sender's own life began.
+//   - The others stop waiting for the messages of its previous incarnation (`life`).
+//   - Each sender tells it where the streams to it continue, and when the sender's own incarnation began.
 
 #include <algorithm>
 #include <set>
@@ -17,7 +17,7 @@
 namespace conclave {
 namespace {
 
-/// Messages at the front of each queue whose missing dependencies are asked about.
+/// How many messages at the front of each queue ask() examines for missing dependencies.
 constexpr std::size_t kAskedPerQueue = 16;
 
 }  // namespace
@@ -35,13 +35,15 @@ void CausalLayer::on_gone(const View& view, const CausalStream& stream, const Ca
     return out.emit(refusal(sender(stream), gone, "it is about messages to others"));
   GoneNumbers& ranges = gone_[stream];
   const std::uint64_t expected = knowledge_.had(stream) + 1;
-  if (gone.first > expected && gone_.size() + ranges.size() > options_.buffer)  // what is next always has room
+  // A declaration of the next expected number is accepted even if the buffer is full.
+  if (gone.first > expected && gone_.size() + ranges.size() > options_.buffer)
     return out.emit(violation("beyond_window", sender(stream), expected, gone.first));
   ranges.add(gone.first, gone.below);
   drain(view, stream, out);
 }
 
-/// Passes over what is next and gone. What has come of it nevertheless is handed over.
+/// Skips the stream's next numbers if they were declared lost. It stops at a message that has arrived nevertheless, so
+/// that this one is delivered.
 void CausalLayer::pass_over(const CausalStream& stream, Outbox& out) {
   const auto gone = gone_.find(stream);
   if (gone == gone_.end()) return;
@@ -70,7 +72,7 @@ void CausalLayer::declare_gone(AgentId to, const CausalStream& stream, std::uint
   out.send(to, share(std::move(gone)));
 }
 
-/// Must be called before something is added to the declarations that are repeated later.
+/// Starts the timer for postponed declarations. Call it before adding one.
 void CausalLayer::declare_later(Outbox& out) {
   if (!has_undeclared()) out.set_timer_after_send(timer(kDeclare), options_.again);
 }
@@ -84,7 +86,7 @@ void CausalLayer::declare_again(const View& view, Outbox& out) {
   for (const AgentId to : std::exchange(unpermitted_, {})) out.send(to, permit(view));
 }
 
-// What layers outside have to say.
+// Notices from the outer layers.
 
 void CausalLayer::on_own(const View& view, const Message& message, Outbox& out) {
   if (const auto* notice = message.body->as<DeliveryNotice>()) return on_notice(view, *notice, out);
@@ -92,8 +94,8 @@ void CausalLayer::on_own(const View& view, const Message& message, Outbox& out) 
   if (!turns_.hear(*message.body)) forward(view, message, out);
 }
 
-/// What was given up is declared gone: at once, as others wait for it, or later when there was no room, or when a
-/// declaration has been given up as well.
+/// Declares a message lost if the reliable layer has given it up. This is done immediately, because receivers wait for
+/// it, unless that layer had no room or the lost message was itself a declaration.
 void CausalLayer::on_notice(const View& view, const DeliveryNotice& notice, Outbox& out) {
   const bool lost = notice.state != "delivered";
   const CausalHeader header(*notice.body);
@@ -131,7 +133,8 @@ bool CausalLayer::on_control_notice(const View& view, const DeliveryNotice& noti
   return true;
 }
 
-/// A receiver that has lost its memory waits in each stream for its beginning.
+/// Tells a receiver that has restarted without state where each stream continues. It would otherwise wait for the
+/// stream's first message.
 void CausalLayer::on_forgotten(const View& view, const DeliveryForgotten& forgotten, Outbox& out) {
   std::map<CausalStream, std::vector<std::uint64_t>> awaited;
   for (const RecordPtr& body : forgotten.awaited)
@@ -148,11 +151,12 @@ void CausalLayer::on_forgotten(const View& view, const DeliveryForgotten& forgot
       continue_stream(count.stream(), count.count);
   if (counts_unicasts_) return;
   continue_stream({forgotten.to, 1, view.self}, unicasts_.last(forgotten.to));
-  out.send(forgotten.to, permit(view));  // a message that it gets again may await one that its former life had
+  // A retransmitted message may need a permit that the previous incarnation received.
+  out.send(forgotten.to, permit(view));
 }
 
-// Asking. A missing message is usually on its way. The answer to a question replaces an announcement that did not
-// arrive, and its acknowledgement ends the backoff of the sender's reliable layer.
+// Questions about missing messages, which are usually just in flight. The answer replaces a lost announcement of a
+// restart, and its acknowledgement ends the backoff of the sender's reliable layer.
 
 void CausalLayer::ask_later(Outbox& out) {
   if (asking_ || waiting_.empty() || !turns_.carried()) return;
