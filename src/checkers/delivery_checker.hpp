@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <optional>
 #include <string>
 
@@ -74,6 +75,12 @@ class DeliveryChecker : public Checker {
     verdict.values.emplace_back("violations", violations_);
     if (violations_ > 1) verdict.detail += fmt::format("; {} violations in all", violations_);
     return verdict;
+  }
+  /// Adds the counts to a verdict. `cases.held` includes the comparisons that have failed.
+  Verdict with_comparisons(Verdict result, CaseCounts cases) const {
+    cases.violated = violations_;
+    cases.held -= std::min(cases.held, violations_);
+    return with_cases(std::move(result), cases);
   }
 
  private:

@@ -55,11 +55,12 @@ class ConversationScope {
 class Incarnations {
  public:
   /// With `ignore_restarts`, every agent stays in its first incarnation.
-  Incarnations(const Roster& roster, bool ignore_restarts) : restarts_(roster.size(), 0), ignore_(ignore_restarts) {}
+  Incarnations(const Roster& roster, bool ignore_restarts)
+      : roster_(&roster), restarts_(roster.size(), 0), ignore_(ignore_restarts) {}
 
   /// Returns true if the event begins a new incarnation of its agent.
   bool observe(const Event& event) {
-    if (ignore_ || !FaultTimeline::loses_state(event)) return false;
+    if (ignore_ || !loses_state_in(event, *roster_, StateOwner::delivery_layers)) return false;
     restarts_[index(event.agent)]++;
     return true;
   }
@@ -67,6 +68,7 @@ class Incarnations {
   std::uint8_t of(AgentId id) const { return static_cast<std::uint8_t>(restarts_[index(id)] % 255 + 1); }
 
  private:
+  const Roster* roster_;
   std::vector<std::uint32_t> restarts_;
   bool ignore_;
 };

@@ -37,9 +37,9 @@ class OrderChecker : public DeliveryChecker {
     }
   }
   Verdict conclude(const RunEnd&) final {
-    return verdict(fmt::format("{} copies of messages received, none after a later one of its {}{}", received_, what_,
-                               rule_.clauses()),
-                   received_ + rule_.judged());
+    const std::string detail = fmt::format("{} copies of messages received, none after a later one of its {}{}",
+                                           received_, what_, rule_.clauses());
+    return with_comparisons(verdict(detail, received_ + rule_.judged()), {.held = compared_ + rule_.judged()});
   }
 
  protected:
@@ -62,8 +62,9 @@ class OrderChecker : public DeliveryChecker {
     std::uint32_t received = 0;  ///< or exempt from this order
   };
   struct Last {
-    std::uint64_t number = 0;
-    EventPlace in;
+    std::uint64_t life = 0, number = 0;
+    Time at{};
+    std::uint64_t event = 0;  ///< the receiver's
   };
   /// The last messages of one receiver: a hash table with open addressing.
   class LastMessages {
@@ -111,12 +112,15 @@ class OrderChecker : public DeliveryChecker {
         fail(fmt::format("{} was handed {} at {:.6f} s without {} of the same {}, {}", roster().name(event.agent),
                          text(message), seconds(event.time), text(*gap), what_, *why),
              about(event, message));
-    Last& last = last_[index(event.agent)].of(message, lane);
-    if (message.number > last.number) return void(last = {message.number, event});
+    Last& last = last_[index(event.agent)].of({message.author, gaps_.first_life(message), 0}, lane);
+    compared_ += last.number > 0;
+    if (std::tie(message.life, message.number) > std::tie(last.life, last.number))
+      return void(last = {message.life, message.number, event.time, event.number});
     Subject both = about(event, message);
-    both.events.insert(both.events.begin(), last.in);
-    fail(fmt::format("{} was handed {} at {:.6f} s, after message {} of the same {}", roster().name(event.agent),
-                     text(message), seconds(event.time), last.number, what_),
+    both.events.insert(both.events.begin(), place_of(last.at, event.agent, last.event));
+    fail(fmt::format("{} was handed {} at {:.6f} s, after message {} of the same {}{}", roster().name(event.agent),
+                     text(message), seconds(event.time), last.number, what_,
+                     last.life == message.life ? "" : ", which was sent after a restart"),
          std::move(both));
   }
 
@@ -128,6 +132,7 @@ class OrderChecker : public DeliveryChecker {
   CopyBook<Copy> book_;
   std::vector<LastMessages> last_;  ///< by receiver
   std::uint64_t received_ = 0;
+  std::uint64_t compared_ = 0;  ///< receipts that followed another one of their lane
 };
 
 }  // namespace conclave

@@ -68,6 +68,16 @@ inline constexpr std::string_view kUnfinishedWork = "unfinished";    ///< it had
 inline constexpr std::string_view kFailedWork = "failed";            ///< it was given up or lost
 inline constexpr std::string_view kUnstartedWork = "never_started";  ///< it was offered, and its owner never began it
 
+/// A checker's cases by their result. Only `held` is evidence for the property.
+struct CaseCounts {
+  std::uint64_t held = 0;  ///< and could have failed
+  std::uint64_t violated = 0;
+  std::uint64_t excused = 0;      ///< the property demands nothing of them, for example because of a fault
+  std::uint64_t undecided = 0;    ///< the run ended before their deadline, or does not show their result
+  Time decided_at = kStartOfRun;  ///< the latest deadline of an undecided case, if one has a deadline
+  Time unserved_since = kNever;   ///< of a liveness check, if the system has stopped serving
+};
+
 struct Verdict {
   bool holds = true;
   std::string detail;                     ///< the story: what was checked, or what went wrong, when and where
@@ -79,7 +89,14 @@ struct Verdict {
   /// The property is an upper bound that a run without cases meets, so a count of 0 does not make the check vacuous.
   bool holds_without_cases = false;
   std::string reworded{};  ///< `detail` in the manual's terms, if it must keep other words; the console prints it
+  /// Without it, each of `judged` counts as a case that could have failed.
+  std::optional<CaseCounts> cases{};
 };
+
+inline Verdict with_cases(Verdict verdict, const CaseCounts& cases) {
+  verdict.cases = cases;
+  return verdict;
+}
 
 class Checker : public Observer {
  public:

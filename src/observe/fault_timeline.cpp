@@ -10,6 +10,14 @@
 
 namespace conclave {
 
+bool loses_state_in(FaultEffect restart, const Roster& roster, AgentId id, StateOwner owner) {
+  if (restart != FaultEffect::restarted_from_disk) return restart == FaultEffect::restarted_without_state;
+  const ComponentInfo* protocol = find_component(ProtocolKind::kName, roster.group_of(id).protocol);
+  if (!protocol || !protocol->persists) return owner == StateOwner::protocol;
+  // A user's protocol may itself be the one that deduplicates and orders.
+  return owner == StateOwner::delivery_layers && protocol->built_in;
+}
+
 FaultTimeline::FaultTimeline(const RunFacts& facts)
     : roster_(&facts.roster), shared_(facts.faults ? &facts.faults->timeline() : nullptr) {}
 
@@ -71,13 +79,10 @@ void FaultTimeline::end(AgentId id, Downtime::Cause cause, Time at, FaultEffect 
   });
   Downtime& ended = open == all.rend() ? all.emplace_back(Downtime{cause, {at, at}}) : *open;
   ended.window.until = at;
-  if (restart == FaultEffect::restarted_from_disk) {
-    const ComponentInfo* protocol = find_component(ProtocolKind::kName, roster_->group_of(id).protocol);
-    ended.work_kept = protocol && protocol->persists ? Downtime::WorkKept::started : Downtime::WorkKept::none;
-  }
+  if (restart == FaultEffect::restarted_from_disk) ended.work_kept = Downtime::WorkKept::started;
+  if (loses_state_in(restart, *roster_, id, StateOwner::protocol)) ended.work_kept = Downtime::WorkKept::none;
   if (restart != FaultEffect::restarted_without_state) return;
   ended.state_lost = true;
-  ended.work_kept = Downtime::WorkKept::none;
   // The crashes of behaviours further inside end with their instances. A new instance reports one that still lasts.
   for (Downtime& inner : all)
     if (inner.cause == cause && inner.window.until == kNever) inner.window.until = at;
@@ -127,6 +132,13 @@ bool FaultTimeline::lost_state(AgentId id, TimeWindow during) const {
   const auto all = downtimes(id);
   return std::any_of(all.begin(), all.end(),
                      [&](const Downtime& one) { return one.state_lost && during.contains(one.window.until); });
+}
+
+bool FaultTimeline::lost_state(AgentId id, TimeWindow during, StateOwner owner) const {
+  return std::ranges::any_of(downtimes(id), [&](const Downtime& one) {
+    if (one.work_kept == Downtime::WorkKept::all || !during.contains(one.window.until)) return false;
+    return one.state_lost || loses_state_in(FaultEffect::restarted_from_disk, *roster_, id, owner);
+  });
 }
 
 bool FaultTimeline::loses_state(const Event& event) {

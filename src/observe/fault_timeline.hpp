@@ -9,6 +9,7 @@
 // constructed from the RunFacts.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <set>
 #include <span>
@@ -32,6 +33,18 @@ struct Impairment {
   TimeWindow window;  ///< as planned
   Time noticed;       ///< when it first had an effect
 };
+
+/// The part of an agent's stack whose state a checker follows.
+enum class StateOwner : std::uint8_t { protocol, delivery_layers };
+
+/// Whether the restart leaves that part of the agent without its state. A restart from disk restores only the one
+/// component that uses the disk, so a bidder forgets its tasks although its durable layer keeps its messages.
+bool loses_state_in(FaultEffect restart, const Roster& roster, AgentId id, StateOwner owner);
+/// The same for any event.
+inline bool loses_state_in(const Event& event, const Roster& roster, StateOwner owner) {
+  const FaultEffect effect = fault_effect(event);
+  return effect != FaultEffect::none && loses_state_in(effect, roster, event.agent, owner);
+}
 
 /// Queries see the events observed so far, so they are exact up to the time of the latest one.
 class FaultTimeline {
@@ -62,6 +75,8 @@ class FaultTimeline {
   Time up_since(AgentId id, Time at) const;
   /// True if the agent restarted without its state within the window.
   bool lost_state(AgentId id, TimeWindow during) const;
+  /// The same for a part of it; see loses_state_in().
+  bool lost_state(AgentId id, TimeWindow during, StateOwner owner) const;
   /// In the order of their starts. Periods with different causes can overlap.
   std::span<const Downtime> downtimes(AgentId id) const;
   /// Only those that have had an effect, in that order.

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/packed_table.hpp"
+#include "observe/deadline_clock.hpp"
 #include "observe/served_work.hpp"
 
 namespace conclave {
@@ -91,18 +92,19 @@ std::optional<Time> lost_by_owner(const WorkUnit& unit, const FaultTimeline& fau
 
 Time work_deadline(const WorkUnit& unit, Duration within, Time heal_at, const FaultTimeline& faults, AgentId partner) {
   if (unit.deferred) return kNever;
-  Time due = std::max(unit.offered, heal_at) + within;
-  for (Time before = kNever; due != before;) {
-    before = due;
-    for (const AgentId id : {unit.owner, partner})
-      for (const Downtime& downtime : faults.downtimes(id)) {
-        const auto [from, until] = downtime.window;
-        if (from > due || from >= unit.ended || until <= unit.offered) continue;
-        if (until == kNever || (id == unit.owner && is_lost_in(unit, downtime))) return kNever;
-        due = std::max(due, until + within);
-      }
+  DeadlineClock bound(std::max(unit.offered, heal_at), within);
+  std::span<const Downtime> own = faults.downtimes(unit.owner), partners = faults.downtimes(partner);
+  while (!own.empty() || !partners.empty()) {
+    const bool is_own = partners.empty() || (!own.empty() && own.front().window.from <= partners.front().window.from);
+    std::span<const Downtime>& rest = is_own ? own : partners;
+    const Downtime& downtime = rest.front();
+    rest = rest.subspan(1);
+    if (downtime.window.until <= unit.offered) continue;
+    if (downtime.window.from > bound.due() || downtime.window.from >= unit.ended) break;
+    if (is_own && is_lost_in(unit, downtime)) return kNever;
+    bound.interrupt(downtime.window);
   }
-  return due;
+  return bound.due();
 }
 
 void WorkAccount::declare(std::optional<TimeWindow> period) {

@@ -115,8 +115,8 @@ class WorkAccount {
 /// and any crash or outage those that it has not taken up.
 std::optional<Time> lost_by_owner(const WorkUnit& unit, const FaultTimeline& faults, Time end);
 
-/// When a unit must have ended: `within` after its offer, after `heal_at`, and after each downtime of its owner or of
-/// `partner` that begins before then. kNever if such a downtime has no end or loses the unit, or if it is deferred.
+/// When a unit must have ended: `within` after its offer and after `heal_at`, on a DeadlineClock that the downtimes of
+/// its owner and of `partner` interrupt. kNever if such a downtime has no end or loses the unit, or if it is deferred.
 Time work_deadline(const WorkUnit& unit, Duration within, Time heal_at, const FaultTimeline& faults,
                    AgentId partner = kNobody);
 

@@ -170,9 +170,17 @@ class MainCheck final : public Checker, public TimeDemand {
   Verdict conclude(const RunEnd& end) override {
     if (returned_.empty()) return {.detail = "no agent has a main()", .judged = 0};
     const std::vector<AgentId> late = end.interrupted ? std::vector<AgentId>() : running(end.at);
+    CaseCounts cases;
+    for (const auto& [id, returned] : returned_) {
+      std::uint64_t& unreturned = end.interrupted ? cases.undecided : cases.violated;
+      (returned ? cases.held : faults_.live(id, end.at) ? unreturned : cases.excused)++;
+    }
+    if (cases.excused == returned_.size())
+      return {.detail = "no main() has returned, and no agent with one is live", .judged = 0, .cases = cases};
     if (late.empty())
       return {.detail = end.interrupted ? "the run was interrupted" : "main() of every live agent has returned",
-              .judged = returned_.size()};
+              .judged = returned_.size(),
+              .cases = cases};
     const std::string others = late.size() > 1 ? " and of " + counted(late.size() - 1, "other agent") : "";
     return {.holds = false,
             .detail = fmt::format("main() of {}{} has not returned by {}", roster_.name(late.front()), others,
@@ -180,7 +188,8 @@ class MainCheck final : public Checker, public TimeDemand {
             .judged = returned_.size(),
             .subject = {.agents = {late.front()}},
             .kind = "unreturned",
-            .values = {{"count", late.size()}}};
+            .values = {{"count", late.size()}},
+            .cases = cases};
   }
 
  private:
@@ -233,12 +242,13 @@ void declare_code_checks() {
       {.name = kPythonWarningCheck,
        .family = "any",
        .summary = "no Python code causes a warning, such as for a deadlock or a missing `await`",
-       .about = "`conclave explore --strict` adds this check to a scenario with `python`.",
+       .about = "`conclave explore --strict` adds this check to a scenario with `python`. A case is an agent.",
        .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
   declare_code_check<MainCheck>(
       {.name = kMainCheck,
        .family = "any",
        .summary = "`main` of every live Python agent returns before the run ends",
+       .about = "A case is the `main` of an agent. One that has not returned is excused if its agent is not live.",
        .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 }
 

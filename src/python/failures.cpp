@@ -165,7 +165,7 @@ void declare_exception_check(Library& library) {
   const ComponentInfo info{.name = kExceptionCheck,
                            .family = "any",
                            .summary = "no Python code raises an exception that it does not handle",
-                           .about = "Every scenario with `python` has this check.",
+                           .about = "Every scenario with `python` has this check. A case is an agent.",
                            .traits = {.idle_when_silent = true}};
   CheckerCatalog::declare(info, NoOptions::params(), [&library](const Value& written, Diagnostics& diagnostics) {
     NoOptions::params().read(written, nullptr, diagnostics);

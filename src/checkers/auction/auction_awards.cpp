@@ -161,6 +161,7 @@ const bool registered = CheckerCatalog::add<AuctionAwards>(
     {.name = "auction_awards",
      .family = "auction",
      .summary = "the best bid wins and is promised what the mechanism says",
+     .about = "A case is an award of a single task, or the decision not to buy it.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

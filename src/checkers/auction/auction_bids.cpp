@@ -145,6 +145,7 @@ const bool registered = CheckerCatalog::add<AuctionBids>(
     {.name = "auction_bids",
      .family = "auction",
      .summary = "accepted bids were on time, authentic, and one per bidder",
+     .about = "A case is a bid that an honest auctioneer has scored.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -93,6 +93,7 @@ const bool registered = CheckerCatalog::add<AuctionDeletion>(
     {.name = "auction_deletion",
      .family = "auction",
      .summary = "no losing bid decides who wins",
+     .about = "A case is an auction that is repeated without one losing bid.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

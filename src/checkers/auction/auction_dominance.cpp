@@ -216,6 +216,7 @@ const bool registered = CheckerCatalog::add<AuctionDominance>(
     {.name = "auction_dominance",
      .family = "auction",
      .summary = "truthfulness: no other price earns a bidder more than its true cost",
+     .about = "A case is another price that is tried for a bid.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

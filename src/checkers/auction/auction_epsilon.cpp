@@ -96,6 +96,7 @@ const bool registered = CheckerCatalog::add<AuctionEpsilon>(
     {.name = "auction_epsilon",
      .family = "auction",
      .summary = "at the final prices no bidder could gain more than epsilon with another task",
+     .about = "A case is an honest bidder at the final prices of an auction.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

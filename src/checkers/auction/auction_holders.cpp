@@ -29,7 +29,7 @@ class AuctionHolders final : public Checker {
   EventKinds interests() const override { return stalls_.interests(); }
 
   void observe(const Event& event) override {
-    if (FaultTimeline::loses_state(event))
+    if (loses_state_in(event, roster_, StateOwner::protocol))
       for (auto next = open_.begin(); next != open_.end();) release(TaskName((next++)->first), event);
     if (stalls_.observe(event)) return;
     if (!roster_.truthful(event.agent)) return void(byzantine_held_ += event.record->as<TaskHeld>() != nullptr);
@@ -59,8 +59,9 @@ class AuctionHolders final : public Checker {
              {{bidder, task.first}, {{"task", task.second}}, {said}});
     if (violation_) return violation_.verdict(held_);
     if (held_ == 0 && byzantine_held_ > 0)
-      return {true, fmt::format("{} times a task was held, only by Byzantine bidders", byzantine_held_),
-              byzantine_held_};
+      return with_cases(
+          {true, fmt::format("{} times a task was held, only by Byzantine bidders", byzantine_held_), byzantine_held_},
+          {.excused = byzantine_held_});
     if (held_ == 0) return {false, "no bidder has ever held a task", 0};
     return {true, fmt::format("{} times a task was held, never by two at once", held_), held_};
   }
@@ -155,6 +156,7 @@ const bool registered = CheckerCatalog::add<AuctionHolders>(
     {.name = "auction_holders",
      .family = "auction",
      .summary = "no task is held by two bidders at once",
+     .about = "A case is a task that an honest bidder begins to hold.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

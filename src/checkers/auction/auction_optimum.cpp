@@ -155,6 +155,7 @@ const bool registered = CheckerCatalog::add<AuctionOptimum>(
     {.name = "auction_optimum",
      .family = "auction",
      .summary = "assignments of several tasks are as near to the best as their mechanism claims; VCG payments",
+     .about = "A case is an assignment by `vcg` or `bertsekas`.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

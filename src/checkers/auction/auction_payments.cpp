@@ -149,6 +149,7 @@ const bool registered = CheckerCatalog::add<AuctionPayments>(
     {.name = "auction_payments",
      .family = "auction",
      .summary = "a fulfilled contract is paid once as awarded, between cost and reserve",
+     .about = "A case is a payment, or the decision not to buy a task.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

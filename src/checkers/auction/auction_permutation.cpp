@@ -77,6 +77,7 @@ const bool registered = CheckerCatalog::add<AuctionPermutation>(
     {.name = "auction_permutation",
      .family = "auction",
      .summary = "the order of arrival decides nothing",
+     .about = "A case is the first award of a task.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -1,6 +1,6 @@
 // Every task ends: a truthful auctioneer reports it done or failed, once, within the time that it has promised when it
 // called for bids. That is a promise about its own timers and does not hang on the network. What is due after the end
-// of the run is not judged. With `within`, a task must also be done that soon after its request.
+// of the run is not judged. With `within`, a task must also be done that soon after its request or heal_at.
 //
 // Both times start again when an auctioneer comes back after being down. A task that it lost with its state is excused.
 
@@ -14,6 +14,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "observe/auction/task_work.hpp"
+#include "observe/deadline_tally.hpp"
 #include "observe/work_recorder.hpp"
 #include "words/auction/missed.hpp"
 #include "words/auction/task_queued.hpp"
@@ -31,12 +32,13 @@ class AuctionProgress final : public Checker {
           Params<Options>()
               .add("done", &Options::done,
                    "share of the tasks that must be done; a task that still waits for a retry counts as not done")
-              .add("within", &Options::within, "time from its request within which every task must be done");
+              .add("within", &Options::within,
+                   "time within which every task must be done, from its request or from `heal_at`");
       return table;
     }
   };
   AuctionProgress(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), options_(options), work_(facts) {}
+      : roster_(facts.roster), options_(options), work_(facts), tally_(facts, work_->timeline()) {}
 
   EventKinds interests() const override { return work_->interests(); }
 
@@ -76,7 +78,21 @@ class AuctionProgress final : public Checker {
         note_not_done(task, *due.put_off);
       }
     }
-    if (options_.within && !end.interrupted) check_open_tasks(end.at);
+    const auto tasks = [this](Time at, const WorkAccount::Visit& visit) {
+      work_->account().each_listed(at, [&](const WorkUnit& task) {
+        if (roster_.truthful(task.owner)) visit(task);
+      });
+    };
+    if (!end.interrupted)
+      tasks(end.at, [&](const WorkUnit& task) {
+        if (task.state == WorkState::open) check_open_task(task, end.at);
+      });
+    tally_.look_for_stop(tasks, end.at);
+    return with_cases(worded_verdict(waiting, excused), tally_.cases());
+  }
+
+ private:
+  Verdict worded_verdict(std::uint64_t waiting, std::uint64_t excused) const {
     const std::uint64_t judged = done_ + failed_ + waiting;
     if (violation_) return violation_.verdict(judged);
     if (judged == 0) return {false, "no task has ended", 0};
@@ -93,7 +109,6 @@ class AuctionProgress final : public Checker {
     return {true, std::move(detail), judged};
   }
 
- private:
   /// The deadline of something that an auctioneer began in `since`, after its downtimes; kNever if it is excused.
   Time extended(const EventPlace& since, Time deadline) const {
     const WorkUnit promise{.owner = since.agent, .offered = since.time, .started = since.time};
@@ -101,18 +116,24 @@ class AuctionProgress final : public Checker {
   }
 
   Time deadline(const WorkUnit& task) const {
-    return work_deadline(task, *options_.within, kStartOfRun, work_->timeline());
+    return options_.within ? tally_.deadline(task, *options_.within) : kNever;
   }
 
   void on_closed(const Event& event, const TaskClosed& closed) {
     const TaskName task{event.agent, closed.task};
-    if (closed.withdrawn) return void(due_.erase(task));
+    if (closed.withdrawn) return tally_.add_excused(due_.erase(task));
     const auto due = due_.find(task);
     if (due == due_.end())
       return violation_.note(
           fmt::format("task {} of {} has ended again, or was never called", closed.task, roster_.name(event.agent)),
           {{event.agent}, {{"task", closed.task}}, {event}});
-    if (const Time at = extended(due->second.called, due->second.at); event.time > at)
+    const Time at = extended(due->second.called, due->second.at);
+    const WorkUnit& unit = work_->called().at(task);
+    if (options_.within && !closed.done)
+      tally_.add_violated();
+    else
+      tally_.add(unit, std::min(at, deadline(unit)), event.time);
+    if (event.time > at)
       fail(fmt::format("task {} of {} ended only at {:.6f} s, due at {:.6f} s", closed.task, roster_.name(event.agent),
                        seconds(event.time), seconds(at)),
            {{event.agent}, {{"task", closed.task}}, {due->second.called, event}}, kLateWork, at);
@@ -132,24 +153,30 @@ class AuctionProgress final : public Checker {
          {{event.agent}, {{"task", closed.task}}, {task.event, event}}, closed.done ? kLateWork : kFailedWork, due);
   }
 
-  void check_open_tasks(Time end) {
-    work_->account().each_listed(end, [&](const WorkUnit& task) {
-      if (violation_ || task.state != WorkState::open || !roster_.truthful(task.owner)) return;
-      const Time due = deadline(task);
-      if (due >= end) return;
-      if (!task.taken_up) {
-        const std::uint64_t request = work_->request_of({task.owner, task.number});
-        return fail(fmt::format("request {} of {}, offered at {:.6f} s, was never taken up", request,
-                                roster_.name(task.owner), seconds(task.offered)),
-                    {{task.owner}, {{"request", request}}, {}}, kUnstartedWork, due);
-      }
-      const bool called = task.started != kNever;
-      Subject about{{task.owner}, {{"task", task.number}}, {}};
-      if (called) about.events.push_back(task.event);
-      fail(fmt::format("task {} of {} was not done within {} of its request at {:.6f} s", task.number,
-                       roster_.name(task.owner), rounded(*options_.within), seconds(task.offered)),
-           std::move(about), called ? kUnfinishedWork : kUnstartedWork, due);
-    });
+  /// The auctioneer's own timer can still end a task at the instant that it has promised.
+  void count_open_task(WorkUnit task, Time end) {
+    const auto promise = due_.find({task.owner, task.number});
+    const Time promised = promise == due_.end() ? kNever : extended(promise->second.called, promise->second.at);
+    if (promise == due_.end()) task.deferred = !lost_by_owner(task, work_->timeline(), end) && deadline(task) == kNever;
+    tally_.add(task, std::min(deadline(task), promised == end ? end + Duration(1) : promised), end);
+  }
+
+  void check_open_task(const WorkUnit& task, Time end) {
+    count_open_task(task, end);
+    const Time due = deadline(task);
+    if (violation_ || due > end) return;
+    if (!task.taken_up) {
+      const std::uint64_t request = work_->request_of({task.owner, task.number});
+      return fail(fmt::format("request {} of {}, offered at {:.6f} s, was never taken up", request,
+                              roster_.name(task.owner), seconds(task.offered)),
+                  {{task.owner}, {{"request", request}}, {}}, kUnstartedWork, due);
+    }
+    const bool called = task.started != kNever;
+    Subject about{{task.owner}, {{"task", task.number}}, {}};
+    if (called) about.events.push_back(task.event);
+    fail(fmt::format("task {} of {} was not done within {} of its request at {:.6f} s", task.number,
+                     roster_.name(task.owner), rounded(*options_.within), seconds(task.offered)),
+         std::move(about), called ? kUnfinishedWork : kUnstartedWork, due);
   }
 
   void note_not_done(const TaskName& task, const EventPlace& said) {
@@ -170,6 +197,7 @@ class AuctionProgress final : public Checker {
   const Roster& roster_;
   const Options options_;
   WorkView<AuctionTaskWork> work_;
+  DeadlineTally tally_;
   std::map<TaskName, Due> due_;  ///< of tasks that have not ended
   std::uint64_t done_ = 0;
   std::uint64_t failed_ = 0;
@@ -181,6 +209,7 @@ const bool registered = CheckerCatalog::add<AuctionProgress>(
     {.name = "auction_progress",
      .family = "auction",
      .summary = "every task is done or reported failed in time",
+     .about = "A case is a task of an honest auctioneer. One that waits for a retry is undecided.",
      .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "done: 0%, within: null"},
                 .idle_when_silent = true}});
 

@@ -214,6 +214,7 @@ const bool registered = CheckerCatalog::add<AuctionTrust>(
     {.name = "auction_trust",
      .family = "auction",
      .summary = "every timely bid is considered and paid by the rule; also checks Byzantine auctioneers",
+     .about = "A case is a sealed bid that has reached its auctioneer.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

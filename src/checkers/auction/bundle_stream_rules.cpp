@@ -37,7 +37,7 @@ Time undisturbed_since(const BundleStreamLog::GroupLog& group, const FaultTimeli
 }
 
 bool still_holds(const BundleStreamLog::Win& win, const FaultTimeline& faults, Time end) {
-  return win.left == kNever && !faults.lost_state(win.won.agent, {win.won.time, end});
+  return win.left == kNever && !faults.lost_state(win.won.agent, {win.won.time, end}, StateOwner::protocol);
 }
 
 }  // namespace
@@ -64,7 +64,7 @@ std::string judge_bundle_stream(const BundleStreamLog::GroupLog& group, const Ro
     for (const EventPlace& wanted : task.wanted) {
       const Time since = std::max({undisturbed, task.changed, busy_until[wanted.agent]});
       if (since >= end.at - group.rules->allocates_within || !faults.live(wanted.agent, end.at) ||
-          faults.lost_state(wanted.agent, {wanted.time, end.at}))
+          faults.lost_state(wanted.agent, {wanted.time, end.at}, StateOwner::protocol))
         continue;
       violation.note(fmt::format("nobody has task {}, which {} wants and has had room for since {:.6f} s", number,
                                  roster.name(wanted.agent), seconds(since)),

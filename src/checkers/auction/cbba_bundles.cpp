@@ -77,7 +77,10 @@ class CbbaBundles final : public Checker, public TcpStalls {
     const std::size_t judged = (members_.empty() ? 0 : 1) + streams_.groups().size();
     if (violation_) return violation_.verdict(judged);
     if (judged == 0) return {false, "no agent has begun", 0};
-    return {true, story, judged};
+    std::size_t idle = !members_.empty() &&
+                       std::ranges::none_of(members_, [](const auto& member) { return bool(member.second.agreed); });
+    for (const auto& [first, group] : streams_.groups()) idle += group.tasks.empty();
+    return with_cases({true, story, judged}, {.held = judged - idle, .excused = idle});
   }
 
  private:
@@ -203,6 +206,7 @@ const bool registered = CheckerCatalog::add<CbbaBundles>(
     {.name = "cbba_bundles",
      .family = "auction",
      .summary = "no task taken twice or forgotten, a promised share of the optimum, within N D rounds",
+     .about = "A case is a group in which an agent has agreed on a bundle, or which was offered a task.",
      .traits = {.checker = {.property = PropertyKind::safety},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::group}}});

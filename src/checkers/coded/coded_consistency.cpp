@@ -102,7 +102,8 @@ const bool registered = CheckerCatalog::add<CodedConsistency>(
      .family = "coded",
      .summary = "honest members deliver the same payload for a root, once, or all reject it",
      .about = "Compares what honest members decode for each signed root. If the origin is honest, that must be the "
-              "payload that it encoded. A member that never gets enough fragments is not judged.",
+              "payload that it encoded. A member that never gets enough fragments is not judged. A case is a root that "
+              "an honest member delivers or rejects.",
      .example = "checks: [coded_consistency]",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 

@@ -40,6 +40,8 @@ class Accountability final : public Checker {
 
   void observe(const Event& event) override {
     if (FaultTimeline::loses_state(event)) lost_state_.insert(event.agent);
+    any_active_ =
+        any_active_ || (!event.record->as<FaultInjected>() && roster_.truthful(event.agent) && may_accuse(event.agent));
     const auto* accused = event.record->as<Accused>();
     if (!accused || !roster_.truthful(event.agent) || violation_) return;
     accusations_++;
@@ -67,7 +69,7 @@ class Accountability final : public Checker {
                                      caught_.size(), faulty, accusations_, proven_);
     detail += stake_caught();
     if (caught_.size() < least_) return {false, detail + fmt::format("; at least {} were expected", least_), judged};
-    return {true, std::move(detail), judged};
+    return with_cases({true, std::move(detail), judged}, {.held = any_active_ ? judged : 0});
   }
 
  private:
@@ -100,6 +102,7 @@ class Accountability final : public Checker {
   Court court_;
   std::set<AgentId> caught_;
   std::set<AgentId> lost_state_;
+  bool any_active_ = false;
   std::uint64_t accusations_ = 0;
   std::uint64_t proven_ = 0;
   Violation violation_;
@@ -109,6 +112,7 @@ const bool registered = CheckerCatalog::add<Accountability>(
     {.name = "accountability",
      .family = "consensus",
      .summary = "only Byzantine agents are accused, and transferable evidence verifies",
+     .about = "A case is an honest replica that can accuse others, unless none of them does anything.",
      .traits = {.checker = {.property = PropertyKind::safety, .search_options = "least: 0"},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::run}}});

@@ -28,7 +28,8 @@ class Agreement final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(decisions_);
     if (decisions_ == 0) return {true, "nothing was judged: no honest replica has decided anything", decisions_};
-    return {true, fmt::format("{} decisions on {} slots, none in conflict", decisions_, slots_), decisions_};
+    return with_cases({true, fmt::format("{} decisions on {} slots, none in conflict", decisions_, slots_), decisions_},
+                      {.held = decisions_ - slots_});
   }
 
  private:
@@ -71,6 +72,7 @@ const bool registered =
     CheckerCatalog::add<Agreement>({.name = "agreement",
                                     .family = "consensus",
                                     .summary = "no two honest replicas decide different values for one slot",
+                                    .about = "A case is a decision for a slot that has been decided before.",
                                     .traits = {.checker = {.property = PropertyKind::safety},
                                                .idle_when_silent = true,
                                                .instance = {.part = JudgedPart::group}}});

@@ -204,6 +204,7 @@ const bool registered =
     CheckerCatalog::add<Belief>({.name = "belief",
                                  .family = "consensus",
                                  .summary = "results that honest clients accept are correct",
+                                 .about = "A case is a result that an honest client accepts.",
                                  .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -267,6 +267,7 @@ const bool registered = CheckerCatalog::add<Certificates>(
     {.name = "certificates",
      .family = "consensus",
      .summary = "every certificate holds the votes of a quorum, and honest replicas vote once",
+     .about = "A case is a vote or certificate of an honest replica.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -69,6 +69,7 @@ const bool registered = CheckerCatalog::add<Commitment>(
     {.name = "commitment",
      .family = "consensus",
      .summary = "messages that need agreement are accepted only in the agreed form",
+     .about = "A case is a message that an honest agent's layer accepts.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

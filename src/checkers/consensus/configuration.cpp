@@ -206,7 +206,8 @@ const bool registered = CheckerCatalog::add<ConfigurationOrder>(
      .summary = "replicas apply the planned changes of members in order, and in the same slots",
      .about = "For a group with `members` or `changes`. Fails if an honest replica uses a configuration before the "
               "previous one is decided, or decides a slot with another configuration than the log gives. Where leaders "
-              "rotate, it also fails if two honest replicas propose in the same view of a slot.",
+              "rotate, it also fails if two honest replicas propose in the same view of a slot. A case is an event of "
+              "an honest replica that depends on the group's members.",
      .traits = {.checker = {.property = PropertyKind::safety},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::group}}});

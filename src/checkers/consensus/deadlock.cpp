@@ -19,7 +19,10 @@
 #include "core/component.hpp"
 #include "core/group_stack.hpp"
 #include "core/run_end.hpp"
+#include "observe/consensus/request_work.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/service_stop.hpp"
+#include "observe/work_recorder.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 
@@ -46,6 +49,7 @@ class Deadlock final : public Checker {
         stop_at_(facts.stop_at),
         quiet_(options.quiet.value_or(default_quiet(facts))),
         timeline_(facts),
+        requests_(facts.work ? &facts.work->source<RequestWork>(facts) : nullptr),
         plain_replica_(facts.roster.size()) {
     std::set<const Group*> serving;
     for (const Group& group : roster_.groups())
@@ -70,7 +74,7 @@ class Deadlock final : public Checker {
       asked_++;
       add_open({{event.agent, issued->request}, event}, event.time);
     } else if (const auto* completed = event.record->as<RequestCompleted>()) {
-      open_.erase({event.agent, completed->request});
+      completed_ += open_.erase({event.agent, completed->request});
     } else if (event.record->as<PhaseTimedOut>()) {
       note(event.time, false);
       backs_off_ = true;
@@ -85,6 +89,7 @@ class Deadlock final : public Checker {
       return {false,      fmt::format("nothing was left to do at {:.6f} s: {}", seconds(end.at), open_text()),
               asked_,     oldest(),
               "deadlock", {{"open", open_.size()}, {"since_ns", end.at}}};
+    const CaseCounts counts = cases(end.at);
     if (!open_.empty()) note(end.at);
     if (excess_ > Duration::zero()) {
       const std::string silence = fmt::format("for {} from {:.6f} s on: {}", rounded(excess_), seconds(silent_since_),
@@ -97,7 +102,8 @@ class Deadlock final : public Checker {
               .values = {{"silent_ns", excess_}, {"since_ns", silent_since_}},
               .reworded = "the replicas were silent " + silence};
     }
-    return {true, fmt::format("silent for {} at most while requests were open", rounded(longest_)), asked_};
+    return with_cases({true, fmt::format("silent for {} at most while requests were open", rounded(longest_)), asked_},
+                      counts);
   }
 
  private:
@@ -120,6 +126,17 @@ class Deadlock final : public Checker {
            event.as<Accused>();
   }
 
+  /// An open request is evidence once it has waited for longer than `quiet`, because a deadlock would have shown.
+  CaseCounts cases(Time end) const {
+    CaseCounts counts{.held = completed_, .excused = asked_ - completed_ - open_.size()};
+    for (const auto& [request, issued] : open_)
+      (std::max(issued.time, heal_at_) + quiet_ < end ? counts.held : counts.undecided)++;
+    if (counts.undecided == 0 || counts.held > completed_ || !requests_) return counts;
+    counts.decided_at = std::max({last_, heal_at_, first_open()->second.time}) + quiet_;
+    if (const auto stop = service_stop(requests_->account(), end)) counts.unserved_since = stop->since;
+    return counts;
+  }
+
   void add_open(const Open::value_type& request, Time now) {
     if (open_.empty()) {  // until then silence was right
       note(now);
@@ -135,7 +152,7 @@ class Deadlock final : public Checker {
 
   void on_fault(const Event& event) {
     const auto of_agent = [&](const Open::value_type& request) { return request.first.first == event.agent; };
-    if (FaultTimeline::loses_state(event)) std::erase_if(suspended_, of_agent);
+    if (loses_state_in(event, roster_, StateOwner::protocol)) std::erase_if(suspended_, of_agent);
     if (!timeline_.down(event.agent, event.time)) return resume(event);
     const auto first = open_.lower_bound({event.agent, 0});
     const auto last = std::find_if_not(first, open_.end(), of_agent);
@@ -187,12 +204,14 @@ class Deadlock final : public Checker {
   bool ended_by_agent_ = false;
   const Duration quiet_;
   FaultTimeline timeline_;
+  const RequestWork* requests_;      ///< null in a search, which looks only for violations
   std::vector<bool> plain_replica_;  ///< by agent: all its events count as activity
   Open open_;
   Open suspended_;          ///< of clients that are down
   bool backs_off_ = false;  ///< a view has timed out since the last decision
   Time stalled_since_ = kStartOfRun;
   std::uint64_t asked_ = 0;
+  std::uint64_t completed_ = 0;
   Time last_ = kStartOfRun;
   Duration longest_{};
   Duration excess_{};  ///< the longest silence that was not allowed
@@ -203,6 +222,7 @@ const bool registered = CheckerCatalog::add<Deadlock>(
     {.name = "deadlock",
      .family = "consensus",
      .summary = "replicas stay active while requests are open",
+     .about = "A case is a request that has completed, or has been open for longer than `quiet`.",
      .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 
 }  // namespace

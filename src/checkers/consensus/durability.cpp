@@ -83,7 +83,9 @@ class Durability final : public Checker {
     if (violation) return violation.verdict(judged);
     if (judged == 0) return {true, "nothing was judged: no write was acknowledged to an honest client", judged};
     if (const std::uint64_t unjudged = unknown_ + unconfirmed_; unjudged > 0)
-      return {true, fmt::format("{} acknowledged writes, of which {} could not be judged", judged, unjudged), judged};
+      return with_cases(
+          {true, fmt::format("{} acknowledged writes, of which {} could not be judged", judged, unjudged), judged},
+          {.held = judged - unjudged, .undecided = unjudged});
     return {true, fmt::format("{} acknowledged writes, none lost", judged), judged};
   }
 
@@ -308,7 +310,8 @@ const bool registered = CheckerCatalog::add<Durability>(
      .summary = "a write that was acknowledged to a client survives",
      .about = "Fails if an honest replica puts another value into the slot of an acknowledged write, or if all honest "
               "replicas that had that write restart without it, or are down with disks that lack it. It warns if "
-              "all replicas that may hold a write are down at the end. A commit index need not be durable.",
+              "all replicas that may hold a write are down at the end. A commit index need not be durable. A case is "
+              "an acknowledged write. It is undecided if the run does not show whether a replica still has it.",
      .example = "checks: [durability]",
      .traits = {.checker = {.property = PropertyKind::durability}, .idle_when_silent = true}});
 

@@ -78,10 +78,13 @@ class Forensics final : public Checker {
     if (case_->dispute) {
       Verdict broken = judge(*case_);
       broken.judged = decisions;
-      return broken;
+      return with_cases(std::move(broken), {.held = 1});
     }
     if (decisions == 0) return {true, "nothing was judged: no honest replica has decided anything", decisions};
-    return {true, fmt::format("{} decisions agree, so there is nobody to convict", decisions), decisions};
+    return {.detail = fmt::format("{} decisions agree, so there is nobody to convict", decisions),
+            .judged = decisions,
+            .holds_without_cases = true,
+            .cases = CaseCounts()};
   }
 
  private:
@@ -197,14 +200,15 @@ class Forensics final : public Checker {
   std::optional<Case> case_;
 };
 
-const bool registered =
-    CheckerCatalog::add<Forensics>({.name = "forensics",
-                                    .family = "consensus",
-                                    .summary = "after a violation of agreement, the messages of honest replicas "
-                                               "convict only Byzantine ones, and enough of them",
-                                    .traits = {.checker = {.property = PropertyKind::safety},
-                                               .idle_when_silent = true,
-                                               .instance = {.part = JudgedPart::group}}});
+const bool registered = CheckerCatalog::add<Forensics>(
+    {.name = "forensics",
+     .family = "consensus",
+     .summary = "after a violation of agreement, the messages of honest replicas "
+                "convict only Byzantine ones, and enough of them",
+     .about = "A case is a slot with conflicting decisions. The check also holds if there are decisions and all agree.",
+     .traits = {.checker = {.property = PropertyKind::safety},
+                .idle_when_silent = true,
+                .instance = {.part = JudgedPart::group}}});
 
 }  // namespace
 }  // namespace conclave

@@ -142,6 +142,7 @@ const bool registered = CheckerCatalog::add<Integrity>(
     {.name = "integrity",
      .family = "consensus",
      .summary = "slots and requests are decided and executed once, as decided",
+     .about = "A case is an execution by an honest replica.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -87,6 +87,7 @@ const bool registered =
         {.name = "nullification",
          .family = "consensus",
          .summary = "no view is both finalized and nullified, and notarized blocks skip only nullified views",
+         .about = "A case is a view that is finalized or nullified.",
          .traits = {.checker = {.property = PropertyKind::safety},
                     .idle_when_silent = true,
                     .instance = {.part = JudgedPart::group}}});

@@ -23,6 +23,7 @@
 #include "core/join_text.hpp"
 #include "observe/consensus/member_changes.hpp"
 #include "observe/consensus/request_work.hpp"
+#include "observe/deadline_tally.hpp"
 #include "observe/served_work.hpp"
 #include "observe/user_work.hpp"
 #include "observe/work_recorder.hpp"
@@ -56,6 +57,7 @@ class Progress final : public Checker {
         delta_(options.delta),
         within_(options.deltas > 0 ? options.delta * std::int64_t{options.deltas} : options.within),
         requests_(facts),
+        tally_(facts, requests_->timeline()),
         changes_(facts),
         bundling_(facts.roster.size()) {
     for (const Group& group : roster_.groups()) {
@@ -86,6 +88,11 @@ class Progress final : public Checker {
 
   Verdict conclude(const RunEnd& end) override {
     const std::string kinds = judge_all(end.at);
+    return with_cases(worded_verdict(kinds), tally_.cases());
+  }
+
+ private:
+  Verdict worded_verdict(const std::string& kinds) const {
     if (delta_ > Duration::zero() && slowest_ > delta_)
       return {false,
               fmt::format("a message to {} took {} after the network was to be well, more than Δ = {}",
@@ -94,8 +101,8 @@ class Progress final : public Checker {
               {{slowest_to_}, {}, {}}};
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
-      verdict.detail = fmt::format("{} of {} {}: {}", late_, judged_, kinds, verdict.detail);
-      verdict.values.emplace_back("count", late_);
+      verdict.detail = fmt::format("{} of {} {}: {}", tally_.cases().violated, judged_, kinds, verdict.detail);
+      verdict.values.emplace_back("count", tally_.cases().violated);
       return verdict;
     }
     if (judged_ == 0) return {false, "no request could be judged: none was issued early enough before the end", 0};
@@ -107,7 +114,6 @@ class Progress final : public Checker {
     return {true, std::move(detail), judged_};
   }
 
- private:
   /// Between honest agents: nobody promises anything about the others.
   void note_delay(const Event& event) {
     const Duration took(static_cast<std::int64_t>(event.amount));
@@ -130,13 +136,16 @@ class Progress final : public Checker {
   /// Returns the kinds of work that it has judged, in words.
   std::string judge_all(Time end) {
     std::vector<std::string> kinds;
-    requests_->each(end, [&](const WorkUnit& unit) {
-      if (!bundling_[index(unit.owner)]) judge(kRequestsWork, unit, end);
+    judge_kind(kRequestsWork, end, [&](Time at, const WorkAccount::Visit& visit) {
+      requests_->each(at, [&](const WorkUnit& unit) {
+        if (!bundling_[index(unit.owner)]) visit(unit);
+      });
     });
     if (judged_ > 0) kinds.emplace_back(kRequestsWork);
     for (const std::string_view kind : bundled_kinds_) {
       const std::uint64_t before = judged_;
-      (*bundled_)->account(kind)->each_listed(end, [&](const WorkUnit& unit) { judge(kind, unit, end); });
+      judge_kind(kind, end,
+                 [&](Time at, const WorkAccount::Visit& visit) { (*bundled_)->account(kind)->each_listed(at, visit); });
       if (judged_ > before) kinds.emplace_back(kind);
     }
     const std::uint64_t others = judged_;
@@ -145,20 +154,22 @@ class Progress final : public Checker {
     return join_text(kinds, " and ");
   }
 
+  void judge_kind(std::string_view kind, Time end, const WorkAccount::Source& units) {
+    units(end, [&](const WorkUnit& unit) { judge(kind, unit, end); });
+    tally_.look_for_stop(units, end);
+  }
+
   /// A unit that its owner has refused has its answer too.
   void judge(std::string_view kind, const WorkUnit& unit, Time end) {
-    const Time due = work_deadline(unit, within_, heal_at_, requests_->timeline());
+    const Time due = tally_.deadline(unit, within_);
+    const Timeliness timeliness = tally_.add(unit, due, end);
     if (due == kNever) return;
-    const bool open = unit.state == WorkState::open;
-    if (open && due > end) {
-      unjudged_ += unit.count;
-      return;
-    }
+    if (timeliness == Timeliness::not_due) return void(unjudged_ += unit.count);
+    const bool open = timeliness == Timeliness::overdue;
     judged_ += unit.count;
     if (unit.state == WorkState::failed) refused_ += unit.count;
     worst_ = std::max(worst_, (open ? end : unit.ended) - (due - within_));
-    if (unit.ended <= due) return;
-    late_ += unit.count;
+    if (!open && timeliness != Timeliness::late) return;
     if (!violation_) kind == kMemberChangesWork ? report_change(unit, due, end) : report(kind, unit, due);
   }
 
@@ -214,6 +225,7 @@ class Progress final : public Checker {
   const Duration delta_;  ///< zero where the bound is not in Δ
   const Duration within_;
   WorkView<RequestWork> requests_;
+  DeadlineTally tally_;
   WorkView<MemberChanges> changes_;
   std::vector<bool> bundling_;  ///< by agent: its requests are bundles of its own workload
   std::set<std::string_view> bundled_kinds_;
@@ -222,7 +234,6 @@ class Progress final : public Checker {
   AgentId slowest_to_ = kNobody;
   Duration worst_{};  ///< the longest that a request took of its bound
   std::uint64_t judged_ = 0;
-  std::uint64_t late_ = 0;
   std::uint64_t refused_ = 0;
   std::uint64_t unjudged_ = 0;
   Violation violation_;
@@ -232,6 +243,7 @@ const bool registered = CheckerCatalog::add<Progress>(
     {.name = "progress",
      .family = "consensus",
      .summary = "requests of honest clients complete within a bound",
+     .about = "A case is a request of an honest client, or a planned change of members.",
      .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 
 }  // namespace

@@ -24,6 +24,8 @@
 #include "core/quorum.hpp"
 #include "core/time_window.hpp"
 #include "observe/consensus/broadcast_offers.hpp"
+#include "observe/deadline_clock.hpp"
+#include "observe/deadline_tally.hpp"
 #include "observe/work_recorder.hpp"
 #include "words/consensus/broadcast_events.hpp"
 
@@ -47,7 +49,8 @@ class ReliableBroadcast final : public Checker {
         heal_at_(facts.heal_at),
         within_(options.within),
         offers_(facts),
-        timeline_(offers_->timeline()) {}
+        timeline_(offers_->timeline()),
+        tally_(facts, timeline_) {}
 
   EventKinds interests() const override { return offers_->interests(); }
 
@@ -65,6 +68,12 @@ class ReliableBroadcast final : public Checker {
   Verdict conclude(const RunEnd& end) override {
     for (const auto& [name, broadcast] : broadcasts_) judge(name, broadcast, end.at);
     offers_->each_unstarted(end.at, [&](const WorkUnit& unit) { judge_unstarted(unit, end.at); });
+    tally_.look_for_stop(end.at);
+    return with_cases(worded_verdict(), tally_.cases());
+  }
+
+ private:
+  Verdict worded_verdict() const {
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return {false, "no broadcast could be judged: none was begun early enough before the end", 0};
     std::string detail = fmt::format("{} broadcasts, {} deliveries", judged_, deliveries_);
@@ -72,7 +81,6 @@ class ReliableBroadcast final : public Checker {
     return {true, std::move(detail), judged_};
   }
 
- private:
   struct Name {
     AgentId origin;
     std::uint64_t number;
@@ -100,13 +108,13 @@ class ReliableBroadcast final : public Checker {
 
   /// When the agent must have delivered a broadcast; kNever if it may have missed messages while it was down.
   Time due_of(AgentId id, Time begun) const {
-    Time due = std::max(begun, heal_at_) + within_;
+    DeadlineClock bound(std::max(begun, heal_at_), within_);
     for (const Downtime& downtime : timeline_.downtimes(id)) {
-      if (!downtime.window.overlaps({begun, due})) continue;
-      if (downtime.cause != Downtime::Cause::pause || downtime.window.until == kNever) return kNever;
-      due = std::max(due, downtime.window.until + within_);
+      if (!downtime.window.overlaps({begun, bound.due()})) continue;
+      if (downtime.cause != Downtime::Cause::pause) return kNever;
+      bound.interrupt(downtime.window);
     }
-    return due;
+    return bound.due();
   }
 
   void on_delivered(const Event& event, const BroadcastDelivered& delivered) {
@@ -115,8 +123,9 @@ class ReliableBroadcast final : public Checker {
     Broadcast& broadcast = broadcasts_[name];
     deliveries_++;
     const auto earlier = broadcast.delivered_at.find(event.agent);
-    const bool forgotten = earlier != broadcast.delivered_at.end() &&
-                           timeline_.lost_state(event.agent, {earlier->second, event.time + Duration(1)});
+    const bool forgotten =
+        earlier != broadcast.delivered_at.end() &&
+        timeline_.lost_state(event.agent, {earlier->second, event.time + Duration(1)}, StateOwner::protocol);
     if (!broadcast.delivered.add(group.rank(event.agent), group.count) && !forgotten)
       fail(name, "duplicate",
            fmt::format("no duplication: {} delivered {} again at {:.6f} s", roster_.name(event.agent), text(name),
@@ -149,8 +158,8 @@ class ReliableBroadcast final : public Checker {
   }
 
   void judge_unstarted(const WorkUnit& unit, Time end) {
-    const Time due = work_deadline(unit, within_, heal_at_, timeline_);
-    if (due >= end) return;
+    const Time due = tally_.deadline(unit, within_);
+    if (tally_.add(unit, due, end) != Timeliness::overdue) return;
     judged_ += unit.count;
     if (violation_) return;
     violation_.note(fmt::format("validity: {}, offered at {:.6f} s, was never begun", text({unit.owner, unit.number}),
@@ -161,13 +170,13 @@ class ReliableBroadcast final : public Checker {
   void judge_liveness(const Name& name, const Broadcast& broadcast, const EventPlace& begun, Time end) {
     // An origin that is down may not have sent everything. Then the bound counts from the first delivery.
     const Time origin_due = broadcast.started ? due_of(name.origin, begun.time) : kStartOfRun;
-    if (origin_due == kNever && !broadcast.first) return;
+    if (origin_due == kNever && !broadcast.first) return tally_.add_excused();
     const Time from = origin_due == kNever ? broadcast.first->at.time : begun.time;
     const Time due = std::max(std::max(from, heal_at_) + within_, origin_due == kNever ? kStartOfRun : origin_due);
     const AgentRange group = roster_.group_of(begun.agent).agents;
     std::uint32_t missing = 0;
     AgentId example = kNobody;
-    bool pending = false;
+    std::optional<Time> pending;  // the latest deadline that lies after the end
     Time late = broadcast.last > due ? broadcast.last : kStartOfRun;
     for (const AgentId id : group) {
       if (!roster_.truthful(id)) continue;
@@ -177,9 +186,13 @@ class ReliableBroadcast final : public Checker {
           !broadcast.repeated.contains(group.rank(id)))
         late = std::max(late, delivered->second);
       if (broadcast.delivered.contains(group.rank(id)) || own_due == kNever) continue;
-      if (own_due > end) pending = true;
+      if (own_due > end) pending = std::max(pending.value_or(own_due), own_due);
       if (own_due <= end) missing++, example = id;
     }
+    if (missing > 0 || (late > due && !pending))
+      tally_.add_violated();
+    else
+      tally_.add_broadcast(begun.time, broadcast.first ? broadcast.first->at.time : kNever, pending, end);
     if (missing == 0 && pending) return void(unjudged_++);
     judged_++;
     if (missing > 0)
@@ -209,6 +222,7 @@ class ReliableBroadcast final : public Checker {
   const Duration within_;
   WorkView<BroadcastOffers> offers_;
   const FaultTimeline& timeline_;
+  BroadcastTally tally_;
   std::map<Name, Broadcast> broadcasts_;
   std::uint64_t deliveries_ = 0;
   std::uint64_t judged_ = 0;
@@ -220,6 +234,7 @@ const bool registered = CheckerCatalog::add<ReliableBroadcast>(
     {.name = "reliable_broadcast",
      .family = "consensus",
      .summary = "validity, no duplication, integrity, consistency and totality of broadcasts",
+     .about = "A case is a broadcast that an honest agent must deliver.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -164,6 +164,7 @@ const bool registered =
     CheckerCatalog::add<TotalOrder>({.name = "total_order",
                                      .family = "consensus",
                                      .summary = "honest replicas execute the same requests in one order, without gaps",
+                                     .about = "A case is an execution by an honest replica.",
                                      .traits = {.checker = {.property = PropertyKind::safety},
                                                 .idle_when_silent = true,
                                                 .instance = {.part = JudgedPart::group}}});

@@ -46,7 +46,8 @@ class Validity final : public Checker {
     if (executions_ == 0) return {true, "nothing was judged: no honest replica has executed anything", executions_};
     std::string detail = fmt::format("{} executions, {} distinct requests issued", executions_, issued_.size());
     if (unknown > 0) detail += fmt::format("; {} values executed can only be a faulty client's", unknown);
-    return {true, std::move(detail), executions_};
+    const std::size_t excused = exposed_ ? executed_.size() : unknown;
+    return with_cases({true, std::move(detail), executions_}, {.held = executed_.size() - excused, .excused = excused});
   }
 
  private:
@@ -86,6 +87,7 @@ const bool registered = CheckerCatalog::add<Validity>(
     {.name = "validity",
      .family = "consensus",
      .summary = "every executed request was issued by a client",
+     .about = "A case is an executed value. It is excused if a Byzantine client can have asked for it.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

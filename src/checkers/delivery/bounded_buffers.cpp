@@ -53,6 +53,7 @@ const bool registered = CheckerCatalog::add<BoundedBuffers>(
     {.name = "bounded_buffers",
      .family = "delivery",
      .summary = "no buffer of a layer exceeds its bound",
+     .about = "A case is a kind of buffer that was used. The bound also holds without one.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

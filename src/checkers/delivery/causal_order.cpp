@@ -9,6 +9,7 @@
 // covers its number has been overtaken. Each incarnation of an author has an entry of its own, and an agent that loses
 // its state starts with an empty clock.
 
+#include <algorithm>
 #include <map>
 #include <utility>
 #include <vector>
@@ -36,7 +37,8 @@ class CausalOrder final : public DeliveryChecker {
         scope_(facts, {"causal"}),
         incarnations_(facts.roster, options.faulty),
         knows_(facts.roster.size()),
-        raised_by_(facts.roster.size()) {}
+        raised_by_(facts.roster.size()),
+        independent_(facts.roster.size()) {}
 
   static void check(const Options& options, const RunFacts& facts, const Value& written, Diagnostics& diagnostics) {
     DeliveryChecker::check(options, facts, written, diagnostics);
@@ -53,12 +55,14 @@ class CausalOrder final : public DeliveryChecker {
       on_received(event, received->message);
     } else if (incarnations_.observe(event)) {
       knows_[index(event.agent)].clear();
+      independent_[index(event.agent)].clear();
     }
   }
 
   Verdict conclude(const RunEnd&) override {
-    return verdict(fmt::format("{} copies of messages received, none overtaken by what depends on it", received_),
-                   received_);
+    const std::string detail =
+        fmt::format("{} copies of messages received, none overtaken by what depends on it", received_);
+    return with_comparisons(verdict(detail, received_), {.held = compared_});
   }
 
  private:
@@ -76,6 +80,9 @@ class CausalOrder final : public DeliveryChecker {
   struct Copy {
     std::uint32_t stamp = 0;  ///< position in stamps_
     std::uint32_t received = 0;  ///< or exempt from causal order
+  };
+  struct ClockEntry {
+    std::uint32_t entry, number;
   };
 
   void on_submitted(const Event& event, const MessageSubmitted& submitted) {
@@ -99,6 +106,16 @@ class CausalOrder final : public DeliveryChecker {
     vacant_.pop_back();
   }
 
+  /// A receipt is a case if its message depends on one that the receiver has had.
+  void count_case(AgentId receiver, const Stamp& stamp) {
+    std::vector<ClockEntry>& earlier = independent_[index(receiver)];
+    const auto precedes = [&](const ClockEntry& other) {
+      return other.entry < stamp.clock.size() && other.number <= stamp.clock[other.entry];
+    };
+    if (std::ranges::any_of(earlier, precedes)) return void(compared_++);
+    earlier.push_back({stamp.entry, stamp.clock[stamp.entry]});
+  }
+
   void on_received(const Event& event, const MessageName& message) {
     Copy* copy = book_.find(message, event.agent);
     if (!copy || copy->received) return;
@@ -116,6 +133,9 @@ class CausalOrder final : public DeliveryChecker {
       fail(fmt::format("{} was handed {} at {:.6f} s, after a message that depends on it", roster().name(event.agent),
                        text(message), seconds(event.time)),
            std::move(both));
+      compared_++;
+    } else {
+      count_case(event.agent, stamp);
     }
     const std::uint32_t* theirs = stamp.clock.data();
     std::uint32_t* ours = own.data();
@@ -134,16 +154,20 @@ class CausalOrder final : public DeliveryChecker {
   std::map<std::pair<AgentId, std::uint64_t>, std::uint32_t> entries_;  ///< by author and life
   std::vector<Clock> knows_;                      ///< by agent: the messages that happened before its next one
   std::vector<std::vector<Delivery>> raised_by_;  ///< the last delivery that raised each entry of knows_
+  /// By receiver: the messages that depended on none of its earlier ones.
+  std::vector<std::vector<ClockEntry>> independent_;
   std::vector<Stamp> stamps_;
   std::vector<std::uint32_t> vacant_;  ///< positions in stamps_
   CopyBook<Copy> book_;
   std::uint64_t received_ = 0;
+  std::uint64_t compared_ = 0;
 };
 
 const bool registered = CheckerCatalog::add<CausalOrder>(
     {.name = "causal_order",
      .family = "delivery",
      .summary = "no message is delivered after one that causally depends on it",
+     .about = "A case is the delivery of a message that depends on another one to the same receiver.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

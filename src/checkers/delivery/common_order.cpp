@@ -45,8 +45,9 @@ class CommonOrder final : public DeliveryChecker {
     if (receivers_.size() > kAllPairsMax && !failed()) compare_across_gaps();
     if (!failed() && common_ == 0)
       return {false, "no message was received by two agents, so nothing could be compared", 0};
-    return verdict(fmt::format("{} receivers, {} messages in common, in one order", receivers_.size(), common_),
-                   common_);
+    const std::string detail =
+        fmt::format("{} receivers, {} messages in common, in one order", receivers_.size(), common_);
+    return with_comparisons(verdict(detail, common_), {.held = pairs_});
   }
 
  private:
@@ -67,7 +68,7 @@ class CommonOrder final : public DeliveryChecker {
     }
   };
 
-  /// A receiver that lacks a message must not separate those that have it. These comparisons are not counted.
+  /// A receiver that lacks a message must not separate those that have it. `common_` leaves these out.
   void compare_across_gaps() {
     const std::uint64_t counted = common_;
     std::map<MessageName, AgentId> last_receiver;
@@ -87,12 +88,13 @@ class CommonOrder final : public DeliveryChecker {
   void compare(AgentId a, const Receiver& one, AgentId b, const Receiver& other) {
     MessageName before;
     std::uint64_t place = 0;
-    bool differ = false;
+    bool differ = false, is_first = true;
     one.order.each([&](std::uint64_t, const Receiver::Receipt& receipt) {
       const MessageName message = receipt.message();
       const std::optional<std::uint64_t> there = differ ? std::nullopt : other.place(message);
       if (!there) return;
       common_++;
+      pairs_ += !std::exchange(is_first, false);
       differ = *there < place;
       if (differ)
         fail(fmt::format("{} was handed {} before {}, {} the other way round", roster().name(a), text(before),
@@ -105,12 +107,14 @@ class CommonOrder final : public DeliveryChecker {
 
   std::map<AgentId, Receiver> receivers_;
   std::uint64_t common_ = 0;
+  std::uint64_t pairs_ = 0;  ///< of successive common messages
 };
 
 const bool registered = CheckerCatalog::add<CommonOrder>(
     {.name = "common_order",
      .family = "delivery",
      .summary = "any two agents deliver their common messages in the same order",
+     .about = "A case is a pair of successive messages that two receivers have in common.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

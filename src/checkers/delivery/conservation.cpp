@@ -5,7 +5,8 @@
 //
 // Each copy must be received or given up by its deadline: `within` after it was offered, the network healed, or its
 // sender or receiver was last down. A copy has no deadline if one of them stays down or its sender loses its state.
-// With `complete: true` nothing that is submitted from heal_at on may be given up either, except for such downtime.
+// With `complete: true` nothing that is submitted from heal_at on may be given up or held for ever either,
+// unless its sender or receiver never returns or has lost its state. A copy that a restart has lost is not in flight.
 //
 // A durable sender keeps the copies that it has accepted across a restart from disk, so these keep their deadline. A
 // copy that `after_dead_letter: hold` keeps behind a dead letter has none.
@@ -13,7 +14,9 @@
 #include "checkers/delivery/dead_letter_gaps.hpp"
 #include "checkers/delivery_checker.hpp"
 #include "core/units.hpp"
+#include "observe/deadline_tally.hpp"
 #include "observe/delivery/message_work.hpp"
+#include "observe/delivery/restart_losses.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_recorder.hpp"
 
@@ -32,7 +35,8 @@ class Conservation final : public DeliveryChecker {
                                          "`heal_at` and after downtime of the sender or receiver",
                                          {.least = Duration(1)})
                                     .add("complete", &Options::complete,
-                                         "also require that no message submitted from `heal_at` on is given up");
+                                         "also require that no message submitted from `heal_at` on is given up or held "
+                                         "for ever, unless its sender or receiver stays down or loses its state");
       return table;
     }
   };
@@ -44,7 +48,9 @@ class Conservation final : public DeliveryChecker {
         heal_at_(facts.heal_at),
         guarantees_(durable_guarantees(facts.roster, facts.estimate)),
         held_(facts),
-        work_(facts) {}
+        work_(facts),
+        losses_(facts, *work_),
+        tally_(facts, work_->timeline()) {}
 
   EventKinds interests() const override { return work_->interests(); }
 
@@ -52,6 +58,7 @@ class Conservation final : public DeliveryChecker {
     work_.observe(event);
     if (event.kind != EventKind::emitted) return;
     held_.observe(event);
+    if (losses_.applies()) losses_.observe(event);
     if (const auto* received = event.record->as<MessageReceived>())
       check_time(event, received->message, event.agent, "received");
     else if (const auto* settled = event.record->as<MessageSettled>();
@@ -65,7 +72,8 @@ class Conservation final : public DeliveryChecker {
       if (judges(message.author) && judges(to)) count(message, to, copy, end.at, totals);
     });
     check_backlog(end.at);
-    if (totals.submitted == 0 && !failed()) return {false, "no message was submitted", 0};
+    tally_.look_for_stop([this](Time at, const WorkAccount::Visit& visit) { each_owed(at, visit); }, end.at);
+    if (totals.submitted == 0 && !failed()) return with_cases({false, "no message was submitted", 0}, tally_.cases());
     if (late_ > 0) {
       Verdict first = first_late_.verdict({});
       first.values.emplace_back("count", late_);
@@ -81,7 +89,7 @@ class Conservation final : public DeliveryChecker {
                             conclave::text(within_));
     Verdict result = verdict(std::move(detail), totals.submitted - totals.in_flight - totals.excused);
     result.detail += guarantees_;
-    return result;
+    return with_cases(std::move(result), tally_.cases());
   }
 
  private:
@@ -109,9 +117,9 @@ class Conservation final : public DeliveryChecker {
   void check_backlog(Time end) {
     AgentId reported = kNobody;
     work_->each_unsubmitted(end, [&](const WorkUnit& request) {
-      if (request.owner == reported || !judges(request.owner)) return;
-      const Time due = work_deadline(request, within_, heal_at_, work_->timeline());
-      if (due >= end) return;
+      if (!judges(request.owner)) return;
+      const Time due = tally_.deadline(request, within_);
+      if (tally_.add(request, due, end) != Timeliness::overdue || request.owner == reported) return;
       reported = request.owner;
       fail(fmt::format("request {} of {}, offered at {:.6f} s, was never submitted", request.number,
                        roster().name(request.owner), seconds(request.offered)),
@@ -122,7 +130,7 @@ class Conservation final : public DeliveryChecker {
   /// kNever if the copy need not arrive.
   Time deadline(const WorkUnit& copy) const {
     if (!excuses_) return std::max(copy.offered, heal_at_) + within_;
-    return work_deadline(copy, within_, heal_at_, work_->timeline(), copy.peer);
+    return tally_.deadline(copy, within_, copy.peer);
   }
 
   /// The copy is received or given up in this event. Only the first of the two must meet the deadline.
@@ -144,12 +152,27 @@ class Conservation final : public DeliveryChecker {
                      std::move(about), kLateWork, values(due));
   }
 
-  /// True if the copy was given up in time because its sender or receiver was down.
-  bool is_excused(const WorkUnit& copy) const {
-    const TimeWindow open{copy.started, copy.ended + Duration(1)};
+  /// True if the sender or receiver was down in the window, and then stayed down or came back without its state.
+  bool has_lost_an_end(const WorkUnit& copy, TimeWindow during, Time end) const {
     const FaultTimeline& faults = work_->timeline();
-    return excuses_ && copy.ended <= deadline(copy) &&
-           (faults.was_down(copy.owner, open) || faults.was_down(copy.peer, open));
+    for (const AgentId id : {copy.owner, copy.peer})
+      for (const Downtime& downtime : faults.downtimes(id)) {
+        if (!excuses_ || !downtime.window.overlaps(during)) continue;
+        const Time back = downtime.window.until;
+        if (back >= end || faults.lost_state(id, {back, back + Duration(1)}, StateOwner::delivery_layers)) return true;
+      }
+    return false;
+  }
+
+  /// The copies that show whether the layers still deliver.
+  void each_owed(Time end, const WorkAccount::Visit& visit) const {
+    work_->account().each_listed(end, [&](const WorkUnit& copy) {
+      if (!judges(copy.owner) || (copy.peer != kNobody && !judges(copy.peer))) return;
+      const bool is_excused =
+          copy.state == WorkState::open && (work_->timeline().down(copy.peer, end) ||
+                                            held_for_ever_.contains({{copy.owner, copy.part, copy.number}, copy.peer}));
+      if (!is_excused) visit(copy);
+    });
   }
 
   /// Requires the copies in the order of the book.
@@ -163,21 +186,48 @@ class Conservation final : public DeliveryChecker {
     const WorkUnit copy = work_->unit_of(message, to, mark);
     const bool held = is_held(message, to, mark);
     totals.submitted++;
-    if (copy.state == WorkState::completed) return void(totals.received++);
-    const Time due = deadline(work_->resumed_unit_of(message, to, mark));
-    if (copy.state == WorkState::failed) {
+    const bool is_prompt = mark.received && copy.ended <= copy.offered + within_;  // nearly all
+    const Time due = is_prompt ? copy.offered + within_ : deadline(work_->resumed_unit_of(message, to, mark));
+    if (mark.received) {
+      totals.received++;
+      // One that was given up in time may still arrive at any time.
+      tally_.add(copy, mark.given_up && copy.ended > due ? kNever : due, end);
+    } else if (mark.given_up) {
       totals.given_up++;
       // A held copy can be given up at any time, when its receiver stops answering.
-      if (held_.applies_to(message.author) && !held && copy.ended > due)
-        note_late(copy, "given up", copy.ended, due, {});
-      if (complete_ && copy.started >= heal_at_ && !is_excused(copy))
-        fail(fmt::format("{} was given up", name(copy)), subject(copy), kFailedWork, {{"work", kMessagesWork}});
-      return;
+      count_given_up(copy, held ? kNever : due, end);
+    } else if (held) {
+      totals.held++;
+      held_for_ever_.emplace(message, to);
+      count_undelivered(copy, {kStartOfRun, kNever}, end, "is held for ever behind a dead letter");
+    } else if (due > end && mark.confirmed && losses_.is_lost(message, to)) {
+      fail_as_lost(copy, "was confirmed, and then lost in a restart of its receiver");
+    } else if (tally_.add(copy, due, end) == Timeliness::overdue) {
+      fail(
+          fmt::format("{}, {}, was neither received nor given up by {:.6f} s", name(copy), history(copy), seconds(due)),
+          subject(copy), kUnfinishedWork, values(due));
+    } else {
+      (due == kNever ? totals.excused : totals.in_flight)++;
     }
-    if (held) return void(totals.held++);
-    if (due > end) return void((due == kNever ? totals.excused : totals.in_flight)++);
-    fail(fmt::format("{}, {}, was neither received nor given up by {:.6f} s", name(copy), history(copy), seconds(due)),
-         subject(copy), kUnfinishedWork, values(due));
+  }
+
+  bool must_arrive(const WorkUnit& copy) const { return complete_ && copy.started >= heal_at_; }
+
+  void count_given_up(const WorkUnit& copy, Time due, Time end) {
+    if (held_.applies_to(copy.owner) && copy.ended > due) note_late(copy, "given up", copy.ended, due, {});
+    if (!must_arrive(copy)) return void(tally_.add(copy, due, end));
+    if (copy.ended > due) return fail_as_lost(copy, "was given up");
+    count_undelivered(copy, {copy.started, copy.ended + Duration(1)}, end, "was given up");
+  }
+
+  /// A fault within `during` can excuse it.
+  void count_undelivered(const WorkUnit& copy, TimeWindow during, Time end, std::string_view fate) {
+    must_arrive(copy) && !has_lost_an_end(copy, during, end) ? fail_as_lost(copy, fate) : tally_.add_excused();
+  }
+
+  void fail_as_lost(const WorkUnit& copy, std::string_view fate) {
+    tally_.add_violated();
+    fail(fmt::format("{} {}", name(copy), fate), subject(copy), kFailedWork, {{"work", kMessagesWork}});
   }
 
   const Duration within_;
@@ -187,6 +237,9 @@ class Conservation final : public DeliveryChecker {
   const std::string guarantees_;
   HeldCopies held_;
   WorkView<MessageWork> work_;
+  RestartLosses losses_;
+  DeadlineTally tally_;
+  std::set<std::pair<MessageName, AgentId>> held_for_ever_;
   std::uint64_t late_ = 0;
   Violation first_late_;
 };
@@ -195,6 +248,7 @@ const bool registered = CheckerCatalog::add<Conservation>(
     {.name = "conservation",
      .family = "delivery",
      .summary = "every message is delivered, reported to its sender as given up, or still in flight",
+     .about = "A case is a message for one receiver. One that is in flight is undecided.",
      .traits = {.links = LinkAssumption::reliable,
                 .checker = {.property = PropertyKind::liveness},
                 .idle_when_silent = true}});

@@ -116,13 +116,17 @@ class LaneGaps {
   bool has_gap(const MessageName& message, AgentId to, std::uint32_t lane) const {
     return gaps_.contains(key_of(message, to, lane));
   }
+  /// The life of its author in which the message's lanes began.
+  std::uint64_t first_life(const MessageName& message) const {
+    const auto first = first_lives_.find({message.author, message.life});
+    return first == first_lives_.end() ? message.life : first->second;
+  }
 
  private:
   using Key = std::tuple<AgentId, std::uint64_t, AgentId, std::uint32_t>;  ///< author, first life, receiver and lane
 
   Key key_of(const MessageName& message, AgentId to, std::uint32_t lane) const {
-    const auto first = first_lives_.find({message.author, message.life});
-    return {message.author, first == first_lives_.end() ? message.life : first->second, to, lane};
+    return {message.author, first_life(message), to, lane};
   }
 
   DeliveryPolicies policies_;

@@ -29,7 +29,8 @@ class DeliveryIntegrity final : public DeliveryChecker {
   }
 
   Verdict conclude(const RunEnd&) override {
-    return verdict(fmt::format("{} copies of messages received, each as its author wrote it", received_), received_);
+    const std::string detail = fmt::format("{} copies of messages received, each as its author wrote it", received_);
+    return with_comparisons(verdict(detail, received_), {.held = received_});
   }
 
  private:
@@ -86,6 +87,7 @@ const bool registered = CheckerCatalog::add<DeliveryIntegrity>(
     {.name = "delivery_integrity",
      .family = "delivery",
      .summary = "every delivered message is unaltered and was addressed to its receiver",
+     .about = "A case is a delivery between honest agents.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -41,9 +41,9 @@ class DependencyOrder final : public DeliveryChecker {
   }
 
   Verdict conclude(const RunEnd&) override {
-    return verdict(
-        fmt::format("{} copies of messages received, {} requirements met{}", received_, met_, rule_.clauses()),
-        received_ + rule_.judged());
+    const std::string detail =
+        fmt::format("{} copies of messages received, {} requirements met{}", received_, met_, rule_.clauses());
+    return with_comparisons(verdict(detail, received_ + rule_.judged()), {.held = met_ + unmet_ + rule_.judged()});
   }
 
  private:
@@ -75,7 +75,7 @@ class DependencyOrder final : public DeliveryChecker {
       const Copy* needed = book_.find(before, event.agent);
       if (needed && needed->given_up && !needed->received && !needed->exempt) check_gap(event, message, before);
       if (!needed || needed->given_up || needed->exempt) continue;
-      met_ += needed->received;
+      (needed->received ? met_ : unmet_)++;
       if (!needed->received)
         fail(fmt::format("{} was handed {} at {:.6f} s before {}, which it requires", roster().name(event.agent),
                          text(message), seconds(event.time), text(before)),
@@ -97,12 +97,15 @@ class DependencyOrder final : public DeliveryChecker {
   std::map<MessageName, Requirements> required_;
   std::uint64_t received_ = 0;
   std::uint64_t met_ = 0;
+  std::uint64_t unmet_ = 0;
 };
 
 const bool registered = CheckerCatalog::add<DependencyOrder>(
     {.name = "dependency_order",
      .family = "delivery",
      .summary = "messages are delivered after their declared dependencies",
+     .about = "A case is a dependency of a delivered message on one to the same receiver, or a dead letter that none "
+              "may pass.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -24,6 +24,8 @@ const bool registered = CheckerCatalog::add<FifoOrder>(
     {.name = "fifo_order",
      .family = "delivery",
      .summary = "messages of one sender and conversation are delivered in the order in which they were sent",
+     .about = "A case is a delivery that follows another one of the same sender, receiver and conversation, or a dead "
+              "letter that none may pass. So a sender must write to one receiver at least twice.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -24,6 +24,8 @@ const bool registered = CheckerCatalog::add<KeyOrder>(
     {.name = "key_order",
      .family = "delivery",
      .summary = "messages of one sender and key are delivered in the order in which they were sent",
+     .about = "A case is a delivery that follows another one of the same sender, receiver and key, or a dead letter "
+              "that none may pass.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -3,6 +3,7 @@
 
 #include "checkers/delivery_checker.hpp"
 #include "checkers/delivery_scope.hpp"
+#include "core/wording.hpp"
 #include "observe/delivery/copy_book.hpp"
 #include "words/delivery/policies.hpp"
 
@@ -33,6 +34,7 @@ class NoDuplication final : public DeliveryChecker {
                          seconds(event.time)),
              about(event, received->message));
       received_ += *had == 0;
+      excused_ += *had != 0 && *had != incarnations_.of(event.agent);
       *had = incarnations_.of(event.agent);
     } else {
       incarnations_.observe(event);
@@ -40,22 +42,37 @@ class NoDuplication final : public DeliveryChecker {
   }
 
   Verdict conclude(const RunEnd&) override {
-    Verdict result = verdict(fmt::format("{} copies of messages received, none twice", received_), received_);
+    std::string detail = fmt::format("{} copies of messages received, none twice", received_);
+    if (excused_ > 0) detail += " in one incarnation of a receiver; " + excused_text();
+    Verdict result = with_comparisons(verdict(std::move(detail), received_), {.held = received_, .excused = excused_});
     result.detail += guarantees_;
     return result;
   }
 
+  Advisories advisories() const override {
+    Advisories found;
+    if (excused_ > 0) found.warn("excused_duplicates", excused_text(), {{"cases", excused_}});
+    return found;
+  }
+
  private:
+  std::string excused_text() const {
+    return counted(excused_, "duplicate") + " reached a receiver that had lost its state";
+  }
+
   const std::string guarantees_;
   Incarnations incarnations_;
   CopyBook<std::uint64_t> book_;  ///< the incarnation of the receiver that last got the copy; 0 if none did
   std::uint64_t received_ = 0;
+  std::uint64_t excused_ = 0;  ///< duplicates
 };
 
 const bool registered = CheckerCatalog::add<NoDuplication>(
     {.name = "no_duplication",
      .family = "delivery",
      .summary = "no message is delivered twice to one receiver",
+     .about =
+         "A case is a delivered message. A duplicate is excused, with a warning, if its receiver has lost its state.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

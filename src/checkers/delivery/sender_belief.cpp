@@ -54,21 +54,23 @@ class SenderBelief final : public DeliveryChecker {
   }
 
   Verdict conclude(const RunEnd& end) override {
-    std::uint64_t in_vain = 0;
+    std::uint64_t in_vain = 0, waiting = 0;
     book_.each([&](const MessageName& message, AgentId to, const Copy& copy) {
       in_vain += copy.given_up && copy.received != kNever;
       if (copy.told == kNever || copy.given_up || copy.received <= copy.told + within_) return;
-      if (copy.received == kNever && copy.told + within_ > end.at && within_ > Duration::zero()) return;
+      if (copy.received == kNever && copy.told + within_ > end.at && within_ > Duration::zero()) return void(waiting++);
       fail(fmt::format("{} was told at {:.6f} s that {} to {} is delivered, which had not been received by {:.6f} s",
                        roster().name(message.author), seconds(copy.told), text(message), roster().name(to),
                        seconds(copy.told + within_)),
            {{message.author, to}, {{"message", message.number}}, {place_of(copy.told, message.author, copy.event)}});
     });
-    return verdict(fmt::format("{} told delivered, all were; {} told lost, {} of them had arrived all the same",
-                               delivered_, given_up_, in_vain),
-                   delivered_ + given_up_,
-                   fmt::format("{} messages confirmed, all delivered; {} given up, of which {} had been delivered",
-                               delivered_, given_up_, in_vain));
+    return with_comparisons(
+        verdict(fmt::format("{} told delivered, all were; {} told lost, {} of them had arrived all the same",
+                            delivered_, given_up_, in_vain),
+                delivered_ + given_up_,
+                fmt::format("{} messages confirmed, all delivered; {} given up, of which {} had been delivered",
+                            delivered_, given_up_, in_vain)),
+        {.held = delivered_ + given_up_ - waiting, .undecided = waiting});
   }
 
  private:
@@ -112,6 +114,7 @@ const bool registered = CheckerCatalog::add<SenderBelief>(
     {.name = "sender_belief",
      .family = "delivery",
      .summary = "confirmed messages were delivered, and each outcome is reported once",
+     .about = "A case is a message whose sender is told that it was delivered or given up.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

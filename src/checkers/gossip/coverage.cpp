@@ -21,6 +21,7 @@
 #include "core/estimate.hpp"
 #include "core/join_text.hpp"
 #include "core/units.hpp"
+#include "observe/deadline_tally.hpp"
 #include "observe/fault_recorder.hpp"
 #include "observe/gossip/publication_work.hpp"
 #include "observe/served_work.hpp"
@@ -80,7 +81,8 @@ class CoverageChecker final : public Checker, public TcpStalls {
         work_(facts),
         ledger_(work_->receipts()),
         activity_(facts.roster.size()),
-        cuts_(facts) {}
+        cuts_(facts),
+        tally_(facts, ledger_.timeline()) {}
 
   EventKinds interests() const override { return work_->interests() | GossipActivity::kInterests; }
 
@@ -98,25 +100,9 @@ class CoverageChecker final : public Checker, public TcpStalls {
     work_->each(
         end.at, [&](const Entry& entry, Time offered) { judge(entry, offered, end); },
         [&](const WorkUnit& message) { judge_unpublished(message, end.at); });
-    if (violation_) {
-      Verdict verdict = violation_.verdict(judged_);
-      verdict.detail = fmt::format("{} of {} messages: {}", failed_, judged_, verdict.detail);
-      if (!reworded_.empty()) verdict.reworded = fmt::format("{} of {} messages: {}", failed_, judged_, reworded_);
-      verdict.values.emplace_back("count", failed_);
-      return verdict;
-    }
-    std::string detail;
-    if (down_ > 0) detail += fmt::format("; {} receipts excused because the peer was down", down_);
-    if (cut_off_ > 0)
-      detail += fmt::format("; {} receipts excused because {} cut the peer off", cut_off_,
-                            cuts_->limits_range() ? "the range or faults" : "faults");
-    if (before_healing_ > 0) detail += fmt::format("; {} messages were published before `heal_at`", before_healing_);
-    if (too_late_ > 0) detail += fmt::format("; {} messages were published too late to judge", too_late_);
-    if (lost_with_origin_ > 0) detail += fmt::format("; {} messages were lost with their origin", lost_with_origin_);
-    if (judged_ == 0) return {false, "no message could be judged" + detail, 0};
-    Verdict verdict{true, passed(kReleasedTerm) + detail, judged_};
-    if (down_ + cut_off_ == 0) verdict.reworded = passed(kManualTerm) + detail;
-    return verdict;
+    tally_.add_excused(before_healing_ + lost_with_origin_);
+    tally_.look_for_stop(end.at);
+    return with_cases(worded_verdict(), tally_.cases());
   }
 
   Advisories advisories() const override {
@@ -137,6 +123,29 @@ class CoverageChecker final : public Checker, public TcpStalls {
   }
 
  private:
+  Verdict worded_verdict() const {
+    if (violation_) {
+      const std::uint64_t failed = tally_.cases().violated;
+      Verdict verdict = violation_.verdict(judged_);
+      verdict.detail = fmt::format("{} of {} messages: {}", failed, judged_, verdict.detail);
+      if (!reworded_.empty()) verdict.reworded = fmt::format("{} of {} messages: {}", failed, judged_, reworded_);
+      verdict.values.emplace_back("count", failed);
+      return verdict;
+    }
+    std::string detail;
+    if (down_ > 0) detail += fmt::format("; {} receipts excused because the peer was down", down_);
+    if (cut_off_ > 0)
+      detail += fmt::format("; {} receipts excused because {} cut the peer off", cut_off_,
+                            cuts_->limits_range() ? "the range or faults" : "faults");
+    if (before_healing_ > 0) detail += fmt::format("; {} messages were published before `heal_at`", before_healing_);
+    if (too_late_ > 0) detail += fmt::format("; {} messages were published too late to judge", too_late_);
+    if (lost_with_origin_ > 0) detail += fmt::format("; {} messages were lost with their origin", lost_with_origin_);
+    if (judged_ == 0) return {false, "no message could be judged" + detail, 0};
+    Verdict verdict{true, passed(kReleasedTerm) + detail, judged_};
+    if (down_ + cut_off_ == 0) verdict.reworded = passed(kManualTerm) + detail;
+    return verdict;
+  }
+
   static constexpr std::string_view kReleasedTerm = "truthful", kManualTerm = "honest";
 
   using Entry = CoverageLedger::Publications::value_type;
@@ -183,9 +192,9 @@ class CoverageChecker final : public Checker, public TcpStalls {
   /// Only at an origin that was never down, because one that was can skip messages.
   void judge_unpublished(const WorkUnit& message, Time end) {
     const Time due = work_deadline(message, options_.within, heal_at_, ledger_.timeline());
-    if (due >= end || work_->has_plan(message.owner) || !ledger_.timeline().downtimes(message.owner).empty()) return;
+    const bool may_skip = work_->has_plan(message.owner) || !ledger_.timeline().downtimes(message.owner).empty();
+    if (tally_.add(message, may_skip ? kNever : due, end) != Timeliness::overdue) return;
     judged_ += message.count;
-    failed_ += message.count;
     if (violation_) return;
     violation_.note(fmt::format("the message that was offered to {} at {:.6f} s was never published",
                                 roster_.name(message.owner), seconds(message.offered)),
@@ -211,19 +220,23 @@ class CoverageChecker final : public Checker, public TcpStalls {
     if (stalling_cuts()) excuse_stalled(entry, period, due, excuses);
     const std::size_t live = coverage.reached.size() + excuses.missed.size();
 
+    const Time received = entry.second.receipts.empty() ? kNever : entry.second.receipts.back().time;
     const bool holds = coverage.reached.size() >= required(live);
     // A copy to a crashed peer leaves no event, so it looks like one in transit.
     const bool stopped = spreading.last + std::max(spreading.margin, kShortestSilence) <= end.at &&
                          (!spreading.in_transit || coverage.down > 0);
-    if (!holds && due > end.at && !stopped) return void(too_late_++);
+    if (!holds && due > end.at && !stopped) {
+      too_late_++;
+      return tally_.add_broadcast(offered, received, due, end.at);
+    }
     down_ += coverage.caught_up + excuses.down;
     cut_off_ += excuses.cut_off;
-    if (live == 0) return;
+    if (live == 0) return tally_.add_excused();
     judged_++;
     reached_ += coverage.reached.size();
     receivers_ += coverage.live() + coverage.down;
-    if (holds) return;
-    failed_++;
+    if (holds) return tally_.add_broadcast(offered, received, std::nullopt, end.at);
+    tally_.add_violated();
     if (violation_) return;
     std::string note =
         due > end.at
@@ -349,9 +362,9 @@ class CoverageChecker final : public Checker, public TcpStalls {
   const CoverageLedger& ledger_;
   GossipActivity activity_;
   CutsView cuts_;
+  BroadcastTally tally_;
   TimesByAgent lost_at_;  ///< drops by loss, at the receiver
   std::uint64_t judged_ = 0;
-  std::uint64_t failed_ = 0;
   std::uint64_t before_healing_ = 0;
   std::uint64_t too_late_ = 0;
   std::uint64_t lost_with_origin_ = 0;
@@ -372,7 +385,7 @@ const bool registered = CheckerCatalog::add<CoverageChecker>(
          "was down, or if faults separated it from all holders of the message while that could still spread. A fault "
          "excuses only the delay that it can have caused. Random "
          "loss, Byzantine neighbours and a disconnected overlay excuse nobody. A failure names the peers that were "
-         "missed, and the reason for the first.",
+         "missed, and the reason for the first. A case is a message with a receiver that is not excused.",
      .example = "checks: [{ coverage: { within: 2s, share: 99% } }]",
      .traits = {.links = LinkAssumption::timely,
                 .links_if = "catch_up is false",

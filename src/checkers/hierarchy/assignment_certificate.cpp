@@ -140,6 +140,7 @@ const bool registered = CheckerCatalog::add<AssignmentCertificate>(
     {.name = "assignment_certificate",
      .family = "hierarchy",
      .summary = "reported assignment costs are correct, and a dual certificate proves optimality",
+     .about = "A case is an assignment that a root certifies.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -10,7 +10,7 @@ namespace conclave {
 void CallTime::observe(const Event& event) {
   total_ = total(event.time);
   last_ = event.time;
-  const bool loses_state = FaultTimeline::loses_state(event);
+  const bool loses_state = loses_state_in(event, roster_, StateOwner::protocol);
   if (loses_state || event.kind == EventKind::stopped) {
     if (const auto known = open_.find(event.agent); known != open_.end()) {
       mark(known->second.by_submission.begin()->first);

@@ -171,6 +171,7 @@ const bool registered =
     CheckerCatalog::add<Capacity>({.name = "capacity",
                                    .family = "hierarchy",
                                    .summary = "no member holds more roles or resources than it declared",
+                                   .about = "A case is a role that is given to a member.",
                                    .traits = {.checker = {.property = PropertyKind::safety},
                                               .idle_when_silent = true,
                                               .instance = {.part = JudgedPart::group}}});

@@ -6,7 +6,7 @@
 // bound follows the size of the job, and counts from the end of the jobs before it. It leaves out the time in which
 // members wait for models (call_time.hpp), but not for ever: a stuck job fails although later jobs keep calling.
 //
-// A job that is cancelled, has expired or is refused has ended then, without a result.
+// A job that is cancelled, has expired or is refused has ended then, without a result. It is no evidence of service.
 //
 // A job may grow. A root creates a task only after it has settled the creator as completed, and it ends a job only when
 // it has settled all that it has created. Further attempts of a task do not add to the number of tasks.
@@ -28,6 +28,7 @@
 #include "core/component.hpp"
 #include "core/estimate.hpp"
 #include "core/units.hpp"
+#include "observe/deadline_tally.hpp"
 #include "observe/hierarchy/job_work.hpp"
 #include "observe/work_recorder.hpp"
 #include "words/hierarchy/events.hpp"
@@ -88,6 +89,7 @@ class Completion final : public Checker {
   Completion(const Options& options, const RunFacts& facts)
       : roster_(facts.roster),
         work_(facts),
+        tally_(facts, work_->timeline()),
         calls_(roster_, work_->timeline()),
         heal_at_(facts.heal_at),
         within_(options.within),
@@ -124,23 +126,37 @@ class Completion final : public Checker {
     for (const auto& [id, job] : jobs_) {
       if (job.accepted || violation_) continue;
       const Time due = deadline(id, job, end.at);
-      if (due > end.at) continue;
+      WorkUnit unit = work_->job(id);
+      unit.state = WorkState::open;  // also if it was stopped too late
+      if (tally_.add(unit, due, end.at) != Timeliness::overdue) continue;
       violation_.note(fmt::format("{}, of {} tasks, submitted at {:.6f} s, has not ended by {:.6f} s",
                                   job_name(roster_, id), job.tasks, seconds(job.since.time), seconds(due)),
                       {{job.since.agent}, {{"job", id}}, {job.since}}, kUnfinishedWork, values(due));
     }
     check_backlog(end.at);
+    const auto owed = [this](Time at, const WorkAccount::Visit& visit) {
+      work_->account().each_listed(at, [&](const WorkUnit& job) {
+        if (roster_.truthful(job.owner)) visit(job);
+      });
+    };
+    tally_.look_for_stop(owed, end.at);
+    return with_cases(worded_verdict(), tally_.cases());
+  }
+
+ private:
+  Verdict worded_verdict() const {
     if (violation_) return violation_.verdict(accepted_ + stopped_);
     if (accepted_ + stopped_ == 0) return {false, "no job has ended", 0};
     Verdict verdict{true,
                     fmt::format("{} jobs, {} tasks completed, {} reported as failed", accepted_, completed_, failed_),
                     accepted_ + stopped_};
     if (stopped_ > 0) verdict.detail += fmt::format("; {} more jobs were cancelled, expired or refused", stopped_);
+    if (const std::uint64_t open = tally_.cases().undecided; open > 0)
+      verdict.detail += fmt::format("; {} others are not due before the end", open);
     if (reviewed_) verdict.reworded = verdict.detail + "; the reviews of a task count as one more task";
     return verdict;
   }
 
- private:
   static constexpr Duration kWithinLeast = std::chrono::seconds(60);
   /// Graham's bound for list scheduling is 2. The rest is for data, abilities and recovery.
   static constexpr std::uint64_t kGrahamFactor = 2, kDemandFactor = 4;
@@ -204,8 +220,8 @@ class Completion final : public Checker {
 
   void check_backlog(Time end) {
     work_->each_unsubmitted(end, [&](const WorkUnit& job) {
-      const Time due = work_deadline(job, within_.value_or(kWithinLeast), heal_at_, work_->timeline());
-      if (due < end && !violation_)
+      const Time due = tally_.deadline(job, within_.value_or(kWithinLeast));
+      if (tally_.add(job, due, end) == Timeliness::overdue && !violation_)
         violation_.note(fmt::format("job {} of {}, offered at {:.6f} s, was never submitted", job.number,
                                     roster_.name(job.owner), seconds(job.offered)),
                         {{job.owner}, {{"request", job.number}}, {}}, kUnstartedWork, values(due));
@@ -254,9 +270,7 @@ class Completion final : public Checker {
 
   /// kNever if the owner is still down, or has lost the job with its state. Exact only if it is not after `now`.
   Time deadline(std::uint64_t id, const Job& job, Time now) const {
-    const auto due = [&](Duration within) {
-      return work_deadline(work_->job(id), within, heal_at_, work_->timeline());
-    };
+    const auto due = [&](Duration within) { return tally_.deadline(work_->job(id), within); };
     if (within_) return due(*within_);
     const Duration alone = job.allowed() + wait_for_models(id, job, now);
     return due(alone) > now ? due(alone) : due(std::max(alone, job.allowed() + wait_for_jobs(job, now)));
@@ -306,7 +320,9 @@ class Completion final : public Checker {
     const auto job = jobs_.find(stopped.job);
     if (job == jobs_.end() || job->second.accepted)
       return fail(event, stopped.job, fmt::format("stops {}, which is not open", job_name(roster_, stopped.job)));
-    if (deadline(job->first, job->second, event.time) < event.time) return;
+    const Time due = deadline(job->first, job->second, event.time);
+    if (due < event.time) return;
+    tally_.add(work_->job(stopped.job), due, event.time);
     job->second.accepted = true;
     stopped_++;
     note_end(job->second, event.time);
@@ -329,8 +345,8 @@ class Completion final : public Checker {
           {{"work", kJobsWork}, {"count", accepted.failed}});
     const Time due = deadline(job->first, job->second, event.time);
     note_end(job->second, event.time);
-    if (event.time <= due) return;
     const WorkUnit& unit = work_->job(accepted.job);
+    if (tally_.add(unit, due, event.time) != Timeliness::late) return;
     violation_.note(roster_, event,
                     fmt::format("hears of the end of {}, {} at {:.6f} s, too late", job_name(roster_, accepted.job),
                                 unit.event.time - unit.offered < std::chrono::milliseconds(1) ? "submitted" : "offered",
@@ -348,6 +364,7 @@ class Completion final : public Checker {
 
   const Roster& roster_;
   WorkView<JobWork> work_;
+  DeadlineTally tally_;
   CallTime calls_;
   const Time heal_at_;
   const std::optional<Duration> within_;
@@ -370,6 +387,7 @@ const bool registered = CheckerCatalog::add<Completion>(
     {.name = "completion",
      .family = "hierarchy",
      .summary = "every task is completed or reported, once, in time",
+     .about = "A case is a job of an honest owner. One that is cancelled, expires or is refused is no evidence.",
      // A search scales a given `within` to the length of its runs.
      .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "within: 60s, failed_most: null"},
                 .idle_when_silent = true}});

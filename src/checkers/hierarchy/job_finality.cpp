@@ -128,6 +128,7 @@ const bool registered = CheckerCatalog::add<JobFinality>(
     {.name = "job_finality",
      .family = "hierarchy",
      .summary = "an accepted job is not begun, executed or paid for again",
+     .about = "A case is a job whose result its owner has accepted.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -17,6 +17,7 @@
 #include <string>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "checkers/hierarchy/electorate.hpp"
 #include "checkers/job_name.hpp"
@@ -26,7 +27,8 @@
 #include "core/fault_events.hpp"
 #include "core/units.hpp"
 #include "core/wording.hpp"
-#include "observe/work_account.hpp"
+#include "observe/deadline_clock.hpp"
+#include "observe/fault_timeline.hpp"
 #include "words/auction/events.hpp"
 #include "words/auction/task_queued.hpp"
 #include "words/hierarchy/events.hpp"
@@ -61,6 +63,7 @@ class JobStop final : public Checker {
     if (effect == FaultEffect::crashed || effect == FaultEffect::host_off) end_all(event.agent, event.time);
     if (faults_.observe(event) || event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
     if (const auto* stopped = event.record->as<JobStopped>()) stops_.try_emplace(stopped->job, event);
+    if (event.record->as<ProfileDeclared>()) hierarchies_.insert(roster_.group_of(event.agent).agents.first);
     follow_tasks(event);
     follow_sales(event);
   }
@@ -68,13 +71,7 @@ class JobStop final : public Checker {
   Verdict conclude(const RunEnd& end) override {
     for (const auto& [worker, executions] : running_)
       for (const auto& [key, execution] : executions) judge_unfinished(execution, end.at);
-    const std::uint64_t judged = stops_.size() - undecided_.size();
-    if (violation_) return violation_.verdict(stops_.size());
-    if (stops_.empty()) return {false, "no job was cancelled, expired or refused", 0};
-    if (judged == 0) return {false, undecided_text(), 0};
-    return {true,
-            fmt::format("{} jobs were stopped, and their tasks ran for at most {} longer", judged, rounded(longest_)),
-            judged};
+    return with_cases(worded_verdict(), cases());
   }
 
   Advisories advisories() const override {
@@ -84,6 +81,16 @@ class JobStop final : public Checker {
   }
 
  private:
+  Verdict worded_verdict() const {
+    const std::uint64_t judged = stops_.size() - undecided_.size();
+    if (violation_) return violation_.verdict(stops_.size());
+    if (stops_.empty()) return {false, "no job was cancelled, expired or refused", 0};
+    if (judged == 0) return {false, undecided_text(), 0};
+    return {true,
+            fmt::format("{} jobs were stopped, and their tasks ran for at most {} longer", judged, rounded(longest_)),
+            judged};
+  }
+
   /// A task of a job, with kNobody as its seller; or a sale, with 0 as its job.
   using Key = std::tuple<AgentId, std::uint64_t, std::uint64_t>;
   using Sale = std::pair<AgentId, std::uint64_t>;
@@ -151,17 +158,38 @@ class JobStop final : public Checker {
       for (const auto& [key, execution] : own.mapped()) judge(execution, at);
   }
 
-  /// The end of the last period without enough electors that overlaps the window; kStartOfRun if there is none.
-  Time root_possible_again(const Electorate& electors, TimeWindow during) const {
-    Time latest = kStartOfRun;
-    for (const AgentId elector : electors.agents)
+  /// The periods in which too few electors of the member's group were up to have a root.
+  std::vector<TimeWindow> rootless_periods(AgentId member) const {
+    std::vector<TimeWindow> periods;
+    const std::optional<Electorate> electors = Electorate::of(roster_.group_of(member), estimate_);
+    if (!electors) return periods;
+    for (const AgentId elector : electors->agents)
       for (const Downtime& downtime : faults_.downtimes(elector)) {
-        if (!downtime.window.overlaps(during)) continue;
-        const Time at = std::max(downtime.window.from, during.from);
-        const Time enough = electors.enough_from([&](AgentId id) { return down_until(id, at); });
-        if (enough > at) latest = std::max(latest, enough);
+        const Time at = downtime.window.from;
+        const Time enough = electors->enough_from([&](AgentId id) { return down_until(id, at); });
+        if (enough > at) periods.push_back({at, enough});
       }
+    return periods;
+  }
+
+  /// From when on no hierarchy could have a root again; kNever if one can.
+  Time all_rootless_since() const {
+    Time latest = hierarchies_.empty() ? kNever : kStartOfRun;
+    for (const AgentId member : hierarchies_) {
+      Time since = kNever;
+      for (const TimeWindow& period : rootless_periods(member))
+        if (period.until == kNever) since = std::min(since, period.from);
+      latest = std::max(latest, since);
+    }
     return latest;
+  }
+
+  CaseCounts cases() const {
+    CaseCounts counts{.undecided = undecided_.size(), .decided_at = undecided_until_};
+    const Time rootless = all_rootless_since();
+    for (const auto& [job, stop] : stops_)
+      if (!undecided_.contains(job)) (stop.time >= rootless || excused_.contains(job) ? counts.excused : counts.held)++;
+    return counts;
   }
 
   /// The time itself if the agent is up.
@@ -174,25 +202,27 @@ class JobStop final : public Checker {
 
   /// When the execution must have ended; kNever if the stop can never reach it.
   Time deadline(const Execution& execution, const EventPlace& stop) const {
-    const std::optional<Electorate> electors = Electorate::of(roster_.group_of(execution.member), estimate_);
-    for (Time since = stop.time;;) {
-      const WorkUnit promise{.owner = stop.agent, .offered = since};
-      const Time due = std::max(work_deadline(promise, within_, heal_at_, faults_, execution.since.agent),
-                                work_deadline(promise, within_, heal_at_, faults_, execution.member));
-      const bool is_forgotten_sale = execution.member != execution.since.agent &&
-                                     faults_.lost_state(execution.member, {execution.since.time, due});
-      if (due == kNever || is_forgotten_sale) return kNever;
-      const Time again = std::max(due - within_, electors ? root_possible_again(*electors, {since, due}) : since);
-      if (again == kNever) return kNever;
-      if (again == since) return due;
-      since = again;
-    }
+    std::vector<TimeWindow> interruptions = rootless_periods(execution.member);
+    for (const AgentId id : {stop.agent, execution.since.agent, execution.member})
+      for (const Downtime& downtime : faults_.downtimes(id)) {
+        if (downtime.window.until <= stop.time) continue;
+        const bool forgets_stop = id == stop.agent && downtime.work_kept != Downtime::WorkKept::all;
+        interruptions.push_back({downtime.window.from, forgets_stop ? kNever : downtime.window.until});
+      }
+    std::ranges::sort(interruptions, {}, &TimeWindow::from);
+    DeadlineClock bound(std::max(stop.time, heal_at_), within_);
+    for (const TimeWindow& window : interruptions) bound.interrupt(window);
+    const bool is_forgotten_sale =
+        execution.member != execution.since.agent &&
+        faults_.lost_state(execution.member, {execution.since.time, bound.due()}, StateOwner::protocol);
+    return is_forgotten_sale ? kNever : bound.due();
   }
 
   void judge_unfinished(const Execution& execution, Time end) {
     const auto stop = stops_.find(execution.job);
     if (stop == stops_.end()) return;
     const Time due = deadline(execution, stop->second);
+    if (due == kNever) excused_.insert(execution.job);
     if (due == kNever || due < end) return judge(execution, end);
     undecided_.insert(execution.job);
     undecided_until_ = std::max(undecided_until_, due);
@@ -210,7 +240,10 @@ class JobStop final : public Checker {
     const EventPlace& stop = known->second;
     const AgentId worker = execution.since.agent;
     longest_ = std::max(longest_, ended - stop.time);
-    if (violation_ || ended <= stop.time + within_ || ended <= deadline(execution, stop)) return;
+    if (violation_ || ended <= stop.time + within_) return;
+    const Time due = deadline(execution, stop);
+    if (due == kNever) excused_.insert(execution.job);
+    if (ended <= due) return;
     violation_.note(
         fmt::format("{} still worked for {} at {:.6f} s, although that job was stopped at {:.6f} s",
                     roster_.name(worker), job_name(roster_, execution.job), seconds(ended), seconds(stop.time)),
@@ -227,6 +260,8 @@ class JobStop final : public Checker {
   std::map<AgentId, Seller> sellers_;
   std::map<Sale, std::uint64_t> sales_;  ///< their jobs
   std::set<std::uint64_t> undecided_;    ///< jobs
+  std::set<std::uint64_t> excused_;      ///< jobs whose stop cannot reach a worker
+  std::set<AgentId> hierarchies_;        ///< the first member of each
   Time undecided_until_{};
   Duration longest_{};
   Violation violation_;
@@ -236,6 +271,7 @@ const bool registered = CheckerCatalog::add<JobStop>(
     {.name = "job_stop",
      .family = "hierarchy",
      .summary = "nothing computes for long for a job that is cancelled, expired or refused",
+     .about = "A case is a job that is stopped while the hierarchy can still have a root.",
      .traits = {.checker = {.property = PropertyKind::liveness},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::run}}});

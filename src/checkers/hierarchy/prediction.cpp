@@ -171,6 +171,7 @@ const bool registered = CheckerCatalog::add<Prediction>(
     {.name = "prediction",
      .family = "hierarchy",
      .summary = "a job's makespan is predicted before it starts",
+     .about = "A case is a job that has ended.",
      .traits = {.checker = {.property = PropertyKind::liveness, .searched = false}, .idle_when_silent = true}});
 
 }  // namespace

@@ -39,7 +39,7 @@ class Reorganisations final : public Checker {
   void observe(const Event& event) override {
     if (!roster_.truthful(event.agent) || violation_) return;
     members_ = members_ || event.record->as<ProfileDeclared>();
-    if (last_ && event.agent == last_root_ && FaultTimeline::loses_state(event)) last_.reset();
+    if (last_ && event.agent == last_root_ && loses_state_in(event, roster_, StateOwner::protocol)) last_.reset();
     const auto* change = event.record->as<Reorganised>();
     if (!change) return;
     all_++;
@@ -90,6 +90,7 @@ const bool registered = CheckerCatalog::add<Reorganisations>(
     {.name = "reorganisations",
      .family = "hierarchy",
      .summary = "voluntary reorganisations are worth their cost, and their rate is bounded",
+     .about = "A case is a reorganisation. The bound also holds without one.",
      .traits = {.checker = {.property = PropertyKind::safety, .search_options = "most: 1000000"},
                 .idle_when_silent = true,
                 .instance = {.examines_faults = true}}});

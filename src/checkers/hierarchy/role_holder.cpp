@@ -36,7 +36,7 @@ class RoleHolder final : public Checker {
 
   void observe(const Event& event) override {
     if (!roster_.truthful(event.agent) || violation_) return;
-    if (FaultTimeline::loses_state(event)) obeyed_.erase(event.agent), accepted_.erase(event.agent);
+    if (loses_state_in(event, roster_, StateOwner::protocol)) obeyed_.erase(event.agent), accepted_.erase(event.agent);
     dispatch<MemberJoined, LeaderElected, TaskStarted, TaskSettled, JobAccepted>(
         *event.record, Overload{
                            [&](const MemberJoined& joined) { on_joined(event, joined); },
@@ -131,6 +131,7 @@ const bool registered = CheckerCatalog::add<RoleHolder>(
     {.name = "role_holder",
      .family = "hierarchy",
      .summary = "one holder of a role in an epoch, fenced at every effect",
+     .about = "A case is a place that a member takes in an epoch.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

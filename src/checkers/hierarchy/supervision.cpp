@@ -40,7 +40,7 @@ class SupervisionJudge final : public Checker {
   void observe(const Event& event) override {
     if (!roster_.truthful(event.agent) || violation_) return;
     members_ = members_ || event.record->as<ProfileDeclared>();
-    if (FaultTimeline::loses_state(event)) {  // it counts its incidents from the start again
+    if (loses_state_in(event, roster_, StateOwner::protocol)) {  // it counts its incidents from the start again
       close(event.agent, managers_[event.agent]);
       managers_.erase(event.agent);
     }
@@ -128,13 +128,14 @@ class SupervisionJudge final : public Checker {
   Violation violation_;
 };
 
-const bool registered =
-    CheckerCatalog::add<SupervisionJudge>({.name = "supervision",
-                                           .family = "hierarchy",
-                                           .summary = "restart intensity, and the order in which work stops",
-                                           .traits = {.checker = {.property = PropertyKind::safety},
-                                                      .idle_when_silent = true,
-                                                      .instance = {.examines_faults = true}}});
+const bool registered = CheckerCatalog::add<SupervisionJudge>(
+    {.name = "supervision",
+     .family = "hierarchy",
+     .summary = "restart intensity, and the order in which work stops",
+     .about = "A case is a subordinate that a manager loses. The rules also hold without one.",
+     .traits = {.checker = {.property = PropertyKind::safety},
+                .idle_when_silent = true,
+                .instance = {.examines_faults = true}}});
 
 }  // namespace
 }  // namespace conclave

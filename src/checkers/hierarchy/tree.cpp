@@ -66,7 +66,8 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
     if (violation_) return;
     if (event.kind == EventKind::dropped) return on_dropped(event);
     if (faults_.observe(event)) {
-      if (const auto place = places_.find(event.agent); place != places_.end() && FaultTimeline::loses_state(event))
+      if (const auto place = places_.find(event.agent);
+          place != places_.end() && loses_state_in(event, roster_, StateOwner::protocol))
         place->second.epoch = {};
       return;
     }
@@ -79,7 +80,10 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
   }
 
   bool needs_time(Time stop_at) const override { return !violation_ && !judge_end({stop_at, false}).holds; }
-  Verdict conclude(const RunEnd& end) override { return judge_end(end); }
+  Verdict conclude(const RunEnd& end) override {
+    const Verdict verdict = judge_end(end);
+    return verdict.holds ? with_cases(verdict, cases(end.at)) : verdict;
+  }
 
  private:
   Verdict judge_end(const RunEnd& end) const {
@@ -100,6 +104,29 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
     return {.detail = fmt::format("{} members in one tree, at most {} reports each", inside, most_reports_),
             .judged = places_.size(),
             .reworded = fmt::format("{} members in one tree, at most {} subordinates each", inside, most_reports_)};
+  }
+
+  /// Requires judge_end(), and that it has found no violation.
+  CaseCounts cases(Time end) const {
+    CaseCounts counts;
+    for (const auto& [agent, place] : places_) {
+      const bool is_owed_place = faults_.live(agent, end) && repairable_since_ != kNever && !unwanted_.contains(agent);
+      (has_live_superiors(agent, end) ? counts.held : is_owed_place ? counts.undecided : counts.excused)++;
+    }
+    return counts;
+  }
+
+  /// Nothing is known of the places above a Byzantine manager.
+  bool has_live_superiors(AgentId member, Time end) const {
+    for (std::size_t steps = 0; steps <= places_.size() && member != kNobody; steps++) {
+      if (faults_.down(member, end)) return false;
+      if (!roster_.truthful(member)) return true;
+      const auto place = places_.find(member);
+      if (place == places_.end() || outside_.contains(member)) return false;
+      if (member == root_) return true;
+      member = place->second.manager;
+    }
+    return false;
   }
 
   struct Place {
@@ -283,6 +310,7 @@ const bool registered = CheckerCatalog::add<Tree>(
     {.name = "tree",
      .family = "hierarchy",
      .summary = "all live members form one tree within its span, and orphans get a new manager",
+     .about = "A case is a member at the end of the run. It is evidence if it and all its superiors are up.",
      .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 
 }  // namespace

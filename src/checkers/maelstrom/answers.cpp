@@ -13,10 +13,10 @@ class Echoes final : public HistoryChecker {
 
  protected:
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
-    std::size_t echoes = 0;
+    std::size_t echoes = 0, excused = 0;
     for (const HistoryOperation& operation : operations) {
       if (operation.function != "echo") continue;
-      echoes += operation.ok();
+      (operation.ok() ? echoes : excused)++;
       if (operation.ok() ? operation.answered == operation.asked : operation.excused) continue;
       const std::string result = operation.ok()              ? "was answered by " + exact_json_line(operation.answered)
                                  : operation.problem.empty() ? "got no answer until the end"
@@ -25,7 +25,8 @@ class Echoes final : public HistoryChecker {
           fmt::format("{} at {:.6f} s {}", exact_json_line(operation.asked), seconds(operation.begun), result),
           {&operation});
     }
-    return {true, fmt::format("{} echoes, each as it was said", echoes), echoes};
+    return with_cases({true, fmt::format("{} echoes, each as it was said", echoes), echoes},
+                      {.held = echoes, .excused = excused});
   }
 };
 
@@ -45,7 +46,8 @@ class UniqueIds final : public HistoryChecker {
                                     seconds(std::max(first->second->ended, operation.ended))),
                         {first->second, &operation});
     }
-    return {true, fmt::format("{} ids, none twice", seen.size()), seen.size()};
+    return with_cases({true, fmt::format("{} ids, none twice", seen.size()), seen.size()},
+                      {.held = seen.empty() ? 0 : seen.size() - 1});
   }
 };
 
@@ -53,6 +55,7 @@ const bool registered =
     CheckerCatalog::add<Echoes>({.name = "echoes",
                                  .family = "maelstrom",
                                  .summary = "every reply echoes its request",
+                                 .about = "A case is a request for an echo that was answered.",
                                  .traits = {.applies_if = "maelstrom_client.workload is echo or python is given",
                                             .checker = {.property = PropertyKind::safety},
                                             .idle_when_silent = true}}) &&
@@ -60,6 +63,7 @@ const bool registered =
         {.name = "unique_ids",
          .family = "maelstrom",
          .summary = "no ID is issued twice",
+         .about = "A case is an ID after the first.",
          .traits = {.applies_if = "maelstrom_client.workload is unique-ids or python is given",
                     .checker = {.property = PropertyKind::safety},
                     .idle_when_silent = true}});

@@ -50,6 +50,7 @@ const bool registered = CheckerCatalog::add<Counter>(
     {.name = "counter",
      .family = "maelstrom",
      .summary = "every final read returns the sum of all additions",
+     .about = "A case is a final read that succeeded.",
      .traits = {.applies_if = "maelstrom_client.workload is g-counter|pn-counter or python is given",
                 .checker = {.property = PropertyKind::safety},
                 .idle_when_silent = true}});

@@ -43,6 +43,7 @@ class Linearizable final : public HistoryChecker {
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
     std::map<std::string, Key> keys;
     std::size_t judged = 0;
+    CaseCounts cases;
     for (const HistoryOperation& operation : operations) {
       const bool of_register =
           operation.function == "read" || operation.function == "write" || operation.function == "cas";
@@ -61,8 +62,15 @@ class Linearizable final : public HistoryChecker {
       key.operations.push_back(told);
       key.told.push_back(&operation);
       judged++;
+      cases.held += operation.ok() && told.kind != RegisterOperation::Kind::write;
+      cases.undecided += !operation.ok();
     }
     if (judged == 0) return unknown_verdict("no operation succeeded");
+    if (cases.undecided == judged) {
+      Verdict untested = with_cases(unknown_verdict("no operation succeeded"), cases);
+      untested.judged = 0;
+      return untested;
+    }
     const std::string* undecided = nullptr;
     for (const auto& [name, key] : keys) {
       const RegisterVerdict found = search_register(key.operations);
@@ -71,7 +79,8 @@ class Linearizable final : public HistoryChecker {
     }
     if (undecided)
       return unknown_verdict(fmt::format("too many operations on key {} have no end that anybody knows", *undecided));
-    return {true, fmt::format("{} operations on {} keys, linearizable", judged, keys.size()), judged};
+    return with_cases({true, fmt::format("{} operations on {} keys, linearizable", judged, keys.size()), judged},
+                      cases);
   }
 
  private:
@@ -100,6 +109,7 @@ const bool registered = CheckerCatalog::add<Linearizable>(
     {.name = "linearizable",
      .family = "maelstrom",
      .summary = "the reads, writes and compare-and-sets of each key are linearizable",
+     .about = "A case is a read or compare-and-set that succeeded. An operation whose end is unknown is undecided.",
      .traits = {.applies_if = "maelstrom_client.workload is lin-kv or python is given",
                 .checker = {.property = PropertyKind::safety},
                 .idle_when_silent = true}});

@@ -175,6 +175,7 @@ const bool registered =
     CheckerCatalog::add<Logs>({.name = "logs",
                                .family = "maelstrom",
                                .summary = "each log has one order and loses no message, and consumers skip none",
+                               .about = "A case is a message that was sent, if some poll succeeded.",
                                .traits = {.applies_if = "maelstrom_client.workload is kafka or python is given",
                                           .checker = {.property = PropertyKind::safety},
                                           .idle_when_silent = true}});

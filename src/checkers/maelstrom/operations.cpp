@@ -48,7 +48,7 @@ class Operations final : public HistoryChecker {
       story += fmt::format(" (a fault of the node or client excuses {} of the others)", total.all - owed.all);
     if (owed.failed && share + kRounding < available_.value())
       return violated(fmt::format("only {}; the first other was {}", story, text(*owed.failed)), {owed.failed});
-    return {true, story, total.all};
+    return with_cases({true, story, total.all}, {.held = total.ok, .excused = total.all - total.ok});
   }
 
  private:
@@ -67,6 +67,7 @@ const bool registered = CheckerCatalog::add<Operations>(
     {.name = "operations",
      .family = "maelstrom",
      .summary = "every kind of operation succeeds at least once; optionally checks availability",
+     .about = "A case is an operation that succeeded.",
      .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 
 }  // namespace

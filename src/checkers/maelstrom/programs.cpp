@@ -54,6 +54,7 @@ const bool registered = CheckerCatalog::add<Programs>(
     {.name = "programs",
      .family = "maelstrom",
      .summary = "no program exits early or writes an invalid message",
+     .about = "A case is an external program. The check also holds without one.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -40,16 +40,18 @@ class SetFull final : public Checker {
     }
     const std::vector<Duration> latencies = history_.stable_latencies();
     if (latencies.empty()) return unknown_verdict("no element was read by all in the end");
+    const CaseCounts cases{.held = latencies.size(), .undecided = history_.elements().size() - latencies.size()};
     if (final_reads_.all_failed())  // Maelstrom accepts this history too
-      return {true, fmt::format("{} elements, none lost in the earlier reads, but no final read succeeded",
-                                latencies.size())};
+      return with_cases({true, fmt::format("{} elements, none lost in the earlier reads, but no final read succeeded",
+                                           latencies.size())},
+                        cases);
     const auto at = [&](std::size_t percent) { return rounded(SetHistory::percentile(latencies, percent)); };
     std::string detail =
         fmt::format("{} elements, none lost; readable by all after {} median, {} p95, {} p99, {} worst",
                     latencies.size(), at(50), at(95), at(99), at(100));
     if (final_reads_.succeeded() < final_reads_.begun())
       detail += fmt::format("; only {} of {} final reads succeeded", final_reads_.succeeded(), final_reads_.begun());
-    return {true, detail};
+    return with_cases({true, detail}, cases);
   }
 
   SetHistory history_;
@@ -60,6 +62,7 @@ const bool registered = CheckerCatalog::add<SetFull>(
     {.name = "set_full",
      .family = "maelstrom",
      .summary = "every added element is eventually read at every node",
+     .about = "A case is an element. It is undecided if no read shows whether it has stayed.",
      .traits = {.applies_if = "maelstrom_client.workload is broadcast|g-set or python is given",
                 .checker = {.property = PropertyKind::safety},
                 .idle_when_silent = true}});

@@ -41,7 +41,8 @@ class FailureDetection final : public MembershipChecker {
       detail += fmt::format("; {} ended before the deadline", failures(brief));
     report_unjudged(pending, "the run ended before the deadline", detail);
     report_unjudged(unobserved, "no live member was left", detail);
-    return {.detail = detail, .judged = detected_};
+    return with_cases({.detail = detail, .judged = detected_},
+                      {.held = detected_, .excused = crashes_seen_ - detected_ - pending, .undecided = pending});
   }
 
  private:
@@ -188,7 +189,7 @@ const bool registered = CheckerCatalog::add<FailureDetection>(
               "must list it as dead by the deadline, unless it restarts or the run ends first. The deadline counts "
               "from the latest of the crash, the observer's own restart and `heal_at`. Without `within`, a partition "
               "that cuts the observer's messages also extends it, with a warning. The check is vacuous if no failure "
-              "is either detected or overdue.",
+              "is either detected or overdue. A case is a member that goes down.",
      .example = "checks: [{ failure_detection: { within: 30s } }]",
      .traits = {.checker = {.property = PropertyKind::liveness},
                 .idle_when_silent = true,

@@ -54,7 +54,11 @@ class MembershipAccuracy final : public MembershipChecker {
     report_extension(detail);
     // The outcome warns of these, as open rejoins.
     if (pending > 0) detail += fmt::format("; {} still listed as dead when the run ended before the deadline", pending);
-    return {.detail = detail, .judged = members};
+    std::uint64_t live = 0;
+    for (const Cluster& cluster : clusters())
+      for (const AgentId member : cluster.agents) live += is_live(member);
+    return with_cases({.detail = detail, .judged = members},
+                      {.held = live - pending, .excused = members - live, .undecided = pending});
   }
 
  private:
@@ -180,7 +184,7 @@ const bool registered = CheckerCatalog::add<MembershipAccuracy>(
               "deadline. That counts from the latest of the declaration, the restart of either member and `heal_at`. "
               "Without `within`, a partition that cuts the messages of either also extends it, with a warning. "
               "`strict` fits runs with crashes and light loss. A long partition or a "
-              "Byzantine member can break it.",
+              "Byzantine member can break it. A case is a member that is live at the end.",
      .example = "checks: [{ membership_accuracy: { mode: strict } }]",
      .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "mode: eventual"},
                 .idle_when_silent = true}});

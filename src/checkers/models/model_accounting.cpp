@@ -34,7 +34,7 @@ class ModelAccounting final : public Checker {
     std::uint64_t open = 0, lost = 0;
     tracker_->each_call([&](AgentId caller, CallId id, const TrackedCall& call) {
       if (call.ended || !roster_.truthful(caller)) return;
-      (faults_.lost_state(caller, {call.sent_at, kNever}) ? lost : open)++;
+      (faults_.lost_state(caller, {call.sent_at, kNever}, StateOwner::protocol) ? lost : open)++;
       if (end.interrupted || !is_overdue(caller, call, end.at)) return;
       violation_.note(fmt::format("{} sent call {} at {:.6f} s, and had not ended it long after its timeout of {}",
                                   roster_.name(caller), id.number, seconds(call.sent_at), text(call.timeout)),
@@ -42,11 +42,12 @@ class ModelAccounting final : public Checker {
     });
     if (violation_) return violation_.verdict(sent_);
     if (sent_ + ended_conversations_ == 0) return {true, "no honest agent sent a call", 0};
-    return {true,
-            fmt::format("{} call{}: {} with a reply, {} without, {} still open{}", sent_, sent_ == 1 ? "" : "s",
-                        replied_, sent_ - replied_ - open - lost, open,
-                        lost > 0 ? fmt::format(", {} lost with their caller's state", lost) : ""),
-            sent_ + ended_conversations_};
+    return with_cases({true,
+                       fmt::format("{} call{}: {} with a reply, {} without, {} still open{}", sent_,
+                                   sent_ == 1 ? "" : "s", replied_, sent_ - replied_ - open - lost, open,
+                                   lost > 0 ? fmt::format(", {} lost with their caller's state", lost) : ""),
+                       sent_ + ended_conversations_},
+                      {.held = sent_ + ended_conversations_ - open - lost, .excused = lost, .undecided = open});
   }
 
  private:
@@ -147,7 +148,7 @@ const bool registered = CheckerCatalog::add<ModelAccounting>(
      .summary = "every call is decided once, billed at most once and at its price, and ended by its caller",
      .about = "An honest provider admits or refuses each call once, even if the network duplicates it, and bills the "
               "price of the admitted tokens. An honest caller takes only replies that were sent, and ends each call "
-              "once: by a reply, a refusal or its timeout.",
+              "once: by a reply, a refusal or its timeout. A case is a call or conversation that has ended.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

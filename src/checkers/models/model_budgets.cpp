@@ -24,7 +24,7 @@ class ModelBudgetsHold final : public Checker {
     tracker_.observe(event);
     const CallChange& change = tracker_->change();
     any_conversation_ = any_conversation_ || change.conversation;
-    if (FaultTimeline::loses_state(event)) lost_state_[event.agent] = event;
+    if (loses_state_in(event, roster_, StateOwner::protocol)) lost_state_[event.agent] = event;
     const auto* closed = event.record->as<CallClosed>();
     const ProviderGroups::Entry* provider = closed ? providers_.of(event.agent) : nullptr;
     if (!provider || !roster_.truthful(event.agent)) return;
@@ -94,7 +94,7 @@ const bool registered = CheckerCatalog::add<ModelBudgetsHold>(
      .summary = "bills stay within the budgets of conversations, agents and jobs, and within spending limits",
      .about = "It adds up what honest providers bill, including abandoned calls and calls whose replies were lost. An "
               "agent that restarts without its state forgets what was spent, so its budget can be exceeded; the "
-              "verdict then says so.",
+              "verdict then says so. A case is a call that is billed under a budget.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -108,7 +108,8 @@ const bool registered = CheckerCatalog::add<ModelLimitsHold>(
      .family = "models",
      .summary = "providers admit no more requests, tokens and concurrent calls than their limits allow",
      .about = "It recomputes every bucket and window from the admitted calls, by the provider's own clock. A provider "
-              "that restarts without its state begins with full allowances. Byzantine providers are not checked.",
+              "that restarts without its state begins with full allowances. Byzantine providers are not checked. A "
+              "case is a call that is admitted under a limit.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "checkers/violation.hpp"
 #include "core/component.hpp"
 #include "core/units.hpp"
+#include "observe/deadline_tally.hpp"
 #include "observe/models/conversation_work.hpp"
 #include "observe/work_recorder.hpp"
 
@@ -33,51 +34,64 @@ class ModelProgress final : public Checker {
   };
 
   ModelProgress(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), options_(options), heal_at_(facts.heal_at), work_(facts) {}
+      : roster_(facts.roster),
+        options_(options),
+        heal_at_(facts.heal_at),
+        work_(facts),
+        tally_(facts, work_->timeline()) {}
 
   EventKinds interests() const override { return work_->interests(); }
   void observe(const Event& event) override { work_.observe(event); }
 
   Verdict conclude(const RunEnd& end) override {
-    work_->requests().each_listed(end.at, [&](const WorkUnit& request) {
-      if (roster_.truthful(request.owner)) judge(request, end.at);
-    });
+    const auto requests = [this](Time at, const WorkAccount::Visit& visit) {
+      work_->requests().each_listed(at, [&](const WorkUnit& request) {
+        if (roster_.truthful(request.owner)) visit(request);
+      });
+    };
+    requests(end.at, [&](const WorkUnit& request) { judge(request, end.at); });
+    tally_.look_for_stop(requests, end.at);
+    return with_cases(worded_verdict(), tally_.cases());
+  }
+
+ private:
+  Verdict worded_verdict() const {
+    const CaseCounts& cases = tally_.cases();
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
-      verdict.detail = fmt::format("{} of {} requests: {}", missed_, judged_, verdict.detail);
-      verdict.values.emplace_back("count", missed_);
+      verdict.detail = fmt::format("{} of {} requests: {}", cases.violated, judged_, verdict.detail);
+      verdict.values.emplace_back("count", cases.violated);
       return verdict;
     }
     if (judged_ == 0) return {true, "no request of a model client ended or was due before the end", 0};
     std::string detail = fmt::format("{} requests ended within {}", judged_, rounded(options_.within));
     if (failed_ > 0) detail += fmt::format(", {} of them with a failure", failed_);
-    if (not_due_ > 0) detail += fmt::format("; {} others are not due before the end", not_due_);
-    if (excused_ > 0) detail += fmt::format("; {} others were lost with their client", excused_);
+    if (cases.undecided > 0) detail += fmt::format("; {} others are not due before the end", cases.undecided);
+    if (lost_ > 0) detail += fmt::format("; {} others were lost with their client", lost_);
     return {true, std::move(detail), judged_};
   }
 
- private:
   void judge(const WorkUnit& request, Time end) {
-    const Time due = work_deadline(request, options_.within, heal_at_, work_->timeline());
-    const bool open = request.state == WorkState::open, failed = request.state == WorkState::failed;
-    if (open && due > end) {
-      (due == kNever && !request.deferred ? excused_ : not_due_) += request.count;
-      return;
+    const Time due = tally_.deadline(request, options_.within);
+    const bool failed = request.state == WorkState::failed;
+    if (failed && request.ended <= due && options_.complete && request.offered >= heal_at_) {
+      judged_ += request.count;
+      tally_.add_violated(request.count);
+      return miss(request, kFailedWork, fmt::format("failed at {:.6f} s", seconds(request.ended)));
     }
-    judged_ += request.count;
+    const Timeliness timeliness = tally_.add(request, due, end);
+    if (timeliness == Timeliness::not_due) return;
+    (timeliness == Timeliness::excused && request.state == WorkState::open ? lost_ : judged_) += request.count;
     if (failed) failed_ += request.count;
-    if (open)
+    if (timeliness == Timeliness::overdue)
       miss(request, request.event.agent == kNobody ? kUnstartedWork : kUnfinishedWork,
            fmt::format("had not ended by {:.6f} s", seconds(due)));
-    else if (request.ended > due)
+    else if (timeliness == Timeliness::late)
       miss(request, kLateWork,
            fmt::format("ended at {:.6f} s, but `within` allows {:.6f} s", seconds(request.ended), seconds(due)));
-    else if (failed && options_.complete && request.offered >= heal_at_)
-      miss(request, kFailedWork, fmt::format("failed at {:.6f} s", seconds(request.ended)));
   }
 
   void miss(const WorkUnit& request, std::string_view kind, const std::string& fate) {
-    missed_ += request.count;
     if (violation_) return;
     Subject subject{{request.owner}, {{"request", request.number}}, {}};
     if (request.event.agent != kNobody) subject.events.push_back(request.event);
@@ -90,11 +104,10 @@ class ModelProgress final : public Checker {
   const Options options_;
   const Time heal_at_;
   WorkView<ConversationWork> work_;
+  DeadlineTally tally_;
   std::uint64_t judged_ = 0;
   std::uint64_t failed_ = 0;
-  std::uint64_t missed_ = 0;
-  std::uint64_t not_due_ = 0;
-  std::uint64_t excused_ = 0;
+  std::uint64_t lost_ = 0;
   Violation violation_;
 };
 
@@ -104,7 +117,8 @@ const bool registered = CheckerCatalog::add<ModelProgress>(
      .summary = "tasks of honest model clients and Python agents end within a bound",
      .about = "It judges the units of `work.model_requests` from their offer, so the wait for a free conversation, "
               "refusals and backoff count. A failure that the client reports ends a request too, unless `complete` is "
-              "set. A search leaves it out, because one lost reply costs the caller's whole `timeout`.",
+              "set. A search leaves it out, because one lost reply costs the caller's whole `timeout`. A case is a "
+              "request of an honest client.",
      .example = "checks: [{ model_progress: { within: 30s, complete: true } }]",
      .traits = {.checker = {.property = PropertyKind::liveness, .searched = false}, .idle_when_silent = true}});
 

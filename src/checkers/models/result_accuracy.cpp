@@ -81,7 +81,7 @@ const bool accuracy_registered = CheckerCatalog::add<ResultAccuracy>(
      .family = "models",
      .summary = "enough results are correct, and few wrong ones are accepted",
      .about = "It compares the results of honest agents with the truth, which no protocol sees. The shares follow "
-              "from the accuracy that the scenario gives each model.",
+              "from the accuracy that the scenario gives each model. A case is a result that an honest agent wanted.",
      .example = "- { result_accuracy: { least: 80%, wrong_most: 10% } }",
      .traits = {.checker = {.property = PropertyKind::safety, .searched = false}, .idle_when_silent = true}});
 

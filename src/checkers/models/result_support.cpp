@@ -86,10 +86,11 @@ class ResultSupport final : public Checker {
     const std::uint64_t judged = tallies_ + reviewed_;
     if (violation_) return violation_.verdict(judged);
     if (judged == 0) return {true, "no poll has ended, and no reviewed result was checked", 0};
-    return {true,
-            fmt::format("{} tallies follow their rule; {} results have their votes, and {} their reviews", tallies_,
-                        voted_, reviewed_),
-            judged};
+    return with_cases({true,
+                       fmt::format("{} tallies follow their rule; {} results have their votes, and {} their reviews",
+                                   tallies_, voted_, reviewed_),
+                       judged},
+                      {.held = judged, .excused = unchecked_});
   }
 
   Advisories advisories() const override {
@@ -180,7 +181,8 @@ const bool support_registered = CheckerCatalog::add<ResultSupport>(
      .family = "models",
      .summary = "an accepted result has the votes or the reviews that its rule requires",
      .about = "It recounts every poll from the votes that were cast. It holds for a wrong result that has enough "
-              "support; `result_accuracy` compares results with the truth.",
+              "support; `result_accuracy` compares results with the truth. A case is a poll that has ended, or a "
+              "reviewed result.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

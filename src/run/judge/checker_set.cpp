@@ -1,5 +1,7 @@
 #include "run/judge/checker_set.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "run/judge/run_instances.hpp"
@@ -21,7 +23,38 @@ std::unique_ptr<Checker> make_checker(const CheckerCatalog::Chosen& check, const
   return std::make_unique<SplitChecker>(check, instances.of(info->family), parts);
 }
 
+/// Later editions fail a check whose cases are inconclusive.
+constexpr int kLastTolerantEdition = 2;
+
+void surround_texts(Verdict& verdict, std::string_view before, std::string_view after) {
+  for (std::string* words : {&verdict.detail, &verdict.reworded})
+    if (!words->empty()) words->insert(0, before).append(after);
+}
+
+void describe_service_stop(Verdict& verdict, Time stop_at) {
+  const CaseCounts cases = verdict.cases.value_or(CaseCounts());
+  surround_texts(verdict, "", "; " + service_stop_text(cases, stop_at));
+  verdict.values.emplace_back("since_ns", cases.unserved_since);
+  if (cases.decided_at > kStartOfRun) verdict.values.emplace_back("deadline_ns", cases.decided_at);
+}
+
 }  // namespace
+
+std::optional<Advisory> vacuity_warning(const CheckResult& check) {
+  if (check.vacuity == Vacuity::tolerated) {
+    const std::string reason =
+        evidence_of(check.verdict) == Evidence::service_stopped
+            ? "the system has stopped serving"
+            : fmt::format("no case could have failed; `conclave explain {}` says what a case is", check.name);
+    return Advisory("untested_check", fmt::format("`{}` was not tested, because {}", check.name, reason),
+                    {{"check", check.name}});
+  }
+  if (check.vacuity != Vacuity::family_absent) return std::nullopt;
+  const std::string_view family = find_component(CheckerKind::kName, check.name)->family;
+  return Advisory("family_absent",
+                  fmt::format("`{}` judged nothing: no agent runs a protocol of the {} family", check.name, family),
+                  {{"check", check.name}, {"family", family}});
+}
 
 bool has_family(const Scenario& scenario, std::string_view family) {
   const auto belongs = [family](std::string_view kind, const auto& component) {
@@ -70,22 +103,39 @@ std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end) {
   for (std::size_t i = 0; i < checkers_.size(); i++) {
     CheckResult& result = results.emplace_back(CheckResult{names_[i], checkers_[i]->conclude(end)});
     if (const auto* split = dynamic_cast<const SplitChecker*>(checkers_[i].get())) result.instances = split->verdicts();
-    Verdict& verdict = result.verdict;
-    if (!verdict.judged && verdict.holds && has_no_subject(result.name)) verdict.judged = 0;
-    if (verdict.judged != 0 || result.violated()) continue;
-    if (verdict.holds && verdict.holds_without_cases && !has_no_subject(result.name)) continue;
-    if (!verdict.holds) {  // the checker itself fails when it is vacuous, and only `expect` overrides that
-      verdict.holds = scenario_ && vacuity_of(result.name) == Vacuity::expected;
-      result.vacuity = verdict.holds ? Vacuity::expected : Vacuity::failed;
-      continue;
-    }
-    result.vacuity = vacuity_of(result.name);
-    verdict.holds = result.vacuity != Vacuity::failed;
-    if (!scenario_ || verdict.detail.starts_with("nothing")) continue;
-    for (std::string* text : {&verdict.detail, &verdict.reworded})
-      if (!text->empty()) text->insert(0, kVacuousPrefix);
+    apply_evidence(result, end);
   }
   return results;
+}
+
+void CheckerSet::apply_evidence(CheckResult& result, const RunEnd& end) const {
+  Verdict& verdict = result.verdict;
+  if (verdict.holds && verdict.judged.value_or(0) == 0 && has_no_subject(result.name)) {
+    verdict.judged = 0;
+    verdict.holds_without_cases = false;
+  }
+  verdict.cases = cases_of(verdict);
+  if (verdict.cases && end.interrupted) verdict.cases->unserved_since = kNever;
+  const Evidence evidence = evidence_of(verdict);
+  if (evidence == Evidence::sufficient || evidence == Evidence::counterexample) return;
+  if (!scenario_) {
+    result.vacuity = verdict.holds ? Vacuity::expected : Vacuity::failed;
+    return;
+  }
+
+  result.vacuity = vacuity_of(result.name);
+  const bool is_expected = result.vacuity == Vacuity::expected;
+  if (verdict.judged == 0) {
+    if (verdict.holds && !verdict.detail.starts_with("nothing")) surround_texts(verdict, kVacuousPrefix, "");
+    if (!verdict.holds && !is_expected) result.vacuity = Vacuity::failed;  // the checker itself insists on a case
+  } else if (evidence == Evidence::service_stopped) {
+    result.vacuity = is_expected ? Vacuity::tolerated : Vacuity::failed;
+  } else if (!is_expected) {
+    result.vacuity = scenario_->edition <= kLastTolerantEdition ? Vacuity::tolerated : Vacuity::failed;
+  }
+  if (evidence == Evidence::service_stopped) describe_service_stop(verdict, Time(scenario_->stop_at));
+  verdict.judged = 0;
+  verdict.holds = result.vacuity != Vacuity::failed;
 }
 
 bool CheckerSet::has_no_subject(const std::string& name) const {
@@ -97,7 +147,6 @@ bool CheckerSet::has_no_subject(const std::string& name) const {
 }
 
 Vacuity CheckerSet::vacuity_of(const std::string& name) const {
-  if (!scenario_) return Vacuity::expected;
   if (!has_family(*scenario_, find_component(CheckerKind::kName, name)->family)) return Vacuity::family_absent;
   const std::vector<std::string>& expected = scenario_->expected_to_pass;
   return std::find(expected.begin(), expected.end(), name) == expected.end() ? Vacuity::failed : Vacuity::expected;

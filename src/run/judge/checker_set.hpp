@@ -10,6 +10,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "run/judge/evidence.hpp"
 #include "run/results/run_verdict.hpp"
 
 namespace conclave {
@@ -17,12 +18,13 @@ namespace conclave {
 class RunInstances;
 struct Scenario;
 
-/// A check is vacuous if it examined no case. That shows nothing, so it fails unless there is a reason for it.
+/// A check is vacuous if it has neither evidence nor a counterexample. It fails unless there is a reason for it.
 enum class Vacuity {
   none,
   failed,         ///< the verdict does not hold
   expected,       ///< the scenario's `expect` names it as passing
   family_absent,  ///< no agent runs a protocol of the checker's family; worth a warning
+  tolerated,      ///< a warning replaces the failure, because earlier releases passed such a check
 };
 
 /// What a check says of one instance of its family.
@@ -39,15 +41,15 @@ struct CheckResult {
   Vacuity vacuity = Vacuity::none;
   std::vector<InstanceVerdict> instances{};  ///< those to which it applies; empty unless the family has several
 
-  /// A check that fails is violated if the checker found a counterexample. A checker that counts only completed cases
-  /// can find one with a count of 0, and then names its subject.
   CheckState state() const {
     if (verdict.holds) return CheckState::holds;
-    const bool found = verdict.judged != 0 || !verdict.subject.agents.empty() || !verdict.subject.events.empty();
-    return found ? CheckState::violated : CheckState::vacuous;
+    return evidence_of(verdict) == Evidence::counterexample ? CheckState::violated : CheckState::vacuous;
   }
   bool violated() const { return state() == CheckState::violated; }
 };
+
+/// The warning about a check that passes without evidence, unless the scenario expects that.
+std::optional<Advisory> vacuity_warning(const CheckResult& check);
 
 /// Whether an agent of the scenario runs a protocol or layer of the family. True for the family `any`.
 bool has_family(const Scenario& scenario, std::string_view family);
@@ -72,6 +74,8 @@ class CheckerSet {
   RunInstances& instances() const { return *instances_; }
 
  private:
+  /// Derives the state of a check from its counts.
+  void apply_evidence(CheckResult& result, const RunEnd& end) const;
   /// Whether no agent can have emitted an event for this checker, even if it does not count its cases.
   bool has_no_subject(const std::string& name) const;
   Vacuity vacuity_of(const std::string& name) const;

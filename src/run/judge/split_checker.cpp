@@ -21,11 +21,16 @@ struct PartVerdict {
   Verdict verdict;
   bool required = false;  ///< the check is vacuous if it is so for this part
 
-  CheckState state() const {
-    if (!verdict.holds) return CheckResult{{}, verdict}.state();
-    const bool has_cases = required ? verdict.judged != 0 || verdict.holds_without_cases : verdict.judged != 0;
-    return has_cases ? CheckState::holds : CheckState::vacuous;
+  Evidence evidence() const {
+    const Evidence own = evidence_of(verdict);
+    return own == Evidence::sufficient && !required && verdict.judged == 0 ? Evidence::nothing : own;
   }
+  CheckState state() const {
+    if (evidence() == Evidence::counterexample) return CheckState::violated;
+    return evidence() == Evidence::sufficient ? CheckState::holds : CheckState::vacuous;
+  }
+  /// An optional part without cases leaves the verdict to the others.
+  bool matters() const { return required || state() != CheckState::vacuous || evidence() == Evidence::service_stopped; }
 };
 using PartVerdicts = std::vector<const PartVerdict*>;
 
@@ -73,21 +78,25 @@ Verdict verdict_of_all(PartVerdicts parts) {
 
 /// Requires a part. Unless `named`, the verdict of the only part that matters stays as it is.
 Verdict combined_verdict(const std::vector<PartVerdict>& parts, bool named) {
-  PartVerdicts violated, untested, holding, vacuous;
+  Evidence worst = Evidence::sufficient;
   std::optional<std::uint64_t> judged;
+  CaseCounts cases;
   for (const PartVerdict& part : parts) {
-    const CheckState state = part.state();
+    if (part.matters()) worst = std::max(worst, part.evidence());
     if (part.verdict.judged) judged = judged.value_or(0) + *part.verdict.judged;
-    if (state == CheckState::violated) violated.push_back(&part);
-    if (state == CheckState::holds) holding.push_back(&part);
-    if (state == CheckState::vacuous) (part.required ? untested : vacuous).push_back(&part);
+    add_cases(cases, cases_of(part.verdict).value_or(CaseCounts()));
   }
-  if (violated.empty() && untested.empty() && holding.empty()) return vacuous.front()->verdict;
-  const PartVerdicts& deciding = !violated.empty() ? violated : !untested.empty() ? untested : holding;
-  Verdict verdict = !named && deciding.size() == 1 ? deciding.front()->verdict
-                    : &deciding == &holding        ? verdict_of_all(holding)
-                                                   : verdict_of_first(deciding);
-  if (&deciding != &untested) verdict.judged = judged;
+  PartVerdicts deciding;
+  for (const PartVerdict& part : parts)
+    if (part.matters() && part.evidence() == worst) deciding.push_back(&part);
+  if (deciding.empty()) return std::ranges::min_element(parts, {}, &PartVerdict::evidence)->verdict;
+  Verdict verdict = !named && deciding.size() == 1  ? deciding.front()->verdict
+                    : worst == Evidence::sufficient ? verdict_of_all(deciding)
+                                                    : verdict_of_first(deciding);
+  if (judged && deciding.front()->state() != CheckState::vacuous) {
+    verdict.judged = judged;
+    verdict.cases = cases;
+  }
   return verdict;
 }
 
@@ -118,8 +127,7 @@ Verdict SplitChecker::conclude(const RunEnd& end) {
     if (!several) return combined_verdict(groups, false);
     PartVerdict own{instance ? instance->name : "other groups", combined_verdict(groups, false), applies_to(instance)};
     if (!own.required && own.verdict.holds && !own.verdict.judged) continue;
-    if (instance && (own.required || own.state() != CheckState::vacuous))
-      verdicts_.push_back({own.name, own.state(), own.verdict.judged, own.verdict.detail});
+    if (instance && own.matters()) verdicts_.push_back({own.name, own.state(), own.verdict.judged, own.verdict.detail});
     own.required = own.required && !(needs_faults && own.state() == CheckState::vacuous);
     instances.push_back(std::move(own));
   }

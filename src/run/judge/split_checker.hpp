@@ -1,7 +1,7 @@
 // One check of a run whose family has several parts: a checker for each part, and the combination of their verdicts.
 //
 // The check is violated if one instance violates it. Otherwise it is vacuous if one instance to which it applies gave
-// it nothing to examine, because the others say nothing about that one. Otherwise it holds.
+// it no evidence, because the others say nothing about that one. Otherwise it holds.
 #pragma once
 
 #include <memory>

@@ -210,7 +210,7 @@ class Json(CliTest):
         self.assertEqual(["agreement", "validity", "integrity", "progress"],
                          [check["name"] for check in report["checks"]])
         for check in report["checks"]:
-            self.assertEqual({"name", "verdict", "detail", "judged", "state", "kind", "values"}, check.keys())
+            self.assertEqual({"name", "verdict", "detail", "judged", "cases", "state", "kind", "values"}, check.keys())
             self.assertGreater(check["judged"], 0)
         self.assertGreater(report["sim_time_s"], 0.2)
         self.assertGreater(report["wall_time_s"], 0)

@@ -61,6 +61,10 @@ class RestartLosses {
     for (const auto& [receiver, messages] : interrupted_) count += messages.size();
     return count;
   }
+  bool is_lost(const MessageName& message, AgentId receiver) const {
+    const auto own = interrupted_.find(receiver);
+    return own != interrupted_.end() && own->second.contains(message);
+  }
   /// Deliveries of a copy that an earlier process of the same receiver had delivered.
   std::uint64_t repeated() const { return repeated_; }
 

@@ -1,0 +1,66 @@
+// Applies deadlines for the liveness checkers. A checker supplies its bound, its family's excuses and its sentences.
+// It adds each unit of work once, then calls look_for_stop(), and puts cases() into its verdict.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "observe/work_account.hpp"
+
+namespace conclave {
+
+enum class Timeliness : std::uint8_t {
+  on_time,  ///< completed, or reported as failed, by its deadline
+  late,     ///< ended after its deadline
+  overdue,  ///< open, and the run has reached its deadline
+  stopped,  ///< cancelled, expired or refused by its deadline, which shows no service
+  excused,  ///< a fault has removed its deadline
+  not_due,  ///< open, and the run ended before its deadline
+};
+
+class DeadlineTally {
+ public:
+  /// Borrows the timeline.
+  DeadlineTally(const RunFacts& facts, const FaultTimeline& faults) : heal_at_(facts.heal_at), faults_(&faults) {}
+
+  /// See work_deadline().
+  Time deadline(const WorkUnit& unit, Duration within, AgentId partner = kNobody) const {
+    return work_deadline(unit, within, heal_at_, *faults_, partner);
+  }
+
+  /// `due` is kNever for a unit without a deadline. `end` is that of the run, and matters only for an open unit.
+  Timeliness add(const WorkUnit& unit, Time due, Time end);
+  /// For units that the checker decides by a rule of its own.
+  void add_violated(std::uint64_t count = 1) { cases_.violated += count; }
+  void add_excused(std::uint64_t count = 1) { cases_.excused += count; }
+
+  /// Applies service_stop() to one kind of work. It lists the units only if the added ones leave a stop possible.
+  void look_for_stop(const WorkAccount::Source& units, Time end);
+
+  const CaseCounts& cases() const { return cases_; }
+
+ private:
+  Time heal_at_;
+  const FaultTimeline* faults_;
+  CaseCounts cases_;
+  bool has_shed_ = false;  ///< a unit has expired or was refused
+  TimeWindow last_completed_{kStartOfRun, kStartOfRun};
+};
+
+/// For work with a deadline for each receiver, which the checker applies. Any receipt counts as service.
+class BroadcastTally : public DeadlineTally {
+ public:
+  using DeadlineTally::DeadlineTally;
+
+  /// Takes a broadcast that has missed no deadline. `received` is kNever if it has reached nobody, and `pending` the
+  /// latest deadline of the receivers that still need it.
+  void add_broadcast(Time offered, Time received, std::optional<Time> pending, Time end);
+  void look_for_stop(Time end);
+
+ private:
+  std::vector<TimeWindow> until_receipt_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,34 @@
+// What a checker's counts show. Only a case that held and could have failed is evidence for a property.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "core/checker.hpp"
+
+namespace conclave {
+
+/// From best to worst.
+enum class Evidence : std::uint8_t {
+  sufficient,
+  inconclusive,     ///< the checker examined something, but nothing that could have failed
+  nothing,          ///< it had nothing to examine
+  service_stopped,  ///< the system has stopped serving, and no bound has passed yet
+  counterexample,
+};
+
+Evidence evidence_of(const Verdict& verdict);
+
+/// The checker's own counts, or else those that follow from `judged`. Nothing if it does not count.
+std::optional<CaseCounts> cases_of(const Verdict& verdict);
+void add_cases(CaseCounts& total, const CaseCounts& part);
+
+/// Such as "12 cases held, 3 excused, 2 undecided". Empty if none is excused or undecided.
+std::string unjudged_cases_text(const Verdict& verdict);
+/// True if more cases are excused or undecided than have held.
+bool is_mostly_unjudged(const Verdict& verdict);
+/// Since when the system has not served, and what would decide the check. Requires `cases.unserved_since`.
+std::string service_stop_text(const CaseCounts& cases, Time stop_at);
+
+}  // namespace conclave
