@@ -276,10 +276,11 @@ class RunSummary {
            figures() + '\n' + verdict_text(report_, style_);
   }
 
-  /// A check that passes can still have something to say: that it examined nothing, or whom it convicts.
+  /// A check that passes can still have something to say: that it examined little or nothing, or whom it convicts.
   bool has_own_line(const CheckResult& check) const {
     const Verdict& verdict = check.verdict;
-    return full_ || !verdict.holds || check.vacuity != Vacuity::none || !verdict.subject.events.empty();
+    return full_ || !verdict.holds || check.vacuity != Vacuity::none || !verdict.subject.events.empty() ||
+           is_mostly_unjudged(verdict);
   }
 
   std::string heading(const std::string& gap) const {
@@ -321,11 +322,14 @@ class RunSummary {
 
   std::string check_lines(const CheckResult& check, std::size_t position) const {
     const Verdict& verdict = check.verdict;
-    const bool untested = check.state() == CheckState::vacuous;
-    const std::string mark = verdict.holds ? style_.green("✔") : style_.red(untested ? "?" : "✘");
-    std::string out =
-        lines_.wrapped(fmt::format("  {} {:<{}}  ", mark, check.name, width_), width_ + 6, verdict_of(check).shown(),
-                       verdict.holds ? LineBreaks::between_items : LineBreaks::between_words);
+    const bool untested = check.vacuity != Vacuity::none, has_tick = verdict.holds && !untested;
+    const std::string mark = has_tick ? style_.green("✔") : style_.red(untested ? "?" : "✘");
+    CheckVerdict listed = verdict_of(check);
+    if (untested) listed.state = CheckState::vacuous;
+    const std::string cases = check.violated() ? "" : unjudged_cases_text(verdict);
+    std::string out = lines_.wrapped(fmt::format("  {} {:<{}}  ", mark, check.name, width_), width_ + 6,
+                                     listed.shown() + (cases.empty() ? "" : " · " + cases),
+                                     has_tick ? LineBreaks::between_items : LineBreaks::between_words);
     const std::string required = verdict.holds ? "" : requirement_text(scenario_.resolved, position);
     if (required.empty()) return out;
     return out + lines_.prose(std::string(width_ + 6, ' ') + "required: ", required);

@@ -64,18 +64,6 @@ void add_advisories(const Advisories& advisories, Report& report) {
   report.notes.insert(report.notes.end(), advisories.notes.begin(), advisories.notes.end());
 }
 
-/// Requires the report's checks.
-void add_absent_families(Report& report) {
-  for (const CheckResult& check : report.checks) {
-    if (check.vacuity != Vacuity::family_absent) continue;
-    const std::string_view family = find_component(CheckerKind::kName, check.name)->family;
-    report.warnings.push_back(
-        {"family_absent",
-         fmt::format("`{}` judged nothing: no agent runs a protocol of the {} family", check.name, family),
-         {{"check", check.name}, {"family", family}}});
-  }
-}
-
 /// Requires the report's checks and work.
 void add_long_timers(const Run& run, const WorkLedger& ledger, Report& report) {
   const auto open = [&](const WorkCount& work) { return ledger.has_overdue(work); };
@@ -287,7 +275,8 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   report.checks = checkers.conclude(end);  // first, because users' checkers can cause warnings
   sources.advise(facts, report.warnings, report.notes);
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
-  add_absent_families(report);
+  for (const CheckResult& check : report.checks)
+    if (auto warning = vacuity_warning(check)) report.warnings.push_back(std::move(*warning));
   add_checker_advisories(checkers, report.checks, report.warnings, report.notes);
   apply_measurement_period(all_accounts(outcomes, user_work), report.result);
   instances.conclude(report);

@@ -43,8 +43,13 @@ Json value_of(const CheckResult& check, const Roster& roster) {
   const Verdict& verdict = check.verdict;
   Json out{{"name", check.name}, {"verdict", verdict.holds ? "pass" : "fail"}, {"detail", verdict.detail}};
   if (verdict.judged) out["judged"] = *verdict.judged;
+  if (const std::optional<CaseCounts> cases = cases_of(verdict))
+    out["cases"] = {{"held", cases->held},
+                    {"violated", cases->violated},
+                    {"excused", cases->excused},
+                    {"undecided", cases->undecided}};
   if (!verdict.holds) out["subject"] = value_of(verdict.subject, roster);
-  out["state"] = name_of(check.state());
+  out["state"] = name_of(check.vacuity == Vacuity::tolerated ? CheckState::vacuous : check.state());
   out["kind"] = verdict_kind(check);
   out["values"] = named_values_json(verdict.values);
   if (!verdict.reworded.empty()) out["reworded"] = verdict.reworded;
