@@ -136,7 +136,8 @@ std::vector<ResultKeys> run_keys() {
       {"settled_at_ns", "when all work had settled"},
       {"stopped_at_ns", "when `stop_after_work` ended the run"},
       {"wall_time_s", "wall-clock time of the run"},
-      {"verdict$ checks[]{name$ verdict$ state$ detail$ reworded$ kind$ judged values{...} subject{...}} "
+      {"verdict$ checks[]{name$ verdict$ state$ detail$ reworded$ kind$ judged values{...} subject{...} "
+       "cases{held violated excused undecided}} "
        "expectations[]{name$ met detail$}",
        "the verdicts"},
       {"warnings[]$ notes[]$ advisories[]{level$ kind$ text$ values{...}}", "the warnings and notes"},
