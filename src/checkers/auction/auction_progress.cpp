@@ -10,6 +10,7 @@
 #include <map>
 
 #include "checkers/auction_book.hpp"
+#include "checkers/busy_workers.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -45,6 +46,8 @@ class AuctionProgress final : public Checker {
   void observe(const Event& event) override {
     work_.observe(event);
     if (event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
+    dispatch<TaskBegun>(*event.record, [&](const auto&) { workers_.begin_task(event); });
+    dispatch<TaskLeft>(*event.record, [&](const auto&) { workers_.end_task(event); });
     if (const auto* opened = event.record->as<AuctionOpened>()) {
       for (const AuctionTask& task : opened->tasks) {
         Due& due = due_[{event.agent, task.number}];
@@ -87,7 +90,7 @@ class AuctionProgress final : public Checker {
       tasks(end.at, [&](const WorkUnit& task) {
         if (task.state == WorkState::open) check_open_task(task, end.at);
       });
-    tally_.look_for_stop(tasks, end.at);
+    if (!workers_.any(end.at)) tally_.look_for_stop(tasks, end.at);
     return with_cases(worded_verdict(waiting, excused), tally_.cases());
   }
 
@@ -198,6 +201,7 @@ class AuctionProgress final : public Checker {
   const Options options_;
   WorkView<AuctionTaskWork> work_;
   DeadlineTally tally_;
+  BusyWorkers workers_{work_->timeline()};
   std::map<TaskName, Due> due_;  ///< of tasks that have not ended
   std::uint64_t done_ = 0;
   std::uint64_t failed_ = 0;

@@ -21,6 +21,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/busy_workers.hpp"
 #include "checkers/hierarchy/call_time.hpp"
 #include "checkers/job_name.hpp"
 #include "checkers/violation.hpp"
@@ -103,6 +104,8 @@ class Completion final : public Checker {
     calls_.observe(event);
     if (event.kind == EventKind::emitted && !within_) follow_tasks(event);
     if (event.kind != EventKind::emitted || !roster_.truthful(event.agent) || violation_) return;
+    dispatch<TaskStarted, TaskResumed>(*event.record, [&](const auto&) { workers_.begin_task(event); });
+    dispatch<TaskFinished, TaskPreempted, TaskStopped>(*event.record, [&](const auto&) { workers_.end_task(event); });
     if (!within_) measure_demand(*event.record);
     dispatch<JobSubmitted, JobStarted, TaskCreated, TaskSettled, JobFinished, JobAccepted, JobStopped>(
         *event.record, Overload{
@@ -139,7 +142,7 @@ class Completion final : public Checker {
         if (roster_.truthful(job.owner)) visit(job);
       });
     };
-    tally_.look_for_stop(owed, end.at);
+    if (!workers_.any(end.at)) tally_.look_for_stop(owed, end.at);
     return with_cases(worded_verdict(), tally_.cases());
   }
 
@@ -365,6 +368,7 @@ class Completion final : public Checker {
   const Roster& roster_;
   WorkView<JobWork> work_;
   DeadlineTally tally_;
+  BusyWorkers workers_{work_->timeline()};
   CallTime calls_;
   const Time heal_at_;
   const std::optional<Duration> within_;

@@ -80,6 +80,12 @@ class Deadlines(CliTest):
         self.assertEqual(("pass", jobs["completed"], 50), (report["verdict"], cases["held"], cases["held"] + cases["excused"]))
         self.assertGreater(cases["excused"], 10)
 
+    def test_a_long_task_is_no_stop(self):
+        agents = instance("completion")
+        late = {**instance("completion", job={"tasks": 1, "work": "100Gf"})[1], "group": "late"}
+        report = self.simulate("completion", [*agents, {**late, "workload": {"requests": 1, "start": "20s"}}])
+        self.assertEqual(("holds", 1), (report["checks"][0]["state"], report["checks"][0]["cases"]["undecided"]))
+
     def test_a_short_silence_does_not_rule_out_a_deadlock(self):
         report = self.simulate("progress", instance("progress"), faults=[CUT], stop_at="14s", checks=["deadlock"])
         self.assertEqual("vacuous", report["checks"][0]["state"])
