@@ -1,0 +1,24 @@
+// The rule for "the system has stopped serving", which the work ledger and the liveness checkers share. It compares the
+// final period without a completion with the latencies before it. docs/reference/advisories.md states the thresholds.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+
+#include "observe/work_account.hpp"
+
+namespace conclave {
+
+struct ServiceStop {
+  Time since{};            ///< from then on work was waiting, and none was completed
+  std::uint64_t open = 0;  ///< units at the end of the run
+  std::uint64_t shed = 0;  ///< units that expired or were refused after the last completion
+};
+
+/// Nothing if the system still served at `end`, or had nothing left to serve. Only a completion is service. Failed,
+/// cancelled, deferred and excused units do not wait for it. Takes one pass over the units if none waits, else two.
+std::optional<ServiceStop> service_stop(const WorkAccount& account, Time end,
+                                        const std::function<bool(const WorkUnit&)>& is_excused = {});
+
+}  // namespace conclave
