@@ -4,9 +4,12 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <optional>
+#include <simgrid/s4u.hpp>
 #include <variant>
 
+#include "core/assert.hpp"
 #include "core/diagnostics.hpp"
 #include "engine/platform/platform.hpp"
 #include "scenario/platform_graph.hpp"
@@ -41,7 +44,33 @@ class RegionTurns {
   std::map<std::string_view, Region> regions_;
 };
 
+/// The order in which groups without `hosts` take them. No host is taken twice before all have an agent.
+std::vector<std::uint32_t> default_host_order(const Scenario& scenario, std::size_t hosts, const HostZones& zones) {
+  std::vector<std::uint32_t> order(hosts);
+  std::iota(order.begin(), order.end(), 0u);
+  if (stated_placement(scenario) != PlacementOrder::spread) return order;
+  CONCLAVE_ASSERT(zones.of_host.size() == hosts);
+  std::vector<std::uint32_t> taken(zones.names.size()), turn(hosts);
+  for (const std::uint32_t host : order) turn[host] = taken[zones.of_host[host]]++;
+  std::ranges::sort(order, {}, [&](std::uint32_t host) { return std::pair(turn[host], zones.of_host[host]); });
+  return order;
+}
+
 }  // namespace
+
+Placement placement_on(const Scenario& scenario, const std::vector<simgrid::s4u::Host*>& hosts) {
+  Placement placement;
+  std::map<std::string_view, std::uint32_t> numbers;
+  for (simgrid::s4u::Host* host : hosts) {
+    const std::string& zone = host->get_englobing_zone()->get_name();
+    const auto [known, fresh] = numbers.try_emplace(zone, static_cast<std::uint32_t>(numbers.size()));
+    if (fresh) placement.zones.names.push_back(zone);
+    placement.zones.of_host.push_back(known->second);
+    placement.hosts.push_back(host->get_name());
+  }
+  placement.host_of_agent = place_agents(scenario, placement.hosts, placement.zones);
+  return placement;
+}
 
 bool matches(std::string_view pattern, std::string_view name) {
   // Where the last star was and what it stood for: on a mismatch it stands for one character more.
@@ -73,7 +102,9 @@ std::vector<std::uint32_t> hosts_called(std::string_view pattern, const std::vec
   throw PlatformError(fmt::format("{}: no host of the platform is called `{}`; {}", who_asks, pattern, hint));
 }
 
-std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vector<std::string>& hosts) {
+std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vector<std::string>& hosts,
+                                        const HostZones& zones) {
+  const std::vector<std::uint32_t> order = default_host_order(scenario, hosts.size(), zones);
   std::vector<std::uint32_t> placed;
   placed.reserve(scenario.roster.size());
   std::uint32_t next = 0;
@@ -98,7 +129,7 @@ std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vec
         placed.push_back(region ? regions->next_host(*region) : std::get<std::uint32_t>(place));
         continue;
       }
-      placed.push_back(next++ % static_cast<std::uint32_t>(hosts.size()));
+      placed.push_back(order[next++ % order.size()]);
       if (!graph) continue;
       const auto node = graph->host_of_agent.find(agent(placed.size() - 1));
       if (node != graph->host_of_agent.end()) placed.back() = node->second;
@@ -107,9 +138,10 @@ std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vec
   return placed;
 }
 
-std::vector<std::string> unused_outages(const Scenario& scenario, const std::vector<std::string>& hosts) {
+std::vector<std::string> unused_outages(const Scenario& scenario, const Placement& placement) {
+  const std::vector<std::string>& hosts = placement.hosts;
   std::vector<bool> occupied(hosts.size());
-  for (const std::uint32_t host : place_agents(scenario, hosts)) occupied[host] = true;
+  for (const std::uint32_t host : placement.host_of_agent) occupied[host] = true;
   std::vector<std::string> notes;
   for (const OutageSection& outage : scenario.outages)
     if (outage.host && std::ranges::none_of(hosts_called(*outage.host, hosts, "outages"),

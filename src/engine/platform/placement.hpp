@@ -6,9 +6,26 @@
 #include <string_view>
 #include <vector>
 
+#include "engine/platform/platform.hpp"
+#include "scenario/placement_order.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
+
+/// The innermost zones that have hosts, such as regions or racks, in the order of their first hosts.
+struct HostZones {
+  std::vector<std::string> names;
+  std::vector<std::uint32_t> of_host;
+};
+
+struct Placement {
+  std::vector<std::string> hosts;
+  HostZones zones;
+  std::vector<std::uint32_t> host_of_agent;
+};
+
+/// Applies place_agents() to the result of sorted_hosts().
+Placement placement_on(const Scenario& scenario, const std::vector<simgrid::s4u::Host*>& hosts);
 
 /// True if `pattern`, in which `*` stands for any text, matches the whole of `name`.
 bool matches(std::string_view pattern, std::string_view name);
@@ -19,10 +36,11 @@ std::vector<std::uint32_t> hosts_called(std::string_view pattern, const std::vec
 
 /// The host of every agent, as indices into `hosts`. A group that names its hosts takes them in turn; the others take
 /// all hosts in turn, one group after the other. The name of a region stands for its next host in turn, over all
-/// groups. Throws PlatformError if a pattern matches no host.
-std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vector<std::string>& hosts);
+/// groups. Throws PlatformError if a pattern matches no host. `placement: spread` requires the zones.
+std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vector<std::string>& hosts,
+                                        const HostZones& zones = {});
 
-/// A note for each entry of `outages` whose hosts have no agent. `hosts` are the names that place_agents() got.
-std::vector<std::string> unused_outages(const Scenario& scenario, const std::vector<std::string>& hosts);
+/// A note for each entry of `outages` whose hosts have no agent.
+std::vector<std::string> unused_outages(const Scenario& scenario, const Placement& placement);
 
 }  // namespace conclave

@@ -340,6 +340,9 @@ const ParamTable& ScenarioSection::params() {
                "happens for each run and each explored schedule; false by default")
           .only_if("python is given")
           .require("platform", &ScenarioSection::platform, "hosts and links; give exactly one of its keys")
+          .add("placement", &ScenarioSection::placement,
+               "how groups without `hosts` take the hosts. packed (the default): in the order of their names; spread: "
+               "one from each region, rack or zone in turn")
           .add("network", &ScenarioSection::network, "network model")
           .add("crypto", &ScenarioSection::crypto, "signature scheme and its simulated cost")
           .only_if("stack reads crypto")

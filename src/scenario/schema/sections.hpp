@@ -9,6 +9,7 @@
 #include "core/params.hpp"
 #include "scenario/faults/fault_count.hpp"
 #include "scenario/groups/stake_share.hpp"
+#include "scenario/placement_order.hpp"
 #include "scenario/platform_graph.hpp"
 #include "scenario/scenario.hpp"
 
@@ -146,6 +147,7 @@ struct ScenarioSection {
   std::optional<std::vector<std::string>> python;  ///< imported by read_python()
   std::optional<bool> python_outside_access;
   PlatformSection platform;
+  std::optional<PlacementOrder> placement;
   NetworkSection network;
   CryptoSection crypto;
   ProcessorSharing processors = ProcessorSharing::own;

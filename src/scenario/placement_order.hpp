@@ -1,0 +1,28 @@
+// The scenario's key `placement`: the order in which groups without `hosts` take the platform's hosts.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+enum class PlacementOrder : std::uint8_t { packed, spread };
+
+template <>
+struct Choices<PlacementOrder> {
+  static constexpr std::pair<PlacementOrder, std::string_view> kNames[] = {{PlacementOrder::packed, "packed"},
+                                                                           {PlacementOrder::spread, "spread"}};
+};
+
+/// Nothing if the scenario leaves it to the default.
+inline std::optional<PlacementOrder> stated_placement(const Scenario& scenario) {
+  const Value* stated = scenario.resolved.is_map() ? scenario.resolved.find("placement") : nullptr;
+  Diagnostics none;
+  return stated ? ParamType<PlacementOrder>::read(*stated, none) : std::nullopt;
+}
+
+}  // namespace conclave
