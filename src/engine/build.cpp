@@ -377,9 +377,9 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
 
 std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Profiles& profiles,
                                              const std::vector<sg::Host*>& hosts) {
-  std::vector<std::string> names;
-  for (const sg::Host* host : hosts) names.push_back(host->get_name());
-  const std::vector<std::uint32_t> placed = place_agents(scenario, names);
+  const Placement placement = placement_on(scenario, hosts);
+  const std::vector<std::string>& names = placement.hosts;
+  const std::vector<std::uint32_t>& placed = placement.host_of_agent;
   set_group_links(scenario, hosts, placed);
   std::vector<char> used(hosts.size(), false);
   bool shared_host = false;

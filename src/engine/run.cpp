@@ -96,6 +96,7 @@ struct Run::Parts {
   Profiles profiles;  ///< played before there is an engine here
   std::unique_ptr<Simulation> simulation;
   RunPlan plan;
+  Placement placement;
   std::vector<std::string> warnings;
   std::vector<Advisory> notes;
   bool windowed = false;
@@ -112,6 +113,7 @@ struct Run::Parts {
                               shared ? RegionLinks::shared : RegionLinks::own);
     hosts = sorted_hosts(*engine);
     simulation = build_simulation(scenario, profiles, hosts);
+    placement = placement_on(scenario, hosts);
     for (const sg::Host* host : hosts) simulation->core_speeds.push_back(host->get_speed());
     int major = 0, minor = 0, patch = 0;
     sg_version_get(&major, &minor, &patch);
@@ -210,6 +212,10 @@ const RunPlan& Run::plan() const {
   return parts_->plan;
 }
 
+const Placement& Run::placement() const {
+  return parts_->placement;
+}
+
 const NetworkEstimate& Run::estimate() const {
   return *parts_->simulation->estimate;
 }
@@ -271,9 +277,7 @@ RunResult Run::start(const RunOptions& options) {
     result.events += agent.log.events;
   }
   if (!simulation.scenario.outages.empty()) {
-    std::vector<std::string> names;
-    for (const auto* host : parts_->hosts) names.push_back(host->get_name());
-    for (std::string& note : unused_outages(simulation.scenario, names))
+    for (std::string& note : unused_outages(simulation.scenario, parts_->placement))
       result.notes.push_back({kNoEffect, std::move(note), {{"option", "outages"}}});
   }
   result.fingerprint = EventStream::fingerprint(logs);

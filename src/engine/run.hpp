@@ -19,6 +19,7 @@ namespace conclave {
 inline constexpr unsigned kThreadsMax = 64;
 
 struct MovementLog;
+struct Placement;
 
 struct RunOptions {
   std::vector<Observer*> observers;  ///< borrowed; see the events in canonical order
@@ -67,6 +68,7 @@ class Run {
   explicit Run(const Scenario& scenario);
   ~Run();
   const RunPlan& plan() const;
+  const Placement& placement() const;
   /// The estimate of the fault-free deployment that the agents get.
   const NetworkEstimate& estimate() const;
   /// Scenario::resolved with the options that were derived from the estimate.

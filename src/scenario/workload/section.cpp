@@ -197,11 +197,6 @@ bool read_replay_file(ReplaySection& replay, Location at, const GroupSection& gr
       messages.report.notes.emplace_back(
           "all rows submit the same `job`; `jobs: true` in `replay` reads their run times and cores");
     select_requests(replay, *group.workload, group.count, messages.report);
-    const std::vector<Duration>& times = replay.table.times;
-    const Duration start = group.workload->start;
-    if (const auto late = times.end() - std::ranges::upper_bound(times, draft.section.stop_at - start))
-      messages.report.notes.push_back(fmt::format("requests after `stop_at` are not offered: {} of {}, the last at {}",
-                                                  late, times.size(), conclave::text(start + times.back())));
     has_rows = true;
   };
   replay.file = draft.data.read(replay.file, at, read).string();
