@@ -3,10 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <bit>
+#include <charconv>
 #include <numeric>
 #include <utility>
 
 #include "scenario/import/recordings/call_selection.hpp"
+#include "scenario/import/sheet_cell.hpp"
 
 namespace conclave {
 
@@ -27,6 +30,33 @@ Duration smallest_gap(const std::vector<WideCount>& times) {
   for (std::size_t i = 1; i < times.size(); i++)
     if (times[i] > times[i - 1]) smallest = std::min(smallest, times[i] - times[i - 1]);
   return Duration(static_cast<std::int64_t>(smallest));
+}
+
+/// Whether an unread column of a job log probably holds the cores. It has whole numbers, and its title says nothing
+/// else. Either the title hints at processors, or most numbers are powers of two, as the widths of real jobs are.
+bool may_hold_cores(const TableRows::Other& column, const TableRows& rows) {
+  if (title_has(column.title, {"id",     "uid",  "gid",   "job",  "user",  "group",   "queue", "partition", "priority",
+                               "status", "code", "time",  "wait", "hours", "seconds", "s",     "ms",        "mem",
+                               "memory", "ram",  "bytes", "kb",   "mb",    "gb",      "gpu",   "gpus"}) &&
+      !title_has(column.title, {"cores", "cpus", "processors", "width"}))
+    return false;
+  const std::string key = title_key(column.title);
+  for (const char* hint : {"core", "cpu", "proc", "node", "slot", "thread", "width"})
+    if (key.find(hint) != std::string::npos) return is_whole_number(column.first_cell);
+  const std::vector<std::string>& titles = rows.header.cells;
+  const auto position = static_cast<std::size_t>(std::ranges::find(titles, column.title) - titles.begin());
+  std::size_t powers = 0;
+  std::uint32_t largest = 0;
+  for (const SheetRow& row : rows.rows) {
+    const std::string& cell = row.cell(position);
+    std::uint32_t number = 0;
+    if (is_whole_number(cell)) std::from_chars(cell.data(), cell.data() + cell.size(), number);
+    if (!std::has_single_bit(number)) continue;
+    powers++;
+    largest = std::max(largest, number);
+  }
+  constexpr std::uint32_t kWideJobCores = 8;  // smaller numbers are often codes
+  return largest >= kWideJobCores && 3 * powers >= 2 * rows.rows.size();
 }
 
 class ArrivalReader {
@@ -85,6 +115,7 @@ class ArrivalReader {
     const auto gives_cores = [&](const Column& column) { return column.name == "cores" && file_.rows().has(column); };
     const bool coreless =
         request_.jobs && !request_.jobs->cores && std::ranges::none_of(job_columns(*request_.jobs, {}), gives_cores);
+    if (coreless) warn_of_unread_cores();
     table_.report_columns(coreless ? "; each job has one core, unless `columns: { cores: TITLE }` names a column"
                           : counted || request_.jobs || !tokens_.empty()
                               ? ""
@@ -98,6 +129,17 @@ class ArrivalReader {
   };
 
   WideCount time_of(const Arrival& arrival) const { return times_.times[arrival.row].value_or(0); }
+
+  void warn_of_unread_cores() {
+    std::vector<std::string> titles;
+    for (const TableRows::Other& column : table_.unread())
+      if (may_hold_cores(column, file_.rows())) titles.push_back(column.title);
+    if (titles.empty()) return;
+    report_.warnings.push_back(
+        fmt::format("each job gets one core, although {} may hold its cores; set `columns: {{ cores: {} }}`, or "
+                    "`cores: none` there",
+                    listed_names(titles), titles.front()));
+  }
 
   void read_times() {
     if (!table_.find(CallField::start) && (wanted_.time || !table_.find(CallField::date)))
