@@ -213,14 +213,6 @@ void warn_about_nemeses(const MaelstromTest& test, const Scenario& scenario, Rep
   if (test.rate == 0) report.warnings.emplace_back("no_operations", "with --rate 0 the clients start no operations");
 }
 
-void warn_about_final_reads(Report& report) {
-  const nlohmann::ordered_json::json_pointer succeeded("/final_reads/ok");
-  for (const OutcomeResult& outcome : report.outcomes)
-    if (outcome.value.contains(succeeded) && outcome.value.at(succeeded) == 0)
-      report.warnings.emplace_back("no_final_read",
-                                   "no final read succeeded, so the final state of the nodes was not checked");
-}
-
 std::filesystem::path test_folder(const MaelstromCommand& command, const MaelstromTest& test) {
   const std::string name = fmt::format("maelstrom-{}-{}", test.workload, test.seed);
   if (command.out.empty()) return std::filesystem::path("results") / name;
@@ -254,7 +246,6 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
   Recording recording{folder, command.no_trace ? Recording::Trace::none : Recording::Trace::plain};
   recording.amend = [&](Report& report) {
     warn_about_nemeses(test, scenario, report);
-    warn_about_final_reads(report);
     if (second) check_determinism(report, *second);
     leave_causes_untested(report, fmt::format("this command repeats no runs; `{} run {}` does", program_name(),
                                               shell_word((folder / "scenario.yaml").string())));

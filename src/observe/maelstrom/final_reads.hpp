@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <set>
+#include <utility>
 
 #include "core/event.hpp"
 #include "words/maelstrom/events.hpp"
@@ -14,9 +15,9 @@ class FinalReads {
   /// Takes emitted events.
   void observe(const Event& event) {
     if (const auto* begun = event.record->as<OperationBegun>()) {
-      if (begun->final && begun->function == "read") begun_++, reading_.insert(event.agent);
+      if (begun->final && begun->function == "read") begun_++, reading_.emplace(event.agent, begun->process);
     } else if (const auto* ended = event.record->as<OperationEnded>()) {
-      if (reading_.erase(event.agent) > 0 && ended->end == kOk) succeeded_++;
+      if (reading_.erase({event.agent, ended->process}) > 0 && ended->end == kOk) succeeded_++;
     }
   }
 
@@ -25,7 +26,7 @@ class FinalReads {
   bool all_failed() const { return begun_ > 0 && succeeded_ == 0; }
 
  private:
-  std::set<AgentId> reading_;  ///< a client has one operation at a time
+  std::set<std::pair<AgentId, std::uint64_t>> reading_;  ///< clients with their processes
   std::uint64_t begun_ = 0, succeeded_ = 0;
 };
 

@@ -9,12 +9,11 @@
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "core/wording.hpp"
-#include "observe/keyed_units.hpp"
-#include "observe/maelstrom/final_reads.hpp"
 #include "observe/maelstrom/operation_faults.hpp"
+#include "observe/maelstrom/operation_work.hpp"
 #include "observe/maelstrom/set_history.hpp"
 #include "observe/served_work.hpp"
-#include "observe/work_account.hpp"
+#include "observe/work_recorder.hpp"
 #include "words/maelstrom/events.hpp"
 #include "words/maelstrom/messages.hpp"
 
@@ -24,29 +23,20 @@ namespace {
 class MaelstromOutcome final : public Outcome {
  public:
   MaelstromOutcome(const NoOptions&, const RunFacts& facts)
-      : clients_(facts.roster, kOperationsWork),
-        faults_(facts),
-        timeline_(facts),
-        account_({.name = "operations",
-                  .definition = "an operation, offered when its client invokes it and completed by `ok` or by an error "
-                                "that is a regular answer"},
-                 timeline_, [this](Time, const WorkAccount::Visit& visit) { operations_.each(visit); }) {}
+      : clients_(facts.roster, kOperationsWork), faults_(facts), work_(facts) {}
 
   EventKinds interests() const override { return OperationFaults::kInterests; }
 
   void observe(const Event& event) override {
     faults_.observe(event);
-    timeline_.observe(event);
+    work_.observe(event);
     if (event.kind == EventKind::sent) count_message(event);
     if (event.kind != EventKind::emitted) return;
     sets_.observe(event);
-    final_reads_.observe(event);
-    if (const auto* begun = event.record->as<OperationBegun>()) {
-      operations_.start({index(event.agent), begun->process},
-                        {.owner = event.agent, .number = ++begun_, .offered = event.time, .started = event.time});
+    if (event.record->as<OperationBegun>()) {
+      begun_++;
       open_since_[event.agent] = event.time;
     } else if (const auto* ended = event.record->as<OperationEnded>()) {
-      operations_.end({index(event.agent), ended->process}, event.time, is_completed(*ended));
       count_end(event, *ended);
     }
   }
@@ -61,8 +51,8 @@ class MaelstromOutcome final : public Outcome {
                                {"between_servers", between_servers_},
                                {"between_servers_per_operation", per_operation(between_servers_)},
                                {"messages_per_operation", per_operation(messages_)}};
-    if (final_reads_.begun() > 0)
-      all["final_reads"] = {{"started", final_reads_.begun()}, {"ok", final_reads_.succeeded()}};
+    if (const FinalReads& reads = work_->final_reads(); reads.begun() > 0)
+      all["final_reads"] = {{"started", reads.begun()}, {"ok", reads.succeeded()}};
     if (const std::vector<Duration> latencies = sets_.stable_latencies(); !latencies.empty()) {
       const auto at = [&](std::size_t percent) { return nanoseconds(SetHistory::percentile(latencies, percent)); };
       all["stable_latency_ns"] = {{"min", at(0)}, {"p50", at(50)}, {"p95", at(95)}, {"p99", at(99)}, {"max", at(100)}};
@@ -85,7 +75,7 @@ class MaelstromOutcome final : public Outcome {
     return figures;
   }
 
-  std::vector<const WorkAccount*> work_accounts() const override { return {&account_}; }
+  std::vector<const WorkAccount*> work_accounts() const override { return {&work_->account()}; }
 
   std::vector<std::string> causes(const RunEnd&) const override {
     std::vector<std::pair<std::string, Failures>> sorted(failures_.begin(), failures_.end());
@@ -138,15 +128,12 @@ class MaelstromOutcome final : public Outcome {
 
   const ServingAgents clients_;
   OperationFaults faults_;
-  FaultTimeline timeline_;
-  KeyedUnits operations_;
+  WorkView<OperationWork> work_;
   SetHistory sets_;
-  FinalReads final_reads_;
   std::map<AgentId, Time> open_since_;
   std::map<std::string, Failures> failures_;
   std::uint64_t begun_ = 0, ended_ = 0, ok_ = 0, failed_ = 0;
   std::uint64_t messages_ = 0, between_servers_ = 0;
-  WorkAccount account_;
 };
 
 const bool registered = OutcomeCatalog::add<MaelstromOutcome>(

@@ -45,6 +45,7 @@ struct OperationEnded : RecordOf<OperationEnded> {
 
 /// True if the operation succeeded, or if a key-value store correctly reported a missing key or another value.
 inline bool is_completed(const OperationEnded& ended) {
+  if (ended.function == "cas" && ended.end == kFail && ended.problem.empty()) return true;  // a history without codes
   const bool regular_error =
       ended.problem.starts_with("error 20:") || (ended.function == "cas" && ended.problem.starts_with("error 22:"));
   return ended.end == kOk ||

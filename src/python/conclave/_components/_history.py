@@ -102,7 +102,8 @@ class History:
     def transaction(self, steps: Iterable[Sequence[object]]) -> Operation:
         """For `transactions`. A step is ("r", key, None), ("w", key, value) or ("append", key, value), and the values of a key
         are distinct. The result is the same steps with the values that were read."""
-        return Operation(self._agent, "txn", _steps(steps), _steps)
+        asked = _steps(steps)
+        return Operation(self._agent, "txn", asked, lambda result: _answered_steps(asked, result))
 
     def send(self, log: str, message: object) -> Operation:
         """For `logs`. The result is the message's offset."""
@@ -120,6 +121,17 @@ def _steps(given: Iterable[Sequence[object]]) -> list[list[object]]:
         if len(step) != 3 or step[0] not in ("r", "w", "append"):
             raise ValueError(f'found the step {step!r}, expected "r", "w" or "append", a key and a value')
     return steps
+
+
+def _answered_steps(asked: list[list[object]], result: Iterable[Sequence[object]]) -> list[list[object]]:
+    """The checker reads only the result, so a step that is missing or altered there would go unchecked."""
+    def without_reads(steps: list[list[object]]) -> object:
+        return json.loads(json.dumps([step[:2] if step[0] == "r" else step for step in steps]))
+
+    answered = _steps(result)
+    if without_reads(answered) != without_reads(asked):
+        raise ValueError(f"found the result {answered!r}, expected the steps {asked!r} with the values that were read")
+    return answered
 
 
 def _json_field(value: object) -> dict[str, str]:
