@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <span>
 #include <sstream>
 #include <string>
 #include <system_error>
@@ -57,8 +58,26 @@ std::string queueing_text(const Metrics& metrics) {
   return waits.empty() ? "" : "mean queueing delay " + join_text(waits, ", ");
 }
 
-std::string bottleneck_text(std::string_view owner, std::string_view resource, double utilisation) {
-  return fmt::format("bottleneck: {} {}, {:.0f}% utilised", owner, resource, utilisation * 100);
+void add_bottleneck(const ResourceUse& use, SummaryFigures& figures) {
+  const std::string text =
+      fmt::format("bottleneck: {} {}, {:.0f}% utilised", use.owner, use.kind_text(), use.utilisation * 100);
+  figures.add(text, use.utilisation < kVeryBusy ? "" : text);
+}
+
+/// Many zones and groups are counted instead of named.
+std::string placement_text(const std::vector<GroupZones>& groups, bool full) {
+  const std::size_t named_most = full ? 12 : 3;
+  std::vector<std::string> parts;
+  for (const auto& [group, agents] : std::span(groups).first(std::min(groups.size(), named_most))) {
+    std::vector<std::string> counts;
+    counts.reserve(agents.size());
+    for (const auto& [zone, count] : agents) counts.push_back(fmt::format("{} in {}", count, zone));
+    parts.push_back(
+        fmt::format("{}: {}", group,
+                    agents.size() > named_most ? fmt::format("in {} zones", agents.size()) : join_text(counts, ", ")));
+  }
+  if (groups.size() > named_most) parts.push_back("and " + counted(groups.size() - named_most, "more group"));
+  return join_text(parts, " · ");
 }
 
 /// The messages by their fate, then queueing delays and the busiest resource if that reaches kBusy.
@@ -78,18 +97,10 @@ SummaryFigures network_figures(const Report& report) {
     figures.add(fmt::format("latency about {} median, about {} p99, {} worst", rounded(metrics.latency.percentile(50)),
                             rounded(metrics.latency.percentile(99)), rounded(metrics.latency.most())));
   const std::string queueing = queueing_text(metrics);
-  if (queueing.empty() || metrics.hosts.empty() || metrics.hosts.front().most() < kBusy) return figures;
+  if (queueing.empty() || busiest_resource(metrics).utilisation < kBusy) return figures;
   figures.new_line();
   figures.add(queueing);
-  if (report.disk && report.disk->bottleneck) return figures;
-  const HostUse& busiest = metrics.hosts.front();
-  const auto share = [&](double use) { return use == busiest.most(); };
-  const std::string_view resource = share(busiest.sending)     ? "uplink"
-                                    : share(busiest.receiving) ? "downlink"
-                                    : share(busiest.handling)  ? "message handling"
-                                                               : "CPU";
-  const std::string bottleneck = bottleneck_text(busiest.host, resource, busiest.most());
-  figures.add(bottleneck, busiest.most() < kVeryBusy ? "" : bottleneck);
+  if (const ResourceUse use = report.bottleneck(); use.kind != ResourceUse::Kind::disk) add_bottleneck(use, figures);
   return figures;
 }
 
@@ -97,8 +108,7 @@ SummaryFigures disk_figures(const DiskUse& disk) {
   SummaryFigures figures;
   figures.add_key(disk.summary());
   figures.new_line();
-  const std::string bottleneck = disk.bottleneck ? bottleneck_text(disk.busiest, "disk", disk.utilisation) : "";
-  figures.add(bottleneck, disk.utilisation < kVeryBusy ? "" : bottleneck);
+  if (disk.bottleneck) add_bottleneck(disk.resource(), figures);
   return figures;
 }
 
@@ -142,6 +152,8 @@ SummaryFigures work_figures(const Report& report, const WorkCount& work) {
   figures.add(fmt::format("{}: {} offered, {} completed, {} failed{}, {} open", kind_in_words(work.kind), work.offered,
                           work.completed, work.failed, stopped, work.open()),
               counts);
+  if (const auto left = report.never_offered.find(work.kind); left != report.never_offered.end())
+    figures.add_key(counted(left->second, "request") + " never offered");
   if (!report.work_timing.contains(work.kind)) return figures;
   const std::string whole = timing_text(report.work_timing.at(work.kind), "completed_per_s");
   const auto& steps = report.scenario.over_time;
@@ -298,11 +310,11 @@ class RunSummary {
     const RunPlan& plan = report_.plan;
     const std::string rest =
         full_ ? fmt::format("{} executor ({})", plan.executor, plan.executor_reason) : "--verbose prints more";
-    std::string text = lines_.wrapped(
-        "", 0,
-        fmt::format("{}, seed {}: {} on {} · {}", scenario_.file.string(), scenario_.seed,
-                    counted(scenario_.roster.size(), "agent"), counted(plan.hosts, "host"), rest),
-        LineBreaks::between_items);
+    std::string text =
+        lines_.wrapped("", 0,
+                       fmt::format("{}, seed {}: {} on {} · {}", scenario_.file.string(), scenario_.seed,
+                                   counted(scenario_.roster.size(), "agent"), counted(plan.hosts, "host"), rest),
+                       LineBreaks::between_items);
     const NetworkSection &chosen = scenario_.network, usual;
     if (full_ && (chosen.model != usual.model || chosen.fluid != usual.fluid || chosen.flow_above || chosen.tcp()))
       text += wrapped_line("", 0, fmt::format("network: {}; SimGrid {}", plan.network, plan.simgrid_version));
@@ -390,6 +402,7 @@ class RunSummary {
         series_lines += fmt::format("{}: {}\n", kind_in_words(work), series_text(series));
     out += row("over time", series_lines);
     if (report_.passed()) out += row("faults", injected_faults());
+    out += row("placement", placement_text(report_.group_zones, full_));
     out += row("network", network_figures(report_));
     const Metrics& metrics = report_.result.metrics;
     if (metrics.tcp) out += row("tcp", tcp_text(metrics));

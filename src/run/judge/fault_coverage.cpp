@@ -9,6 +9,7 @@
 
 #include "core/diagnostics.hpp"
 #include "core/fault_events.hpp"
+#include "core/fault_traits.hpp"
 #include "core/meaning.hpp"
 #include "core/moment.hpp"
 #include "core/record.hpp"
@@ -66,7 +67,22 @@ void collect_phases(const Value& value, std::set<std::string>& phases) {
   }
 }
 
+/// A slowed step is reported when it ends, so nothing shows one that is longer than the rest of the run.
+bool slows_beyond(const BehaviourCatalog::Chosen& behaviour, Time end) {
+  const Value* by = benign_fault(behaviour.name) == BenignFault::slowness ? behaviour.options.find("by") : nullptr;
+  Diagnostics none;
+  return by && behaviour.window.from <= end &&
+         behaviour.window.from + ParamType<Duration>::read(*by, none).value_or(Duration()) > end;
+}
+
 }  // namespace
+
+Advisory never_began_warning(std::string_view option, std::string_view what, Time due, Time end) {
+  return {"never_began",
+          fmt::format("{} never began: it was due at {}, and the run ended at {}", what, rounded(due - kStartOfRun),
+                      rounded(end - kStartOfRun)),
+          {{"option", option}, {"due_ns", due}, {"end_ns", end}}};
+}
 
 FaultCoverage::FaultCoverage(const Scenario& scenario, Roster& roster)
     : scenario_(scenario), roster_(roster), has_acted_(scenario.fault_wholes.size()) {
@@ -144,8 +160,11 @@ Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult&
   if (fault.leader_only && !result.leaders_found.at(std::ranges::count_if(earlier, &BehaviourFault::leader_only)))
     why = "there was no leader at " + rounded(fault.behaviour.window.from - kStartOfRun);
   const std::string& selection = whole.name.empty() ? fault.written : whole.name;
+  const std::string finding = slows_beyond(fault.behaviour, result.end.at)
+                                  ? "outlasts the run: an agent that it slows is stalled until the end; lower `by`"
+                                  : "never triggered: " + why;
   return {kIdleBehaviour,
-          fmt::format("`behaviour: {}` of {} never triggered: {}", fault.behaviour.name, selection, why),
+          fmt::format("`behaviour: {}` of {} {}", fault.behaviour.name, selection, finding),
           {{"behaviour", fault.behaviour.name}, {"selection", selection}}};
 }
 
@@ -163,13 +182,15 @@ Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult
 }
 
 std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {
-  std::vector<Advisory> behaviours, links;
+  std::vector<Advisory> behaviours, others;
   for (const WholeFault& whole : whole_faults(result)) {
     if (whole.triggered) continue;
     if (whole.first.type == ListedFault::Type::behaviour) behaviours.push_back(idle_behaviour(whole, result));
-    if (whole.first.type == ListedFault::Type::link) links.push_back(idle_link_fault(whole, result));
+    if (whole.first.type == ListedFault::Type::link) others.push_back(idle_link_fault(whole, result));
+    if (const ListedFault& fault = whole.first; fault.type == ListedFault::Type::outage && !result.end.interrupted)
+      others.push_back(never_began_warning(fault.entry, "the " + fault.what, fault.window.from, result.end.at));
   }
-  behaviours.insert(behaviours.end(), links.begin(), links.end());
+  behaviours.insert(behaviours.end(), others.begin(), others.end());
   return behaviours;
 }
 

@@ -17,6 +17,9 @@ namespace conclave {
 inline constexpr std::string_view kIdleBehaviour = "idle_behaviour";
 inline constexpr std::string_view kIdleLinkFault = "idle_link_fault";
 
+/// For a part of the scenario that was due after the run's `end`. `option` is its path.
+Advisory never_began_warning(std::string_view option, std::string_view what, Time due, Time end);
+
 class FaultCoverage final : public Observer {
  public:
   /// `roster` is the one that the checkers read.
@@ -25,7 +28,7 @@ class FaultCoverage final : public Observer {
   EventKinds interests() const override;
   void observe(const Event& event) override;
 
-  /// A warning for each entry of `faults` that never triggered. It suggests kinds of messages that were sent.
+  /// A warning for each entry of `faults` and `outages` that never triggered. It suggests kinds of sent messages.
   std::vector<Advisory> missed(const RunResult& result) const;
   /// The faults that triggered and the outages that began, in words.
   std::vector<std::string> injected(const RunResult& result) const;

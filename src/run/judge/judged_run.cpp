@@ -14,6 +14,7 @@
 #include "core/outcome.hpp"
 #include "core/signature_count.hpp"
 #include "core/streamed_outcome.hpp"
+#include "observe/event_work.hpp"
 #include "observe/fault_recorder.hpp"
 #include "observe/served_work.hpp"
 #include "observe/user_work.hpp"
@@ -25,9 +26,11 @@
 #include "run/judge/fault_log.hpp"
 #include "run/judge/idle_declarations.hpp"
 #include "run/judge/long_timers.hpp"
+#include "run/judge/plan_coverage.hpp"
 #include "run/judge/settled_end.hpp"
 #include "run/judge/streamed_run.hpp"
 #include "run/judge/work_end.hpp"
+#include "run/results/group_zones.hpp"
 #include "run/results/instance_outcomes.hpp"
 #include "run/results/measurement_period.hpp"
 #include "run/results/performance.hpp"
@@ -100,21 +103,45 @@ NamedOutcomes make_outcomes(const Scenario& scenario, const RunFacts& facts, con
   return outcomes;
 }
 
+/// Those whose events can occur: a user's component can emit the events of any family.
+std::vector<const EventWork*> make_event_work(const Scenario& scenario, const RunFacts& facts) {
+  const auto is_users = [](const GroupSection& group) {
+    return !find_component(ProtocolKind::kName, group.protocol.name)->built_in ||
+           std::ranges::any_of(
+               group.layers, [](const auto& layer) { return !find_component(LayerKind::kName, layer.name)->built_in; });
+  };
+  const bool has_users_code = !scenario.python.empty() || std::ranges::any_of(scenario.groups, is_users);
+  std::vector<const EventWork*> sources;
+  for (const EventWorkInfo& kind : event_work_kinds())
+    if (has_users_code || has_family(scenario, kind.family)) sources.push_back(&kind.source(facts));
+  return sources;
+}
+
 /// Also adds the warnings about the work of users' protocols.
-WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work, Report& report) {
-  WorkLedger ledger(report.result.end.at);
+WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work,
+                        std::span<const EventWork* const> event_work, std::span<const WorkAssessment> instances,
+                        Report& report) {
+  WorkLedger ledger(report);
+  const auto add = [&](const WorkAccount& account) {
+    const auto has_kind = [&](const WorkAssessment& instance) { return instance.timing.contains(account.kind().name); };
+    ledger.add(account,
+               std::ranges::any_of(instances, has_kind) ? WorkLedger::Scope::divided : WorkLedger::Scope::plain);
+  };
   for (const auto& [name, outcome] : outcomes)
     for (const WorkAccount* account : outcome->work_accounts())
-      if (report.detail.auxiliary_work || account->kind().role != WorkRole::auxiliary) ledger.add(*account);
-  for (const WorkAccount* account : user_work.accounts()) ledger.add(*account);
+      if (report.detail.auxiliary_work || account->kind().role != WorkRole::auxiliary) add(*account);
+  for (const WorkAccount* account : user_work.accounts()) add(*account);
+  for (const EventWork* source : event_work) ledger.add(source->account(), WorkLedger::Scope::undeclared);
   for (auto& warning : user_work.warnings()) report.warnings.emplace_back(std::move(warning));
   return ledger;
 }
 
-std::vector<const WorkAccount*> all_accounts(const NamedOutcomes& outcomes, const UserWork& user_work) {
+std::vector<const WorkAccount*> all_accounts(const NamedOutcomes& outcomes, const UserWork& user_work,
+                                             std::span<const EventWork* const> event_work = {}) {
   std::vector<const WorkAccount*> all = user_work.accounts();
   for (const auto& [name, outcome] : outcomes)
     for (const WorkAccount* account : outcome->work_accounts()) all.push_back(account);
+  for (const EventWork* source : event_work) all.push_back(&source->account());
   return all;
 }
 
@@ -186,14 +213,14 @@ void add_outcomes(const NamedOutcomes& outcomes, Output* file, Report& report) {
          InstanceOutcomes::is_summed(name, report) ? SummaryFigures() : outcome->summary_figures(end)});
 }
 
-/// Those of the scenario, its options, the engine and the faults. Requires the report's result.
+/// Those of the scenario, its options, the engine, the placement and the plan. Requires the report's result.
 void add_setup_advisories(const Scenario& scenario, const Run& run, const FaultCoverage& strikes, Report& report) {
-  report.warnings = strikes.missed(report.result);
-  report.injected_faults = strikes.injected(report.result);
   report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
   report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
   for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
     report.notes.insert(report.notes.end(), notes->begin(), notes->end());
+  compare_plan_with_run(strikes, run.estimate(), report);
+  add_group_zones(run.placement(), report);
   add_advisories(strikes.unknown_phases(), report);
 }
 
@@ -265,13 +292,11 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   checkers.subscribe(options.observers);
   for (const auto& [name, outcome] : outcomes) options.observers.push_back(outcome.get());
   const FaultLog faults(roster, recorder.timeline());
-
   const WarningSources sources(scenario, options.observers);
-
   const UserWork& user_work = work.source<UserWork>(facts);
+  const std::vector<const EventWork*> event_work = make_event_work(scenario, facts);
   StallTraffic stall(scenario, facts);
   options.observers.push_back(&stall);
-
   std::optional<DiskObserver> disks;
   if (std::ranges::any_of(scenario.groups, stores_on_disk)) options.observers.push_back(&disks.emplace());
 
@@ -289,18 +314,20 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
   add_absent_families(report);
   add_checker_advisories(checkers, report.checks, report.warnings, report.notes);
-  apply_measurement_period(all_accounts(outcomes, user_work), report.result);
-  instances.conclude(report);
+  const PartResources resources(report.result.metrics, run.placement(), disks ? &*disks : nullptr);
+  apply_measurement_period(all_accounts(outcomes, user_work, event_work), report.result);
+  const std::vector<WorkAssessment> assessed = instances.conclude(resources, report);
   add_outcomes(outcomes, files.outcome, report);
   std::vector<const Outcome*> observed;
   for (const auto& [name, outcome] : outcomes) observed.push_back(outcome.get());
-  const WorkLedger ledger = collect_work(outcomes, user_work, report);
+  const WorkLedger ledger = collect_work(outcomes, user_work, event_work, assessed, report);
   if (disks)
-    report.disk =
-        disks->conclude(facts, report.result.last_event, end, ledger.open_periods(), report.result.metrics.hosts);
+    report.disk = disks->conclude(facts, report.result.last_event, end, ledger.open_periods(), report.result.metrics);
   if (scenario.over_time) report.over_time = ledger.series_value(*scenario.over_time);
   if (files.work_table) write_work_table(ledger, roster, *files.work_table);
-  summarise_work(ledger, observed, faults, report);
+  summarise_work(ledger, observed, assessed, faults, report);
+  for (const EventWork* source : event_work)
+    if (!end.interrupted) add_advisories({.warnings = source->warnings()}, report);
   for (const auto& [name, outcome] : outcomes) performance.add_cost(name, *outcome, end);
   performance.conclude(ledger, report);
   add_long_timers(run, ledger, report);

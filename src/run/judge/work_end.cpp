@@ -119,7 +119,8 @@ std::uint64_t WorkEnd::events_in(TimeWindow window, const RunResult& result) con
 std::optional<Advisory> WorkEnd::note(const WorkLedger& ledger, const RunResult& result) const {
   if (result.end.interrupted) return std::nullopt;
   const auto is_work = [](const WorkLedger::Entry& entry) {
-    return entry.account->kind().role != WorkRole::auxiliary && entry.count.offered > 0;
+    return entry.account->kind().role != WorkRole::auxiliary && entry.count.offered > 0 &&
+           entry.scope != WorkLedger::Scope::undeclared;
   };
   if (moves_end() && !result.end_moved && std::ranges::none_of(ledger.entries(), is_work))
     return Advisory(kNoEffect, "`stop_after_work` has no effect, because the run has no work whose end is marked",

@@ -152,26 +152,37 @@ void DiskObserver::observe_disk(AgentId id, const Record& record) {
                        [&](const DiskRecovered&) { use_.recoveries++; }});
 }
 
+ResourceUse DiskObserver::busiest(const Roster& roster, TimeWindow period) const {
+  ResourceUse most;
+  Duration longest{};
+  for (const Group& group : roster.groups())
+    for (const AgentId id : group.agents) {
+      const auto known = disks_.find(id);
+      if (known == disks_.end()) continue;
+      const OneDisk& disk = known->second;
+      const Time unfinished = std::clamp(disk.syncing_since.value_or(kNever), period.from, period.until);
+      const Duration busy = time_within(disk.busy, period) + (period.until - unfinished);
+      if (busy <= longest) continue;
+      longest = busy;
+      most = {ResourceUse::Kind::disk, roster.name(id), seconds(busy) / seconds(period.until - period.from)};
+    }
+  return most;
+}
+
 DiskUse DiskObserver::conclude(const RunFacts& facts, Time last_event, const RunEnd& end,
-                               const std::vector<TimeWindow>& loaded, const std::vector<HostUse>& hosts) const {
+                               const std::vector<TimeWindow>& loaded, const Metrics& metrics) const {
   const Time last = std::max(now_, !loaded.empty() && loaded.back().until == kNever ? end.at : last_event);
   const Duration under_load = time_within(loaded, {kStartOfRun, last});
-  const std::vector<TimeWindow> measured{end.measured};
   DiskUse use = use_;
-  Duration longest{}, longest_under_load{};
+  const ResourceUse most = busiest(facts.roster, end.measured);
+  use.busiest = most.owner;
+  use.utilisation = most.utilisation;
+  Duration longest_under_load{};
   for (auto [id, disk] : disks_) {
     disk.end_sync(last);
     const std::string name = facts.roster.name(id);
-    Duration busy{}, busy_under_load{};
-    for (const TimeWindow& sync : disk.busy) {
-      busy += time_within(measured, sync);
-      busy_under_load += time_within(loaded, sync);
-    }
-    if (busy > longest) {
-      longest = busy;
-      use.busiest = name;
-      use.utilisation = seconds(longest) / seconds(end.measured.until - end.measured.from);
-    }
+    Duration busy_under_load{};
+    for (const TimeWindow& sync : disk.busy) busy_under_load += time_within(loaded, sync);
     if (busy_under_load > longest_under_load) {
       longest_under_load = busy_under_load;
       use.busiest_under_load = name;
@@ -187,7 +198,7 @@ DiskUse DiskObserver::conclude(const RunFacts& facts, Time last_event, const Run
     const Value* fsync = options ? options->find(sync_option) : nullptr;
     if (fsync && (fsync->text == "periodic" || fsync->text == "never")) use.unsafe_fsync = fsync->text;
   }
-  use.bottleneck = use.utilisation >= kDiskBusy && (hosts.empty() || use.utilisation >= hosts.front().most());
+  use.bottleneck = use.utilisation >= kDiskBusy && busiest_resource(metrics, most).kind == ResourceUse::Kind::disk;
   return use;
 }
 

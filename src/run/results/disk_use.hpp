@@ -13,7 +13,7 @@
 #include "core/event.hpp"
 #include "core/roster.hpp"
 #include "core/time_window.hpp"
-#include "trace/usage.hpp"
+#include "run/results/bottleneck.hpp"
 
 namespace conclave {
 
@@ -36,6 +36,7 @@ struct DiskUse {
   std::vector<std::string> lost_writes;  ///< the agents that lost some
   std::string unsafe_fsync;              ///< the `fsync` of one of them, if it is unsafe
 
+  ResourceUse resource() const { return {ResourceUse::Kind::disk, busiest, utilisation}; }
   nlohmann::ordered_json value() const;
   /// One line for the console.
   std::string summary() const;
@@ -55,7 +56,9 @@ class DiskObserver final : public Observer {
   /// The run lasts until `last_event`, unless work is still open, which waits until `end`. `loaded` are
   /// the periods in which work was open, in order and apart. The utilisation refers to the measurement period.
   DiskUse conclude(const RunFacts& facts, Time last_event, const RunEnd& end, const std::vector<TimeWindow>& loaded,
-                   const std::vector<HostUse>& hosts) const;
+                   const Metrics& metrics) const;
+  /// Among the disks of the roster's groups.
+  ResourceUse busiest(const Roster& roster, TimeWindow period) const;
 
  private:
   struct OneDisk {

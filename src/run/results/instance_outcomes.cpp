@@ -107,36 +107,44 @@ void InstanceOutcomes::add(const std::string& name, const Outcome& totals) {
   }
 }
 
-void InstanceOutcomes::add_figures(const Entry& entry, RunEnd end, InstanceResult& result) {
+WorkAssessment InstanceOutcomes::add_figures(const Entry& entry, const PartResources& resources, const Report& report,
+                                             InstanceResult& result) {
   nlohmann::ordered_json& groups = result.value["groups"][std::string(entry.family)];
   for (const Group& group : entry.part->facts().roster.groups()) groups.push_back(group.name);
   std::vector<const WorkAccount*> accounts;
   for (const auto& [name, outcome] : entry.outcomes)
     std::ranges::copy(outcome->work_accounts(), std::back_inserter(accounts));
   if (entry.own_work) std::ranges::copy(entry.own_work->accounts(), std::back_inserter(accounts));
+  RunEnd end = report.result.end;
   end.measured = period_of_work(accounts, end.at, end.measured);
-  WorkLedger ledger(end.at);
+  WorkLedger ledger(report);
   for (const WorkAccount* account : accounts)
     if (account->kind().role != WorkRole::auxiliary) ledger.add(*account);
-  std::vector<WorkCount> counts;
-  for (const WorkLedger::Entry& kind : ledger.entries()) counts.push_back(kind.count);
+  std::vector<const Outcome*> outcomes;
   for (const auto& [name, outcome] : entry.outcomes) {
-    for (WorkCount& count : outcome->work(end))
-      if (count.offered > 0) counts.push_back(std::move(count));
+    outcomes.push_back(outcome.get());
     if (nlohmann::ordered_json value = outcome->value(end); !value.is_null())
       result.value["outcome"][name] = std::move(value);
     result.outcomes.push_back({name, {}, outcome->summary_figures(end)});
   }
-  result.value["work"].update(work_value(counts));
-  result.value["work_timing"].update(ledger.timing_value());
+  WorkAssessment work = assess_work(ledger, outcomes, end, report,
+                                    [&] { return resources.busiest(entry.part->facts().roster, end.measured); });
+  work.instance = result.name;
+  result.value["work"].update(work_value(work.counts));
+  result.value["work_timing"].update(work.timing);
+  return work;
 }
 
-void InstanceOutcomes::conclude(Report& report) const {
+std::vector<WorkAssessment> InstanceOutcomes::conclude(const PartResources& resources, Report& report) const {
   InstanceResults results(report);
-  for (const Entry& entry : entries_) add_figures(entry, report.result.end, results[entry.part->instance()->name]);
+  std::vector<WorkAssessment> assessments;
+  assessments.reserve(entries_.size());
+  for (const Entry& entry : entries_)
+    assessments.push_back(add_figures(entry, resources, report, results[entry.part->instance()->name]));
   std::map<std::pair<std::string, std::string>, CheckState> worst;
   for (const CheckResult& check : report.checks) add_instance_checks(check, results, worst);
   for (Advisory& note : instances_.notes()) report.notes.push_back(std::move(note));
+  return assessments;
 }
 
 bool InstanceOutcomes::is_summed(std::string_view name, const Report& report) {

@@ -14,6 +14,7 @@
 #include "observe/user_work.hpp"
 #include "run/judge/run_instances.hpp"
 #include "run/results/report.hpp"
+#include "run/results/work_assessment.hpp"
 
 namespace conclave {
 
@@ -27,7 +28,7 @@ class InstanceOutcomes {
   /// Makes this outcome for each instance of its family, if there are several. Borrows the one of the whole run.
   void add(const std::string& name, const Outcome& totals);
   /// Requires the report's checks, and the run's measurement period.
-  void conclude(Report& report) const;
+  std::vector<WorkAssessment> conclude(const PartResources& resources, Report& report) const;
   /// Replaces those totals of an outcome that the metric catalogue declares as sums of the instances' values.
   static void add_up(std::string_view name, const Report& report, nlohmann::ordered_json& totals);
   /// True if add_up() has something to replace. The summary of the whole run's outcome then mixes the instances up.
@@ -48,7 +49,8 @@ class InstanceOutcomes {
 
   Entry& entry_of(std::string_view family, const RunPart& part);
   /// Its shares refer to the period of its own work.
-  static void add_figures(const Entry& entry, RunEnd end, InstanceResult& result);
+  static WorkAssessment add_figures(const Entry& entry, const PartResources& resources, const Report& report,
+                                    InstanceResult& result);
 
   RunInstances& instances_;
   const ResultDetail& detail_;

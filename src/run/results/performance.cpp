@@ -21,7 +21,11 @@ const WorkLedger::Entry* measured_entry(const WorkLedger& ledger, Report& report
   std::vector<std::string> present, kinds = measured_kinds(report.scenario);
   for (const WorkLedger::Entry& entry : ledger.entries())
     if (entry.account->kind().role != WorkRole::auxiliary) present.push_back(entry.name);
-  if (kinds.empty()) kinds = present;
+  if (kinds.empty()) {
+    kinds = present;
+    for (const WorkLedger::Entry& entry : ledger.entries())
+      if (entry.scope == WorkLedger::Scope::undeclared && kinds.size() > 1) std::erase(kinds, entry.name);
+  }
   if (kinds.size() != 1) return nullptr;
   const std::string& kind = kinds.front();
   if (std::ranges::count(present, kind) > 0)

@@ -114,6 +114,10 @@ Json verdict_value(const Report& report) {
 
 }  // namespace
 
+ResourceUse Report::bottleneck() const {
+  return busiest_resource(result.metrics, disk ? disk->resource() : ResourceUse());
+}
+
 std::vector<Advisory> Report::all_warnings() const {
   std::vector<Advisory> all = warnings;
   all.insert(all.end(), result.warnings.begin(), result.warnings.end());

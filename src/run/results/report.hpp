@@ -2,9 +2,11 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/outcome.hpp"
@@ -30,6 +32,12 @@ struct InstanceResult {
   std::string name;
   nlohmann::ordered_json value;           ///< its member of `instances` in the results
   std::vector<OutcomeResult> outcomes{};  ///< only their summaries
+};
+
+/// Where a group's agents are, on a platform with several regions or zones.
+struct GroupZones {
+  std::string group;
+  std::vector<std::pair<std::string, std::uint32_t>> agents{};  ///< by zone
 };
 
 struct Report {
@@ -58,7 +66,12 @@ struct Report {
   Expect expect{};                             ///< the scenario's
   std::vector<ExpectationResult> expectations{};  ///< see run/judge/expectations.hpp; no part of the run folder
   std::vector<InstanceResult> instances{};        ///< empty unless a family has several
+  std::vector<GroupZones> group_zones{};
+  /// The requests of workloads that the run did not reach, by the kind of work that they were for.
+  std::map<std::string, std::uint64_t> never_offered{};
 
+  /// The busiest resource of the whole run.
+  ResourceUse bottleneck() const;
   /// `warnings`, and then those of the engine.
   std::vector<Advisory> all_warnings() const;
   bool passed() const;

@@ -3,11 +3,15 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "run/results/report.hpp"
 #include "run/results/time_series.hpp"
 
 namespace conclave {
 
-void WorkLedger::add(const WorkAccount& account) {
+WorkLedger::WorkLedger(const Report& report)
+    : end_(report.result.end.at), horizon_(report.result.end_moved ? Time(report.scenario.stop_at) : end_) {}
+
+void WorkLedger::add(const WorkAccount& account, Scope scope) {
   WorkCount count = account.count(end_);
   const WorkKind& kind = account.kind();
   const bool auxiliary = kind.role == WorkRole::auxiliary;
@@ -15,21 +19,25 @@ void WorkLedger::add(const WorkAccount& account) {
   const auto taken = [&](const Entry& entry) {
     return entry.name == count.kind || (!count.kind.empty() && entry.account->kind().alias == count.kind);
   };
+  if (scope == Scope::undeclared && std::ranges::any_of(entries_, taken)) return;  // a protocol counts it already
   while (std::ranges::any_of(entries_, taken)) count.kind.insert(0, "user_");
-  entries_.push_back({count.kind, &account, count, auxiliary ? BacklogTrend() : backlog_trend(account, end_)});
+  const bool may_stop = kind.role == WorkRole::workload && scope != Scope::divided && count.completed < count.offered;
+  entries_.push_back({count.kind, &account, count, auxiliary ? BacklogTrend() : backlog_trend(account, end_),
+                      may_stop ? service_stop(account, end_) : std::nullopt, scope});
 }
 
 bool WorkLedger::has_overdue(const WorkCount& work) const {
   return work.open() > 0 && std::ranges::none_of(entries_, [&](const Entry& entry) {
-           return entry.name == work.kind && entry.count.open() == work.open() && entry.backlog.only_in_flight;
+           return entry.name == work.kind && entry.count.open() == work.open() && entry.backlog.only_in_flight &&
+                  !entry.stop;
          });
 }
 
 nlohmann::ordered_json WorkLedger::timing_value() const {
   auto out = nlohmann::ordered_json::object();
-  for (const auto& [name, account, count, backlog] : entries_) {
+  for (const auto& [name, account, count, backlog, stop, scope] : entries_) {
     if (account->kind().role == WorkRole::auxiliary) continue;
-    const TimeWindow period = account->period(end_);
+    const TimeWindow period = account->period(horizon_);
     const std::uint64_t completed = account->completed_in(period, end_);
     const DurationSummary latency = account->latency(end_), wait = account->summary(WorkSpan::wait, end_);
     const bool waited = wait.min != Duration::zero() || wait.max != Duration::zero();
@@ -51,8 +59,9 @@ nlohmann::ordered_json WorkLedger::timing_value() const {
 
 nlohmann::ordered_json WorkLedger::series_value(const OverTimeSection& steps) const {
   auto out = nlohmann::ordered_json::object();
-  for (const auto& [name, account, count, backlog] : entries_) {
-    nlohmann::ordered_json series = time_series(*account, Time(steps.after), steps.every, end_);
+  for (const auto& [name, account, count, backlog, stop, scope] : entries_) {
+    const Time until = count.open() > 0 ? end_ : horizon_;
+    nlohmann::ordered_json series = time_series(*account, Time(steps.after), steps.every, until);
     out[name] = series;
     if (account->kind().alias.empty()) continue;
     series["same_as"] = name;

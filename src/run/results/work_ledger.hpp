@@ -1,29 +1,44 @@
 // The work ledger of a run: the accounts of its families and of users' protocols. Every output reads its figures here.
 #pragma once
 
+#include <cstdint>
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "observe/service_stop.hpp"
 #include "observe/work_account.hpp"
 #include "run/results/backlog.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
 
+struct Report;
+
 class WorkLedger {
  public:
+  enum class Scope : std::uint8_t {
+    plain,
+    /// The totals of several instances. Their latencies differ, so only an instance can tell that it has stopped.
+    divided,
+    /// No protocol declares it. It does not decide when the run ends, and other work precedes it in `performance`.
+    undeclared,
+  };
   struct Entry {
     std::string name;  ///< the kind's, with `user_` in front for as long as an earlier entry has that name
     const WorkAccount* account;
     WorkCount count;
     BacklogTrend backlog;  ///< not examined for auxiliary kinds
+    std::optional<ServiceStop> stop;
+    Scope scope;
   };
 
-  explicit WorkLedger(Time end) : end_(end) {}
+  /// Requires the report's result.
+  explicit WorkLedger(const Report& report);
 
   /// Borrows the account. A kind of which nothing was offered gets an entry only if a workload declares it.
-  void add(const WorkAccount& account);
+  void add(const WorkAccount& account, Scope scope = Scope::plain);
 
   Time end() const { return end_; }
   const std::vector<Entry>& entries() const { return entries_; }
@@ -38,6 +53,8 @@ class WorkLedger {
 
  private:
   Time end_;
+  /// Limits the periods of rates. It stays `stop_at` if the run ends earlier because its work is done.
+  Time horizon_;
   std::vector<Entry> entries_;
 };
 

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <string_view>
@@ -15,7 +14,7 @@
 #include "run/judge/fault_log.hpp"
 #include "run/results/report.hpp"
 #include "run/results/tcp_summary.hpp"
-#include "run/results/work_ledger.hpp"
+#include "run/results/work_assessment.hpp"
 
 namespace conclave {
 
@@ -27,83 +26,6 @@ constexpr double kSaturated = 0.9;
 /// was at least this multiple of its busy time. With random arrivals, that multiple means a utilisation of about 90%.
 constexpr double kBusyLeast = 0.1;
 constexpr double kQueuedPerBusy = 4;
-
-Advisory incomplete_warning(const WorkCount& work) {
-  std::vector<std::string> parts;
-  if (work.failed > 0) parts.push_back(fmt::format("{} failed", work.failed));
-  if (work.open() > 0) parts.push_back(fmt::format("{} still open at the end", work.open()));
-  return {
-      "incomplete_work",
-      fmt::format("{} of {} {} completed: {}", work.completed == 0 ? "none" : fmt::format("only {}", work.completed),
-                  work.offered, kind_in_words(work.kind), join_text(parts, ", ")),
-      {{"work", work.kind},
-       {"offered", work.offered},
-       {"completed", work.completed},
-       {"failed", work.failed},
-       {"open", work.open()}}};
-}
-
-struct BusiestResource {
-  std::string name;
-  double share = 0;
-};
-
-BusiestResource busiest_resource(const Report& report) {
-  BusiestResource busiest;
-  const auto consider = [&](double share, std::string_view owner, std::string_view resource) {
-    if (share > busiest.share) busiest = {fmt::format("{}{}", owner, resource), share};
-  };
-  for (const HostUse& host : report.result.metrics.hosts) {
-    const double agents = std::max(host.agents, 1u);
-    consider(host.sending / agents, host.host, "'s uplink");
-    consider(host.receiving / agents, host.host, "'s downlink");
-    consider(host.handling / agents, host.host, "'s message handling");
-    consider(host.computing, host.host, "'s CPU");
-  }
-  for (const TrunkUse& link : report.result.metrics.links) consider(link.mean, "the link ", link.link);
-  if (report.disk) consider(report.disk->utilisation, report.disk->busiest, "'s disk");
-  busiest.share = std::min(busiest.share, 1.0);
-  return busiest;
-}
-
-bool has_flows(const Report& report) {
-  const NetworkSection& network = report.scenario.network;
-  return network.model == NetworkModel::flow || network.flow_above || report.result.metrics.transfers > 0;
-}
-
-/// Also names the bottleneck in `work_timing`. Kinds with the same bottleneck share the note of the first.
-/// An outcome that has seen a limit of its protocol at work names it in one of its `notes`.
-void note_saturation(const WorkLedger& ledger, std::span<const Advisory> notes, Report& report) {
-  constexpr double kBottleneckLeast = 0.8;
-  std::set<std::string> noted;
-  for (const WorkLedger::Entry& entry : ledger.entries()) {
-    if (entry.backlog.saturated != true) continue;
-    const BusiestResource busiest = busiest_resource(report);
-    std::string limits = entry.account->kind().limits;
-    for (const Advisory& note : notes)
-      if (const std::string_view seen = text_named(note.values, "bottleneck"); !seen.empty()) limits = seen;
-    const bool busy = busiest.share >= kBottleneckLeast;
-    const std::string bottleneck = busy ? busiest.name : limits.empty() ? "a limit of the protocol" : limits;
-    report.work_timing[entry.name]["bottleneck"] = bottleneck;
-    if (!noted.insert(bottleneck).second) continue;
-    const double growth = entry.backlog.growth_per_s;
-    std::string reason =
-        busy ? fmt::format("The bottleneck is {}, busy for {:.0f}% of the time", bottleneck, busiest.share * 100)
-             : fmt::format(
-                   "No link, processor or disk was busy for more than {:.0f}% of the time, so the bottleneck "
-                   "is probably {}",
-                   std::ceil(busiest.share * 100), bottleneck);
-    if (!busy && has_flows(report))
-      reason += ". It can also be a link in the network's core, because the load of flows on those is not measured";
-    report.notes.push_back(
-        {"saturated",
-         fmt::format("the backlog of {} kept growing, by {} per second, so the latencies depend on the length of "
-                     "the run. {}",
-                     kind_in_words(entry.name),
-                     growth < 100 ? fmt::format("{:.3g}", growth) : fmt::format("{:.0f}", growth), reason),
-         {{"work", entry.name}, {"backlog_growth_per_s", growth}, {"bottleneck", bottleneck}}});
-  }
-}
 
 /// Requires the report's `over_time`.
 void warn_of_empty_period(Report& report) {
@@ -118,8 +40,7 @@ void warn_of_empty_period(Report& report) {
                              {{"after_ns", steps->after}}});
 }
 
-/// Names the busiest saturated resource. The agents of a host have one link each, so their shares add up.
-/// A busy CPU explains only work that is `late`.
+/// Names the busiest saturated resource. A busy CPU explains only work that is `late`.
 void add_saturation(const Report& report, const FaultLog& faults, bool late, std::vector<std::string>& causes) {
   const Metrics& metrics = report.result.metrics;
   const double length = seconds(metrics.period.until - metrics.period.from);
@@ -130,24 +51,18 @@ void add_saturation(const Report& report, const FaultLog& faults, bool late, std
   const std::string_view handling = !faults.any_slow() ? "`handling`, `crypto`"
                                     : costs            ? "`behaviour: slow`, `handling`, `crypto`"
                                                        : "`behaviour: slow`";
-  double highest = 0;
-  std::string cause;
-  for (const HostUse& host : metrics.hosts) {
-    const double agents = std::max(host.agents, 1u);
-    const auto consider = [&](double share, std::string_view resource, std::string_view option) {
-      const bool queued =
-          resource != "CPU" && share >= kBusyLeast && seconds(host.waited) >= kQueuedPerBusy * share * agents * length;
-      if ((share < kSaturated && !queued) || share <= highest) return;
-      highest = share;
-      cause = fmt::format("{}'s {} was saturated{}, busy for {:.0f}% of the run ({})", host.host, resource,
-                          share < kSaturated ? " at times" : "", std::min(share, 1.0) * 100, option);
-    };
-    consider(host.sending / agents, "uplink", "`bandwidth`");
-    consider(host.receiving / agents, "downlink", "`bandwidth`");
-    consider(host.handling / agents, "message handling", handling);
-    if (late) consider(host.computing, "CPU", "`speed`, `cores`");
-  }
-  if (!cause.empty()) causes.push_back(std::move(cause));
+  using Kind = ResourceUse::Kind;
+  const ResourceUse most = busiest_resource(metrics, {}, [&](const ResourceUse& use) {
+    const bool queued =
+        use.utilisation >= kBusyLeast && seconds(use.waited) >= kQueuedPerBusy * use.utilisation * length;
+    return (late || use.kind != Kind::cpu) && (use.utilisation >= kSaturated || queued);
+  });
+  if (most.utilisation == 0) return;
+  const std::string_view options = most.kind == Kind::handling ? handling
+                                   : most.kind == Kind::cpu    ? "`speed`, `cores`"
+                                                               : "`bandwidth`";
+  causes.push_back(fmt::format("{} was saturated{}, busy for {:.0f}% of the run ({})", most.name(),
+                               most.utilisation < kSaturated ? " at times" : "", most.utilisation * 100, options));
 }
 
 /// A disk that explains the failure comes first, because queues and elections are then its consequences.
@@ -197,39 +112,23 @@ void add_drops(const Metrics& metrics, std::vector<std::string>& causes) {
 
 }  // namespace
 
-void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const FaultLog& faults,
-                    Report& report) {
+void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes,
+                    std::span<const WorkAssessment> instances, const FaultLog& faults, Report& report) {
   const RunEnd& end = report.result.end;
-  std::vector<WorkCount> required;
-  for (const WorkLedger::Entry& entry : ledger.entries()) {
-    const WorkRole role = entry.account->kind().role;
-    if (role != WorkRole::auxiliary) report.work.push_back(entry.count);
-    if (role == WorkRole::workload) required.push_back(entry.count);
-  }
+  WorkAssessment work = assess_work(ledger, outcomes, end, report, [&] { return report.bottleneck(); });
+  add_instance_findings(instances, work);
+  report.work = std::move(work.counts);
+  report.work_timing = std::move(work.timing);
+  std::set<std::string_view> bottlenecks;  // kinds with the same one share the note of the first
+  for (const Advisory& note : work.saturated)
+    if (bottlenecks.insert(text_named(note.values, "bottleneck")).second) report.notes.push_back(note);
   for (const Outcome* outcome : outcomes)
-    for (const WorkCount& work : outcome->work(end)) {
-      if (work.offered == 0) continue;
-      required.push_back(work);
-      // An outcome's own count replaces that of a tracker for the same kind.
-      std::erase_if(report.work, [&](const WorkCount& known) { return known.kind == work.kind; });
-      report.work.push_back(work);
-    }
-  report.work_timing = ledger.timing_value();
-  std::vector<Advisory> notes;
-  for (const Outcome* outcome : outcomes)
-    for (Advisory& note : outcome->notes(end)) notes.push_back(std::move(note));
-  note_saturation(ledger, notes, report);
-  report.notes.insert(report.notes.end(), notes.begin(), notes.end());
+    for (Advisory& note : outcome->notes(end)) report.notes.push_back(std::move(note));
   if (end.interrupted) return;
   warn_of_empty_period(report);
 
-  bool incomplete = false, open = false;
-  for (const WorkCount& work : required) {
-    if (work.failed == 0 && !ledger.has_overdue(work)) continue;
-    report.warnings.push_back(incomplete_warning(work));
-    incomplete = true;
-    open = open || ledger.has_overdue(work);
-  }
+  report.warnings.insert(report.warnings.end(), work.incomplete.begin(), work.incomplete.end());
+  const bool incomplete = !work.incomplete.empty(), open = work.has_overdue;
   const auto violated = [](const CheckResult& check) { return !check.verdict.holds; };
   const bool violation = std::any_of(report.checks.begin(), report.checks.end(), violated);
   if (!incomplete && !violation) return;
@@ -250,7 +149,8 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
   add_saturation(report, faults, open || violation, report.causes);
   add_tcp_causes(report.result.metrics, report.causes);
   if (incomplete) add_drops(report.result.metrics, report.causes);
-  if (open && report.causes.empty() && end.at >= Time(report.scenario.stop_at))
+  const bool cut_off = open && std::ranges::any_of(report.work, [](const WorkCount& each) { return each.open() > 0; });
+  if (cut_off && report.causes.empty() && end.at >= Time(report.scenario.stop_at))
     report.causes.push_back(fmt::format("the run ended at {} (`stop_at`)", text(report.scenario.stop_at)));
 }
 

@@ -12,11 +12,12 @@ namespace conclave {
 class FaultLog;
 class WorkLedger;
 struct Report;
+struct WorkAssessment;
 
 /// Sets `work`, `work_timing` and `causes`, and adds the warnings and notes. Requires the report's result, checks, disk
 /// and `over_time`.
-void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const FaultLog& faults,
-                    Report& report);
+void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes,
+                    std::span<const WorkAssessment> instances, const FaultLog& faults, Report& report);
 
 /// The object `work` of the results.
 nlohmann::ordered_json work_value(std::span<const WorkCount> work);

@@ -1,0 +1,12 @@
+// In which regions or zones of the platform the groups are.
+#pragma once
+
+namespace conclave {
+
+struct Placement;
+struct Report;
+
+/// Sets `group_zones` if the platform has several zones, and notes those that the default placement leaves empty.
+void add_group_zones(const Placement& placement, Report& report);
+
+}  // namespace conclave

@@ -1,0 +1,90 @@
+"""A run says which parts of its scenario it left out, and where its groups are."""
+
+import json
+import unittest
+
+from support import CliTest
+
+REGIONS = {"regions": {"names": ["us", "eu", "asia"], "hosts": 5,
+                       "round_trips": [["2ms", "80ms", "160ms"], ["80ms", "2ms", "220ms"], ["160ms", "220ms", "2ms"]]}}
+
+
+def service(workload, clients=1, **replica):
+    return [{"group": "replica", "count": 4, "stack": ["pbft"], **replica},
+            {"group": "client", "count": clients, "stack": ["consensus_client"], "workload": workload}]
+
+
+def found(report, level, kind):
+    return [each["values"] for each in report["advisories"] if (each["level"], each["kind"]) == (level, kind)]
+
+
+class Plan(CliTest):
+    def result(self, agents, **keys):
+        scenario = {"edition": 2, "seed": 1, "platform": {"star": {"hosts": 7}}, "agents": agents, "stop_at": "10s", **keys}
+        return self.run_json(self.write("s.yaml", json.dumps(scenario)), "--no-trace")
+
+    def never_began(self, agents, **keys):
+        return [(each["option"], each["due_ns"] / 1e9) for each in found(self.result(agents, **keys), "warning", "never_began")]
+
+    def test_offered_and_never_offered_requests_add_up_to_those_of_a_longer_run(self):
+        self.write("rows.csv", "time_s\n1\n2\n11\n12\n13\n")
+        for workload in ({"requests": 20, "every": "1s"}, {"requests": 20, "every": "1s", "arrivals": "poisson"},
+                         {"rate": 3, "duration": "20s"}, {"replay": "rows.csv"}):
+            with self.subTest(workload):
+                whole, cut = (self.result(service(workload, 3), stop_at=end, strict=True) for end in ("60s", "10s"))
+                planned, offered = (report["work"]["requests"]["offered"] for report in (whole, cut))
+                self.assertEqual([], found(whole, "note", "shortened_workload"))
+                self.assertEqual([{"group": "client", "offered": offered, "never_offered": planned - offered}],
+                                 found(cut, "note", "shortened_workload"))
+        self.assertIn("2 of 2 completed · 3 requests never offered", self.conclave("run", "s.yaml").stdout)
+
+    def test_a_part_that_never_begins_is_a_warning(self):
+        self.assertEqual([("agents.client.workload", 11)], self.never_began(service({"requests": 2, "start": "11s"})))
+        agents = service({"requests": 2}, stack=["raft"], changes=[{"at": "9s", "remove": "replica[3]"}])
+        outages = [{"host": "host-3", "at": "8s"}]
+        self.assertEqual([], self.never_began(agents, outages=outages))
+        self.assertEqual([("outages[0]", 8), ("agents.replica.changes[0]", 9)],
+                         self.never_began(agents, outages=outages, stop_after_work="1s"))
+
+    def test_a_track_that_never_begins_is_a_warning(self):
+        cars = [{"group": "car", "count": 1, "stack": ["flood", "gossip_peer"], "places": {"file": "track.csv"}}]
+        for begins, expected in ((0, []), (9, []), (50, [("agents.car.places", 50)])):
+            self.write("track.csv", f"agent,time_s,x,y\n0,{begins},0,0\n0,60,30,40\n")
+            self.assertEqual(expected, self.never_began(cars))
+
+    def test_a_probable_column_of_cores_is_a_warning(self):
+        for title, cell, keys, warns in (("processors_req", 3, {}, True), ("pe", 64, {}, True), ("memory", 64, {}, False),
+                                         ("cpu_time", 64, {}, False), ("pe", 64, {"columns": {"cores": "none"}}, False)):
+            self.write("jobs.csv", f"submit_s,run_time_s,{title}\n0,1,{cell}\n")
+            report = self.result([{"group": "member", "count": 2, "stack": ["hierarchy_member"]},
+                                  {"group": "owner", "count": 1, "stack": ["job_owner"],
+                                   "workload": {"replay": {"file": "jobs.csv", "jobs": True, **keys}}}])
+            self.assertEqual(warns, f"`{title}` may hold its cores" in "".join(report["warnings"]), title)
+
+    def test_a_stated_end_does_not_raise_the_throughput(self):
+        report = self.result(service({"requests": 2, "every": "4s"}), stop_after_work="1s", over_time={"every": "1s"})
+        self.assertEqual((0.25, 0.25), (report["performance"]["completed_per_s"], report["over_time"]["requests"]["done_per_s"]))
+
+    def test_a_slowdown_that_outlasts_the_run_is_not_called_idle(self):
+        report = self.result(service({"requests": 2}), faults=[{"behaviour": "slow", "agents": "replica", "by": "100s"}])
+        self.assertIn("`behaviour: slow` of replica outlasts the run", "".join(report["warnings"]))
+
+    def test_the_summary_says_where_the_groups_are(self):
+        agents = service({"requests": 2})
+        self.assertEqual([{"zones": ["eu", "us"]}], found(self.result(agents, platform=REGIONS), "note", "empty_zones"))
+        self.assertIn("replica: 4 in asia · client: 1 in asia", self.conclave("run", "s.yaml").stdout)
+        self.assertEqual([], self.result(agents, platform=REGIONS, placement="packed")["notes"])
+        spread = self.result(agents, platform=REGIONS, placement="spread")
+        self.assertIn("replica: 2 in asia, 1 in eu, 1 in us · client: 1 in eu", self.conclave("run", "s.yaml").stdout)
+        agents[0]["hosts"], agents[1]["hosts"] = ["asia", "eu", "us"], ["eu"]
+        self.assertEqual(spread["fingerprint"], self.result(agents, platform=REGIONS)["fingerprint"])
+
+    def test_racks_are_zones_and_a_star_has_none(self):
+        self.result(service({"requests": 2}), platform={"cluster": {"racks": 2, "hosts": 8}}, placement="spread")
+        self.assertIn("replica: 2 in rack-0, 2 in rack-1", self.conclave("run", "s.yaml").stdout)
+        star = self.result(service({"requests": 2}), placement="spread")
+        self.assertEqual([{"option": "placement"}], found(star, "note", "no_effect"))
+
+
+if __name__ == "__main__":
+    unittest.main()
