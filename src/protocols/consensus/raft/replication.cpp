@@ -195,6 +195,8 @@ std::uint64_t Raft::take_over(const View& view, const RaftAppendEntries& append,
   std::uint64_t index = append.previous_index;
   for (const RaftEntry& entry : append.entries) {
     index++;
+    // A discarded entry cannot be replaced. It conflicts only after a majority has lost committed entries.
+    if (index == log_.base()) continue;
     if (log_.holds(index, entry.term)) continue;
     log_.truncate(index);
     log_.append(entry);
