@@ -29,8 +29,8 @@ struct Clients {
   Duration idle_latency;       ///< from a request to its result, if it meets no queue
   std::optional<std::uint32_t> outstanding;
   bool open_loop;
-  Duration latency{};          ///< for which its sessions suffice: few requests exceed it, unless they queue
-  std::uint64_t sessions = 0;  ///< of the whole group
+  Duration latency{};          ///< few requests exceed it, unless they queue
+  std::uint64_t sessions = 0;  ///< the open requests of the whole group that timers allow for
 
   /// The requests that can be open if each stays so for this long.
   std::uint64_t open_within(Duration window) const {
@@ -153,7 +153,8 @@ std::int64_t peak_utilisation(const std::vector<Clients>& all) {
   return std::min(percent, kUtilisationPercentMax);
 }
 
-std::uint32_t sessions_for(const Clients& clients, const Deployment& deployment, const Group& replicas) {
+/// The open requests of one client that timers allow for. Without this bound, an overload would lengthen every timeout.
+std::uint32_t usual_backlog(const Clients& clients, const Deployment& deployment, const Group& replicas) {
   constexpr std::uint64_t kSessionsMin = 8;  // few arrivals vary by more than three standard deviations
   constexpr Duration kPlainTimeout = std::chrono::seconds(1);
   if (!clients.open_loop) return 1;
@@ -165,7 +166,7 @@ std::uint32_t sessions_for(const Clients& clients, const Deployment& deployment,
           : traits.rotates_leader;
   const Duration open_for = clients.latency + (stalls_recur ? kPlainTimeout : Duration::zero());
   const std::uint64_t needed = std::max(clients.offered->most_for_one_agent(open_for), kSessionsMin);
-  // More than keep the leader busy for twice that time would only move the queue from the clients to the leader.
+  // More than keep the leader busy for twice that time are an overload.
   const Duration cost_of_all = std::max(repeated(clients.cost, clients.path.senders.count), Duration(1));
   const auto useful = static_cast<std::uint64_t>(2 * open_for / cost_of_all) + 2;
   return static_cast<std::uint32_t>(std::min<std::uint64_t>({needed, useful, kSessionsMax}));
@@ -182,14 +183,15 @@ std::vector<Clients> all_clients(const Deployment& deployment, const Group& repl
   for (Clients& clients : all) {
     const Duration loaded = loaded_latency(deployment, replicas, clients.idle_latency, busy);
     clients.latency = std::min(2 * loaded + kAllowance, kLongestDuration);
-    const std::uint64_t each = clients.outstanding ? *clients.outstanding : sessions_for(clients, deployment, replicas);
+    const std::uint64_t each =
+        clients.outstanding ? *clients.outstanding : usual_backlog(clients, deployment, replicas);
     clients.sessions = std::min(each * clients.group->agents.count, clients.path.senders.requests);
   }
   return all;
 }
 
 /// The longest queue for a resource without faults: the most by which the work offered in a window exceeds the window.
-/// Groups that fill all their sessions anyway slow down with the leader, so they add no more than their sessions.
+/// No group adds more than its `sessions`.
 Duration longest_queue(const std::vector<Clients>& all, Duration Clients::*cost) {
   Duration longest{};
   for (Duration window{}; window <= kLongestDuration; window = std::max(2 * window, Duration(1'000'000))) {
@@ -292,7 +294,7 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
     load.request_bytes = std::max(load.request_bytes, largest.bytes);
     load.mean_request_bytes = std::max(load.mean_request_bytes, clients.mean.bytes);
     load.sessions += sessions;
-    load.sessions_max += clients.sessions;
+    load.sessions_max += clients.open_loop && !clients.outstanding ? clients.path.senders.requests : clients.sessions;
     const bool to_one = replica_traits(replicas).every_replica_proposes;
     load.request_broadcast =
         std::max(load.request_broadcast, to_one ? clients.path.message(largest) : clients.path.broadcast(largest));
@@ -328,9 +330,15 @@ ClientLoad load_for_timers(const Deployment& deployment, const Derivation& deriv
   return load;
 }
 
+bool is_open_loop(const Deployment& deployment, const Group& replicas) {
+  if (!sends_requests(deployment, deployment.group, replicas)) return false;
+  const std::optional<Clients> clients = clients_of(deployment, deployment.group, replicas);
+  return clients && clients->open_loop;
+}
+
 std::uint32_t default_sessions(const Deployment& deployment, const Group& replicas) {
   for (const Clients& clients : all_clients(deployment, replicas))
-    if (clients.group->name == deployment.group.name) return sessions_for(clients, deployment, replicas);
+    if (clients.group->name == deployment.group.name) return usual_backlog(clients, deployment, replicas);
   return 1;
 }
 

@@ -14,7 +14,7 @@ namespace conclave {
 
 struct ClientLoad {
   std::uint64_t request_bytes = 0;  ///< of the largest request
-  /// Requests that the offered load keeps outstanding at once, as far as the clients have sessions; at least 1.
+  /// Requests that the offered load keeps outstanding at once, as far as timers allow for them; at least 1.
   std::uint64_t sessions = 1;
   Duration request_broadcast{};  ///< until the slowest client's request has reached every replica
   /// For one replica to receive and verify the requests that arrive together, latency excluded. Without an open loop
@@ -91,8 +91,10 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas);
 /// has no margin for faults, so that only a value that fails without faults gets a warning.
 ClientLoad load_for_timers(const Deployment& deployment, const Derivation& derivation);
 
-/// The `outstanding` of the deployment's own clients if it is not set. It is 1 unless their workload is an open loop.
-/// Then it is so large that a request waits for a session only during a fault or an overload.
+/// True if the deployment's own clients issue each request when it is offered, unless their `outstanding` is set.
+bool is_open_loop(const Deployment& deployment, const Group& replicas);
+
+/// The open requests of one such client that derived timers allow for, and 1 for any other client. It limits no offer.
 std::uint32_t default_sessions(const Deployment& deployment, const Group& replicas);
 
 /// The same path without latency, which leaves the time spent on links and processors.

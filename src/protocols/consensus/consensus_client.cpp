@@ -10,8 +10,8 @@
 // One request is under way at a time, or `outstanding` of them, each in a session of its own (client_session.hpp).
 // What the workload asks for meanwhile waits. That wait is part of the latency, unless the client is a `closed_loop`.
 //
-// During a stall an open loop fills all its sessions, and their retries would multiply the load. So while no request
-// completes, one of them is retried as a probe. The others are suspended until a result shows whether they were lost.
+// An open loop opens a session whenever it needs one. During a stall their retries would multiply the load. So while no
+// request completes, one is retried as a probe. The others are suspended until a result shows whether they were lost.
 //
 // Reads need not be ordered (section 5.1): a share of the requests only asks what the state is. All replicas answer at
 // once from the state that they have, and a quorum of equal answers is believed. If they differ, because writes are
@@ -46,6 +46,7 @@
 #include "protocols/consensus/resilience.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/request_queued.hpp"
 
 namespace conclave {
 
@@ -65,6 +66,8 @@ struct Choices<ClientReads> {
 };
 
 namespace {
+
+constexpr std::string_view kConsensusClientName = "consensus_client";
 
 /// If leaders rotate, a request that one replica alone has waits until that one leads.
 Asked usually_asked(const Group& replicas) {
@@ -188,7 +191,7 @@ class ConsensusClient final : public Protocol {
                    "shows a backlog and not a loss. By default true under an open loop, unless `retry` is set")
               .add("outstanding", &Options::outstanding,
                    "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
-                   "If not set, 1; but as many as the offered load needs if the workload has `rate`, `arrivals`, "
+                   "If not set, 1; but each request is sent at once if the workload has `rate`, `arrivals`, "
                    "`phase`, `burst`, `profile` or `replay`",
                    {.least = 1, .most = kSessionsMax})
               .add("closed_loop", &Options::closed_loop,
@@ -229,8 +232,13 @@ class ConsensusClient final : public Protocol {
                 client_load(deployment, *deployment.roster.find(options.replicas)).utilisation >= kProbingLoadMin),
         pacing_(options.retransmit, options.retry, deployment, *deployment.roster.find(options.replicas)),
         choice_(choice_of_replicas(ask_, retry_, deployment, replicas_)),
-        sessions_(options.outstanding.value_or(1)) {
-    for (std::uint32_t rank = options.outstanding.value_or(1); rank > 0; rank--) idle_.push_back(rank - 1);
+        reports_queue_(deployment.group.protocol != kConsensusClientName && !options.closed_loop.value_or(false)),
+        sessions_max_(options.outstanding.value_or(1)) {
+    if (const Group& replicas = *deployment.roster.find(options.replicas);
+        !options.outstanding && is_open_loop(deployment, replicas)) {
+      sessions_max_ = kSessionsMax;
+      if (pacing_.paced()) usual_open_ = default_sessions(deployment, replicas);
+    }
     if (probes_ && choice_ && replica_traits(*deployment.roster.find(options.replicas)).every_replica_proposes)
       queues_.emplace(replicas_.count, retry_);
   }
@@ -279,9 +287,10 @@ class ConsensusClient final : public Protocol {
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     // A shorter `retry` costs traffic but still works, so there is no warning.
     const Group& replicas = *deployment.roster.find(options.replicas);
-    if (!options.outstanding) options.outstanding = default_sessions(deployment, replicas);
-    const Duration latency = request_latency(deployment, replicas, *options.outstanding) +
-                             disk_latency(deployment, replicas) + commit_pause(deployment.estimate, replicas);
+    if (!options.outstanding && !is_open_loop(deployment, replicas)) options.outstanding = 1;
+    const std::uint32_t open = options.outstanding ? *options.outstanding : default_sessions(deployment, replicas);
+    const Duration latency = request_latency(deployment, replicas, open) + disk_latency(deployment, replicas) +
+                             commit_pause(deployment.estimate, replicas);
     const ClientLoad load = client_load(deployment, replicas);
     derivation.at_least("retry", options.retry,
                         retransmission_period(std::max(latency, load.latency_under_open_loops)));
@@ -317,6 +326,7 @@ class ConsensusClient final : public Protocol {
         [&](const Request& wanted) {
           waiting_.push_back(wanted);
           issue_waiting(view, out);
+          if (reports_queue_ && !waiting_.empty()) out.emit(RequestQueued{.request = wanted.number});
         },
         [&](const Message& message) {
           if (const auto reply = reply_in(message.body)) on_reply(view, message.from, *reply, out);
@@ -329,6 +339,7 @@ class ConsensusClient final : public Protocol {
         },
         [&](const TimerFired& timer) {
           const auto rank = static_cast<std::uint32_t>(timer.key.id);
+          if (rank >= sessions_.size()) return;  // of an earlier incarnation
           if (sessions_[rank].query && quorum_reads_) return order(view, rank, out);
           if (sessions_[rank].awaited() == 0) return;
           if (!waits_in_backlog(view, sessions_[rank])) return on_overdue(view, rank, out);
@@ -372,10 +383,26 @@ class ConsensusClient final : public Protocol {
 
   static constexpr TimerKey retry_of(std::uint32_t rank) { return {.id = rank}; }
 
+  std::size_t open_requests() const { return sessions_.size() - idle_.size(); }
+  /// True if an open loop has so many requests open that it must pace their retries, at any load and with any `retry`.
+  bool has_backlog() const { return open_requests() > usual_open_; }
+  bool extends_retry() const { return extends_retry_ || has_backlog(); }
+  bool probes() const { return probes_ || has_backlog(); }
+
+  /// Idle sessions come first, because replicas remember a reply for each session that was ever used.
+  std::uint32_t take_session() {
+    if (idle_.empty()) {
+      sessions_.emplace_back();
+      return static_cast<std::uint32_t>(sessions_.size() - 1);
+    }
+    const std::uint32_t rank = idle_.back();
+    idle_.pop_back();
+    return rank;
+  }
+
   void issue_waiting(const View& view, Outbox& out) {
-    while (!waiting_.empty() && !idle_.empty()) {
-      const std::uint32_t rank = idle_.back();
-      idle_.pop_back();
+    while (!waiting_.empty() && open_requests() < sessions_max_) {
+      const std::uint32_t rank = take_session();
       sessions_[rank].wanted = waiting_.front();
       waiting_.pop_front();
       untested_before_ = {};
@@ -470,7 +497,7 @@ class ConsensusClient final : public Protocol {
 
   /// Replicas serve requests in order. So one that nothing has overtaken is queued, as long as earlier ones complete.
   bool waits_in_backlog(const View& view, const Session& session) const {
-    if (!extends_retry_ || !completed_at_ || view.now - *completed_at_ >= retry_) return false;
+    if (!extends_retry() || !completed_at_ || view.now - *completed_at_ >= retry_) return false;
     if (queues_ && session.chosen && queues_->holds(*session.chosen, session.sent_at, view.now)) return true;
     return !at_former_leader(session) && !overtaken(session);
   }
@@ -482,11 +509,11 @@ class ConsensusClient final : public Protocol {
 
   void on_overdue(const View& view, std::uint32_t rank, Outbox& out) {
     Session& session = sessions_[rank];
-    if (probes_ && at_former_leader(session)) return redirect(view, rank, out);
+    if (probes() && at_former_leader(session)) return redirect(view, rank, out);
     // If the last result needed a retry, only a later request could show that the others do not.
     const bool probably_lost = overtaken(session) || session.sent_at < untested_before_;
     const bool suspects_replica = choice_ && session.retries == 0 && !all_queues_stalled(session);
-    if (!probes_ || probably_lost || suspects_replica) return retransmit(view, rank, out);
+    if (!probes() || probably_lost || suspects_replica) return retransmit(view, rank, out);
     if (probe_.value_or(rank) != rank) return suspended_.push_back(rank);
     if (probe_ && !suspended_.empty()) {  // sessions take turns, because replicas may refuse one request
       suspended_.push_back(std::exchange(rank, suspended_.front()));
@@ -510,13 +537,13 @@ class ConsensusClient final : public Protocol {
   void retransmit(const View& view, std::uint32_t rank, Outbox& out) {
     Session& session = sessions_[rank];
     const std::uint64_t receivers = send_again(view, session, out);
-    const std::uint64_t copies = std::max(receivers * (sessions_.size() - idle_.size()), pacing_.sessions());
+    const std::uint64_t copies = std::max(receivers * open_requests(), pacing_.sessions());
     const std::uint64_t bytes = session.wanted.payload_bytes + kRequestOverheadBytes;
     Duration wait = pacing_.backoff(++session.retries, copies * bytes);
     // Even on a fast link: a reliable layer below keeps every retry during a long fault, and sends it afterwards.
-    // During a stall, an open loop fills all its sessions, so their retries back off faster.
+    // During a stall, the requests of an open loop pile up, so their retries back off faster.
     const std::uint64_t periods =
-        extends_retry_ ? std::uint64_t{1} << std::min<std::uint64_t>(session.retries, 16) : session.retries / 2;
+        extends_retry() ? std::uint64_t{1} << std::min<std::uint64_t>(session.retries, 16) : session.retries / 2;
     if (!pacing_.fits_packet(bytes)) wait = std::max(wait, repeated(retry_, std::min(periods, kPeriodsMax)));
     // Only the probe can find a new leader, and no other session retries beside it.
     if (probe_ == rank && ask_ == Asked::leader) wait = pacing_.backoff(session.retries - 1, copies * bytes);
@@ -581,6 +608,9 @@ class ConsensusClient final : public Protocol {
   RetransmitPacing pacing_;
   std::optional<ReplicaChoice> choice_;
   std::optional<ReplicaQueues> queues_;  ///< under load, if every replica proposes
+  const bool reports_queue_;             ///< it is embedded, so no workload says when its requests are offered
+  std::uint32_t sessions_max_;
+  std::uint32_t usual_open_ = kSessionsMax;
   std::uint64_t view_ = 0;
   std::optional<Time> completed_at_;  ///< of the last result
   Time latest_completed_issue_{};     ///< when the youngest of the completed requests was issued
@@ -593,7 +623,7 @@ class ConsensusClient final : public Protocol {
 };
 
 const bool registered =
-    ProtocolCatalog::add<ConsensusClient>({.name = "consensus_client",
+    ProtocolCatalog::add<ConsensusClient>({.name = std::string(kConsensusClientName),
                                            .family = "consensus",
                                            .summary = "sends the requests of its workload to a group of replicas",
                                            .traits = {.reads = "workload, workload.payload, crypto",

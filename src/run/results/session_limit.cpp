@@ -4,10 +4,8 @@
 
 #include <algorithm>
 #include <map>
-#include <optional>
 
 #include "core/percentile.hpp"
-#include "core/wording.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -17,19 +15,17 @@ namespace {
 /// The share of the latency from which the wait is reported.
 constexpr double kSessionWaitShareLeast = 0.25;
 
-/// Nothing if the group's protocol has no such limit, or if the user has set it.
-std::optional<std::uint32_t> default_session_count(const GroupSection& group, const NetworkEstimate& estimate) {
+/// False if the group's protocol has no such limit, or if the user has set it.
+bool has_one_session_by_default(const GroupSection& group, const NetworkEstimate& estimate) {
   const Value* given = group.protocol.options.find("outstanding");
   const Value* options = estimate.options(group.name, group.protocol.name);
   const Value* derived = options ? options->find("outstanding") : nullptr;
-  if ((given && given->is_scalar()) || !derived || !derived->is_scalar()) return std::nullopt;
-  Diagnostics already_checked;
-  return ParamType<std::uint32_t>::read(*derived, already_checked);
+  return (!given || !given->is_scalar()) && derived && derived->is_scalar() && derived->text == "1";
 }
 
 /// The share of the latency that the limit explains. Requests also wait in their client behind one that a fault holds
 /// up, so only the wait counts that would remain if each request took the median service time.
-double session_wait_share(const WorkAccount& account, Time end, AgentRange clients, std::uint32_t sessions) {
+double session_wait_share(const WorkAccount& account, Time end, AgentRange clients) {
   std::map<AgentId, std::vector<Time>> offers;
   std::vector<Duration> services;
   double latency = 0, wait = 0, usual_wait = 0;
@@ -44,8 +40,8 @@ double session_wait_share(const WorkAccount& account, Time end, AgentRange clien
   const Duration service = percentile(services, 50);
   for (auto& [client, starts] : offers) {
     std::ranges::sort(starts);
-    for (std::size_t i = sessions; i < starts.size(); i++) {
-      const Time start = std::clamp(starts[i - sessions] + service, starts[i], std::max(starts[i], end));
+    for (std::size_t i = 1; i < starts.size(); i++) {
+      const Time start = std::clamp(starts[i - 1] + service, starts[i], std::max(starts[i], end));
       usual_wait += seconds(start - starts[i]);
       starts[i] = start;
     }
@@ -60,21 +56,17 @@ std::vector<Advisory> session_limit_notes(const WorkLedger& ledger, const Scenar
   std::vector<Advisory> notes;
   for (std::size_t i = 0; i < scenario.groups.size(); i++) {
     const GroupSection& group = scenario.groups[i];
-    const std::optional<std::uint32_t> sessions =
-        group.workload ? default_session_count(group, estimate) : std::nullopt;
-    if (!sessions) continue;
+    if (!group.workload || !has_one_session_by_default(group, estimate)) continue;
     for (const WorkLedger::Entry& entry : ledger.entries()) {
       if (entry.account->kind().role != WorkRole::workload) continue;
-      const double share =
-          session_wait_share(*entry.account, ledger.end(), scenario.roster.groups()[i].agents, *sessions);
+      const double share = session_wait_share(*entry.account, ledger.end(), scenario.roster.groups()[i].agents);
       if (share < kSessionWaitShareLeast) continue;
       notes.emplace_back(
           "session_limit",
-          fmt::format("{:.0f}% of the latency of `{}` is spent in the client, which by default keeps only {} open; set "
-                      "`outstanding`{}",
-                      100 * share, group.name, counted(*sessions, "request"),
-                      *sessions == 1 ? ", or give the workload a `rate` or `arrivals` for an open loop" : ""),
-          NamedValues{{"group", group.name}, {"outstanding", *sessions}, {"share", share}});
+          fmt::format("{:.0f}% of the latency of `{}` is spent in the client, which by default keeps only 1 request "
+                      "open; set `outstanding`, or give the workload a `rate` or `arrivals` for an open loop",
+                      100 * share, group.name),
+          NamedValues{{"group", group.name}, {"outstanding", std::uint32_t{1}}, {"share", share}});
       break;
     }
   }

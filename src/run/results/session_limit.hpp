@@ -1,4 +1,4 @@
-// Tells the user if a latency is largely the wait for one of a client's default sessions, and so does not measure the
+// Tells the user if a latency is largely the wait for a client's single default session, and so does not measure the
 // system behind the client.
 #pragma once
 
