@@ -126,7 +126,7 @@ struct CryptoSection {
 };
 
 enum class ArrivalPattern : std::uint8_t { periodic, poisson };
-enum class ArrivalPhase : std::uint8_t { zero, random };
+enum class ArrivalPhase : std::uint8_t { zero, random, staggered };
 
 /// One step of a workload's `profile`. Its factors multiply the rate that `every` gives.
 struct RateStep {

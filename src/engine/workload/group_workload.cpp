@@ -18,7 +18,8 @@ double arrival_interval(const WorkloadSection& workload) {
 
 /// Ends with the first request at or after `stop_at`, so that the run does not end early for lack of events.
 std::vector<Time> generated_times(const WorkloadSection& workload, const RateProfile& profile, const Stream& draws,
-                                  Time stop_at) {
+                                  std::uint32_t rank, std::uint32_t agents, Time stop_at) {
+  const bool staggered = workload.phase == ArrivalPhase::staggered;
   const bool poisson = workload.arrivals == ArrivalPattern::poisson;
   const double interval = arrival_interval(workload);
   const double phase = workload.phase == ArrivalPhase::random ? unit_interval(draws.at(0)) : 0;
@@ -28,7 +29,9 @@ std::vector<Time> generated_times(const WorkloadSection& workload, const RatePro
   double intervals = 0;
   for (std::uint64_t arrival = 0; times.size() < requests && (times.empty() || times.back() < stop_at); arrival++) {
     intervals = poisson ? intervals + draw_exponential(draws.at(arrival)) : phase + static_cast<double>(arrival);
-    const double elapsed = std::round(profile.time_of(intervals * interval));
+    const double nominal =
+        staggered ? static_cast<double>(arrival * agents + rank) * (interval / agents) : intervals * interval;
+    const double elapsed = std::round(profile.time_of(nominal));
     if (elapsed >= end) break;
     const Time time(workload.start + Duration(static_cast<std::int64_t>(elapsed)));
     const std::uint64_t together = std::min<std::uint64_t>(workload.burst.value_or(1), requests - times.size());
@@ -60,11 +63,14 @@ std::uint64_t most_rows_within(const std::vector<Duration>& times, Duration wind
 
 std::uint64_t most_generated_within(const WorkloadSection& workload, std::uint32_t agents, Duration window) {
   const auto length = static_cast<double>(std::min(window, workload.duration.value_or(window)).count());
-  const double each = RateProfile(workload.profile).most_nominal_within(length) / arrival_interval(workload);
+  const double nominal = RateProfile(workload.profile).most_nominal_within(length);
+  const double each = nominal / arrival_interval(workload);
+  const double in_turn = std::floor(nominal / (arrival_interval(workload) / agents)) + 1;
   const double in_step = (std::floor(each) + 1) * agents;
   const double independent = std::ceil(each * agents + 3 * std::sqrt(each * agents)) + 1;
   const double arrivals = workload.arrivals == ArrivalPattern::poisson ? independent
                           : workload.phase == ArrivalPhase::random     ? std::min(in_step, independent)
+                          : workload.phase == ArrivalPhase::staggered  ? in_turn
                                                                        : in_step;
   const auto all = static_cast<double>(workload.requests * agents);
   return static_cast<std::uint64_t>(std::min(arrivals * workload.burst.value_or(1), all));
@@ -87,7 +93,7 @@ GroupWorkload::GroupWorkload(const GroupSection& group, std::uint64_t seed, Time
     const RateProfile profile(section_.profile);
     const Stream draws(seed, "arrivals of " + group.name);
     for (std::uint32_t rank = 0; rank < count_; rank++)
-      agents_[rank].times = generated_times(section_, profile, draws.child(rank), stop_at);
+      agents_[rank].times = generated_times(section_, profile, draws.child(rank), rank, count_, stop_at);
   }
   if (section_.sizes) sample_sizes(Stream(seed, "sizes of " + group.name), stop_at);
   for (const Listed& agent : agents_)

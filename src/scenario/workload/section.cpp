@@ -120,6 +120,7 @@ bool has_default_sessions(const Value& entry, const GroupSection& group) {
 
 /// Sets `every` from `rate`. An override or an including file may replace one of the two keys by the other.
 /// A rate is an offered load, so for a client with `default_sessions` it is an open loop, as if `arrivals` were given.
+/// A periodic rate is one stream, whose interval is rounded first so that its times do not depend on `agents`.
 void convert_rate(WorkloadSection& workload, const Value& written, std::uint32_t agents, bool default_sessions,
                   Diagnostics& diagnostics) {
   const Value *rate = written.find("rate"), *every = written.find("every");
@@ -130,12 +131,16 @@ void convert_rate(WorkloadSection& workload, const Value& written, std::uint32_t
     return diagnostics.error(rate->at, "`rate` and `every` both give the load", "remove one of them");
   const auto precedence = [&](const Value* key) { return std::pair(source(key->at).second, key); };
   if (every && precedence(every) > precedence(rate)) return;
-  const double interval_ns = std::round(agents * 1e9 / *per_second);
+  const bool one_stream = workload.arrivals != ArrivalPattern::poisson &&
+                          workload.phase.value_or(ArrivalPhase::staggered) == ArrivalPhase::staggered;
+  const double gap_ns = std::round(1e9 / *per_second);
+  const double interval_ns = one_stream && gap_ns >= 1 ? agents * gap_ns : std::round(agents * 1e9 / *per_second);
   if (interval_ns < 1 || interval_ns > static_cast<double>(kLongestDuration.count()))
     return diagnostics.error(rate->at, fmt::format("the rate `{}` is out of range", rate->text),
                              fmt::format("expected intervals from 1ns to {} for each agent", text(kLongestDuration)));
   workload.every = Duration(static_cast<std::int64_t>(interval_ns));
   if (default_sessions && !has_listed_times(workload)) workload.arrivals = ArrivalPattern::periodic;
+  if (one_stream && agents > 1) workload.phase = ArrivalPhase::staggered;
 }
 
 /// Sets `requests` for a workload without a table.
@@ -258,8 +263,8 @@ struct Choices<ArrivalPattern> {
 
 template <>
 struct Choices<ArrivalPhase> {
-  static constexpr std::pair<ArrivalPhase, std::string_view> kNames[] = {{ArrivalPhase::zero, "zero"},
-                                                                         {ArrivalPhase::random, "random"}};
+  static constexpr std::pair<ArrivalPhase, std::string_view> kNames[] = {
+      {ArrivalPhase::zero, "zero"}, {ArrivalPhase::random, "random"}, {ArrivalPhase::staggered, "staggered"}};
 };
 
 template <>
@@ -432,7 +437,8 @@ const ParamTable& WorkloadSection::params() {
           .add("arrivals", &WorkloadSection::arrivals,
                "`periodic`, the default: equal intervals. `poisson`: independent exponential intervals")
           .add("phase", &WorkloadSection::phase,
-               "of periodic arrivals. `zero`, the default: all agents begin at `start`. `random`: each begins at a "
+               "of periodic arrivals. `zero`, the default with `every`: all agents begin at `start`. `staggered`, the "
+               "default with `rate`: they take the arrivals of one periodic stream in turn. `random`: each begins at a "
                "uniform time within its first interval")
           .add("burst", &WorkloadSection::burst,
                "requests that arrive at the same instant; the mean rate stays that of `every`",

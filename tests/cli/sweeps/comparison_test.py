@@ -212,7 +212,7 @@ designs:
         self.write("a.yaml", SMALL.replace("count: 1", "count: 2"))
         self.write("b.yaml", "include: a.yaml\nagents: [{ group: client, workload: { rate: 4/s } }]\n")
         runs = [self.run_json("a.yaml", *(f"--set=agents.client.workload.{key}" for key in load))
-                for load in (["every=500ms", "arrivals=periodic"], ["rate=4"], ["rate=240/min"])]
+                for load in (["every=500ms", "phase=staggered"], ["rate=4"], ["rate=240/min"])]
         self.assertEqual({self.run_json("b.yaml")["fingerprint"]}, {run["fingerprint"] for run in runs})
         for wrong, problem in (("rate: 5/s, every: 1s", "both give the load"), ("rate: 0", "a rate above 0")):
             self.write("a.yaml", SMALL.replace("every: 100ms", wrong))

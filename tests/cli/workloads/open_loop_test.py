@@ -4,6 +4,7 @@ import re
 import unittest
 
 from consensus_protocols import PROTOCOLS
+from support import OK
 from workload_support import WorkloadTest
 
 ETCD = {"heartbeat": "100ms", "election_timeout": "1s", "election_spread": "1s"}
@@ -61,8 +62,27 @@ class OpenLoop(WorkloadTest):
             with self.subTest(protocol):
                 report = self.report(cluster(protocol, workload, clients=2, latency="40ms"), "--no-trace", "--strict")
                 self.assertEqual(0, report["work_timing"]["requests"]["wait_ns"]["p99"] // 1_000_000)
-                self.assertGreater(int(self.recorded("outstanding")), 30)
+                self.assertNotRegex((self.folder / "out/scenario.yaml").read_text(), r"outstanding: \d")
         self.assertEqual(report["fingerprint"], self.run_json("out/scenario.yaml", "--no-trace")["fingerprint"])
+
+    def test_an_outage_holds_back_retries_and_no_offer(self):
+        """If each open request were retried each second, it would be sent about 50 times."""
+        outage = {"behaviour": "crash_recover", "agents": "replica", "at": "1s", "lasts": "20s"}
+        for client in ({}, {"retry": "200ms"}):
+            scenario = cluster("raft", {"rate": "50/s", "duration": "22s"}, 1, client=client, faults=[outage], stop_at="40s")
+            report = self.report(scenario, "--no-trace")
+            self.assertEqual(1100, report["work"]["requests"]["completed"])
+            self.assertLess(report["work_timing"]["requests"]["wait_ns"]["max"], 1e8)
+            self.assertLess(report["metrics"]["messages_sent"], 25 * 1100)
+
+    def test_a_periodic_rate_is_one_stream_unless_it_has_a_phase(self):
+        for keys in ({}, {"burst": 3}, {"profile": [{"for": "1s", "factor": 0, "ramp_to": 3}]}):
+            workload = {"rate": "7/s", "start": "1s", "duration": "3s", **keys}
+            for count in (4, 50):
+                self.assertEqual(self.times(workload)[0], sorted(sum(self.times(workload, count), [])))
+        self.assertEqual([[0, 1e9], [0, 1e9]], self.times({"rate": "2/s", "requests": 2, "phase": "zero"}, 2))
+        self.assertEqual([[0, 1e9], [0.5e9, 1.5e9]], self.times({"rate": "2/s", "requests": 2}, 2))
+        self.expect(OK, self.conclave("diff", "out", "out/scenario.yaml"))
 
     def test_fixed_intervals_and_closed_loops_keep_one_session(self):
         for workload, client in (({"requests": 2}, {}), ({"requests": 2, "arrivals": "poisson"}, {"closed_loop": True})):
