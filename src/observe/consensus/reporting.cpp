@@ -25,6 +25,7 @@ const bool registered = add_phrases({
     {"read_served", "answers read {request} of {@client} from its state at slot {sequence} (view {view}, {basis})"},
     {"request_completed", "completes request {request}"},
     {"request_issued", "issues request {request}"},
+    {"request_queued", "queues request {request}"},
     {"stage_configured", "counts votes by stage {stage} of the members, from slot {sequence} of its log"},
     {"view_entered", "enters view {view}"},
     {"voted", "votes for {digest} ({phase}, slot {sequence}, view {view})"},

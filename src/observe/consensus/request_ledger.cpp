@@ -7,6 +7,7 @@
 #include "observe/served_work.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/request_queued.hpp"
 
 namespace conclave {
 
@@ -33,6 +34,14 @@ RequestLedger::Change RequestLedger::observe(const Event& event) {
   if (!roster_.truthful(event.agent)) return {};
   if (event.kind == EventKind::requested) return {on_requested(event), {}};
   if (event.kind != EventKind::emitted) return {};
+  if (const auto* queued = event.record->as<RequestQueued>()) {
+    const Name name{event.agent, queued->request};
+    const Time offered =
+        queued->offered_ns ? Time(Duration(static_cast<std::int64_t>(*queued->offered_ns))) : event.time;
+    clients_.try_emplace(event.agent);
+    const auto [known, fresh] = incomplete_.try_emplace(name, Entry{name, offered, {}, event});
+    return {fresh ? &known->second : nullptr, {}};
+  }
   if (const auto* issued = event.record->as<RequestIssued>()) {
     const Name name{event.agent, issued->request};
     clients_.try_emplace(event.agent);

@@ -3,8 +3,8 @@
 //   offered -----------------------> issued -----------------------> completed
 //           waits for a free session        is ordered and answered
 //
-// A request counts as offered when it is issued in two cases: its `consensus_client` is a closed loop, or it does not
-// come from the workload of a `consensus_client` (for example, the layer `committed` has made it).
+// In a closed loop, a request counts as offered when it is issued. So does that of an embedded client, such as the one
+// in the layer `committed`, unless the client has reported an earlier offer (RequestQueued).
 #pragma once
 
 #include <cstdint>

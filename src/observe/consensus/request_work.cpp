@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "core/work_events.hpp"
 #include "observe/served_work.hpp"
 
 namespace conclave {
@@ -13,8 +14,7 @@ RequestWork::RequestWork(const RunFacts& facts)
       offers_(facts, clients_.timeline()),
       account_({.name = std::string(kRequestsWork),
                 .definition = "a request of an honest client, started when the client sends it and completed when the "
-                              "client accepts the result; in a closed loop and in the layer `committed` it is offered "
-                              "when it is sent",
+                              "client accepts the result; in a closed loop it is offered when it is sent",
                 .alias = "offered_requests",
                 .declared = declared_period(facts, kRequestsWork),
                 .limits = "the clients' `outstanding`, the size of batches, or each leader's link in its turn"},
@@ -22,11 +22,23 @@ RequestWork::RequestWork(const RunFacts& facts)
                  each(end, [&](const WorkUnit& unit) {
                    if (!is_in_running_loop(unit, end)) visit(unit);
                  });
-               }) {}
+               }) {
+  for (const Group& group : roster_.groups())
+    if (traits_of(ProtocolKind::kName, group.protocol).instance.addresses_groups && served_by(group).empty() &&
+        offered_load(facts.estimate, group.agents))
+      submitting_groups_.insert(group.agents.first);
+}
+
+bool RequestWork::submits(AgentId id) const {
+  return !submitting_groups_.empty() && submitting_groups_.contains(roster_.group_of(id).agents.first);
+}
 
 void RequestWork::observe(const Event& event) {
   const RequestLedger::Change change = clients_.observe(event);
-  if (event.kind != EventKind::requested || change.offered) offers_.observe(event);
+  if (event.kind != EventKind::requested || change.offered || submits(event.agent)) offers_.observe(event);
+  if (event.kind == EventKind::emitted)
+    if (const auto* own = event.record->as<WorkUnitStarted>(); own && own->request > 0)
+      submitting_groups_.erase(roster_.group_of(event.agent).agents.first);
   if (event.kind == EventKind::requested && change.offered) served_.add(event.agent, event.message);
   const auto& request = change.completed;
   if (!request) return;
@@ -50,11 +62,16 @@ void RequestWork::each(Time end, const WorkAccount::Visit& visit) const {
            .number = name.second,
            .offered = request.offered,
            .started = request.issued.value_or(kNever),
-           .taken_up = request.issued || offers_.taken_up(name.first, name.second),
+           .taken_up = request.issued || !clients_.open_loop(name.first) || offers_.taken_up(name.first, name.second),
            .event = request.event});
+  // Code that has been given an offer decides how many requests it becomes, which may be none.
+  const WorkAccount::Visit visit_missed = [&](const WorkUnit& unit) {
+    if (!unit.taken_up) visit(unit);
+  };
   for (const Group& group : roster_.groups())
     for (const AgentId id : group.agents)
-      if (roster_.truthful(id) && clients_.open_loop(id)) offers_.each_unserved(id, served_, 1, end, visit);
+      if (roster_.truthful(id) && (clients_.open_loop(id) || submits(id)))
+        offers_.each_unserved(id, served_, 1, end, submits(id) ? visit_missed : visit);
 }
 
 bool RequestWork::is_in_running_loop(const WorkUnit& unit, Time end) const {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 
 #include "core/packed_table.hpp"
 #include "observe/consensus/request_ledger.hpp"
@@ -34,11 +35,14 @@ class RequestWork final : public Observer {
  private:
   /// A closed loop always has requests in flight. They are open work only if it has stalled.
   bool is_in_running_loop(const WorkUnit& unit, Time end) const;
+  bool submits(AgentId id) const;
 
   const Roster& roster_;
   RequestLedger clients_;
   OfferLog offers_;
   ServedRequests served_;
+  /// The first agents of the groups whose own code submits requests, and whose workload no other kind of work counts.
+  std::set<AgentId> submitting_groups_;
   PackedTable<Completed> completed_;
   Duration worst_{};
   WorkAccount account_;

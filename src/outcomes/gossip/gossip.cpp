@@ -44,7 +44,7 @@ OrderedJson duration_statistics(std::vector<Duration> values) {
           {"p95", all["p95"]},     {"p99", all["p99"]},   {"worst", all["max"]}};
 }
 
-/// The share of all live receivers that has a message, at equal steps from its publication to the last receipt.
+/// The share of all live receivers that has a message, at equal steps from its offer to the last receipt.
 OrderedJson coverage_over_time(const GossipSpread& spread) {
   OrderedJson steps = OrderedJson::array();
   if (spread.latencies.empty()) return steps;
@@ -119,8 +119,8 @@ class GossipOutcome final : public Outcome, public TimeDemand {
       listed.push_back(message_value(all.messages[i]));
     put_list(out, "by_message", std::move(listed), all.messages.size());
     out["definitions"] = {{"latency_ns",
-                           "of single receipts, and like all times here from the publication; "
-                           "`work_timing.gossip_messages` runs from the offer to the last receipt"}};
+                           "of single receipts, from the offer of their message; "
+                           "`work_timing.gossip_messages` runs to the last receipt"}};
     return out;
   }
 
@@ -170,20 +170,18 @@ class GossipOutcome final : public Outcome, public TimeDemand {
 
  private:
   const GossipSpread& spread(const RunEnd& end) const {
-    if (!spread_) spread_.emplace(source_->receipts(), end.at);
+    if (!spread_) spread_.emplace(*source_, end.at);
     return *spread_;
   }
 
   bool is_idle(const RunEnd& end) const { return !observed_ && work_.lost_unpublished(end.at) == 0; }
 
-  /// A line with the latency from the offer, if that differs visibly from the times after the publication.
+  /// A line with the wait at the origins, if it is a visible part of the times.
   void add_wait(SummaryFigures& figures, Time end) const {
     const Duration longest = work_.messages().summary(WorkSpan::wait, end).max;
     if (longest < std::chrono::milliseconds(1)) return;
-    const DurationSummary all = work_.messages().latency(end);
     figures.new_line();
-    figures.add_key(fmt::format("these leave out up to {} before the publication", rounded(longest)));
-    figures.add(fmt::format("from the offer to 100%: {} median, {} worst", rounded(all.p50), rounded(all.max)));
+    figures.add_key(fmt::format("these include up to {} before the publication", rounded(longest)));
   }
 
   static std::string times_text(const GossipSpread& all) {

@@ -41,7 +41,7 @@ std::uint64_t GossipWork::lost_unpublished(Time end) const {
 WorkUnit GossipWork::unit_of(const MessageSpread& message, Time end) const {
   const GossipId& id = message.entry->first;
   const Time published = message.spreading.from;
-  WorkUnit unit{.owner = id.origin, .number = id.sequence, .offered = published, .started = published};
+  WorkUnit unit{.owner = id.origin, .number = id.sequence, .offered = message.offered, .started = published};
   const Duration spreading = message.last_receipt.value_or(Duration::zero());
   if (message.complete()) {
     unit.end(published + spreading, true);
@@ -59,11 +59,7 @@ WorkUnit GossipWork::unit_of(const MessageSpread& message, Time end) const {
 // The spread lists the same publications in the same order.
 void GossipWork::list_messages(Time end, const WorkAccount::Visit& visit) const {
   auto message = spread_at_(end).messages.begin();
-  const auto published = [&](const PublicationWork::Entry&, Time offered) {
-    WorkUnit unit = unit_of(*message++, end);
-    unit.offered = offered;
-    visit(unit);
-  };
+  const auto published = [&](const PublicationWork::Entry&, Time) { visit(unit_of(*message++, end)); };
   source_.each(end, published, visit);
 }
 

@@ -23,7 +23,6 @@ class GossipWork {
   std::uint64_t lost_unpublished(Time end) const;
 
  private:
-  /// Offered at its publication.
   WorkUnit unit_of(const MessageSpread& message, Time end) const;
   void list_messages(Time end, const WorkAccount::Visit& visit) const;
   void list_receipts(Time end, const WorkAccount::Visit& visit) const;

@@ -19,16 +19,20 @@ Time spread_horizon(const CoverageLedger& ledger, const CoverageLedger::Publicat
 
 }  // namespace
 
-GossipSpread::GossipSpread(const CoverageLedger& ledger, Time end) {
-  for (const auto* entry : ledger.truthful_publications()) add(ledger, *entry, end);
+GossipSpread::GossipSpread(const PublicationWork& source, Time end) {
+  const auto published = [&](const PublicationWork::Entry& entry, Time offered) {
+    add(source.receipts(), entry, offered, end);
+  };
+  source.each(end, published, [](const WorkUnit&) {});
   std::ranges::sort(latencies);
 }
 
-void GossipSpread::add(const CoverageLedger& ledger, const CoverageLedger::Publications::value_type& entry, Time end) {
+void GossipSpread::add(const CoverageLedger& ledger, const PublicationWork::Entry& entry, Time offered, Time end) {
   const Time published = entry.second.published->time;
   const TimeWindow spreading{published, spread_horizon(ledger, entry.second, end)};
   const CoverageLedger::Coverage found = ledger.coverage(entry, spreading, kNever);
   MessageSpread message{.entry = &entry,
+                        .offered = offered,
                         .spreading = spreading,
                         .live = found.live(),
                         .reached = found.reached.size(),
@@ -39,12 +43,12 @@ void GossipSpread::add(const CoverageLedger& ledger, const CoverageLedger::Publi
     if (hops > by_hops.size()) by_hops.resize(hops);
     by_hops[hops - 1]++;
     message.hops_most = std::max(message.hops_most, hops);
-    latencies.push_back(receipt.time - published);
-    message.last_receipt = latencies.back();
+    latencies.push_back(receipt.time - offered);
+    message.last_receipt = receipt.time - published;
   }
   for (std::size_t mark = 0; mark < kCoverageMarks.size() && message.live > 0; mark++)
     if (const std::size_t position = nearest_rank(message.live, kCoverageMarks[mark]); position < message.reached)
-      message.time_to[mark] = found.reached[position].time - published;
+      message.time_to[mark] = found.reached[position].time - offered;
   if (first_missed == kNobody && !found.missed.empty()) first_missed = found.missed.front();
   live += message.live;
   down += found.down;

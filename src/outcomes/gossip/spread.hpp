@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "observe/gossip/coverage_ledger.hpp"
+#include "observe/gossip/publication_work.hpp"
 
 namespace conclave {
 
@@ -15,22 +15,23 @@ inline constexpr std::array<std::uint32_t, 4> kCoverageMarks{50, 90, 99, 100};
 
 struct MessageSpread {
   const CoverageLedger::Publications::value_type* entry = nullptr;
+  Time offered{};
   TimeWindow spreading{};  ///< a receiver that lacks it is live if it was up for all of this time
   std::uint64_t live = 0;
   std::uint64_t reached = 0;
   std::uint32_t hops_most = 0;
   bool lost_with_origin = false;
-  /// By position in kCoverageMarks; nothing for a coverage that was never reached.
+  /// From the offer, by position in kCoverageMarks; nothing for a coverage that was never reached.
   std::array<std::optional<Duration>, kCoverageMarks.size()> time_to{};
-  std::optional<Duration> last_receipt{};
+  std::optional<Duration> last_receipt{};  ///< from the publication
 
   bool complete() const { return reached == live && !lost_with_origin; }
   double coverage() const { return live == 0 ? 1 : static_cast<double>(reached) / static_cast<double>(live); }
 };
 
 struct GossipSpread {
-  /// Borrows the ledger's entries.
-  GossipSpread(const CoverageLedger& ledger, Time end);
+  /// Borrows the source's entries.
+  GossipSpread(const PublicationWork& source, Time end);
 
   double coverage() const { return live == 0 ? 1 : static_cast<double>(latencies.size()) / static_cast<double>(live); }
   std::uint64_t complete() const;
@@ -39,7 +40,7 @@ struct GossipSpread {
   std::vector<Duration> times_to(std::size_t mark) const;
 
   std::vector<MessageSpread> messages;  ///< in the order of publication
-  std::vector<Duration> latencies;      ///< of all receipts by live receivers, in ascending order
+  std::vector<Duration> latencies;      ///< from the offer to each receipt by a live receiver, in ascending order
   std::vector<std::uint64_t> by_hops;   ///< those receipts by their number of hops, from 1
   std::uint64_t live = 0;               ///< receivers, summed over the messages; likewise the next two
   std::uint64_t down = 0;
@@ -47,7 +48,7 @@ struct GossipSpread {
   AgentId first_missed = kNobody;
 
  private:
-  void add(const CoverageLedger& ledger, const CoverageLedger::Publications::value_type& entry, Time end);
+  void add(const CoverageLedger& ledger, const PublicationWork::Entry& entry, Time offered, Time end);
 };
 
 }  // namespace conclave

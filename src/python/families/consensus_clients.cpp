@@ -10,12 +10,14 @@
 #include "core/clock.hpp"
 #include "core/derivation.hpp"
 #include "core/group_addressed.hpp"
+#include "core/offers.hpp"
 #include "core/user_error.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "protocols/models/caller/caller_options.hpp"
 #include "python/context.hpp"
 #include "python/native.hpp"
 #include "words/consensus/command_events.hpp"
+#include "words/consensus/request_queued.hpp"
 
 namespace conclave::python {
 
@@ -85,11 +87,23 @@ std::uint64_t ConsensusClients::submit(const View& view, const std::string& grou
     request.subject = Digest::of(encoded.bytes);
     out.emit(CommandSubmitted{.request = request.number, .group_first = first, .command = command});
   }
+  report_offer(first, view, request.number, out);
   step_client(first, view, request, out);
   return request.number;
 }
 
+void ConsensusClients::report_offer(AgentId group_first, const View& view, std::uint64_t request, Outbox& out) const {
+  if (!offered_) return;
+  const AgentsEstimate costs = deployment_.estimate.of(deployment_.group.agents);
+  if (*offered_ == true_time(view) + costs.handling + costs.sign + out.spent()) return;
+  out.emit(GroupAddressed{.group_first = group_first});
+  out.emit(RequestQueued{.request = request, .offered_ns = static_cast<std::uint64_t>(nanoseconds(*offered_))});
+}
+
 bool ConsensusClients::handle(const View& view, const Input& input, Outbox& out) {
+  offered_.reset();
+  if (const auto* request = std::get_if<Request>(&input))
+    offered_ = offer_schedule(deployment_.estimate, view.self).counts_from(request->number, true_time(view));
   if (const auto* message = std::get_if<Message>(&input)) {
     if (!reply_in(message->body)) return false;
     const AgentId first = deployment_.roster.group_of(message->from).agents.first;

@@ -38,12 +38,15 @@ class ConsensusClients {
   std::optional<RequestCompleted> take_result();
 
  private:
+  /// Dates the request from the workload's offer that this step handles, unless it leaves at that very time.
+  void report_offer(AgentId group_first, const View& view, std::uint64_t request, Outbox& out) const;
   void step_client(AgentId group_first, const View& view, const Input& input, Outbox& out);
 
   const Value& options_;
   const Deployment deployment_;
   std::map<AgentId, std::unique_ptr<Protocol>> clients_;  ///< by the first replica of their groups
   std::uint64_t requests_ = 0;
+  std::optional<Time> offered_;  ///< if this step's input is a request of the workload
   std::deque<RequestCompleted> results_;
 };
 

@@ -20,6 +20,11 @@ class Writer(Client):
         results = await asyncio.gather(*(self.submit(shard) for shard in self.shards))
         assert len({result.state for result in results}) == len(results)
         self.emit(conclave.WorkUnitEnded(kind="writes", number=number))
+
+@conclave.protocol("submitter")
+class Submitter(Client):
+    async def on_request(self, number, payload_bytes):
+        await self.submit("east")
 """
 SCENARIO = """\
 edition: 2
@@ -60,6 +65,24 @@ class Submit(CliTest):
     def test_a_client_that_has_lost_its_state_is_served_again(self):
         restart = "faults=[{behaviour: crash_recover, agents: writer, at: 2001ms, until: 2500ms, state: lost}]"
         self.assertEqual([3, 3], self.completed(self.results(restart)))
+
+    def test_work_and_latency_are_those_of_the_built_in_client(self):
+        def figures(*settings):
+            results = self.results("checks=[]", "agents.writer.workload={requests: 20, start: 1s, every: 1ms}", *settings)
+            return results["work"]["requests"], results["work_timing"]["requests"]["latency_ns"]
+
+        for setting in ("faults=[]", "agents.writer.handling=3ms", "faults=[{behaviour: crash, agents: writer, at: 1010500us}]",
+                        "faults=[{behaviour: pause, agents: writer, at: 900ms, lasts: 1s}]"):
+            with self.subTest(setting):
+                self.assertEqual(
+                    figures(setting, "agents.writer.stack=[consensus_client]", "agents.writer.consensus_client={replicas: east}"),
+                    figures(setting, "agents.writer.stack=[submitter]", "agents.writer.submitter.consensus_client.outstanding=1"))
+
+    def test_progress_includes_the_wait_for_a_session(self):
+        results = self.results("agents.writer.workload={requests: 100, start: 1s, every: 10us}",
+                               "checks=[{progress: {within: 50ms}}]",
+                               "agents.writer.writer.consensus_client.outstanding=1", code=CHECK_FAILED)
+        self.assertEqual(["east", "west"], results["checks"][0]["values"]["instances"])
 
     def test_one_group_is_one_instance(self):
         scenario = SCENARIO.replace("  - { group: west, count: 4, stack: [raft] }\n", "")

@@ -82,23 +82,29 @@ class OfferedWork(CliTest):
     def console(self, content):
         return self.expect(OK, self.conclave("run", self.write("console.yaml", json.dumps(content)), "--no-trace")).stdout
 
-    def test_the_unmeasured_waits_in_committed_are_counted(self):
-        for sessions, waits in ((1, 9), (3, 7), (10, 0)):
+    def test_the_wait_in_committed_is_part_of_the_latency(self):
+        """Ten awards come 1 ms apart, and each takes its session for 50 ms."""
+        for sessions, wait_ms in ((1, 9 * 49), (3, 3 * 47), (10, 0)):
             layer = {"messages": ["award"], "consensus_client": {"outstanding": sessions}}
             content = scenario([group("source", 1, "committed", "auctioneer", committed=layer),
                                 group("bidder", 2, "committed", "bidder", committed=layer, bidder={"capacity": 10}),
                                 group("replica", 4, "pbft")], "commitment", 10, platform={"star": {"hosts": 7, "latency": "5ms"}})
             content["agents"][0]["workload"]["every"] = "1ms"
             with self.subTest(sessions=sessions):
-                self.assertEqual(waits > 0, f"leaves out the wait of {waits} requests" in self.console(content))
-                self.assertEqual(waits, self.simulate(content)["outcome"]["consensus"]["client_waits_unmeasured"])
+                timing = self.simulate(content)["work_timing"]["requests"]
+                self.assertAlmostEqual(wait_ms, timing["wait_ns"]["max"] / 1e6, delta=2)
+                self.assertAlmostEqual(wait_ms + 50, timing["latency_ns"]["max"] / 1e6, delta=2)
 
     def test_the_console_has_the_wait_before_a_publication(self):
         content = scenario([group("source", 4, "flood", "gossip_peer", gossip_peer={"messages": 0})], "coverage", 1, stop_at="30s")
         content["agents"][0]["workload"]["start"] = "1s"
         self.assertNotIn("before the publication", self.console(content))
-        pause = {"behaviour": "pause", "agents": "source[0]", "from": "900ms", "until": "1500ms"}
-        self.assertIn("leave out up to 500 ms before the publication", self.console({**content, "faults": [pause]}))
+        pause = {"behaviour": "pause", "agents": "source", "from": "900ms", "until": "1500ms"}
+        paused = {**content, "faults": [pause]}
+        self.assertRegex(self.console(paused), r"median time to 50%: 5\d\d.*\n.*include up to 500 ms before the publication")
+        report = self.simulate(paused)
+        self.assertEqual(report["work_timing"]["gossip_messages"]["latency_ns"]["max"],
+                         report["outcome"]["gossip"]["time_to_100_ns"]["worst"])
 
     def test_a_job_is_named_after_its_owner(self):
         crash = {"behaviour": "crash", "agents": "member", "at": "0s"}
