@@ -16,6 +16,8 @@ void enable_energy_plugin() {
 }
 
 void HostMeter::attach(const std::vector<simgrid::s4u::Host*>& hosts, bool energy) {
+  // The plugin assumes the power state 0 until its first update.
+  if (energy) sg_host_energy_update_all();
   for (const simgrid::s4u::Host* host : hosts) {
     processors_.push_back({.host = host, .cores = host->get_core_count()});
     if (!energy || !host->get_property(kWattages)) continue;

@@ -114,6 +114,15 @@ class PeriodTest(AllocationTest):
             self.assertAlmostEqual(energy["joules"] / 3, report["performance"]["joules_per_unit"])
             self.assertIn("unmetered_hosts", [each["kind"] for each in report["advisories"]])
 
+    def test_an_idle_host_takes_the_watts_of_its_initial_power_state(self):
+        wattages = '<prop id="wattage_per_state" value="10:10:10,100:100:200"/>'
+        document = self.on_three_hosts(scenario([group("replica", 3, "raft")], []), wattages)
+        platform = self.folder / "three.xml"
+        platform.write_text(platform.read_text().replace('"b" speed="1Gf"', '"b" speed="1Mf,1Gf" pstate="1"'))
+        metrics = self.run_document({**document, "stop_at": "2s"})["metrics"]
+        seconds = (metrics["period"]["until_ns"] - metrics["period"]["from_ns"]) / 1e9
+        self.assertAlmostEqual(100, metrics["energy"]["joules"] / seconds, 2)
+
     def test_what_a_run_ignores_is_named_without_a_warning(self):
         declared = '<prop id="wattage_per_state" value="many"/><disk id="slow" read_bw="1MBps" write_bw="10kBps"/>'
         report = self.run_document(self.on_three_hosts(hierarchy(2, {}), declared), "--strict")
