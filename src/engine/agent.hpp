@@ -162,6 +162,7 @@ struct Agent {
   std::uint32_t group = 0;  ///< index into the scenario's groups
   bool started = false;
   bool running = false;      ///< its host is on and it has started
+  std::uint8_t disk_layer = 0;  ///< its depth; 0 without a disk, or if inputs take no time (mechanics_disk.hpp)
   std::uint32_t outage = 0;  ///< index of its host's next outage
   std::uint32_t incarnation = 0;  ///< how often a stop has ended its process
   AgentRange peers;
@@ -187,6 +188,7 @@ struct Agent {
   std::uint64_t computed = 0;  ///< operations that SimGrid has done for it
   Time last_flow_end{};        ///< of a flow from it or to it
   Duration queued_at_crash{};  ///< the longest that its link still had to send
+  Duration handled_ahead{};    ///< the part of `handling` that it has spent on the first input of its inbox
   /// Null until it first asks.
   std::unique_ptr<PeerQueues> queued;
   TimerTable timers;

@@ -22,6 +22,7 @@
 #include "engine/platform/route_table.hpp"
 #include "engine/platform_estimate.hpp"
 #include "engine/tcp/tcp_network.hpp"
+#include "host/disk_timers.hpp"
 
 namespace conclave {
 
@@ -365,6 +366,8 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
                                    .process = process,
                                    .random = Random(draws.child(scenario.roster.random_key(id))),
                                    .crypto = Crypto(*simulation.keys, id, cost)});
+      if (section.handling + cost.sign + cost.verify > Duration::zero())
+        simulation.agents.back().disk_layer = static_cast<std::uint8_t>(disk_layer_depth(*plan));
       if (process) continue;  // its votes cannot be counted ahead of a stop
       Agent& added = simulation.agents.back();
       added.absorber = cost.verify == Duration::zero() ? dynamic_cast<Absorber*>(added.protocol.get())

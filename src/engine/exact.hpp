@@ -19,6 +19,7 @@
 #include "engine/ended_processes.hpp"
 #include "engine/event_queue.hpp"
 #include "engine/executor.hpp"
+#include "engine/mechanics_disk.hpp"
 #include "engine/mechanics_stops.hpp"
 
 namespace conclave {

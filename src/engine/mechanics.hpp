@@ -8,7 +8,7 @@
 //   begin_errand(at, errand)         SimGrid is wanted
 //   control_work(agent, at, record)  a WorkControl takes effect
 //   computes(agent)                  whether it has a computation in progress
-// It also includes mechanics_stops.hpp, which defines how a stop applies.
+// It also includes mechanics_stops.hpp and mechanics_disk.hpp, which define how a stop applies and how a sync ends.
 #pragma once
 
 #include <algorithm>
@@ -77,7 +77,9 @@ class Mechanics {
   void on_worked(const QueueEntry& entry);
 
   void offer(Agent& to, WaitingInput&& input);
-  bool free_now(const Agent& agent) const { return agent.busy_until <= now_ && agent.inbox.empty(); }
+  bool free_now(Agent& agent) const {
+    return agent.busy_until <= now_ && agent.inbox.empty() && (agent.disk_layer == 0 || !next_sync_end(agent));
+  }
   void wait(Agent& agent, WaitingInput&& input);
   void take_up(Agent& agent, const WaitingInput& input);
   void take_up_message(Agent& agent, const Carried& message);
@@ -96,6 +98,15 @@ class Mechanics {
   View view_of(Agent& agent);
   /// Leaves the effects in `out_`, and returns how long the step takes at the reference speed.
   Duration run_protocol(Agent& agent, const Input& input);
+
+  /// When the agent's process or host next changes its state.
+  Time next_stop(const Agent& agent) const;
+
+  // In mechanics_disk.hpp. All require an agent with a `disk_layer`.
+  static std::optional<WaitingInput::DueTimer> next_sync_end(Agent& agent);
+  void take_up_beside_disk(Agent& agent);
+  static bool is_void(Agent& agent, const WaitingInput& input);
+  bool handle_ahead(Agent& agent, Time sync_end);
 
   // In mechanics_stops.hpp. All require an agent with a process.
   void prepare_resets(const Agent& agent);
@@ -205,6 +216,7 @@ class Mechanics {
   Metrics& metrics_;
   Time now_;
   Time last_event_;
+  Duration waived_handling_{};  ///< of the step that is about to run
   Outbox out_;
   Encoding scratch_;
   // The body that was sent last in this step: some send one and the same to many, each for itself.
@@ -384,9 +396,13 @@ void Mechanics<Derived>::on_request(const QueueEntry& entry) {
 template <class Derived>
 void Mechanics<Derived>::on_wake(Agent& agent) {
   if (agent.inbox.empty() || agent.busy_until > now_) return;
-  const WaitingInput next = agent.inbox.pop();
-  agent.stepping.waited += now_ - next.since;
-  take_up(agent, next);
+  if (agent.disk_layer != 0) [[unlikely]] {
+    take_up_beside_disk(agent);
+  } else {
+    const WaitingInput next = agent.inbox.pop();
+    agent.stepping.waited += now_ - next.since;
+    take_up(agent, next);
+  }
   if (agent.inbox.empty()) return;
   derived().schedule({.time = std::max(now_, agent.busy_until), .agent = agent.id, .what = Occurrence::wake});
 }
@@ -404,6 +420,7 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
     if (input.kind == WaitingInput::Kind::message) drop(agent, carried(input), DropReason::host_off);
   });
   agent.inbox.clear();
+  agent.handled_ahead = {};
   if (agent.queued) agent.queued->clear();
   if (tcp_) tcp_->stop(now_, agent);
   const Time until = simulation_.outages.of_host(agent.host)[agent.outage++].until;
@@ -447,7 +464,7 @@ void Mechanics<Derived>::offer(Agent& to, WaitingInput&& input) {
 template <class Derived>
 void Mechanics<Derived>::wait(Agent& agent, WaitingInput&& input) {
   if (agent.inbox.empty()) {
-    derived().schedule({.time = agent.busy_until, .agent = agent.id, .what = Occurrence::wake});
+    derived().schedule({.time = std::max(now_, agent.busy_until), .agent = agent.id, .what = Occurrence::wake});
   }
   input.since = now_;
   if (agent.process) [[unlikely]]
@@ -564,7 +581,15 @@ template <class Derived>
 [[gnu::always_inline]] inline Duration Mechanics<Derived>::run_protocol(Agent& agent, const Input& input) {
   out_.clear();
   agent.protocol->step(view_of(agent), input, out_);
-  return agent.handling + agent.crypto.take_spent() + out_.spent();
+  return agent.handling - std::exchange(waived_handling_, {}) + agent.crypto.take_spent() + out_.spent();
+}
+
+template <class Derived>
+Time Mechanics<Derived>::next_stop(const Agent& agent) const {
+  const Time alarm = agent.process ? agent.process->next_alarm() : kNever;
+  if (!simulation_.outages.any()) return alarm;
+  const OutageList& outages = simulation_.outages.of_host(agent.host);
+  return agent.outage < outages.size() ? std::min(alarm, outages[agent.outage].from) : alarm;
 }
 
 template <class Derived>

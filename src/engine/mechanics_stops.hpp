@@ -49,10 +49,7 @@ template <class Derived>
 template <class Derived>
 void Mechanics<Derived>::continue_step(Agent& agent, Time begun, Duration left) {
   AgentProcess& process = *agent.process;
-  Time limit = process.next_alarm();
-  if (simulation_.outages.any())
-    if (const OutageList& outages = simulation_.outages.of_host(agent.host); agent.outage < outages.size())
-      limit = std::min(limit, outages[agent.outage].from);
+  const Time limit = next_stop(agent);
   CONCLAVE_ASSERT(limit > now_);
   Processors::Turn turn{now_, now_ + left};
   if (!simulation_.processors.own() && left > Duration::zero())

@@ -14,6 +14,7 @@
 #include "core/work_control.hpp"
 #include "host/disk_log.hpp"
 #include "host/disk_section.hpp"
+#include "host/disk_timers.hpp"
 #include "host/process.hpp"
 
 namespace conclave {
@@ -121,6 +122,7 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
 
  private:
   enum Alarm : std::uint32_t { kFlushed, kNotify };
+  static_assert(kNotify + 1 == kDiskTimerNames);
   enum Draws : std::uint64_t { kSyncTimes, kLosses };
 
   /// A sync in progress.
@@ -360,14 +362,27 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
   std::uint64_t failures_ = 0;
 };
 
+struct DiskLayerMaker {
+  std::shared_ptr<const DiskSection> section;
+  HostRebooted rebooted;
+  std::shared_ptr<Process> process;
+
+  std::unique_ptr<Layer> operator()(const Deployment& deployment) const {
+    return std::make_unique<DiskLayer>(section, rebooted, process, deployment);
+  }
+};
+
 }  // namespace
 
 MakeLayer disk_layer(std::shared_ptr<const DiskSection> section, HostRebooted rebooted,
                      std::shared_ptr<Process> process) {
-  return [disk = std::move(section), host = std::move(rebooted),
-          owner = std::move(process)](const Deployment& deployment) {
-    return std::unique_ptr<Layer>(std::make_unique<DiskLayer>(disk, host, owner, deployment));
-  };
+  return DiskLayerMaker{std::move(section), std::move(rebooted), std::move(process)};
+}
+
+std::uint32_t disk_layer_depth(const StackPlan& plan) {
+  for (std::uint32_t inside = 0; inside < plan.layers.size(); inside++)
+    if (plan.layers[inside].target<DiskLayerMaker>()) return inside + 1;
+  return 0;
 }
 
 }  // namespace conclave

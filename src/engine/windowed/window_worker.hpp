@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/mechanics_disk.hpp"
 #include "engine/mechanics_stops.hpp"
 #include "engine/network/wire.hpp"
 #include "engine/windowed/agenda.hpp"
@@ -247,7 +248,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   [[gnu::noinline]] void run_with_broadcasts(Agent& self, Left& left) {
     running_ = self.id;
-    may_go_down_ = simulation_.outages.any() && !simulation_.outages.of_host(self.host).empty();
+    one_by_one_ =
+        self.disk_layer != 0 || (simulation_.outages.any() && !simulation_.outages.of_host(self.host).empty());
     let_through(left, ends_);
     landed_ = 0;
     for (;;) {
@@ -288,7 +290,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
       now_ = at;
       std::optional<DropReason> lost = found_.lost(i);
       if (simulation_.outages.any()) lost = lost_on_the_way(state_.broadcasts[slot], to, lost);
-      if (may_go_down_) {  // whether its host is on shows when the message is there
+      if (one_by_one_) {  // whether its host is on shows when the message is there
         pending_.push({at, slot, PendingArrival::fate_of(lost)});
       } else if (lost) {
         lost_.push({at, slot, PendingArrival::fate_of(lost)});
@@ -389,17 +391,17 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
 
   void hand_on(Agent& self, PendingArrivalQueue& queue) {
-    if (&queue == &pending_ && !may_go_down_) return deliver_pending(self);
+    if (&queue == &pending_ && !one_by_one_) return deliver_pending(self);
     const PendingArrival next = queue.pop();
     now_ = next.at;
     const Broadcast& broadcast = state_.broadcasts[next.broadcast];
-    may_go_down_ ? receive(self, carried(broadcast), broadcast.bytes, false, next.lost())
-                 : drop(self, {state_.notices[next.broadcast].id(), broadcast.body}, *next.lost());
+    one_by_one_ ? receive(self, carried(broadcast), broadcast.bytes, false, next.lost())
+                : drop(self, {state_.notices[next.broadcast].id(), broadcast.body}, *next.lost());
   }
 
   // Busy agents. An agent takes its inputs first in, first out, so a message that arrives later cannot affect the step
   // for an earlier one. Steps therefore run ahead of arrivals, and only broadcasts whose steps lie beyond the horizon
-  // are queued. None of this applies to an agent whose host may go down.
+  // are queued. None of this applies to an agent whose host may go down, or whose syncs overtake its inbox.
 
   Time next_own() const {
     return own_.empty() ? kNever : own_.top().time;
@@ -791,7 +793,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   // The agent that runs.
   AgentId running_ = kNobody;
-  bool may_go_down_ = false;  ///< its host has an outage at some time; known only while it runs with broadcasts
+  bool one_by_one_ = false;   ///< outages or syncs interrupt its inbox; known only while it runs with broadcasts
   EventQueue own_;            ///< what it has still to do of its own in the window
   Arrivals::Found found_;     ///< what arrives
   std::size_t landed_ = 0;    ///< of that

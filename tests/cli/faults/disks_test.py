@@ -33,6 +33,20 @@ class DiskTest(CliTest):
                 for event in events if event.get("event") == "emitted" and event["record"]["name"] == name]
 
 
+class BesideTheProcessor(DiskTest):
+    def test_a_disk_that_takes_no_time_changes_no_latency(self):
+        self.write("s.yaml", RAFT.replace("disk: { sync: 5ms }", "handling: 1ms").replace("count: 3", "count: 4"))
+        for protocol in ("raft", "pbft"):
+            def latency(*changes):
+                result = self.result(f"agents.replica.stack=[{protocol}]", "platform.star.hosts=5", *changes)
+                return result["work_timing"]["requests"]["latency_ns"]["mean"]
+
+            plain = latency()
+            for sync, executor in (("0s", "windowed"), ("1us", "windowed"), ("1us", "exact")):
+                with self.subTest(protocol, sync=sync, executor=executor):
+                    self.assertAlmostEqual(plain, latency(f"agents.replica.disk.sync={sync}", f"executor={executor}"), delta=10_000)
+
+
 class InvalidSettings(DiskTest):
     def assert_rejected(self, text, reason):
         self.write("bad.yaml", text)
