@@ -19,6 +19,10 @@ add_test(NAME "envelope: replacement"
 # Seed 65 cuts off the last PBFT replicas, which then change views alone.
 add_test(NAME "envelope: zones"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/zones.py $<TARGET_FILE:conclave> --size 10 --first 65 --count 13 --jobs 1)
+add_test(NAME "envelope: offered load"
+         COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/offered.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
+add_test(NAME "envelope: beyond the fault model"
+         COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/beyond.py $<TARGET_FILE:conclave> --count 18 --jobs 1)
 add_test(NAME "envelope: late protocols"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 6)
 add_test(NAME "envelope: stops"
