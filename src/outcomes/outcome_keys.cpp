@@ -181,7 +181,7 @@ std::vector<ResultKeys> gossip_result_keys() {
        "receipts and their redundancy"},
       {"payload_copies payload_bytes control_messages control_bytes control_by_kind{NAME{messages bytes}}",
        "payload and control traffic"},
-      {"coverage_over_time[]{after_ns coverage}", "coverage against the time since publication"},
+      {"coverage_over_time[]{after_ns coverage}", "coverage against the time since the offer"},
       {"by_message[]{origin kind published_ns live reached coverage time_to_50_ns time_to_90_ns time_to_99_ns "
        "time_to_100_ns last_receipt_ns hops_most duplicates redundancy payload_copies payload_bytes}",
        "each publication"},

@@ -10,8 +10,6 @@
 #include "core/wording.hpp"
 #include "observe/served_work.hpp"
 #include "outcomes/values.hpp"
-#include "words/consensus/commitment.hpp"
-#include "words/consensus/events.hpp"
 
 namespace conclave {
 
@@ -25,25 +23,6 @@ OrderedJson summary_or_null(const DurationSummary& summary) {
 
 void RequestSummary::observe(const Event& event) {
   work_.observe(event);
-  if (event.kind == EventKind::emitted) observe_layer_client(event);
-}
-
-void RequestSummary::observe_layer_client(const Event& event) {
-  const Record& record = *event.record;
-  if (!record.as<RequestCompleted>() && !record.as<RequestIssued>() && !record.as<MessageCommitted>()) return;
-  const RequestLedger& clients = work_->clients();
-  if (!roster_.truthful(event.agent) || clients.open_loop(event.agent) || clients.closed_loop(event.agent)) return;
-  LayerClient& client = layer_clients_[event.agent];
-  if (record.as<RequestCompleted>()) client.freed = event.number;
-  if (record.as<RequestIssued>() && client.freed && *client.freed + 1 == event.number) client.waited++;
-  if (record.as<MessageCommitted>()) client.commits = true;
-}
-
-std::uint64_t RequestSummary::unmeasured_waits() const {
-  std::uint64_t count = 0;
-  for (const auto& [id, client] : layer_clients_)
-    if (client.commits) count += client.waited;
-  return count;
 }
 
 std::string_view RequestSummary::bundled_work() const {
@@ -92,7 +71,7 @@ void RequestSummary::add_figures(OrderedJson& out, Time end) const {
   out["read_latency_ns"] = summary_or_null(reads);
   out["write_latency_ns"] = summary_or_null(latency_of(false));
   out["client_wait_ns"] = summary_or_null(account().summary(WorkSpan::wait, end));
-  out["client_waits_unmeasured"] = unmeasured_waits();
+  out["client_waits_unmeasured"] = 0;  // a released key
   out["requests_settled"] = settled_json(end);
 }
 
@@ -115,11 +94,6 @@ void RequestSummary::add_latencies(SummaryFigures& figures, Time end) const {
   if (reads.count > 0) figures.add_key(fmt::format("read latency {} median", rounded(reads.p50)));
   if (reads.count > 0 && reads.count < all.count)
     figures.add_key(fmt::format("write latency {} median", rounded(latency_of(false).p50)));
-  if (const std::uint64_t waits = unmeasured_waits(); waits > 0) {
-    const std::string omission =
-        fmt::format("leaves out the wait of {} in `committed` (`outstanding`)", counted(waits, "request"));
-    figures.add("this " + omission, "latency " + omission);
-  }
 }
 
 std::vector<std::string> RequestSummary::causes(Time end) const {

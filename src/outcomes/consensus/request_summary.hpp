@@ -2,9 +2,7 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <nlohmann/json_fwd.hpp>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -34,17 +32,6 @@ class RequestSummary {
  private:
   using Completed = RequestWork::Completed;
 
-  /// The layer `committed` emits nothing when it hands a request to its client. That a request has waited for a session
-  /// shows only in that it is issued directly after another one has completed.
-  struct LayerClient {
-    std::optional<std::uint64_t> freed;  ///< the number of the event that has last freed a session
-    std::uint64_t waited = 0;
-    bool commits = false;
-  };
-
-  void observe_layer_client(const Event& event);
-  /// The issued requests whose latency lacks their wait for a session.
-  std::uint64_t unmeasured_waits() const;
   /// The kind of work of which the completed requests are only bundles; empty if any of them is not.
   std::string_view bundled_work() const;
   DurationSummary latency_of(bool reads) const;
@@ -52,7 +39,6 @@ class RequestSummary {
 
   const Roster& roster_;
   WorkView<RequestWork> work_;
-  std::map<AgentId, LayerClient> layer_clients_;
 };
 
 }  // namespace conclave
