@@ -179,6 +179,8 @@ envelope: build ## generated scenarios at default options (SCENARIOS=10000), law
 	@/usr/bin/python3 tests/envelope/sustained.py $(BUILD)/conclave --count $(SUSTAINED) --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/degraded.py $(BUILD)/conclave --count $(DEGRADED) --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/outages.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/envelope/offered.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/envelope/beyond.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/replacement.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/zones.py $(BUILD)/conclave --jobs $(JOBS)
 	@for system in raft auction hierarchy; do \
