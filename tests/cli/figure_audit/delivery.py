@@ -1,0 +1,40 @@
+"""`outcome.delivery`, by "Results" in docs/delivery.md and docs/reference/delivery-rules.md."""
+
+import collections
+
+from .recorded_run import nanoseconds
+
+RELIABLE_LAYERS = ("at_least_once", "exactly_once")
+
+
+def copies(run):
+    return {(each.by, each.life, each.number, receiver) for each in run.events("message_submitted")
+            for receiver in each.to["list"] or range(each.to["first"], each.to["first"] + each.to["count"]) if receiver != each.by}
+
+
+def retry_schedules(run):
+    return {run.group(agent)["group"]: {"timeout_ns": nanoseconds(options["timeout"]), "attempts": options["attempts"]}
+            for layer in RELIABLE_LAYERS for agent in run.running(layer) for options in [run.group(agent)[layer]]}
+
+
+def figures(run):
+    sent = copies(run)
+    receipts = [copy for each in run.events("message_received") if (copy := (*each.message.values(), each.by)) in sent]
+    settled = {(each.by, each.life, each.number, each.to): each for each in run.events("message_settled")}
+    confirmed = {copy for copy, each in settled.items() if each.state == "delivered"}
+    received, given_up = set(receipts), set(settled) - confirmed
+    drains = run.events("messages_drained")
+    released = sum(each["count"] for each in drains)
+    found = {"sent": len(sent), "delivered": len(received), "duplicates": len(receipts) - len(received),
+             "confirmed": len(confirmed), "given_up": len(given_up), "given_up_but_delivered": len(given_up & received),
+             "unsettled": len(sent - given_up - (confirmed or received)),
+             "retransmissions": len(run.events("retransmitted")), "retry_schedules": retry_schedules(run),
+             "asked": collections.Counter(each.state for each in run.events("message_asked")),
+             "violations": collections.Counter(each.kind for each in run.events("sequence_violation")),
+             "held": len(run.events("message_held"))}
+    if released:
+        found["held_wait_ns"] = {"count": released, "mean": sum(each.waited for each in drains) / released}
+    if confirmed:
+        attempts = collections.Counter(each.attempts for each in settled.values())
+        found["attempts"] = {"distribution": [{"attempts": number, "copies": count} for number, count in sorted(attempts.items())]}
+    return found
