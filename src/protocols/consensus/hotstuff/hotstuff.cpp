@@ -83,6 +83,7 @@ HotStuff::HotStuff(const Options& options, const Deployment& deployment)
       votes_(stake_),
       absent_(options.skip_absent_leaders, deployment.group.agents, deployment.self),
       service_(options.reply),
+      accusations_(deployment),
       transfer_({f_, options.history, options.state, {kTransferTimer}}, pacing_, deployment) {}
 
 void HotStuff::step(const View& view, const Input& input, Outbox& out) {
@@ -130,7 +131,7 @@ void HotStuff::send_answers(const View& view, Outbox& out) {
 
 void HotStuff::hear(const View& view, const Message& message, Outbox& out) {
   if (message.body->as<ClientRequest>()) {
-    return on_request(view, std::static_pointer_cast<const ClientRequest>(message.body), out);
+    return on_request(view, message.from, std::static_pointer_cast<const ClientRequest>(message.body), out);
   }
   const AgentId from = message.from;
   if (!view.peers.contains(from)) return;
@@ -158,10 +159,12 @@ void HotStuff::hear(const View& view, const Message& message, Outbox& out) {
     install(view, *snapshot, from, out);
 }
 
-void HotStuff::on_request(const View& view, const ClientRequestPtr& request, Outbox& out) {
+void HotStuff::on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out) {
   if (std::string reason = refusal(context_, *request); !reason.empty())
     return out.emit(refused_request(*request, pacemaker_.view(), std::move(reason)));
-  if (service_.admit(view, request, out) != Service::Admission::kept) return;
+  const Service::Admission admission = service_.admit(view, request, out);
+  if (admission == Service::Admission::forged) accusations_.report_invalid_signature(from, request, out);
+  if (admission != Service::Admission::kept) return;
   if (awaited_ && awaited_->note(request->digest())) complete_awaited(view, out);
 }
 
@@ -197,7 +200,7 @@ void HotStuff::propose(const View& view, Outbox& out) {
 
 void HotStuff::on_proposal(const View& view, AgentId from, const HotStuffProposal& proposal, Outbox& out) {
   const HotStuffBlockPtr& block = proposal.block;
-  if (!block || !view.crypto.verify(*block, from)) return;
+  if (!block || !accusations_.verify(view, from, block, from, out)) return;
   if (!block->well_formed()) return accuse(from, Offence::invalid_proposal, *block, {block}, true, out);
   // Who leads is known to those who know the length of a reign.
   if (from != leader(view, block->view)) return accuse(from, Offence::bad_view, *block, {block}, false, out);
@@ -205,7 +208,7 @@ void HotStuff::on_proposal(const View& view, AgentId from, const HotStuffProposa
   if (!is_only_proposal(from, name, block, out)) return;
   if (!learn(view, block->justify, from, out))
     return accuse(from, Offence::invalid_certificate, *block, {block}, true, out);
-  enter_after(view, proposal.after, out);
+  enter_after(view, from, proposal.after, out);
   if (block->view != pacemaker_.view()) return on_late_proposal(view, from, block, out);
   if (tree_.find(block->justify->block)) return accept(view, name, block, out);
   keep_orphan(block);  // learn() has asked for its ancestors
@@ -269,7 +272,7 @@ void HotStuff::refuse(const View& view, const HotStuffBlock& block, const BlockN
 
 void HotStuff::on_vote(const View& view, AgentId from, const std::shared_ptr<const HotStuffVote>& vote, Outbox& out) {
   if (vote->view <= high_->view || vote->view > pacemaker_.view() + kVotesAheadMax) return;
-  if (leader(view, vote->view + 1) != view.self || !view.crypto.verify(*vote, from)) return;
+  if (leader(view, vote->view + 1) != view.self || !accusations_.verify(view, from, vote, from, out)) return;
   const auto [votes, conflicting, weight] = votes_.add(view.peers.rank(from), vote);
   if (conflicting)
     return accusations_.accuse(from, Offence::equivocation, vote->view, vote->block.height, {conflicting, vote}, true,
@@ -292,7 +295,10 @@ bool HotStuff::learn(const View& view, const HotStuffCertificatePtr& certificate
   if (certificate != high_ && !certificate->genesis()) {
     if (weight_of(*certificate) < quorum_) return false;
     const HotStuffVote statement{.view = certificate->view, .block = certificate->block};
-    if (!view.crypto.verify(*certificate, statement, view.peers, certificate->proof)) return false;
+    if (!view.crypto.verify(*certificate, statement, view.peers, certificate->proof)) {
+      accusations_.report_invalid_signature(from, certificate, out);
+      return false;
+    }
   }
   adopt(view, certificate, from, out);
   return true;

@@ -28,7 +28,7 @@ void HotStuff::on_short_proposal(const View& view, AgentId from,
                                  const std::shared_ptr<const HotStuffShortProposal>& proposal, Outbox& out) {
   if (!proposal->justify || proposal->view < pacemaker_.view() || from != leader(view, proposal->view)) return;
   if (proposal->requests.size() > batch_max_ || !learn(view, proposal->justify, from, out)) return;
-  enter_after(view, proposal->after, out);
+  enter_after(view, from, proposal->after, out);
   awaited_.emplace(from, proposal, service_);
   if (awaited_->complete()) return complete_awaited(view, out);
   out.set_timer({kAwaitTimer}, pacemaker_.patience() / 4);
@@ -107,7 +107,9 @@ void HotStuff::on_blocks(const View& view, AgentId from, const HotStuffBlocks& a
     const BlockName name = block->name();
     bytes += block->batch->bytes();
     if (block->height <= tree_.root().height || tree_.find(name)) continue;
-    if (!view.crypto.verify(*block, leader(view, block->view)) || !learn(view, block->justify, from, out)) break;
+    if (!accusations_.verify(view, from, block, leader(view, block->view), out) ||
+        !learn(view, block->justify, from, out))
+      break;
     if (!tree_.find(block->justify->block)) break;
     add_block(view, name, block, out);
     helped = true;

@@ -61,7 +61,7 @@ class HotStuff final : public Protocol {
 
   // hotstuff.cpp
   void hear(const View& view, const Message& message, Outbox& out);
-  void on_request(const View& view, const ClientRequestPtr& request, Outbox& out);
+  void on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out);
   bool leads_with_work(const View& view) const;
   /// The requests in the uncommitted blocks up to this one.
   std::set<RequestName> under_way(const BlockName& tip) const;
@@ -89,7 +89,7 @@ class HotStuff final : public Protocol {
   void allow_for_slow_proposal(const View& view, Outbox& out) const;
   void enter(const View& view, std::uint64_t number, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
   void announce_view(const View& view, Outbox& out) const;
-  void enter_after(const View& view, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
+  void enter_after(const View& view, AgentId from, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
   ClientRequestPtr request_to_attach(const View& view, Outbox& out);
   AgentId awaited_leader(const View& view) const;
   bool skip_absent_leader(const View& view, Outbox& out);

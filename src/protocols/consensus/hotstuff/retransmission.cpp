@@ -46,7 +46,7 @@ void HotStuff::resend(const View& view, Outbox& out) {
 }
 
 void HotStuff::on_status(const View& view, AgentId from, const HotStuffStatus& status, Outbox& out) {
-  enter_after(view, status.after, out);
+  enter_after(view, from, status.after, out);
   if (!sent_proposal_.message || proposed_ < status.view) return;
   if (pacing_.paced() && view.now < sent_proposal_.in_flight_until) return;
   if (pacing_.queued(view, from, sent_proposal_.sent_at)) return;

@@ -52,10 +52,11 @@ void HotStuff::announce_view(const View& view, Outbox& out) const {
   out.emit(ViewEntered{.view = number, .leader = who});
 }
 
-void HotStuff::enter_after(const View& view, const HotStuffTimeoutCertificatePtr& after, Outbox& out) {
+void HotStuff::enter_after(const View& view, AgentId from, const HotStuffTimeoutCertificatePtr& after, Outbox& out) {
   if (!after || after->view == 0 || pacemaker_.after_timeout(after->view) <= pacemaker_.view()) return;
   if (stake_.weight_of(after->proof.voters) < quorum_) return;
-  if (!view.crypto.verify(*after, HotStuffTimeout{.view = after->view}, view.peers, after->proof)) return;
+  if (!view.crypto.verify(*after, HotStuffTimeout{.view = after->view}, view.peers, after->proof))
+    return accusations_.report_invalid_signature(from, after, out);
   enter(view, pacemaker_.after_timeout(after->view), after, out);
 }
 
@@ -110,13 +111,13 @@ void HotStuff::give_up(const View& view, Outbox& out) {
 void HotStuff::on_new_view(const View& view, AgentId from, const HotStuffNewView& news, Outbox& out) {
   // Each replica that is behind makes all others answer the client again, which only a small group can afford.
   if (news.request && (!service_.executed(*news.request) || pacing_.small(n_ * kRequestOverheadBytes)))
-    on_request(view, news.request, out);
+    on_request(view, from, news.request, out);
   if (!news.high || !learn(view, news.high, from, out)) return;
-  enter_after(view, news.after, out);
+  enter_after(view, from, news.after, out);
   if (!news.timeout) return;
   if (news.high->view < high_->view || news.timeout->view < pacemaker_.view())
     out.send(from, share(HotStuffNewView{.view = pacemaker_.view(), .high = high_, .after = pacemaker_.after()}));
-  if (news.timeout->view == pacemaker_.view() && view.crypto.verify(*news.timeout, from))
+  if (news.timeout->view == pacemaker_.view() && accusations_.verify(view, from, news.timeout, from, out))
     count_timeout(view, from, news.timeout, out);
 }
 

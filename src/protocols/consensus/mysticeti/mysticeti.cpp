@@ -72,6 +72,7 @@ Mysticeti::Mysticeti(const Options& options, const Deployment& deployment)
                                  std::max(options.resend, retry_period(options.timeout, options.resend, deployment)),
                                  deployment, deployment.group),
                 deployment),
+      accusations_(deployment),
       absent_(options.skip_absent_leaders, validators_, deployment.self) {}
 
 void Mysticeti::step(const View& view, const Input& input, Outbox& out) {
@@ -95,7 +96,9 @@ void Mysticeti::hear(const View& view, const Message& message, Outbox& out) {
   if (const auto* request = message.body->as<ClientRequest>()) {
     if (std::string reason = refusal(context_, *request); !reason.empty())
       return out.emit(refused_request(*request, own_round_, std::move(reason)));
-    service_.admit(view, std::static_pointer_cast<const ClientRequest>(message.body), out);
+    if (service_.admit(view, std::static_pointer_cast<const ClientRequest>(message.body), out) ==
+        Service::Admission::forged)
+      accusations_.report_invalid_signature(message.from, message.body, out);
     return;
   }
   const AgentId from = message.from;
@@ -190,7 +193,7 @@ void Mysticeti::on_block(const View& view, const MysticetiBlockPtr& block, Agent
   if (block->round <= dag_.collected()) return;
   const MysticetiRef ref = block->ref();
   if (dag_.find(ref) || fetcher_.offer_again(ref, validators_.rank(from), fetched)) return;
-  if (!view.crypto.verify(*block, author) || !valid(view, block, out)) return;
+  if (!accusations_.verify(view, from, block, author, out) || !valid(view, block, out)) return;
   std::vector<MysticetiBlockPtr> versions = dag_.versions(block->round, block->author);
   fetcher_.add_versions(block->round, block->author, versions);
   if (!versions.empty() && author != view.self) {

@@ -36,7 +36,7 @@ bool Pbft::authentic(const View& view, AgentId from, const Kind& statement, cons
   if (view.crypto.verify(statement, from)) return true;
   const AgentId signer = statement.signature.signer;
   const bool replayed = signer != from && view.crypto.verify(statement, signer);
-  accuse(replayed ? Offence::replay : Offence::invalid_signature, from, statement.pledge(), {body}, false, out);
+  accuse_sender(replayed ? Offence::replay : Offence::invalid_signature, from, statement.pledge(), body, out);
   return false;
 }
 

@@ -86,7 +86,7 @@ void Pbft::stabilise(const View& view, const PbftStablePtr& stable, bool transfe
 void Pbft::on_stable(const View& view, AgentId from, const PbftStablePtr& stable, Outbox& out) {
   if (stable->sequence <= low()) return;
   if (!valid(*stable, group_, view.crypto))
-    return accuse(Offence::invalid_certificate, from, {"", 0, stable->sequence, {}}, {stable}, false, out);
+    return accuse_sender(Offence::invalid_certificate, from, {"", 0, stable->sequence, {}}, stable, out);
   if (stable->sequence <= executed_) {
     if (checkpoints_.has_state(stable->sequence)) stabilise(view, stable, false, out);
     return;
@@ -122,7 +122,7 @@ void Pbft::on_state(const View& view, AgentId from, const PbftState& answer, Out
   if (!answer.stable || !answer.state || answer.stable->sequence <= executed_) return;
   const PbftStablePtr& stable = answer.stable;
   if (!valid(*stable, group_, view.crypto) || answer.state->digest() != stable->digest)
-    return accuse(Offence::invalid_certificate, from, {"", 0, stable->sequence, {}}, {stable}, false, out);
+    return accuse_sender(Offence::invalid_certificate, from, {"", 0, stable->sequence, {}}, stable, out);
   service_.restore(*answer.state);
   if (checkpoints_.fetching()) resend_timer_.end_transfer();
   executed_ = stable->sequence;

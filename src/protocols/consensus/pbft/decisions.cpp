@@ -51,7 +51,8 @@ void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& dec
   if (active_ && !catch_up_ && !transfer_) return;  // it has not asked for them
   if (decisions.digests.size() > std::max<std::uint64_t>(checkpoints_.window(), kSlotsAgainMax)) return;
   if (decisions.first > checkpoints_.high()) return;
-  if (decisions.first + decisions.digests.size() <= executed_ + 1 || !view.crypto.verify(decisions, from)) return;
+  if (decisions.first + decisions.digests.size() <= executed_ + 1) return;
+  if (!accusations_.verify(view, from, share(PbftDecisions(decisions)), from, out)) return;
   const std::uint64_t last_active_view = new_view_.full ? new_view_.full->view : 0;
   std::uint64_t first_without_batch = 0, learned = 0;
   for (std::size_t i = 0; i < decisions.digests.size(); i++) {

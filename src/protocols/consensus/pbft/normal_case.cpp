@@ -32,7 +32,7 @@ void Pbft::on_request(const View& view, AgentId from, const ClientRequestPtr& re
   if (std::string reason = refusal(context_, *request); !reason.empty())
     return out.emit(refused_request(*request, view_, std::move(reason)));
   switch (service_.admit(view, request, out)) {
-    case Service::Admission::forged: return accuse(Offence::invalid_signature, from, {}, {request}, false, out);
+    case Service::Admission::forged: return accuse_sender(Offence::invalid_signature, from, {}, request, out);
     case Service::Admission::known: return;
     case Service::Admission::kept:
       if (!active_ || leads(view) || from == primary()) return;
@@ -110,7 +110,7 @@ bool Pbft::is_sound(const View& view, AgentId from, const RecordPtr& body, Outbo
     return refused("its signer does not lead this view");
   }
   if (!view.crypto.verify(proposal, primary())) {
-    accuse(Offence::invalid_signature, from, proposal.pledge(), {body}, false, out);
+    accuse_sender(Offence::invalid_signature, from, proposal.pledge(), body, out);
     return refused("the primary has not signed it");
   }
   if (proposal.sequence == 0) {
@@ -121,7 +121,7 @@ bool Pbft::is_sound(const View& view, AgentId from, const RecordPtr& body, Outbo
   note_heard(view.peers.rank(from), proposal.sequence);
   if (!slot_at(proposal.sequence)) return refused("above the high watermark");
   if (message.batch->digest() != proposal.digest) {
-    accuse(Offence::invalid_proposal, from, proposal.pledge(), {body}, false, out);
+    accuse_sender(Offence::invalid_proposal, from, proposal.pledge(), body, out);
     return refused("the batch is not the one that it names");
   }
   for (const ClientRequestPtr& request : message.batch->requests) {

@@ -75,7 +75,8 @@ Pbft::Pbft(const Options& options, const Deployment& deployment)
       held_(options.window),
       view_timer_(options.view_timeout, options.extend_view_timeout.value_or(false), options.backoff),
       resend_timer_(options.resend),
-      recovering_(deployment.instance > 0) {
+      recovering_(deployment.instance > 0),
+      accusations_(deployment) {
   StateTransfer transfer({f_, options.window, options.state, {kPbftTransferTimer}}, pacing_, deployment);
   if (transfer.has_chunks()) transfer_ = std::make_unique<StateTransfer>(std::move(transfer));
 }
@@ -143,7 +144,7 @@ void Pbft::hear_replica(const View& view, const Message& message, Outbox& out) {
               [&](const PbftShortNewView&) { on_short_new_view(view, from, body, out); },
               [&](const PbftViewChangeNotice& notice) { on_view_change_notice(from, notice, out); },
               [&](const PbftViewChangeFetch& fetch) { on_view_change_fetch(view, from, fetch, out); },
-              [&](const PbftViewChanges& answer) { on_view_changes(view, answer, out); },
+              [&](const PbftViewChanges& answer) { on_view_changes(view, message.from, answer, out); },
               [&](const PbftDecisions& decisions) { on_decisions(view, from, decisions, out); },
               [&](const PbftDecisionFetch& fetch) { on_decision_fetch(view, from, fetch, out); },
               [&](const PbftBatchFetch& fetch) { on_batch_fetch(view, from, fetch, out); },

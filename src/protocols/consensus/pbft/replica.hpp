@@ -169,7 +169,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void finish_assembly(const View& view, std::uint64_t number, Outbox& out);
   void fetch_view_changes(const View& view, Outbox& out);
   void on_view_change_fetch(const View& view, AgentId from, const PbftViewChangeFetch& fetch, Outbox& out) const;
-  void on_view_changes(const View& view, const PbftViewChanges& answer, Outbox& out);
+  void on_view_changes(const View& view, AgentId from, const PbftViewChanges& answer, Outbox& out);
 
   // recovery.cpp
   /// Whether this replica is among those that pass on small messages to a requester, and the one for large messages.
@@ -243,6 +243,9 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   // accusations.hpp
   template <class Kind>
   bool authentic(const View& view, AgentId from, const Kind& statement, const RecordPtr& body, Outbox& out);
+  void accuse_sender(Offence offence, AgentId from, const Pledge& where, RecordPtr message, Outbox& out) {
+    accusations_.accuse_sender(from, offence, where.view, where.sequence, std::move(message), out);
+  }
   void accuse(Offence offence, AgentId accused, const Pledge& where, std::vector<RecordPtr> evidence, bool transferable,
               Outbox& out) {
     accusations_.accuse(accused, offence, where.view, where.sequence, std::move(evidence), transferable, out);

@@ -52,7 +52,7 @@ void Pbft::on_short_new_view(const View& view, AgentId from, const RecordPtr& bo
     return;
   }
   if (!view.crypto.verify(*news, leader))
-    return accuse(Offence::invalid_signature, from, {"", news->view, 0, {}}, {body}, false, out);
+    return accuse_sender(Offence::invalid_signature, from, {"", news->view, 0, {}}, body, out);
   if (!well_formed(*news, group_))
     return accuse(Offence::invalid_certificate, leader, news->pledge(), {body}, true, out);
 
@@ -132,11 +132,11 @@ void Pbft::on_view_change_fetch(const View& view, AgentId from, const PbftViewCh
   if (!answer.view_changes.empty()) out.send(from, share(std::move(answer)));
 }
 
-void Pbft::on_view_changes(const View& view, const PbftViewChanges& answer, Outbox& out) {
+void Pbft::on_view_changes(const View& view, AgentId from, const PbftViewChanges& answer, Outbox& out) {
   for (const PbftViewChangePtr& change : answer.view_changes) {
     const auto assembly = change ? assemblies_.find(change->view) : assemblies_.end();
     if (assembly == assemblies_.end() || !assembly->second.place_of(*change)) continue;
-    if (view.crypto.verify(*change, change->signature.signer) && valid(*change, group_, view.crypto))
+    if (accusations_.verify(view, from, change, change->signature.signer, out) && valid(*change, group_, view.crypto))
       assemble(view, change, out);
   }
 }

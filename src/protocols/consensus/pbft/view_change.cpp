@@ -165,7 +165,7 @@ void Pbft::on_new_view(const View& view, AgentId from, const RecordPtr& body, Ou
   }
   const AgentId leader = group_.primary(news->view);
   if (!view.crypto.verify(*news, leader))
-    return accuse(Offence::invalid_signature, from, {"", news->view, 0, {}}, {body}, false, out);
+    return accuse_sender(Offence::invalid_signature, from, {"", news->view, 0, {}}, body, out);
   if (!valid(*news, group_, view.crypto))
     return accuse(Offence::invalid_certificate, leader, news->pledge(), {body}, true, out);
   leave_view(view);

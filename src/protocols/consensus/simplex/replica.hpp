@@ -67,7 +67,7 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
 
   // simplex.cpp
   void hear(const View& view, const Message& message, Outbox& out);
-  void on_request(const View& view, const ClientRequestPtr& request, Outbox& out);
+  void on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out);
   void enter(std::uint64_t number, Outbox& out);
   void keep_time(Outbox& out);
   void on_timeout(const View& view, Outbox& out);
@@ -93,8 +93,8 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   bool hear_vote(const View& view, AgentId from, const RecordPtr& record, Outbox& out);
   template <SimplexPhase Phase>
   void on_vote(const View& view, AgentId from, const SimplexVotePtr<Phase>& vote, Outbox& out);
-  bool hear_certificate(const View& view, const RecordPtr& record, Outbox& out);
-  void hear_certificates(const View& view, const std::vector<RecordPtr>& certificates, Outbox& out);
+  bool hear_certificate(const View& view, AgentId from, const RecordPtr& record, Outbox& out);
+  void hear_certificates(const View& view, AgentId from, const std::vector<RecordPtr>& certificates, Outbox& out);
   template <SimplexPhase Phase>
   void on_certificate(const View& view, const SimplexCertificatePtr<Phase>& certificate, Outbox& out);
   void close_views(const SimplexBlockName& finalized);

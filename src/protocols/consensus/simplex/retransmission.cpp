@@ -95,8 +95,8 @@ void Simplex::ask_for_certificates(const View& view, std::uint64_t missing, Outb
 }
 
 void Simplex::on_status(const View& view, AgentId from, const SimplexStatus& status, Outbox& out) {
-  hear_certificates(view, status.certificates, out);
-  if (status.request && !service_.executed(*status.request)) on_request(view, status.request, out);
+  hear_certificates(view, from, status.certificates, out);
+  if (status.request && !service_.executed(*status.request)) on_request(view, from, status.request, out);
   if (pacing_.congested_to(view, from)) return;
   SimplexCertificates answer{.view = view_, .certificates = latest_certificates(status.finalized_view, status.view)};
   ByteBudget budget(pacing_.answer_bytes() / 2);

@@ -52,6 +52,7 @@ Simplex::Simplex(const Options& options, const Deployment& deployment)
       round_trip_(deployment.estimate.between(replicas_, replicas_).round_trip()),
       resend_(options.resend.value_or(std::max({options.timeout / 2, round_trip_, Duration(1)}))),
       service_(options.reply),
+      accusations_(deployment),
       absent_(options.skip_absent_leaders, replicas_, deployment.self),
       transfer_({most_faulty(replicas_.count), options.history, options.state, {kTransferTimer}}, pacing_, deployment) {
 }
@@ -90,16 +91,17 @@ void Simplex::step(const View& view, const Input& input, Outbox& out) {
 void Simplex::hear(const View& view, const Message& message, Outbox& out) {
   const RecordPtr& body = message.body;
   const AgentId from = message.from;
-  if (const auto* request = body->as<ClientRequest>()) return on_request(view, shared_as(body, *request), out);
+  if (const auto* request = body->as<ClientRequest>())
+    return on_request(view, message.from, shared_as(body, *request), out);
   if (!replicas_.contains(from)) return;
   absent_.on_message(from);
-  if (hear_vote(view, from, body, out) || hear_certificate(view, body, out)) return;
+  if (hear_vote(view, from, body, out) || hear_certificate(view, from, body, out)) return;
   const bool handled = dispatch<SimplexProposal, SimplexStatus, SimplexCertificates, SimplexFetch, SimplexBlocks>(
       *body, Overload{
                  [&](const SimplexProposal& proposal) { on_proposal(view, from, shared_as(body, proposal), out); },
                  [&](const SimplexStatus& status) { on_status(view, from, status, out); },
                  [&](const SimplexCertificates& answer) {
-                   hear_certificates(view, answer.certificates, out);
+                   hear_certificates(view, from, answer.certificates, out);
                    keep_fetching(view, true, out);
                  },
                  [&](const SimplexFetch& fetch) { on_fetch(view, from, fetch, out); },
@@ -110,10 +112,11 @@ void Simplex::hear(const View& view, const Message& message, Outbox& out) {
   if (const auto snapshot = transfer_.hear(view, message, chain_.root().height, out)) install(view, *snapshot, out);
 }
 
-void Simplex::on_request(const View& view, const ClientRequestPtr& request, Outbox& out) {
+void Simplex::on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out) {
   if (std::string reason = refusal(context_, *request); !reason.empty())
     return out.emit(refused_request(*request, view_, std::move(reason)));
-  service_.admit(view, request, out);
+  if (service_.admit(view, request, out) == Service::Admission::forged)
+    accusations_.report_invalid_signature(from, request, out);
 }
 
 // Views and their timer.
@@ -224,13 +227,13 @@ void Simplex::propose(const View& view, Outbox& out) {
 
 void Simplex::on_proposal(const View& view, AgentId from, const SimplexProposalPtr& proposal, Outbox& out) {
   const SimplexBlockPtr& block = proposal->block;
-  if (!block || block->view <= chain_.root().view || !view.crypto.verify(*block, from)) return;
+  if (!block || block->view <= chain_.root().view || !accusations_.verify(view, from, block, from, out)) return;
   const auto accuse = [&](Offence offence, std::vector<RecordPtr> evidence, bool transferable) {
     accusations_.accuse(from, offence, block->view, block->height, std::move(evidence), transferable, out);
   };
   if (from != leader(block->view)) return accuse(Offence::bad_view, {block}, false);
   if (!block->well_formed()) return accuse(Offence::invalid_proposal, {block}, true);
-  hear_certificates(view, proposal->certificates, out);
+  hear_certificates(view, from, proposal->certificates, out);
   if (block->view > view_ + kViewsAheadMax) return;
   if (block->view <= finalized_.view) {  // the finalization has overtaken it
     if (!chain_.has_view(block->view) && chain_.add(block)) Disk(view, out).write(block);
@@ -365,7 +368,8 @@ void Simplex::on_vote(const View& view, AgentId from, const SimplexVotePtr<Phase
   SimplexRound& round = rounds_[block.view];
   SimplexVoting<Phase>& voting = SimplexRound::voting<Phase>(round);
   const std::uint32_t rank = replicas_.rank(from);
-  if (voting.has_voted_for(rank, block) || (from != view.self && !view.crypto.verify(*vote, from))) return;
+  if (voting.has_voted_for(rank, block) || (from != view.self && !accusations_.verify(view, from, vote, from, out)))
+    return;
   if (const RecordPtr first = round.contradicted<Phase>(rank, replicas_))
     accusations_.accuse(from, Offence::equivocation, block.view, block.height, {first, vote}, true, out);
   if (voting.has_voted(rank)) return;
@@ -378,18 +382,21 @@ void Simplex::on_vote(const View& view, AgentId from, const SimplexVotePtr<Phase
 // Certificates.
 
 /// False if the record is no certificate.
-bool Simplex::hear_certificate(const View& view, const RecordPtr& record, Outbox& out) {
+bool Simplex::hear_certificate(const View& view, AgentId from, const RecordPtr& record, Outbox& out) {
   return dispatch<SimplexNotarization, SimplexFinalization, SimplexNullification>(
       *record, [&]<SimplexPhase Phase>(const SimplexCertificate<Phase>& certificate) {
         if (is_settled<Phase>(certificate.block.view) || stake_.weight_of(certificate.proof.voters) < quorum_) return;
-        if (certificate.authentic(view.crypto, replicas_)) on_certificate(view, shared_as(record, certificate), out);
+        if (!certificate.authentic(view.crypto, replicas_))
+          return accusations_.report_invalid_signature(from, record, out);
+        on_certificate(view, shared_as(record, certificate), out);
       });
 }
 
-void Simplex::hear_certificates(const View& view, const std::vector<RecordPtr>& certificates, Outbox& out) {
+void Simplex::hear_certificates(const View& view, AgentId from, const std::vector<RecordPtr>& certificates,
+                                Outbox& out) {
   if (certificates.size() > kCertificatesPerMessageMax) return;
   for (const RecordPtr& certificate : certificates)
-    if (certificate) hear_certificate(view, certificate, out);
+    if (certificate) hear_certificate(view, from, certificate, out);
 }
 
 template <SimplexPhase Phase>

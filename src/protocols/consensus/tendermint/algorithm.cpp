@@ -50,7 +50,7 @@ void Tendermint::propose(const View& view, Outbox& out) {
   emit_when_durable(view, Proposed{.view = round_, .sequence = height_, .digest = digest}, out);
   out.broadcast(view.peers, proposal);
   stated_at_ = view.now;
-  on_proposal(view, proposal, out);
+  on_proposal(view, view.self, proposal, out);
 }
 
 Duration Tendermint::patience(std::optional<Duration> of_phase) const {
@@ -73,7 +73,7 @@ void Tendermint::vote(const View& view, TendermintPhase phase, std::optional<Dig
   emit_when_durable(view, vote->event(), out);
   out.broadcast(view.peers, vote);
   stated_at_ = view.now;
-  view.disk ? unsynced_.add(view, vote, out) : on_vote(view, vote, out);
+  view.disk ? unsynced_.add(view, vote, out) : on_vote(view, view.self, vote, out);
 }
 
 // The rules. Each looks whether it applies and then does what the paper says.

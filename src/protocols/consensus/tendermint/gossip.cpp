@@ -86,7 +86,7 @@ RecordPtr Tendermint::status() {
 }
 
 void Tendermint::on_status(const View& view, AgentId from, const TendermintStatus& status, Outbox& out) {
-  if (status.request) on_request(view, status.request, out);
+  if (status.request) on_request(view, from, status.request, out);
   answer(view, from, status.height, status.held, false, out);
 }
 
@@ -149,7 +149,8 @@ void Tendermint::on_decisions(const View& view, AgentId from, const TendermintDe
     const Digest digest = decision->value->digest();
     const TendermintVote statement{
         .phase = TendermintPhase::precommit, .height = height_, .round = decision->round, .value = digest};
-    if (!view.crypto.verify(*decision, statement, view.peers, decision->proof)) return;
+    if (!view.crypto.verify(*decision, statement, view.peers, decision->proof))
+      return accusations_.report_invalid_signature(from, decision, out);
     TendermintPast past{
         .round = decision->round, .value = decision->value, .voters = {}, .precommits = nullptr, .decision = decision};
     bytes += decision->value->batch->bytes();

@@ -100,9 +100,9 @@ bool Tendermint::restore_step(const View& view, const TendermintStoredStep& step
     locked_value_ = own->value;
     locked_round_ = round_;
   }
-  for (const TendermintVotePtr& vote : step.votes) on_vote(view, vote, out);
-  for (const TendermintProposalPtr& proposal : step.proposals) on_proposal(view, proposal, out);
-  on_proposal(view, step.own_proposal, out);
+  for (const TendermintVotePtr& vote : step.votes) on_vote(view, view.self, vote, out);
+  for (const TendermintProposalPtr& proposal : step.proposals) on_proposal(view, view.self, proposal, out);
+  on_proposal(view, view.self, step.own_proposal, out);
   return true;
 }
 

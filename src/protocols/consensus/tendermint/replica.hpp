@@ -53,13 +53,13 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
 
   // tendermint.cpp
   void hear(const View& view, const Message& message, Outbox& out);
-  void on_request(const View& view, const ClientRequestPtr& request, Outbox& out);
+  void on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out);
   void on_restart(const View& view, Outbox& out);
   bool too_far_ahead(std::uint64_t height, std::uint32_t round) const;
   TendermintRound* place(const View& view, std::uint64_t height, std::uint32_t round, AgentId signer);
-  void on_proposal(const View& view, const TendermintProposalPtr& proposal, Outbox& out);
+  void on_proposal(const View& view, AgentId from, const TendermintProposalPtr& proposal, Outbox& out);
   std::string fault_of(const View& view, const TendermintProposalPtr& proposal, Outbox& out);
-  void on_vote(const View& view, const TendermintVotePtr& vote, Outbox& out);
+  void on_vote(const View& view, AgentId from, const TendermintVotePtr& vote, Outbox& out);
   /// Votes of one number, and where they can simply be counted: null if they cannot.
   struct Count {
     std::uint32_t tally = 0;

@@ -64,6 +64,7 @@ Tendermint::Tendermint(const Options& options, const Deployment& deployment)
       furthest_(n_, 0),
       service_(options.reply),
       absent_(options.skip_absent_leaders, replicas_, deployment.self),
+      accusations_(deployment),
       transfer_({f_, options.history, options.state, {kTransfer}}, pacing_, deployment) {}
 
 void Tendermint::step(const View& view, const Input& input, Outbox& out) {
@@ -78,7 +79,7 @@ void Tendermint::step(const View& view, const Input& input, Outbox& out) {
       [&](const Message& message) { hear(view, message, out); },
       [&](const TimerFired& timer) { on_timer(view, static_cast<Timer>(timer.key.name), out); },
       [&](const WorkFinished& sync) {
-        on_vote(view, std::static_pointer_cast<const TendermintVote>(unsynced_.take(sync)), out);
+        on_vote(view, view.self, std::static_pointer_cast<const TendermintVote>(unsynced_.take(sync)), out);
       },
       [&](const Restarted&) { on_restart(view, out); });
   while (apply_a_rule(view, out)) continue;
@@ -88,7 +89,7 @@ void Tendermint::step(const View& view, const Input& input, Outbox& out) {
 
 void Tendermint::hear(const View& view, const Message& message, Outbox& out) {
   if (message.body->as<ClientRequest>()) {
-    return on_request(view, std::static_pointer_cast<const ClientRequest>(message.body), out);
+    return on_request(view, message.from, std::static_pointer_cast<const ClientRequest>(message.body), out);
   }
   if (!view.peers.contains(message.from)) return;
   absent_.on_message(message.from);
@@ -97,15 +98,16 @@ void Tendermint::hear(const View& view, const Message& message, Outbox& out) {
       *message.body,
       Overload{
           [&](const TendermintVote&) {
-            on_vote(view, std::static_pointer_cast<const TendermintVote>(message.body), out);
+            on_vote(view, message.from, std::static_pointer_cast<const TendermintVote>(message.body), out);
           },
           [&](const TendermintProposal&) {
-            on_proposal(view, std::static_pointer_cast<const TendermintProposal>(message.body), out);
+            on_proposal(view, message.from, std::static_pointer_cast<const TendermintProposal>(message.body), out);
           },
           [&](const TendermintStatus& status) { on_status(view, message.from, status, out); },
           [&](const TendermintGossip& gossip) {
-            for (const TendermintVotePtr& vote : gossip.votes) on_vote(view, vote, out);
-            for (const TendermintProposalPtr& proposal : gossip.proposals) on_proposal(view, proposal, out);
+            for (const TendermintVotePtr& vote : gossip.votes) on_vote(view, message.from, vote, out);
+            for (const TendermintProposalPtr& proposal : gossip.proposals)
+              on_proposal(view, message.from, proposal, out);
           },
           [&](const TendermintDecisions& answer) { on_decisions(view, message.from, answer, out); },
           [&](const TendermintNotice& notice) { on_notice(view, message.from, notice, out); },
@@ -117,10 +119,11 @@ void Tendermint::hear(const View& view, const Message& message, Outbox& out) {
     install(view, *snapshot, message.from, out);
 }
 
-void Tendermint::on_request(const View& view, const ClientRequestPtr& request, Outbox& out) {
+void Tendermint::on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out) {
   if (std::string reason = refusal(context_, *request); !reason.empty())
     return out.emit(refused_request(*request, round_, std::move(reason)));
-  service_.admit(view, request, out);
+  if (service_.admit(view, request, out) == Service::Admission::forged)
+    accusations_.report_invalid_signature(from, request, out);
 }
 
 /// Votes, locks and proposals are kept; timers are set again as the rules find their conditions again.
@@ -156,16 +159,16 @@ TendermintRound* Tendermint::place(const View& view, std::uint64_t height, std::
   return &found;
 }
 
-void Tendermint::on_proposal(const View& view, const TendermintProposalPtr& proposal, Outbox& out) {
+void Tendermint::on_proposal(const View& view, AgentId from, const TendermintProposalPtr& proposal, Outbox& out) {
   if (!proposal || proposal->height < height_) return;
   if (stake_.weighted() && too_far_ahead(proposal->height, proposal->round)) {  // its proposer is costly to compute
     const AgentId claimed = proposal->signature.signer;
-    if (view.peers.contains(claimed) && view.crypto.verify(*proposal, claimed))
+    if (view.peers.contains(claimed) && accusations_.verify(view, from, proposal, claimed, out))
       place(view, proposal->height, proposal->round, claimed);
     return;
   }
   const AgentId signer = proposer(view, proposal->height, proposal->round);
-  if (!view.crypto.verify(*proposal, signer)) return;
+  if (!accusations_.verify(view, from, proposal, signer, out)) return;
   if (!proposal->well_formed()) return accuse(signer, Offence::invalid_proposal, *proposal, {proposal}, true, out);
   TendermintRound* round = place(view, proposal->height, proposal->round, signer);
   const Digest digest = proposal->value->digest();
@@ -199,11 +202,11 @@ std::string Tendermint::fault_of(const View& view, const TendermintProposalPtr& 
   return fault;
 }
 
-void Tendermint::on_vote(const View& view, const TendermintVotePtr& vote, Outbox& out) {
+void Tendermint::on_vote(const View& view, AgentId from, const TendermintVotePtr& vote, Outbox& out) {
   if (!vote || vote->height < height_ || vote->phase > TendermintPhase::precommit) return;
   if (vote->value == Digest()) return;  // events and evidence write nil as zeros, so no value may have that digest
   const AgentId signer = vote->signature.signer;
-  if (!view.peers.contains(signer) || !view.crypto.verify(*vote, signer)) return;
+  if (!view.peers.contains(signer) || !accusations_.verify(view, from, vote, signer, out)) return;
   TendermintRound* round = place(view, vote->height, vote->round, signer);
   if (!round) return;
   TendermintTally& tally = round->tally(vote->phase);

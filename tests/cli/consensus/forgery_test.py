@@ -1,0 +1,45 @@
+"""Every Byzantine protocol accuses the sender of an invalid signature, and nobody else."""
+
+import json
+import unittest
+
+from consensus_protocols import BYZANTINE
+from sizes import count, in_both_sizes
+from support import CliTest
+
+
+class Forgery(CliTest):
+    def accused(self, protocol, *faults, seed=1, **layers):
+        """The agents with an invalid signature. `accountability` fails the run if an honest one is accused of anything."""
+        replicas = {"group": "replica", "count": 4, "stack": [*layers, protocol], **layers, **({"overlay": "ring"} if layers else {})}
+        client = {"group": "client", "count": 1, "stack": ["consensus_client"], "workload": {"requests": 12}}
+        content = {"edition": 2, "seed": seed, "platform": {"star": {"hosts": 5}}, "agents": [replicas, client], "faults": faults,
+                   "stop_at": "5s", "checks": ["accountability"]}
+        outcome = self.run_json(self.write("s.yaml", json.dumps(content)), "--no-trace")["outcome"]["consensus"]
+        return {each["agent"] for each in outcome["byzantine_detected"] if each["type"] == "invalid signature"}
+
+    @in_both_sizes
+    def test_the_sender_is_accused_although_loss_makes_others_relay(self):
+        for protocol in BYZANTINE:
+            for seed in range(count(1, 10)):
+                for behaviour, agent in (("forge_signature", "replica[2]"), ("corrupt_bytes", "replica[1]"),
+                                         ("forge_signature", "client[0]")):
+                    with self.subTest(protocol, seed=seed, behaviour=behaviour, agent=agent):
+                        faults = {"behaviour": behaviour, "agents": agent}, {"link": "loss", "probability": "5%"}
+                        self.assertEqual({agent}, self.accused(protocol, *faults, seed=seed))
+
+    def test_a_replayed_signature_is_valid(self):
+        for protocol in BYZANTINE:
+            with self.subTest(protocol):
+                self.assertEqual(set(), self.accused(protocol, {"behaviour": "replay", "agents": "replica[1]", "probability": "50%"}))
+
+    def test_an_origin_is_not_accused_of_what_a_relay_has_corrupted(self):
+        for protocol in BYZANTINE:
+            for sign in (True, False):
+                with self.subTest(protocol, sign=sign):
+                    accused = self.accused(protocol, {"behaviour": "corrupt_bytes", "agents": "replica[1]"}, flood={"sign": sign})
+                    self.assertLessEqual(accused, {"replica[1]"})
+
+
+if __name__ == "__main__":
+    unittest.main()
