@@ -228,7 +228,10 @@ class DeliveryOutcome final : public Outcome {
     if (record.as<DeliveryRefused>()) refused_++;
     if (record.as<MessageHeld>()) held_++;
     if (const auto* drained = record.as<MessagesDrained>())
-      held_wait_.add(static_cast<std::uint64_t>(drained->waited.count()));
+      for (std::uint64_t i = 0; i < drained->count; i++)  // a user's layer may give only the total
+        held_wait_.add(i < drained->waits.size()
+                           ? static_cast<std::uint64_t>(drained->waits[i].count())
+                           : static_cast<std::uint64_t>(drained->waited.count()) / drained->count);
     if (const auto* gap = record.as<GapSkipped>()) skipped_ += gap->last - gap->first + 1;
     if (const auto* level = record.as<BufferLevel>()) {
       std::uint64_t& highest = buffers_[level->buffer];

@@ -234,7 +234,13 @@ struct MessagesDrained : RecordOf<MessagesDrained> {
   AgentId from = kNobody;
   std::uint32_t conversation = 0;
   std::uint64_t count = 0;
-  Duration waited{};  ///< in all
+  Duration waited{};              ///< in all
+  std::vector<Duration> waits{};  ///< of each; not encoded
+  void add(Duration wait) {
+    count++;
+    waited += wait;
+    waits.push_back(wait);
+  }
   static void fields(auto& self, auto& field) {
     field("from", self.from);
     field("conversation", self.conversation);

@@ -181,8 +181,7 @@ void CausalLayer::hand_over_ready(const View& view, Outbox& out) {
     const CausalStream stream = first->first;
     const std::uint64_t number = first->second.messages.begin()->first;
     const Waiting next = take_first(view, first, out);
-    drained.count++;
-    drained.waited += true_time(view) - next.truly_since;
+    drained.add(true_time(view) - next.truly_since);
     drained.from = sender(stream);
     hand_over(view, stream, number, next.envelope, out);
     pass_over(stream, out);

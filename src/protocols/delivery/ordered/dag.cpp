@@ -271,8 +271,7 @@ class Dag final : public Layer {
       }
       const Waiting message = std::move(found->second);
       stream.waiting.erase(found);
-      drained.count++;
-      drained.waited += true_time(view) - message.since;
+      drained.add(true_time(view) - message.since);
       turns_.had(view.self, message.ticket, out);
       hand_over(view, from, stream, *message.envelope, out);
       wake(message.envelope->sequence, message.envelope->sequence + 1);

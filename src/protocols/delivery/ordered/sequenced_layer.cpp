@@ -219,8 +219,7 @@ void SequencedLayer::drain(const View& view, const Lane& name, Incoming& lane, G
     gap.held.erase(gap.held.begin());
     held_[name.first]--;
     lane.expected++;
-    drained.count++;
-    drained.waited += true_time(view) - next.since;
+    drained.add(true_time(view) - next.since);
     turns_.had(view.self, next.ticket, out);
     deliver(view, name.first, *next.envelope, out);
   }

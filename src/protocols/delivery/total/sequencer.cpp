@@ -343,7 +343,7 @@ class Sequencer final : public Layer {
       const Held next = std::move(held_.begin()->second);
       held_.erase(held_.begin());
       expected_++;
-      if (true_time(view) > next.since) drained.count++, drained.waited += true_time(view) - next.since;
+      if (true_time(view) > next.since) drained.add(true_time(view) - next.since);
       if (next.ticket > 0) turns_.had(view.self, next.ticket, out);
       if (!recent_.deliver({next.envelope->author, next.envelope->number})) continue;
       forward(view, Message{next.envelope->author, next.envelope->body}, out);
