@@ -24,7 +24,7 @@ std::vector<ResultTopic> consensus_topics() {
        {"rounds[].decision"}},
       {kOutcome,
        {"participating agents", "participants"},
-       "The replicas that took part in each slot, as ranges of agents.",
+       "The honest replicas that have decided each slot, as ranges of agents.",
        {"rounds[].participants"}},
       {kOutcome,
        {"byzantine agents detected", "byzantine agents", "byzantine detected", "byzantine"},
@@ -59,7 +59,8 @@ std::vector<ResultTopic> auction_topics() {
        {"auctions[].tasks[].risk", "auctions[].tasks[].risk_factors", "auctions[].bids[].assessment"}},
       {kOutcome,
        {"welfare"},
-       "The value of the completed tasks minus their true cost, its maximum, and the share of that which was missed.",
+       "The value of the completed tasks minus the true cost of all finished executions, its upper bound, and the "
+       "share of that which was missed.",
        {"welfare", "optimum", "gap"}},
   };
 }

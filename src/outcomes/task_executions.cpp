@@ -32,6 +32,7 @@ Duration covered_time(std::vector<TimeWindow> periods, Time end, Time reached = 
 TaskExecutions::TaskExecutions(Of source, const Roster& roster, const FaultTimeline& faults)
     : source_(source),
       roster_(roster),
+      faults_(faults),
       account_({.name = "tasks",
                 .definition = "an execution of a task by an honest member, completed if it is the first to finish the "
                               "task; it fails if it finishes later, is started again, or loses its member or its job",
@@ -92,6 +93,9 @@ void TaskExecutions::on_contract_event(const Event& event) {
   const auto* left = event.record->as<TaskLeft>();
   if (!left) return;
   const Task task{index(left->auctioneer), left->task};
+  // A contract without operations is executed at once, and has no event for its start.
+  if (left->executed && source_ == Of::contracts && left->auctioneer != kNobody && !running(event.agent, task))
+    begin(event, task);
   if (left->executed) return finish(event, task);
   if (const auto position = running_[event.agent].extract(task))
     stop(executions_[position.mapped()], event.time, End::recalled);
@@ -142,11 +146,17 @@ TaskExecutions::Measured TaskExecutions::measure(Execution execution, Time end) 
 TaskExecutions::Totals TaskExecutions::totals(const RunEnd& run_end) const {
   const Time end = run_end.at;
   Totals totals;
-  std::map<AgentId, std::vector<TimeWindow>> periods;
   for (const Execution& observed : executions_) {
     const auto [execution, cores, busy] = measure(observed, end);
     totals.busy[execution.member] += busy;
-    for (const TimeWindow& period : execution.periods) periods[execution.member].push_back(period);
+    for (const TimeWindow& period : execution.periods) {
+      totals.periods[execution.member].push_back(period);
+      const TimeWindow own{std::max(period.from, run_end.measured.from),
+                           std::min(period.until, run_end.measured.until)};
+      if (own.from < own.until)
+        totals.occupied[execution.member] +=
+            (own.until - own.from - faults_.time_paused(execution.member, own)) * cores;
+    }
     Duration within_job = busy;
     if (const auto job = jobs_ended_.find(execution.task.first);
         job != jobs_ended_.end() && job->second < execution.ended) {
@@ -167,10 +177,23 @@ TaskExecutions::Totals TaskExecutions::totals(const RunEnd& run_end) const {
     if (execution.end == End::recalled) totals.recalled += busy;
     if (execution.end == End::crashed) totals.crashed += busy;
   }
-  for (auto& [member, own] : periods)
-    totals.occupied[member] =
-        covered_time(std::move(own), std::min(end, run_end.measured.until), run_end.measured.from);
   return totals;
+}
+
+Duration TaskExecutions::time_up(AgentId member, std::vector<TimeWindow> periods, const RunEnd& end) const {
+  std::vector<TimeWindow> down;
+  for (const Downtime& downtime : faults_.downtimes(member)) down.push_back({downtime.began, downtime.window.until});
+  periods.insert(periods.end(), down.begin(), down.end());
+  const Time until = std::min(end.at, end.measured.until);
+  return covered_time(std::move(periods), until, end.measured.from) -
+         covered_time(std::move(down), until, end.measured.from);
+}
+
+std::map<TaskExecutions::Task, std::vector<TaskExecutions::Attempt>> TaskExecutions::by_task(Time end) const {
+  std::map<Task, std::vector<Attempt>> all;
+  for (const Execution& each : executions_)
+    all[each.task].push_back({each.member, each.end == End::finished, measure(each, end).busy});
+  return all;
 }
 
 OrderedJson TaskExecutions::records(std::size_t count, Time end) const {
@@ -195,7 +218,7 @@ OrderedJson TaskExecutions::records(std::size_t count, Time end) const {
 
 void TaskExecutions::add_to(OrderedJson& out, const ResultDetail& detail, Time end) const {
   Duration total{};
-  for (std::size_t position = 0; position < size(); position++) total += busy(position, end);
+  for (const Execution& execution : executions_) total += measure(execution, end).busy;
   out["busy_ns"] = total.count();
   put_list(out, "executions", records(detail.entries_most("executions", kShortListEntries), end), size());
 }

@@ -23,6 +23,7 @@ class TaskExecutions {
  public:
   /// Whose executions it records: those of a hierarchy's jobs, of auctioned contracts, or of CBBA's bundles.
   enum class Of : std::uint8_t { jobs, contracts, bundles };
+  using Task = std::pair<std::uint64_t, std::uint64_t>;  ///< the job or the auctioneer, and its task
 
   /// Borrows the roster and the timeline.
   TaskExecutions(Of source, const Roster& roster, const FaultTimeline& faults);
@@ -40,7 +41,8 @@ class TaskExecutions {
   /// Busy times are summed over cores.
   struct Totals {
     std::map<AgentId, Duration> busy;
-    std::map<AgentId, Duration> occupied;  ///< with at least one task, in the measurement period
+    std::map<AgentId, Duration> occupied;                ///< by tasks in the measurement period, without pauses
+    std::map<AgentId, std::vector<TimeWindow>> periods;  ///< of all tasks
     std::map<std::uint64_t, std::map<AgentId, Duration>> busy_by_job;  ///< until the job has ended
     Duration wasted{};                          ///< in ended executions other than the first to finish each task
     Duration dropped{}, recalled{}, crashed{};  ///< parts of `wasted`
@@ -48,8 +50,16 @@ class TaskExecutions {
     Duration aborted{};                         ///< their part of `wasted`
   };
   Totals totals(const RunEnd& end) const;
-  /// Of the execution at this position, in the order of their starts.
-  Duration busy(std::size_t position, Time end) const { return measure(executions_.at(position), end).busy; }
+  /// The time in the measurement period that one of `periods` covers, while the member was neither down nor paused.
+  Duration time_up(AgentId member, std::vector<TimeWindow> periods, const RunEnd& end) const;
+
+  struct Attempt {
+    AgentId member;
+    bool finished;
+    Duration busy;
+  };
+  /// The executions of each task, in the order of their starts.
+  std::map<Task, std::vector<Attempt>> by_task(Time end) const;
   /// Adds `busy_ns` and the first executions to an outcome.
   void add_to(OrderedJson& out, const ResultDetail& detail, Time end) const;
 
@@ -58,7 +68,6 @@ class TaskExecutions {
   OrderedJson records(std::size_t count, Time end) const;
 
  private:
-  using Task = std::pair<std::uint64_t, std::uint64_t>;  ///< the job or the auctioneer, and its task
   /// A manager has withdrawn a `dropped` execution after another one finished, and a `recalled` one before.
   enum class End : std::uint8_t { running, finished, dropped, recalled, crashed };
 
@@ -98,6 +107,7 @@ class TaskExecutions {
 
   const Of source_;
   const Roster& roster_;
+  const FaultTimeline& faults_;
   std::deque<Execution> executions_;
   std::map<AgentId, std::map<Task, std::size_t>> running_;  ///< positions in executions_
   std::map<Task, Time> finished_;

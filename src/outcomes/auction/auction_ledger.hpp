@@ -23,12 +23,16 @@ class AuctionLedger {
 
   void observe(const Event& event);
 
+  const AuctionTaskWork& work() const { return *work_; }
   const WorkAccount& account() const { return work_->account(); }
   const FaultTimeline& faults() const { return work_->timeline(); }
   std::vector<std::string> causes(const RunEnd& end) const;
   /// Truthful bidders whose bid reached this auction only after its deadline.
   std::uint64_t late_bids(AgentId auctioneer, std::uint64_t auction) const;
   std::uint64_t late_bids() const { return late_; }
+  std::uint64_t auctions() const { return auctions_.size(); }
+  std::uint64_t cut_off() const { return cut_off_; }
+  const std::map<ContractEnd, std::uint64_t>& contract_ends() const { return ends_; }
 
  private:
   /// An auctioneer and its number for an auction or a task.

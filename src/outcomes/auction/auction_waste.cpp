@@ -56,14 +56,9 @@ AuctionWaste::Task* AuctionWaste::find(AgentId auctioneer, std::uint64_t task) {
 }
 
 void AuctionWaste::on_begun(const Event& event, const TaskBegun& begun) {
-  if (begun.auctioneer == kNobody) return;
   Task* task = find(begun.auctioneer, begun.task);
-  if (!task) {  // the start of its contract has arrived after the task was closed
-    unpaid_.push_back(executions_->size() - 1);
-    return;
-  }
-  repeated_executions_ += !task->executions.empty();
-  task->executions.push_back({event.agent, event.time, executions_->size() - 1});
+  if (!task) return;
+  task->executions.push_back({event.agent, event.time});
   Machine& machine = machines_[event.agent];
   machine.cores = std::max(machine.cores, ++machine.running);
 }
@@ -92,11 +87,8 @@ void AuctionWaste::on_closed(const Event& event, const TaskClosed& closed) {
   Task& task = entry.mapped();
   const bool computed = closed.done && !task.executions.empty() && task.executions.back().bidder == closed.bidder &&
                         task.executions.back().ended != kNever;
-  if (computed) task.executions.pop_back();
-  for (Execution& execution : task.executions) {
+  for (Execution& execution : task.executions)
     if (execution.ended == kNever) end_execution(execution, event.time);
-    unpaid_.push_back(execution.position);
-  }
   if (!computed) return;
   first_call_ = std::min(first_call_, task.called);
   last_done_ = event.time;
@@ -110,15 +102,20 @@ void AuctionWaste::on_closed(const Event& event, const TaskClosed& closed) {
 
 AuctionWaste::Unpaid AuctionWaste::unpaid(Time end) const {
   Unpaid all;
-  const auto add = [&](std::size_t position) {
-    all.executions++;
-    all.time += executions_->busy(position, end);
-  };
-  for (const std::size_t position : unpaid_) add(position);
-  for (const auto& [name, task] : tasks_) {
-    const bool lost = lost_by_owner({.owner = name.first, .offered = task.called}, *faults_, end).has_value();
-    for (const Execution& execution : task.executions)
-      if (lost || &execution != &task.executions.back()) add(execution.position);
+  for (auto& [name, attempts] : executions_->by_task(end)) {
+    const auto known = work_->called().find({agent(static_cast<std::uint32_t>(name.first)), name.second});
+    if (known == work_->called().end()) continue;
+    const WorkUnit& task = known->second;
+    all.repeated += attempts.size() - 1;
+    all.finished_twice += std::ranges::count(attempts, true, &TaskExecutions::Attempt::finished) > 1;
+    if (task.state == WorkState::open && !lost_by_owner(task, work_->timeline(), end)) attempts.pop_back();
+    bool paid = false;
+    for (const TaskExecutions::Attempt& each : attempts) {
+      if (each.finished && each.member == task.peer && !std::exchange(paid, true)) continue;
+      all.executions++;
+      all.time += each.busy;
+      all.phantoms += each.finished && (task.state == WorkState::completed || task.state == WorkState::failed);
+    }
   }
   return all;
 }
@@ -146,7 +143,7 @@ OrderedJson AuctionWaste::value(Time end) const {
   OrderedJson out{{"accusations", accusations_},
                   {"repeated_calls", repeated_calls_},
                   {"fallback_awards", fallback_awards_},
-                  {"repeated_executions", repeated_executions_},
+                  {"repeated_executions", lost.repeated},
                   {"unpaid_executions", lost.executions},
                   {"unpaid_ns", lost.time.count()},
                   {"idle_bidders", std::count_if(machines_.begin(), machines_.end(),
@@ -159,6 +156,8 @@ OrderedJson AuctionWaste::value(Time end) const {
 }
 
 void AuctionWaste::add_figures(SummaryFigures& figures, Time end) const {
+  const Unpaid lost = unpaid(end);
+  if (lost.phantoms > 0) figures.add_key(counted(lost.phantoms, "contract") + " executed but reported as failed");
   if (first_call_ != kNever) {
     // Subcontracted tasks have their jobs' makespans, and this one includes the idle time between jobs.
     std::string makespan =
@@ -174,8 +173,7 @@ void AuctionWaste::add_figures(SummaryFigures& figures, Time end) const {
   };
   add(accusations_, "accusation");
   add(fallback_awards_, "fallback award");
-  add(repeated_executions_, "repeated execution");
-  const Unpaid lost = unpaid(end);
+  add(lost.repeated, "repeated execution");
   add(lost.executions, "unpaid execution",
       lost.time > Duration::zero() ? fmt::format(" ({})", rounded(lost.time)) : "");
 }

@@ -10,7 +10,7 @@
 #include "core/event.hpp"
 #include "core/roster.hpp"
 #include "core/summary_figures.hpp"
-#include "observe/fault_timeline.hpp"
+#include "observe/auction/task_work.hpp"
 #include "outcomes/task_executions.hpp"
 #include "outcomes/values.hpp"
 #include "words/auction/events.hpp"
@@ -19,13 +19,22 @@ namespace conclave {
 
 class AuctionWaste {
  public:
-  /// Borrows all three. Its owner gives each event to the timeline and to the executions first.
-  AuctionWaste(const Roster& roster, const FaultTimeline& faults, const TaskExecutions& executions)
-      : roster_(&roster), faults_(&faults), executions_(&executions) {}
+  /// Borrows all three. Its owner gives each event to the work and to the executions first.
+  AuctionWaste(const Roster& roster, const AuctionTaskWork& work, const TaskExecutions& executions)
+      : roster_(&roster), work_(&work), executions_(&executions) {}
 
   /// Requires an emitted event.
   void observe(const Event& event);
 
+  struct Unpaid {
+    std::uint64_t executions = 0;
+    Duration time{};
+    std::uint64_t phantoms = 0;        ///< those that finished, for a task that is done or has failed
+    std::uint64_t repeated = 0;        ///< executions of a task after its first
+    std::uint64_t finished_twice = 0;  ///< tasks
+  };
+  /// Leaves out the latest execution of an open task, unless its auctioneer has lost the task.
+  Unpaid unpaid(Time end) const;
   OrderedJson value(Time end) const;
   void add_figures(SummaryFigures& figures, Time end) const;
 
@@ -33,7 +42,6 @@ class AuctionWaste {
   struct Execution {
     AgentId bidder = kNobody;
     Time begun;
-    std::size_t position = 0;  ///< in TaskExecutions
     Time ended = kNever;
   };
   struct Task {
@@ -49,32 +57,24 @@ class AuctionWaste {
     std::uint32_t running = 0;
     bool has_held = false;
   };
-  struct Unpaid {
-    std::uint64_t executions = 0;
-    Duration time{};
-  };
 
   Task* find(AgentId auctioneer, std::uint64_t task);
   void on_begun(const Event& event, const TaskBegun& begun);
   void on_left(const Event& event, const TaskLeft& left);
   void on_closed(const Event& event, const TaskClosed& closed);
   void end_execution(Execution& execution, Time now);
-  /// Includes the work for tasks that their auctioneer has lost.
-  Unpaid unpaid(Time end) const;
   Duration work_bound() const;
   Duration lower_bound() const;
 
   const Roster* roster_;
-  const FaultTimeline* faults_;
+  const AuctionTaskWork* work_;
   const TaskExecutions* executions_;
   std::map<std::pair<AgentId, std::uint64_t>, Task> tasks_;  ///< by auctioneer and number
   std::map<AgentId, Machine> machines_;
   std::uint64_t accusations_ = 0;
   std::uint64_t repeated_calls_ = 0;
   std::uint64_t fallback_awards_ = 0;
-  std::uint64_t repeated_executions_ = 0;
-  std::vector<std::size_t> unpaid_;  ///< positions in TaskExecutions, of closed tasks
-  double fastest_ = 0;               ///< of all machines
+  double fastest_ = 0;  ///< of all machines
 
   // Of the tasks that were computed and done.
   Time first_call_ = kNever;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <optional>
 #include <set>
@@ -13,6 +14,7 @@
 #include "core/component.hpp"
 #include "core/estimate.hpp"
 #include "core/fault_events.hpp"
+#include "core/group_stack.hpp"
 #include "core/outcome.hpp"
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
@@ -20,6 +22,7 @@
 #include "core/wording.hpp"
 #include "core/work_control.hpp"
 #include "observe/computation_borrower.hpp"
+#include "observe/warm_up_reader.hpp"
 #include "outcomes/hierarchy/hierarchy_waste.hpp"
 #include "outcomes/hierarchy/job_changes.hpp"
 #include "outcomes/hierarchy/job_progress.hpp"
@@ -97,12 +100,8 @@ class Attendance {
     return (known == total_.end() ? Duration() : known->second) +
            (there == since_.end() ? Duration() : now - there->second);
   }
-  Duration within(AgentId agent, TimeWindow measured) const {
-    Duration sum{};
-    if (const auto own = periods_.find(agent); own != periods_.end())
-      for (const TimeWindow& period : own->second)
-        sum += std::max(Duration(), std::min(period.until, measured.until) - std::max(period.from, measured.from));
-    return sum;
+  std::vector<TimeWindow> periods(AgentId agent) const {
+    return periods_.contains(agent) ? periods_.at(agent) : std::vector<TimeWindow>();
   }
   Duration of_all(Time now) const {
     Duration sum{};
@@ -129,13 +128,8 @@ bool is_at_work(const RoleAssigned& role) {
   return role.role != "root" && !role.role.starts_with("manager");
 }
 
-/// The measurement period, or the whole run if the driver has set none.
-TimeWindow measured_period(const RunEnd& end) {
-  return {end.measured.from, std::min(end.measured.until, end.at)};
-}
-
 /// The options of the members that decide who does what, and how failures are handled.
-OrderedJson coordination_of(const Value* options) {
+OrderedJson coordination_of(const Value* options, const RecordPtr& designed) {
   OrderedJson out = OrderedJson::object();
   for (const char* key : {"structure", "span", "scheduler", "job_order", "job_limit", "assignment", "fallback",
                           "window", "data", "speculate", "electors", "election", "lease", "heartbeat", "detector",
@@ -145,10 +139,15 @@ OrderedJson coordination_of(const Value* options) {
     if (value && value->is_map() && !value->entries.empty())
       out[key] = value->entries.front().key;  // a component's name
   }
+  if (out.contains("structure")) out.emplace("scheduler", out["structure"] == "heft" ? "heft" : "adaptive");
+  if (designed && out.value("span", "") == "0") out["span"] = std::to_string(designed->as<StructureDesigned>()->span);
   return out;
 }
 
-class HierarchyOutcome final : public Outcome, public ComputationReader, public ComputationBorrower {
+class HierarchyOutcome final : public Outcome,
+                               public ComputationReader,
+                               public ComputationBorrower,
+                               public WarmUpReader {
  public:
   HierarchyOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -205,8 +204,11 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   void annotated(Time at, const Record& note) override { executions_.annotated(at, note); }
   void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
   void borrow_computations(const Outcome& totals) override {
-    executions_.borrow_usage(dynamic_cast<const HierarchyOutcome&>(totals).executions_);
+    const auto& whole = dynamic_cast<const HierarchyOutcome&>(totals);
+    executions_.borrow_usage(whole.executions_);
+    warm_up_end_ = whole.warm_up_end_;
   }
+  void set_warm_up_end(Time end) override { warm_up_end_ = end; }
 
   OrderedJson value(const RunEnd& end) const override {
     if (jobs_.empty() && !designed_) return {};
@@ -217,11 +219,11 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     for (const auto& [id, job] : jobs_)
       if (jobs.size() < listed) jobs.push_back(value_of_job(id, job, totals.busy_by_job[id]));
     put_list(out, "jobs", std::move(jobs), jobs_.size());
-    progress_.add_ends(out, end.at);
+    progress_.add_ends(out, warm_up_end_, end.at);
     if (designed_) out["structure"] = value_of(designed_);
     if (!members_.empty()) {
       const Group& group = roster_.group_of(members_.begin()->first);
-      out["coordination"] = coordination_of(estimate_.options(group.name, group.protocol));
+      out["coordination"] = coordination_of(estimate_.options(group.name, group.protocol), designed_);
     }
     add_assignments(out);
     OrderedJson& unassigned = out["unassigned_roles"] = OrderedJson::array();
@@ -229,7 +231,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     add_efficiency(out);
     OrderedJson& idle = out["unassigned_agents"] = OrderedJson::array();
     for (const AgentId agent : unplaced()) idle.push_back(roster_.name(agent));
-    out["profiles"] = profiles(measured_period(end), totals);
+    out["profiles"] = profiles(end, totals);
     executions_.add_to(out, result_detail(), end.at);
     out["fallbacks_executed"] = fallbacks_;
     out["results_lost"] = progress_.results_lost();
@@ -240,7 +242,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     out["stale_refused"] = stale_;
     add_care(out);
     out["waste"] = waste_.value(designed_ ? unplaced().size() : 0, totals);
-    out["load_distribution"] = load(measured_period(end), totals);
+    out["load_distribution"] = load(end, totals);
     out["definitions"] = {
         {"latency_ns", "from the offer of a job to its report, also for a job that has failed"},
         {"turnaround_ns", "from the submission of a job to its report"},
@@ -601,7 +603,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
   }
 
   /// What everybody can do, and what is left of it: of each resource, of the roles that it may hold, and of its time.
-  OrderedJson profiles(TimeWindow period, TaskExecutions::Totals& totals) const {
+  OrderedJson profiles(const RunEnd& end, TaskExecutions::Totals& totals) const {
     OrderedJson all = OrderedJson::array();
     for (const auto& [agent, record] : members_) {
       const auto& profile = *record->as<ProfileDeclared>();
@@ -614,15 +616,15 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
             left[k] -= std::min(left[k], demand[k]);
           held++;
         }
-      all.push_back(
-          {{"agent", roster_.name(agent)},
-           {"abilities", profile.abilities},
-           {"capacity", profile.capacity},
-           {"remaining", left},
-           {"roles_max", profile.roles_max},
-           {"roles_left", profile.roles_max - std::min(profile.roles_max, held)},
-           {"busy_ns", totals.busy[agent].count()},
-           {"idle_ns", std::max(Duration(), attendance_.within(agent, period) - totals.occupied[agent]).count()}});
+      all.push_back({{"agent", roster_.name(agent)},
+                     {"abilities", profile.abilities},
+                     {"capacity", profile.capacity},
+                     {"remaining", left},
+                     {"roles_max", profile.roles_max},
+                     {"roles_left", profile.roles_max - std::min(profile.roles_max, held)},
+                     {"busy_ns", totals.busy[agent].count()},
+                     {"idle_ns",
+                      (present(agent, end, totals) - executions_.time_up(agent, totals.periods[agent], end)).count()}});
     }
     return all;
   }
@@ -655,24 +657,38 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
     return out;
   }
 
+  /// The time in the measurement period in which the member was up, and had a worker's role or a task.
+  Duration present(AgentId member, const RunEnd& end, TaskExecutions::Totals& totals) const {
+    std::vector<TimeWindow> periods = attendance_.periods(member);
+    periods.insert(periods.end(), totals.periods[member].begin(), totals.periods[member].end());
+    return executions_.time_up(member, std::move(periods), end);
+  }
+
+  std::uint32_t usable_cores(AgentId member) const {
+    const Group& group = roster_.group_of(member);
+    const Value* options = estimate_.options(group.name, group.protocol);
+    if (!option_in<bool>(options, "all_cores").value_or(false)) return 1;
+    return option_in<std::uint32_t>(options->find("machine"), "cores").value_or(estimate_.of({member, 1}).host_cores);
+  }
+
   /// Of all who were there to work, also of those who never had anything to do.
-  OrderedJson load(TimeWindow period, TaskExecutions::Totals& totals) const {
+  OrderedJson load(const RunEnd& end, TaskExecutions::Totals& totals) const {
     std::vector<std::int64_t> busy;
-    Duration occupied{}, present{};
+    double occupied_s = 0, capacity_s = 0;
     for (const auto& [agent, total] : attendance_.everybody()) {
       busy.push_back(totals.busy[agent].count());
-      occupied += totals.occupied[agent];
-      present += attendance_.within(agent, period);
+      const double own_s = seconds(present(agent, end, totals)) * usable_cores(agent);
+      occupied_s += std::min(seconds(totals.occupied[agent]), own_s);  // twins run two tasks on each core
+      capacity_s += own_s;
     }
     std::sort(busy.begin(), busy.end());
     if (busy.empty()) return {};
     std::int64_t total = 0;
     for (const std::int64_t each : busy) total += each;
-    const std::int64_t there = std::max<std::int64_t>(1, present.count() / 1000);
     std::vector<std::int64_t> reordered = busy;
     return {{"workers", busy.size()},
             {"idle", std::count(busy.begin(), busy.end(), 0)},
-            {"busy_share", static_cast<double>(occupied.count() / there) / 1000},
+            {"busy_share", capacity_s > 0 ? std::floor(occupied_s / capacity_s * 1000 + 1e-6) / 1000 : 0},
             {"busy_mean_ns", total / static_cast<std::int64_t>(busy.size())},
             {"busy_median_ns", percentile(reordered, 50)},
             {"busy_least_ns", busy.front()},
@@ -681,6 +697,7 @@ class HierarchyOutcome final : public Outcome, public ComputationReader, public 
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
+  Time warm_up_end_ = kStartOfRun;
   JobProgress progress_;
   TaskExecutions executions_;
   HierarchyWaste waste_;

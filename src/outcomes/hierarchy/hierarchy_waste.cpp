@@ -124,8 +124,9 @@ OrderedJson HierarchyWaste::value(std::uint64_t unplaced, const TaskExecutions::
 void HierarchyWaste::add_figures(SummaryFigures& figures, std::uint64_t unplaced,
                                  const TaskExecutions::Totals& times) const {
   if (const std::optional<Comparison> worst = least_efficient())
-    figures.add_key(fmt::format("{}makespan {:.2f} times its lower bound of {}", jobs_.size() > 1 ? "worst " : "",
-                                worst->ratio(), rounded(worst->lower)));
+    figures.add_key(jobs_.size() > 1 ? fmt::format("makespans at most {:.2f} times their lower bounds", worst->ratio())
+                                     : fmt::format("makespan {:.2f} times its lower bound of {}", worst->ratio(),
+                                                   rounded(worst->lower)));
   std::vector<std::string> losses;
   const auto add = [&](std::uint64_t count, std::string_view noun, std::string_view more = {}) {
     if (count > 0) losses.push_back(counted(count, noun).append(more));

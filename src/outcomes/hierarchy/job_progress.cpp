@@ -93,7 +93,7 @@ void JobProgress::on_stopped(const Event& event, std::uint64_t id) {
   unplaceable_.erase(unplaceable_.lower_bound({id, 0}), unplaceable_.lower_bound({id + 1, 0}));
 }
 
-JobProgress::Deadlines JobProgress::deadlines(Time end) const {
+JobProgress::Deadlines JobProgress::deadlines(Time end, TimeWindow period) const {
   Deadlines all;
   for (const auto& [id, job] : jobs_) {
     if (!job.deadline) continue;
@@ -102,7 +102,9 @@ JobProgress::Deadlines JobProgress::deadlines(Time end) const {
     if (unit.state == WorkState::open && due > end && !lost_by_owner(unit, timeline(), end)) continue;
     if (unit.state == WorkState::cancelled && unit.ended <= due) continue;
     all.jobs++;
-    if (unit.state == WorkState::completed && unit.ended <= due) all.met++;
+    if (unit.state != WorkState::completed || unit.ended > due) continue;
+    all.met++;
+    all.met_in_period += period.from <= unit.ended && unit.ended <= period.until;
   }
   // A job that its owner has lost before submitting it has failed, so it misses the deadline that it would have got.
   work_->each_unsubmitted(end, [&](const WorkUnit& unit) {
@@ -113,18 +115,19 @@ JobProgress::Deadlines JobProgress::deadlines(Time end) const {
   return all;
 }
 
-void JobProgress::add_ends(OrderedJson& out, Time end) const {
+void JobProgress::add_ends(OrderedJson& out, Time warm_up_end, Time end) const {
   const WorkCount count = jobs().count(end);
   out["job_ends"] = {{"offered", count.offered},     {"completed", count.completed}, {"failed", count.failed},
                      {"cancelled", count.cancelled}, {"expired", count.expired},     {"refused", count.refused},
                      {"open", count.open()}};
-  const Deadlines due = deadlines(end);
+  const TimeWindow period = jobs().period(end, warm_up_end);
+  const Deadlines due = deadlines(end, period);
   if (due.jobs == 0) return;
-  const TimeWindow offers = jobs().offer_period(end);
   OrderedJson& own = out["deadlines"] = {{"jobs", due.jobs},
                                          {"met", due.met},
                                          {"met_share", static_cast<double>(due.met) / static_cast<double>(due.jobs)}};
-  if (offers.until > offers.from) own["met_per_s"] = static_cast<double>(due.met) / seconds(offers.until - offers.from);
+  if (period.until > period.from)
+    own["met_per_s"] = static_cast<double>(due.met_in_period) / seconds(period.until - period.from);
 }
 
 std::string JobProgress::deadline_summary(Time end) const {

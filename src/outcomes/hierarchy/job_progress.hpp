@@ -30,7 +30,7 @@ class JobProgress {
   /// From the workload's request until the owner has the result.
   std::optional<Duration> latency(std::uint64_t job) const;
   /// Adds `job_ends` to the outcome, and `deadlines` if a job had one.
-  void add_ends(OrderedJson& out, Time end) const;
+  void add_ends(OrderedJson& out, Time warm_up_end, Time end) const;
   /// Empty if no job had a deadline.
   std::string deadline_summary(Time end) const;
   std::uint64_t results_lost() const { return results_lost_; }
@@ -62,9 +62,10 @@ class JobProgress {
   struct Deadlines {
     std::uint64_t jobs = 0;
     std::uint64_t met = 0;
+    std::uint64_t met_in_period = 0;
   };
 
-  Deadlines deadlines(Time end) const;
+  Deadlines deadlines(Time end, TimeWindow period = {}) const;
   void on_stopped(const Event& event, std::uint64_t id);
   void list_tasks(Time end, const WorkAccount::Visit& visit) const;
   /// The tasks in each job of a group, by its options.

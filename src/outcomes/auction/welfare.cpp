@@ -1,0 +1,180 @@
+#include "outcomes/auction/welfare.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "core/group_stack.hpp"
+#include "words/auction/best_assignment.hpp"
+
+namespace conclave {
+
+std::optional<double> MarketWelfare::Balance::gap() const {
+  if (optimum == 0) return welfare() < 0 ? std::nullopt : std::optional(0.0);
+  return static_cast<double>(optimum - welfare()) / static_cast<double>(optimum);
+}
+
+MarketWelfare::MarketWelfare(const RunFacts& facts, const AuctionTaskWork& work) : facts_(facts), work_(work) {
+  for (const Group& group : facts.roster.groups())
+    if (std::optional<TaskPlan> plan = task_plan(facts, group))
+      plans_[group.agents.first] = std::make_shared<const TaskPlan>(std::move(*plan));
+}
+
+void MarketWelfare::observe(const Event& event) {
+  total_.reset();
+  const auto update = [&](const Key& key, AgentId bidder, const auto& change) {
+    const auto found = tasks_.find(key);
+    if (found == tasks_.end()) return;
+    const TaskPlan& plan = *found->second.plan;
+    change(found->second, ability(key.first, plan.terms, plan.task(key.second), found->second, bidder));
+  };
+  if (event.record->as<AuctionOpened>()) {
+    on_opened(event);
+  } else if (event.record->as<BidderAbility>()) {
+    on_declared(event);
+  } else if (const auto* bid = event.record->as<BidPlaced>()) {
+    update({bid->auctioneer, bid->task}, event.agent, [&](Task& task, const std::optional<Ability>& own) {
+      if (const Ability said{bid->cost, bid->quality, bid->performance}; own != said) task.bids[event.agent] = said;
+    });
+  } else if (const auto* left = event.record->as<TaskLeft>(); left && left->executed) {
+    update({left->auctioneer, left->task}, event.agent, [&](Task& task, const std::optional<Ability>& own) {
+      task.cost += own.value_or(Ability()).cost;
+      earned_[event.agent] -= own.value_or(Ability()).cost;
+    });
+  } else if (const auto* paid = event.record->as<BidderPaid>()) {
+    update({event.agent, paid->task}, paid->bidder, [&](Task& task, const std::optional<Ability>&) {
+      task.paid += paid->amount;
+      earned_[paid->bidder] += paid->amount;
+    });
+  } else if (const auto* closed = event.record->as<TaskClosed>(); closed && closed->done) {
+    update({event.agent, closed->task}, closed->bidder, [&](Task& task, const std::optional<Ability>& own) {
+      const auto rule = make_by_name<ScoringCatalog>(task.plan->terms.scoring);
+      task.worth = worth(task.plan->terms, *rule, task.plan->task(closed->task), own.value_or(Ability()));
+    });
+  }
+}
+
+void MarketWelfare::on_opened(const Event& event) {
+  const auto& call = *event.record->as<AuctionOpened>();
+  std::shared_ptr<const TaskPlan> plan = plan_of({event.agent, 0});
+  if (!plan) {
+    const auto describe = [tasks = call.tasks](std::uint64_t number) {
+      return *std::ranges::find(tasks, number, &AuctionTask::number);
+    };
+    TaskPlan called{call.terms, {}, call.tasks.size(), describe};
+    for (const AskedBidders& asked : call.bidders) called.bidders.push_back({asked.first, asked.count});
+    plan = std::make_shared<const TaskPlan>(std::move(called));
+  }
+  for (const AuctionTask& task : call.tasks) tasks_[{event.agent, task.number}].plan = plan;
+}
+
+void MarketWelfare::on_declared(const Event& event) {
+  const Group& group = facts_.roster.group_of(event.agent);
+  const Value* options = facts_.estimate.options(group.name, group.protocol);
+  bidders_[event.agent] = {.declared = std::static_pointer_cast<const BidderAbility>(event.record),
+                           .draws = bidder_draws(facts_.seed, facts_.roster.random_key(event.agent)),
+                           .slack = option_in<Factor>(options, "slack").value_or(Factor::of(1)).value(),
+                           .margin = option_in<Duration>(options, "margin").value_or(Duration())};
+}
+
+std::shared_ptr<const TaskPlan> MarketWelfare::plan_of(const Key& key) const {
+  if (const auto task = tasks_.find(key); task != tasks_.end()) return task->second.plan;
+  const auto plan = plans_.find(facts_.roster.group_of(key.first).agents.first);
+  return plan == plans_.end() ? nullptr : plan->second;
+}
+
+std::optional<MarketWelfare::Ability> MarketWelfare::ability(AgentId auctioneer, const AuctionTerms& terms,
+                                                             const AuctionTask& task, const Task& account,
+                                                             AgentId bidder) const {
+  if (const auto bid = account.bids.find(bidder); bid != account.bids.end()) return bid->second;
+  const auto known = bidders_.find(bidder);
+  if (known == bidders_.end()) return std::nullopt;
+  const BidderAbility& declared = *known->second.declared;
+  const std::optional<Millionths> cost = declared.cost(known->second.draws, facts_.roster.random_key(auctioneer), task);
+  if (!cost) return std::nullopt;
+  const DoneSo done = best_done(terms, *cost, declared.quality);
+  return Ability{done.cost, done.quality, declared.performance};
+}
+
+bool MarketWelfare::is_eligible(const AuctionTerms& terms, const AuctionTask& task, AgentId bidder,
+                                const Ability& own) const {
+  const auto excludes = [&](const Criterion& criterion) {
+    if (criterion.of == Measure::quality) return own.quality < criterion.least || own.quality > criterion.most;
+    return criterion.of == Measure::performance &&
+           (criterion.better == Better::higher ? own.performance < criterion.least : own.performance > criterion.most);
+  };
+  if (own.quality < task.quality_least || std::ranges::any_of(terms.criteria, excludes)) return false;
+  if (own.performance <= 0) return true;
+  const double computing_s =
+      static_cast<double>(task.operations) / std::max(1U, task.needed().cores) / static_cast<double>(own.performance);
+  const auto known = bidders_.find(bidder);
+  return known == bidders_.end() ? computing_s <= seconds(task.within)
+                                 : computing_s * known->second.slack <= seconds(task.within - known->second.margin);
+}
+
+Millionths MarketWelfare::worth(const AuctionTerms& terms, const ScoringRule& rule, const AuctionTask& task,
+                                const Ability& own) {
+  if (!rule.quasi_linear()) return task.reserve;
+  CriteriaMatrix measured(1, static_cast<Eigen::Index>(terms.criteria.size()));
+  for (Eigen::Index column = 0; const Criterion& criterion : terms.criteria)
+    measured(0, column++) = criterion.of == Measure::cost          ? own.cost
+                            : criterion.of == Measure::quality     ? own.quality
+                            : criterion.of == Measure::performance ? own.performance
+                                                                   : criterion.least;
+  return checked_scores(terms, rule, measured).total(0) + own.cost;
+}
+
+void MarketWelfare::add_lot(AgentId auctioneer, const std::vector<std::uint64_t>& numbers, Balance& balance) const {
+  constexpr std::size_t kPairingsMax = 20'000;
+  const Millionths welfare_before = balance.welfare();
+  std::vector<Pairing> pairings;
+  Millionths best = 0;
+  for (std::uint32_t at = 0; at < numbers.size(); at++) {
+    const Key key{auctioneer, numbers[at]};
+    const Task account = tasks_.contains(key) ? tasks_.at(key) : Task{.plan = plan_of(key)};
+    balance.worth += account.worth, balance.paid += account.paid, balance.cost += account.cost;
+    const WorkState state = work_.called().contains(key) ? work_.called().at(key).state : WorkState::open;
+    if (state == WorkState::cancelled) continue;
+    const TaskPlan& plan = *account.plan;
+    const AuctionTask task = plan.task(key.second);
+    const auto rule = make_by_name<ScoringCatalog>(plan.terms.scoring);
+    balance.optimum_of_bids |= task.calls.has_value();
+    const auto consider = [&](AgentId bidder) {
+      const std::optional<Ability> own = ability(auctioneer, plan.terms, task, account, bidder);
+      if (!own || !is_eligible(plan.terms, task, bidder, *own)) return;
+      pairings.push_back({index(bidder), at, worth(plan.terms, *rule, task, *own) - own->cost});
+      best = std::max(best, pairings.back().gain);
+      if (state == WorkState::failed && pairings.back().gain > 0) balance.missed[key]++;
+    };
+    for (const auto& [bidder, bid] : account.bids) consider(bidder);
+    for (const AgentRange group : plan.bidders)
+      for (const AgentId bidder : group)
+        if (!account.bids.contains(bidder)) consider(bidder);
+  }
+  if (numbers.size() > 1 && pairings.size() > kPairingsMax) balance.optimum_known = false;
+  if (numbers.size() > 1 && balance.optimum_known) best = best_assignment(pairings).gain;
+  // A run can do better, if a retry gives a bidder a second task of the lot or an ineligible cheat is accepted.
+  balance.optimum += std::max(best, balance.welfare() - welfare_before);
+  balance.lots++;
+}
+
+const MarketWelfare::Balance& MarketWelfare::total(Time end) const {
+  if (total_ && total_->first == end) return total_->second;
+  std::set<Key> offered;
+  work_.account().each_listed(end, [&](const WorkUnit& unit) {
+    if (!plan_of({unit.owner, unit.number}) || unit.deferred) return;
+    for (std::uint64_t i = 0; i < unit.count; i++) offered.emplace(unit.owner, unit.number + i);
+  });
+  Balance balance;
+  for (auto next = offered.begin(); next != offered.end();) {
+    const Key first = *next;
+    const std::shared_ptr<const TaskPlan> plan = plan_of(first);
+    std::vector<std::uint64_t> lot;
+    for (; next != offered.end() && lot.size() < plan->lot && next->first == first.first && plan_of(*next) == plan;
+         ++next)
+      lot.push_back(next->second);
+    add_lot(first.first, lot, balance);
+  }
+  return total_.emplace(end, std::move(balance)).second;
+}
+
+}  // namespace conclave

@@ -1,0 +1,90 @@
+// The money of a market. Buyers gain the worth of each done task and lose their payments. Bidders gain the payments and
+// lose the true cost of each finished execution. The welfare is the sum of these, and has no account of its own.
+//
+// Its benchmark gives each offered task to its best eligible bidder, and each bidder at most one task of a lot. Lots
+// are solved apart, so for several it is an upper bound that ignores the bidders' capacity.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "observe/auction/task_work.hpp"
+#include "words/auction/ability.hpp"
+#include "words/auction/events.hpp"
+#include "words/auction/rules.hpp"
+#include "words/auction/task_plan.hpp"
+
+namespace conclave {
+
+class MarketWelfare {
+ public:
+  struct Balance {
+    Millionths worth = 0, paid = 0, cost = 0;
+    Millionths optimum = 0;
+    bool optimum_known = true;     ///< false if a lot is too large to solve
+    bool optimum_of_bids = false;  ///< a task has model calls, whose cost is known only from bids
+    std::uint64_t lots = 0;
+    std::map<AuctionTaskWork::Key, std::uint64_t> missed{};  ///< by failed task: the bidders that would have gained
+
+    Millionths welfare() const { return worth - cost; }
+    /// The missed share of the optimum. Nothing for a loss beside an optimum of zero.
+    std::optional<double> gap() const;
+  };
+
+  /// Borrows `work`, which must see each event first, and what `facts` refers to.
+  MarketWelfare(const RunFacts& facts, const AuctionTaskWork& work);
+
+  /// Requires an emitted event.
+  void observe(const Event& event);
+
+  /// Of all offered tasks.
+  const Balance& total(Time end) const;
+  /// Adds tasks that are sold as one lot. Requires that each is planned or had a call.
+  void add_lot(AgentId auctioneer, const std::vector<std::uint64_t>& numbers, Balance& balance) const;
+  /// The profit of each bidder that has worked or was paid.
+  const std::map<AgentId, Millionths>& earned() const { return earned_; }
+
+ private:
+  using Key = AuctionTaskWork::Key;
+
+  struct Ability {
+    Millionths cost = 0, quality = 0, performance = 0;
+    bool operator==(const Ability&) const = default;
+  };
+  struct Bidder {
+    std::shared_ptr<const BidderAbility> declared{};
+    Stream draws{};
+    double slack = 1;  ///< it promises its computing time multiplied by this, plus `margin`
+    Duration margin{};
+  };
+  struct Task {
+    Millionths worth = 0, paid = 0, cost = 0;
+    std::shared_ptr<const TaskPlan> plan{};  ///< of its auctioneer's group, or made from its latest call
+    std::map<AgentId, Ability> bids{};       ///< only those that do not follow from the bidder's declaration
+  };
+
+  void on_opened(const Event& event);
+  void on_declared(const Event& event);
+  std::shared_ptr<const TaskPlan> plan_of(const Key& key) const;
+  /// Nothing if the bidder cannot do the task.
+  std::optional<Ability> ability(AgentId auctioneer, const AuctionTerms& terms, const AuctionTask& task,
+                                 const Task& account, AgentId bidder) const;
+  bool is_eligible(const AuctionTerms& terms, const AuctionTask& task, AgentId bidder, const Ability& own) const;
+  /// The task's value by a scoring rule that is quasi-linear, and otherwise its reserve.
+  static Millionths worth(const AuctionTerms& terms, const ScoringRule& rule, const AuctionTask& task,
+                          const Ability& own);
+
+  const RunFacts facts_;
+  const AuctionTaskWork& work_;
+  std::map<AgentId, std::shared_ptr<const TaskPlan>> plans_;  ///< by the first agent of a group
+  std::map<AgentId, Bidder> bidders_;
+  std::map<Key, Task> tasks_;  ///< that had a call
+  std::map<AgentId, Millionths> earned_;
+  mutable std::optional<std::pair<Time, Balance>> total_;  ///< cached until the next event
+};
+
+}  // namespace conclave

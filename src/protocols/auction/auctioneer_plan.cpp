@@ -1,0 +1,33 @@
+// The tasks that the options of an auctioneer describe, for observers.
+
+#include <algorithm>
+
+#include "core/group_stack.hpp"
+#include "protocols/auction/auction_options.hpp"
+#include "words/auction/task_plan.hpp"
+
+namespace conclave {
+namespace {
+
+std::optional<TaskPlan> plan_of_auctioneers(const RunFacts& facts, const Group& group) {
+  const auto found = stack_options<AuctioneerOptions>(facts.estimate, group.name, group.protocol);
+  if (!found) return std::nullopt;
+  const auto waits = [first = found->plan(1).earliest](const TaskOptions& plan) {
+    return plan.due || plan.earliest != first;
+  };
+  const auto describe = [options = *found, draws = Stream(facts.seed, "tasks")](std::uint64_t number) {
+    const TaskOptions& plan = options.plan(number);
+    AuctionTask task = options.task(number, draws);
+    task.within = plan.given_within.value_or(Duration::max());  // the default excludes no bidder
+    if (plan.due) task.within = std::min(task.within, *plan.due - plan.earliest);
+    if (plan.calls) task.calls.emplace();
+    return task;
+  };
+  const bool sold_at_once = found->busy_wait == Duration::zero() && std::ranges::none_of(found->tasks, waits);
+  return TaskPlan{found->terms(), found->asked(facts.roster.whole()), sold_at_once ? found->lot : 1, describe};
+}
+
+const bool registered = declare_task_plan("auctioneer", &plan_of_auctioneers);
+
+}  // namespace
+}  // namespace conclave

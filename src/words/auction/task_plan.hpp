@@ -1,0 +1,32 @@
+// The tasks that a workload offers to an auctioneer. They follow from the scenario alone, so an observer also knows
+// those that never get a call for bids.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "words/auction/terms.hpp"
+
+namespace conclave {
+
+struct TaskPlan {
+  AuctionTerms terms;
+  std::vector<AgentRange> bidders;
+  /// A bidder can win only one of this many successive tasks. It is 1 if the tasks of a lot can wait for each other.
+  std::uint64_t lot = 1;
+  /// By number, from 1. Its `within` is the most time that the scenario allows for it.
+  std::function<AuctionTask(std::uint64_t number)> task;
+};
+
+using MakeTaskPlan = std::optional<TaskPlan> (*)(const RunFacts& facts, const Group& auctioneers);
+
+/// For a protocol to call before main().
+bool declare_task_plan(std::string_view protocol, MakeTaskPlan make);
+/// Nothing if the group's protocol declares no plan. Its tasks are then known only from their calls.
+std::optional<TaskPlan> task_plan(const RunFacts& facts, const Group& auctioneers);
+
+}  // namespace conclave
