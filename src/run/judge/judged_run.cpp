@@ -17,6 +17,7 @@
 #include "observe/fault_recorder.hpp"
 #include "observe/served_work.hpp"
 #include "observe/user_work.hpp"
+#include "observe/warm_up_reader.hpp"
 #include "observe/work_recorder.hpp"
 #include "run/causes/cause_tester.hpp"
 #include "run/judge/advisers.hpp"
@@ -96,6 +97,8 @@ NamedOutcomes make_outcomes(const Scenario& scenario, const RunFacts& facts, con
     Diagnostics none;
     outcomes.emplace_back(name, OutcomeCatalog::configure(name, Value(), none).make(facts));
     outcomes.back().second->set_result_detail(detail);
+    if (auto* reader = dynamic_cast<WarmUpReader*>(outcomes.back().second.get()); reader && scenario.over_time)
+      reader->set_warm_up_end(Time(scenario.over_time->after));
   }
   return outcomes;
 }
