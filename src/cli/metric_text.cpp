@@ -13,6 +13,13 @@ namespace conclave {
 
 namespace {
 
+/// A number without a unit shows its range instead, if it has a particular one.
+std::string unit_text(const MetricInfo& metric) {
+  if (metric.text) return {};
+  const std::string_view range = declared_range(metric.path);
+  return range.empty() ? unit_of_path(metric.path) : std::string(range);
+}
+
 /// A meaning that several paths share stands beside the first.
 template <class Selects>
 std::string metric_lines(const Selects& selects) {
@@ -20,7 +27,7 @@ std::string metric_lines(const Selects& selects) {
   std::string_view meaning;
   for (const MetricInfo& metric : all_metrics()) {
     if (!selects(metric)) continue;
-    text += fmt::format("  {:<42} {:<4} {}", metric.path, metric.text ? "" : unit_of_path(metric.path),
+    text += fmt::format("  {:<42} {:<4} {}", metric.path, unit_text(metric),
                         metric.meaning == meaning ? "" : metric.meaning);
     text.erase(text.find_last_not_of(' ') + 1) += '\n';
     meaning = metric.meaning;
@@ -39,7 +46,9 @@ std::string metric_overview() {
   return fmt::format(
       "{}\n{}\n\n{}\n",
       metric_lines([](const MetricInfo& metric) { return !metric.text && !metric.path.starts_with("outcome."); }),
-      paragraph(fmt::format("KIND is a kind of work: {}, or one of your own.", join_text(kinds, ", "))),
+      paragraph(fmt::format("KIND is a kind of work: {}, or one of your own. `0..1` marks a share, `sum` a sum of "
+                            "shares, and `+/-` a number that can be negative.",
+                            join_text(kinds, ", "))),
       paragraph(
           fmt::format("`conclave explain outcome.NAME` lists the results of a family: {}. A function reduces a list to "
                       "one number, for example `p99(outcome.consensus.rounds[].latency_ns)`.",

@@ -15,7 +15,7 @@ std::vector<ResultKeys> performance_keys() {
       {summary_keys("latency_ns"), "latency of the measured work, from its offer to its completion"},
       {"latency_histogram[]{up_to_ns count}", "the same latencies in buckets, if a sweep has this list as a metric"},
       {"completed_per_s", "throughput"},
-      {"completed_share", "completed units, as a share of those offered"},
+      {"completed_share%", "completed units, as a share of those offered"},
       {"messages_per_unit", "messages sent in the period of the work, per completed unit"},
       {"bytes_per_unit", "bytes sent in the period of the work, per completed unit"},
       {"cost_per_unit", "cost of all model calls, per completed unit"},
@@ -80,11 +80,11 @@ std::vector<ResultKeys> network_keys() {
       {"waited_ns{to_be_handled}", "mean time that an input waited for a busy agent"},
       {"latency_ns{quantiles_within$}", "error bound of these percentiles"},
       {"messages_by_kind{NAME}", "messages sent of one kind"},
-      {"hosts[]{host$ agents sending receiving handling computing waited_ns}", "utilisation of the busiest hosts"},
+      {"hosts[]{host$ agents sending+ receiving+ handling+ computing% waited_ns}", "utilisation of the busiest hosts"},
       {"hosts[]{computing_ns}", "core time of a host's computations in the whole run, at its full speed"},
       {"period{from_ns until_ns estimated}", "the period of all utilisations: from the first offer to the last work"},
       {"energy{joules hosts[]{host$ joules}}", "energy in that period, of the hosts that have wattages"},
-      {"links[]{link$ mean peak}", "utilisation of the busiest core links"},
+      {"links[]{link$ mean+ peak+}", "utilisation of the busiest core links"},
   };
 }
 
@@ -123,8 +123,8 @@ std::vector<ResultKeys> disk_keys() {
       {"blocked_ns", "total time that stalls blocked the syncs of the most affected disk"},
       {"messages_held", "messages that waited behind a barrier; a broadcast counts once"},
       {"recoveries", "restarts from a disk"},
-      {"utilisation", "share of the period in which the busiest disk was syncing"},
-      {"utilisation_under_load", "highest share of the time with open work in which a disk synced"},
+      {"utilisation%", "share of the period in which the busiest disk was syncing"},
+      {"utilisation_under_load%", "highest share of the time with open work in which a disk synced"},
       {"sync_ns{quantiles_within$} wait_ns{quantiles_within$}", "error bound of these percentiles"},
       {"busiest$ bottleneck", "the busiest disk, and whether it is the bottleneck"},
   };

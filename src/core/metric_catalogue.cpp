@@ -6,6 +6,7 @@
 #include <array>
 #include <utility>
 
+#include "core/assert.hpp"
 #include "core/diagnostics.hpp"
 #include "core/quantity.hpp"
 #include "core/result_detail.hpp"
@@ -29,6 +30,7 @@ struct ResultNode {
   std::string name;
   std::string_view meaning{};
   bool text = false;
+  std::string_view range{};
   std::vector<ResultNode> children{};
 
   bool is_placeholder() const { return name.front() >= 'A' && name.front() <= 'Z'; }
@@ -55,11 +57,12 @@ struct ResultNode {
     };
     while (!keys.empty() && !take("}")) {
       if (take(" ")) continue;
-      ResultNode* node = &child(keys.substr(0, keys.find_first_of(" {}[$")));
+      ResultNode* node = &child(keys.substr(0, keys.find_first_of(" {}[$%+~")));
       take(node->name);
       if (take(kListEntry)) node = &node->child(kListEntry);
       node->meaning = their_meaning;
       node->text = take("$");
+      node->range = take("%") ? "0..1" : take("+") ? "sum" : take("~") ? "+/-" : "";
       if (take("{")) keys = node->add(keys, their_meaning);
     }
     return keys;
@@ -184,6 +187,17 @@ std::vector<MetricInfo> all_metrics() {
   std::vector<MetricInfo> all;
   result_tree().list("", all);
   return all;
+}
+
+std::string_view declared_range(std::string_view path) {
+  const ResultNode* node = &result_tree();
+  while (!path.empty()) {
+    if (path.starts_with('.')) path.remove_prefix(1);
+    node = node->find(path.substr(0, path.find_first_of(".[", 1)));
+    CONCLAVE_ASSERT(node != nullptr);
+    path.remove_prefix(node->name.size());
+  }
+  return node->range;
 }
 
 bool ResultLookup::is_below(std::string_view prefix) const {

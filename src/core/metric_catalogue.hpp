@@ -13,6 +13,8 @@ namespace conclave {
 ///
 ///   a{b c}   an object, or with `a[]` a list of objects
 ///   a$       a text
+///   a%       a share from 0 to 1; `a+` is a sum of such shares
+///   a~       a number that can be negative, unlike all others
 ///   a{...}   anything below `a`
 ///   NAME     in capitals: any name; KIND is a kind of work
 struct ResultKeys {
@@ -48,6 +50,9 @@ struct MetricInfo {
 };
 /// In the order of their declaration.
 std::vector<MetricInfo> all_metrics();
+/// `0..1` for a share, `sum` for a sum of shares, `+/-` for a signed number, and otherwise empty. Requires a path of
+/// all_metrics().
+std::string_view declared_range(std::string_view path);
 
 /// What the catalogue knows of a path as trace/result_path.hpp reads it.
 struct ResultLookup {

@@ -29,13 +29,14 @@ std::vector<ResultKeys> consensus_result_keys() {
        "leaders of a DAG that were committed or skipped"},
       {summary_keys("round_latency_ns"), "time from a slot's proposal to its decision"},
       {"rounds[]{round_id group proposal proposer proposed_at_ns view requests participants[] phases{NAME} "
-       "refused[]{reason replicas} consensus_reached decision latency_ns confidence failed_in reason "
+       "refused[]{reason replicas} consensus_reached decision latency_ns confidence% failed_in reason "
        "decisions[]{decision by[]} " +
            detected + "}",
        "each slot"},
       {"timers[]{option value_ns expiries stalls waited_ns}", "time spent waiting for each timer"},
-      {"accusations recall " + detected, "detection of Byzantine replicas"},
-      {"stake{GROUP{total quorum tolerated witness faulty faulty_share byzantine byzantine_share accused accused_share "
+      {"accusations recall% " + detected, "detection of Byzantine replicas"},
+      {"stake{GROUP{total quorum tolerated witness faulty faulty_share% byzantine byzantine_share% accused "
+       "accused_share% "
        "weights[]}}",
        "stake of a group, and its thresholds"},
       {"changes[]{group change added[] removed[] reweighted[] awaits[] total quorum at_ns slot latency_ns}",
@@ -53,29 +54,29 @@ std::vector<ResultKeys> broadcast_result_keys() {
 }
 
 std::vector<ResultKeys> auction_result_keys() {
-  const std::string criteria = "{cost quality performance reliability innovation completion}";
+  const std::string criteria = "{cost~ quality~ performance~ reliability~ innovation~ completion~}";
   return {
       {"auctions_total tasks done failed open awards", "auctions, their tasks and awards"},
       {"withdrawn", "tasks that their seller no longer wanted"},
       {"busy_ns executions[]{auctioneer task member started_ns ended_ns end cores busy_ns}", "the bidders' executions"},
       {"phantoms executed_twice missed cut_off bids_late", "anomalies of awards and bids"},
-      {"paid cost kept earned{AGENT}", "payments, costs and earnings"},
-      {"welfare optimum optimum_of_bids shortfall gap", "welfare against the optimal assignment"},
+      {"paid cost kept~ earned{AGENT~}", "payments, costs and earnings"},
+      {"welfare~ optimum optimum_is_bound optimum_of_bids shortfall gap", "welfare against its upper bound"},
       {"waste{accusations repeated_calls fallback_awards repeated_executions unpaid_executions unpaid_ns idle_bidders "
        "makespan_ns makespan_lower_bound_ns work_lower_bound_ns}",
        "wasted work and time"},
       {"contract_ends{REASON}", "contracts, by how they ended"},
       {"time_to_award_median_ns", "median time to an award"},
       {"auctions[]{auction_id auctioneer mechanism scoring opened_at_ns deadline_ns asked bids_taken bids_late cost "
-       "kept welfare optimum optimum_of_bids shortfall gap weights" +
+       "kept~ welfare~ optimum optimum_of_bids shortfall gap weights" +
            criteria + "}",
        "each auction"},
       {"auctions[]{tasks[]{task name requirements{operations input_bytes result_bytes reserve quality_least within_ns} "
-       "awards winner score payment reason risk risk_factors{failure quality_shortfall performance_shortfall} "
+       "awards winner score~ payment reason risk risk_factors{failure% quality_shortfall~ performance_shortfall~} "
        "work[]{bidder from_ns begun_ns to_ns executed} status paid closed_at_ns why able}}",
        "each task of an auction"},
-      {"auctions[]{bids[]{task bidder price risk score infeasible assessment{contracts quality_calibration "
-       "performance_calibration reliability failure risk} measured" +
+      {"auctions[]{bids[]{task bidder price risk score~ infeasible assessment{contracts quality_calibration "
+       "performance_calibration reliability% failure% risk} measured" +
            criteria + " scores" + criteria + "}}",
        "each bid of an auction"},
       {"definitions{NAME$}", "how these figures are counted"},
@@ -87,7 +88,7 @@ std::vector<ResultKeys> bundles_result_keys() {
       {"tasks taken taken_twice done reallocated repeated_executions", "tasks of CBBA"},
       {"busy_ns executions[]{task member started_ns ended_ns end cores busy_ns}", "the executions that compute"},
       {"agents agreed rounds", "agreement on the bundles"},
-      {"value done_value optimum gap done_gap", "value against the optimal assignment"},
+      {"value done_value optimum gap% done_gap%", "value against the optimal assignment"},
       {"bundles[]{agent agreed tasks[] work[]{task from_ns to_ns executed} rounds}", "each agent's bundle"},
   };
 }
@@ -105,7 +106,7 @@ std::vector<ResultKeys> hierarchy_result_keys() {
        "finished_ns}}",
        "a job's execution"},
       {"structure{" + event + " structure members managers levels span reason quicker}", "the reporting structure"},
-      {"assigned assignment_efficiency unassigned_agents[] assignments[]{role position agent suitability confidence "
+      {"assigned assignment_efficiency% unassigned_agents[] assignments[]{role position agent suitability confidence "
        "expected adaptations[]{skill has needs slowdown}} unassigned_roles[]{" +
            event + " role count criticality reason fallback}",
        "assignment of roles"},
@@ -114,7 +115,7 @@ std::vector<ResultKeys> hierarchy_result_keys() {
        "each member"},
       {"busy_ns executions[]{job task member started_ns ended_ns end cores busy_ns}", "each execution of a task"},
       {"job_ends{offered completed failed cancelled expired refused open}", "the jobs, by how they ended"},
-      {"deadlines{jobs met met_share met_per_s}", "jobs that had a deadline, and those that completed by then"},
+      {"deadlines{jobs met met_share% met_per_s}", "jobs that had a deadline, and those that completed by then"},
       {"coordination{NAME$}", "the settings that decide how the members coordinate, with derived values"},
       {"designs places_taken places_shared_ns stale_refused reorganisations hand_over{messages bytes downtime_ns}",
        "changes of the structure"},
@@ -123,7 +124,7 @@ std::vector<ResultKeys> hierarchy_result_keys() {
       {"waste{accusations false_accusations repeated_executions repeated_ns unplaced_members fallbacks job makespan_ns "
        "makespan_lower_bound_ns dropped_ns recalled_ns crashed_ns}",
        "wasted work and time"},
-      {"load_distribution{workers idle busy_share busy_mean_ns busy_median_ns busy_least_ns busy_most_ns}",
+      {"load_distribution{workers idle busy_share% busy_mean_ns busy_median_ns busy_least_ns busy_most_ns}",
        "load of the workers"},
       {"changes{created reviews failed_attempts rejections preemptions stopped_by_limit}", "changes of running jobs"},
       {"definitions{NAME$}", "how these figures are counted"},
@@ -172,7 +173,7 @@ std::vector<ResultKeys> delivery_result_keys() {
 std::vector<ResultKeys> gossip_result_keys() {
   const std::string times = "{count least mean median p95 p99 worst}";
   return {
-      {"messages complete coverage coverage_least receivers{live reached down caught_up}",
+      {"messages complete coverage% coverage_least% receivers{live reached down caught_up}",
        "publications and their coverage"},
       {"time_to_50_ns" + times + " time_to_90_ns" + times + " time_to_99_ns" + times + " time_to_100_ns" + times,
        "time to reach a percentage of the receivers"},
@@ -181,8 +182,8 @@ std::vector<ResultKeys> gossip_result_keys() {
        "receipts and their redundancy"},
       {"payload_copies payload_bytes control_messages control_bytes control_by_kind{NAME{messages bytes}}",
        "payload and control traffic"},
-      {"coverage_over_time[]{after_ns coverage}", "coverage against the time since publication"},
-      {"by_message[]{origin kind published_ns live reached coverage time_to_50_ns time_to_90_ns time_to_99_ns "
+      {"coverage_over_time[]{after_ns coverage%}", "coverage against the time since publication"},
+      {"by_message[]{origin kind published_ns live reached coverage% time_to_50_ns time_to_90_ns time_to_99_ns "
        "time_to_100_ns last_receipt_ns hops_most duplicates redundancy payload_copies payload_bytes}",
        "each publication"},
       {"definitions{NAME$}", "how these figures are counted"},
@@ -221,7 +222,7 @@ std::vector<ResultKeys> movement_result_keys() {
   return {
       {"period_ns distance{total mean max} agents[]{agent distance}", "the period, and the distance travelled in it"},
       {"transmissions copies out_of_range", "send calls, and their receivers in and out of range"},
-      {"degree connected_pairs samples[]{time_ns degree connected_pairs}",
+      {"degree connected_pairs% samples[]{time_ns degree connected_pairs%}",
        "agents in range, and the share of pairs that a path connects"},
   };
 }
@@ -269,9 +270,10 @@ std::vector<ResultKeys> models_result_keys() {
        "conversations, and why they failed"},
       {summary_keys("latency_ns") + " " + summary_keys("waiting_ns") + " " + summary_keys("call_latency_ns"),
        "latency of conversations, their wait, and latency of calls"},
-      {"answers{results distinct_tasks correct accepted_wrong undecided unfinished accuracy accuracy_low accuracy_high "
-       "accuracy_of_accepted single_agent_accuracy cost_per_correct reviews{accepted_right accepted_wrong "
-       "rejected_right rejected_wrong} by_model[]{model kind answers right input_accuracy} definitions{NAME$}}",
+      {"answers{results distinct_tasks correct accepted_wrong undecided unfinished accuracy% accuracy_low% "
+       "accuracy_high% "
+       "accuracy_of_accepted% single_agent_accuracy% cost_per_correct reviews{accepted_right accepted_wrong "
+       "rejected_right rejected_wrong} by_model[]{model kind answers right input_accuracy%} definitions{NAME$}}",
        "correctness of results"},
       {"purposes{NAME{conversations cost tokens{input cached output}}}", "usage by purpose"},
       {"providers{GROUP{" + usage + " models{MODEL{" + usage + " " + summary_keys("call_latency_ns") + "}}}}",

@@ -1,32 +1,88 @@
 """`outcome.auction`, by "Results" in docs/auctions.md and docs/reference/auction-rules.md."""
 
 import collections
+import math
 
-from .recorded_run import Between, first, grouped, last
+from .recorded_run import Between, Event, first, grouped, last, nanoseconds
 
 MILLION = 10**6
+COST, QUALITY, PERFORMANCE = range(3)
+LOT_SOLVED_MOST = 8
+
+
+def worth(task, bid):
+    if "quasi_linear" not in task["call"].terms["scoring"]:
+        return task["reserve"]
+    return sum(each["worth"] * ({QUALITY: bid.quality, PERFORMANCE: bid.performance}.get(each["of"], each["least"]) / MILLION)
+               ** (0.5 if each["curve"] else 1) for each in task["call"].terms["criteria"] if each["of"] != COST)
 
 
 def money(run, tasks):
-    costs, earned = {}, collections.Counter()
-    for each in run.events("bid_placed", "task_left", "bidder_paid"):
-        if each.name == "bid_placed":
-            costs[each.by, each.auctioneer, each.task] = each.cost
-        elif each.name == "bidder_paid":
-            earned[run.names[each.bidder]] += each.amount / MILLION
-        elif each.executed:
-            earned[run.names[each.by]] -= costs[each.by, each.auctioneer, each.task] / MILLION
-    paid = sum(each.amount for each in run.events("bidder_paid")) / MILLION
-    kept = sum(tasks[each.by, each.task]["reserve"] for each in run.events("task_closed") if each.done) / MILLION - paid
+    bids, earned = last(run.events("bid_placed"), "auctioneer", "task", "by"), collections.Counter()
+    for each in run.events("bidder_paid"):
+        earned[run.names[each.bidder]] += each.amount / MILLION
+    paid = sum(earned.values())
+    for each in run.events("task_left"):
+        earned[run.names[each.by]] -= each.executed * bids[each.auctioneer, each.task, each.by].cost / MILLION
+    kept = sum(round(worth(tasks[each.by, each.task], bids[each.by, each.task, each.bidder]))
+               for each in run.events("task_closed") if each.done) / MILLION - paid
     return {"paid": paid, "earned": earned, "kept": kept, "welfare": kept + sum(earned.values())}
 
 
-def optimum(run, tasks):
-    """The trace has a sampled cost only if its bidder has bid, so the others give a range."""
+def offered_lots(run, tasks):
+    """Each is a list of an auctioneer, a number, a task and its options. A task without a call is like the first of its row."""
+    for seller in run.running("auctioneer"):
+        options = run.group(seller)["auctioneer"]
+        rows = options["tasks"] if isinstance(options["tasks"], list) else [{}]
+        divisible = any("due" in row or row.get("earliest") != rows[0].get("earliest") for row in rows)
+        size = 1 if divisible or nanoseconds(options.get("busy_wait", "0s")) else options["lot"]
+        offered = [(seller, at + 1, tasks.get((seller, at + 1)) or tasks[seller, at % len(rows) + 1], rows[at % len(rows)])
+                   for at in range(len(run.offers(seller)) * options["lot"])]
+        yield from (offered[at:at + size] for at in range(0, len(offered), size))
+    withdrawn = {(each.by, each.task) for each in run.events("task_closed") if "withdrawn" in each.reason}
+    yield from ([(*key, tasks[key], {})] for key in tasks.keys() - withdrawn if key[0] not in run.running("auctioneer"))
+
+
+def gains(run, bids, abilities, seller, number, task, row):
+    """By eligible bidder. The trace has a sampled cost only if its bidder has bid, so the others give a range."""
+    limit = min([math.inf] + [nanoseconds(row[key]) for key in ("within", "due") if key in row])
+    for asked in task["call"].bidders:
+        for bidder in abilities.keys() & range(asked["first"], asked["first"] + asked["count"]):
+            own, options = bids.get((seller, number, bidder), abilities[bidder]), run.group(bidder)["bidder"]
+            promise = task["operations"] * 1e9 / own.performance * options["slack"] + nanoseconds(options["margin"])
+            if own.quality < task["quality_least"] or promise > limit:
+                continue
+            if "cost" in own:
+                costs = own.cost, own.cost
+            else:
+                costs = (math.inf, 0) if own.known["costs"] or own.place else (own.cost_most, own.cost_least)
+            yield bidder, [round(worth(task, own)) - cost for cost in costs]
+
+
+def best_assignment(lot, side):
+    """Over all subsets of the tasks. A larger lot gets only bounds."""
+    if len(lot) > LOT_SOLVED_MOST:
+        return side * sum(best_assignment([task], side) for task in lot)
+    best = {0: 0}
+    for bidder in set().union(*lot):
+        for taken, total in list(best.items()):
+            for at, task in enumerate(lot):
+                if bidder in task and not taken >> at & 1:
+                    best[taken | 1 << at] = max(best.get(taken | 1 << at, 0), total + task[bidder][side])
+    return max(best.values())
+
+
+def benchmark(run, tasks, welfare):
     bids, abilities = last(run.events("bid_placed"), "auctioneer", "task", "by"), last(run.events("bidder_ability"), "by")
-    return Between(*(sum(max([0] + [task["reserve"] - (bids[(*key, bidder)].cost if (*key, bidder) in bids else ability[limit])
-                                    for bidder, ability in abilities.items() if ability.quality >= task["quality_least"]])
-                         for key, task in tasks.items()) / MILLION for limit in ("cost_most", "cost_least")))
+    lots = [{each[:2]: dict(gains(run, bids, abilities, *each)) for each in lot} for lot in offered_lots(run, tasks)]
+    failed = {(each.by, each.task) for each in run.events("task_closed") if not each.done}
+    bounds = [max(welfare, sum(best_assignment(lot.values(), side) for lot in lots) / MILLION) for side in (0, 1)]
+    found = {"optimum": Between(*bounds), "shortfall": Between(*(bound - welfare for bound in bounds)),
+             "missed": Between(*(sum(best_assignment([lot[key]], side) > 0 for lot in lots for key in lot.keys() & failed)
+                                 for side in (0, 1)))}
+    if bounds[1] > 0:
+        found["gap"] = Between(*sorted(1 - welfare / max(bound, 1 / MILLION) for bound in bounds))
+    return found
 
 
 def auctions(run):
@@ -57,17 +113,35 @@ def auctions(run):
              "bids": [bid_entry(call, bid) for bid in bids[call.by, call.auction]]} for call in run.events("auction_opened")]
 
 
-def waste(run, tasks):
-    # A task without operations is executed at once, and has no `task_begun`.
-    executions = run.events("task_begun") + [each for each in run.events("task_left") if each.executed
-                                             and not tasks[each.auctioneer, each.task]["operations"]
-                                             and "calls" not in tasks[each.auctioneer, each.task]]
-    paid = collections.Counter((each.by, each.task, each.bidder) for each in run.events("bidder_paid"))
+def executions(run):
+    """Each with the time `until` which it ran, and whether it was `executed`. A task without operations has no `task_begun`."""
+    running, found = {}, []
+    for each in run.events("task_begun", "task_left"):
+        key = each.by, each.auctioneer, each.task
+        if each.name == "task_begun" or each.executed and key not in running:
+            running[key] = Event(each, executed=False, until=run.end)
+            found.append(running[key])
+        if each.name == "task_left" and key in running:
+            running.pop(key).update(executed=each.executed, until=each.t)
+    return found
+
+
+def unpaid_executions(run, started):
+    closed = last(run.events("task_closed"), "by", "task")
+    for key, own in grouped(started, "auctioneer", "task").items():
+        if key in closed:
+            paid = next((each for each in own if each.executed and closed[key].done and each.by == closed[key].bidder), None)
+            yield from (Event(each, phantom=each.executed and "withdrawn" not in closed[key].reason)
+                        for each in own if each is not paid)
+        else:
+            yield from (Event(each, phantom=False) for each in (own if run.ends_down(key[0]) else own[:-1]))
+
+
+def waste(run, tasks, started, unpaid):
     awards = run.events("task_awarded")
     found = {"repeated_calls": len(run.events("task_put_off")), "fallback_awards": len(awards) - len(first(awards, "by", "task")),
-             "repeated_executions": len(executions) - len(first(executions, "auctioneer", "task")),
-             "unpaid_executions": sum((collections.Counter((each.auctioneer, each.task, each.by) for each in executions)
-                                       - paid).values()),
+             "repeated_executions": len(started) - len(first(started, "auctioneer", "task")), "unpaid_executions": len(unpaid),
+             "unpaid_ns": Between(0, sum(each.until - each.t + 1 for each in unpaid)),  # shared cores make it less
              "accusations": len(run.events("accused")),
              "idle_bidders": len(first(run.events("bidder_ability"), "by").keys() - first(run.events("task_held"), "by").keys())}
     if done := [each for each in run.events("task_closed") if each.done and tasks[each.by, each.task]["operations"]]:
@@ -76,20 +150,14 @@ def waste(run, tasks):
     return found
 
 
-def phantoms(run):
-    executed = collections.Counter((each.auctioneer, each.task, each.by) for each in run.events("task_left") if each.executed)
-    ends = grouped(run.events("contract_ended"), "by", "task", "bidder")
-    return sum(min(count - sum(each.end == 0 for each in ends[key]), sum(each.end != 0 for each in ends[key]))
-               for key, count in executed.items())
-
-
 def figures(run):
     tasks = {(call.by, task["number"]): {**task, "call": call} for call in reversed(run.events("auction_opened"))
              for task in call.tasks}
-    found = {**money(run, tasks), "optimum": optimum(run, tasks), "auctions": auctions(run), "waste": waste(run, tasks),
-             "phantoms": phantoms(run), "cut_off": len(run.events("prices_cut_off")),
+    started = executions(run)
+    unpaid = list(unpaid_executions(run, started))
+    found = {**money(run, tasks), "auctions": auctions(run), "waste": waste(run, tasks, started, unpaid),
+             "phantoms": sum(each.phantom for each in unpaid), "cut_off": len(run.events("prices_cut_off")),
              "bids_late": sum(each.reason in ("after the deadline", "the auction is over") and each.bidder not in run.byzantine
                               for each in run.events("bid_refused"))}
-    if found["optimum"].least > 0:
-        found["gap"] = Between(*sorted(1 - found["welfare"] / bound for bound in found["optimum"]))
+    found.update(benchmark(run, tasks, found["welfare"]))
     return found

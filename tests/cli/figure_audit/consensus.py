@@ -1,9 +1,11 @@
 """`outcome.consensus`, by "Rounds" and "Evidence" in docs/reference/consensus-rules.md."""
 
+import collections
 import itertools
 
-from .recorded_run import first, grouped
+from .recorded_run import first, grouped, median
 
+NOBODY = 2**32 - 1
 OFFENCES = ("invalid signature", "inconsistent attestation", "equivocation", "replay", "bad view", "bad sequence",
             "invalid proposal", "invalid certificate")
 
@@ -16,8 +18,8 @@ def ranges(run, agents):
 
 def slot(run, events):
     decisions = [each for each in events if each.name == "decided"]
-    figures = {"round_id": events[0].sequence, "consensus_reached": bool(decisions),
-               "participants": ranges(run, {each.by for each in events if each.name == "voted"})}
+    figures = {"group": run.group(events[0].by)["group"], "round_id": events[0].sequence, "consensus_reached": bool(decisions),
+               "participants": ranges(run, {each.by for each in decisions})}
     if decisions:
         agreeing = {each.by for each in decisions if each.digest == decisions[0].digest}
         live = {agent for agent in run.peers(events[0].by) if agent not in run.byzantine and not run.ends_down(agent)}
@@ -25,14 +27,33 @@ def slot(run, events):
     return figures
 
 
+def leader_slots(run):
+    decisions = {(run.peers(each.by), each.sequence): each for each in reversed(run.honest("dag_leader_decided"))}
+    counts = collections.Counter((each.committed, each.direct) for each in decisions.values())
+    return {"leader_slots": {name: {"direct": counts[how, True], "indirect": counts[how, False],
+                                    "total": counts[how, True] + counts[how, False]}
+                             for name, how in (("committed", True), ("skipped", False))}} if decisions else {}
+
+
+def client_times(run):
+    """A client numbers its requests in its own way, so the nth that it sends is taken for the nth that it was offered."""
+    completed, waits, latencies = first(run.honest("request_completed"), "by", "request"), [0], {True: [], False: []}
+    for client, issued in grouped(first(run.honest("request_issued"), "by", "request").values(), "by").items():
+        for offered, each in zip(run.offers(client), issued):
+            if end := completed.get((client, each.request)):
+                waits.append(each.t - offered)
+                latencies[each.read_only].append(end.t - offered)
+    return {"_client_wait": max(waits), "_read_latency": median(latencies[True]), "_write_latency": median(latencies[False])}
+
+
 def figures(run):
-    events = run.honest("proposed", "proposal_refused", "voted", "certified", "decided")
+    events = [each for each in run.events("proposed") + run.honest("proposal_refused", "phase_timed_out", "decided") if each.sequence]
     for each in events:
         each["group"] = run.peers(each.by).start
     slots = [found for _, found in sorted(grouped(events, "group", "sequence").items())]
     rounds = [slot(run, found) for found in slots]
     return {"rounds": rounds, "rounds_total": len(rounds), "rounds_decided": sum(each["consensus_reached"] for each in rounds),
-            "highest_view": max((each.view for each in run.honest("view_entered")), default=0),
-            "byzantine_detected": [{"agent": run.names[agent], "type": OFFENCES[offence]}
-                                   for agent, offence in first(run.honest("accused"), "accused", "offence")],
+            "highest_view": max((each.view for each in run.honest("view_entered") if each.leader != NOBODY), default=0),
+            "byzantine_detected": [{"agent": run.names[each.accused], "type": OFFENCES[each.offence]} for each in run.honest("accused")],
+            **leader_slots(run), **client_times(run),
             "_conflicts": sum(len({each.digest for each in found if each.name == "decided"}) > 1 for found in slots)}

@@ -1,56 +1,129 @@
 """`outcome.hierarchy`, by "Results" and "Jobs that end early" in docs/reference/hierarchy-rules.md."""
 
 import collections
+import math
 import statistics
 
-import trace_recount
+from trace_recount import Unit, period
 
-from .recorded_run import Between, first, grouped, last, nanoseconds, overlap
+from .recorded_run import Between, Event, first, grouped, last, median, nanoseconds, overlap
+
+REMOVALS = ("somebody is silent", "somebody is too slow", "somebody has lied")
 
 
 def job_units(run):
-    ends = first(run.events("job_accepted", "job_stopped"), "job")
-    return {job: trace_recount.Unit(each.t, None, *((None, "open") if job not in ends else
-                                                    (ends[job].t, "completed" if ends[job].get("failed") == 0 else "failed")))
-            for job, each in first(run.events("job_submitted"), "job").items()}
+    ends, units = first(run.events("job_accepted", "job_stopped"), "job"), {}
+    for owner in run.running("job_owner"):
+        for job, offered in enumerate(run.offers(owner), owner << 32 | 1):
+            if end := ends.get(job):
+                units[job] = Unit(offered, None, end.t, "completed" if end.get("failed") == 0 and end.sound else "failed")
+            elif run.ends_down(owner):
+                units[job] = Unit(offered, None, max(offered, run.down[owner][-1][0]), "failed")
+            else:
+                units[job] = Unit(offered, None, None, "open")
+    return units
 
 
 def deadlines(run, units):
+    """Of owners that all have a deadline."""
     due = {each.job: each.t + each.within for each in run.events("job_due")}
     met = [units[job].ended for job in due if units[job].state == "completed" and units[job].ended <= due[job]]
-    cancelled = {each.job for each in run.events("job_stopped") if each.reason == "cancelled" and each.t < due.get(each.job, 0)}
-    counted = sum(job not in cancelled and (units[job].ended is not None or due[job] <= run.end) for job in due)
+    cancelled = {each.job for each in run.events("job_stopped") if each.reason == "cancelled" and each.t < due[each.job]}
+    counted = sum(job not in cancelled and (unit.ended is not None or due[job] <= run.end) for job, unit in units.items())
     workloads = [run.group(owner)["workload"] for owner in run.running("job_owner")]
     starts = [nanoseconds(each.get("start", "0s")) for each in workloads]
     lengths = [nanoseconds(each["duration"]) if "duration" in each else each["requests"] * nanoseconds(each["every"])
                for each in workloads]
-    start, stop = trace_recount.period(units.values(), run.end, (min(starts), max(map(sum, zip(starts, lengths)))), run.warm_up)
+    start, stop = period(units.values(), run.end, (min(starts), max(map(sum, zip(starts, lengths)))), run.warm_up)
     return {"jobs": counted, "met": len(met), "met_share": len(met) / counted,
             "met_per_s": sum(start <= time <= stop for time in met) * 1e9 / (stop - start)}
 
 
 def executions(run):
-    """Each `task_started`, with its end `until` and its time `busy`."""
-    ends = grouped(run.events("task_finished", "task_stopped"), "by", "job", "task")
+    """Each `task_started`, with its end `until`, whether it `finished`, and the times `off` in which it could not compute."""
+    later = grouped(run.events("task_finished", "task_stopped", "task_preempted", "task_resumed"), "by", "job", "task")
     for each in run.events("task_started"):
-        each["until"] = min([end.t for end in ends[each.by, each.job, each.task] if end.line > each.line]
-                            + [since for since, _ in run.down[each.by] if since >= each.t] + [run.end])
-        each["busy"] = each.until - each.t - overlap(run.paused[each.by], each.t, each.until)
-        yield each
+        own = [event for event in later[each.by, each.job, each.task] if event.line > each.line]
+        times = {name: [event.t for event in own if event.name == f"task_{name}"]
+                 for name in ("finished", "stopped", "preempted", "resumed")}
+        until = min(times["finished"] + times["stopped"] + [since for since, _ in run.down[each.by] if since >= each.t] + [run.end])
+        yield Event(each, until=until, finished=until in times["finished"],
+                    off=run.paused[each.by] + list(zip(times["preempted"], times["resumed"] + [until])))
+
+
+def busy(started, stop=math.inf):
+    return sum(max(0, min(each.until, stop) - each.t) - overlap(each.off, each.t, min(each.until, stop)) for each in started)
+
+
+def computed(run, time):
+    """The trace shows how long a task was held. That is its core time only on an honest member with a plain host of its own."""
+    exact = (run.scenario["platform"].get("star", {}).get("hosts", 0) >= len(run.names)
+             and not any(each.behaviour == "claim_and_idle" for each in run.events("fault_injected"))
+             and not any(nanoseconds(each.get("handling", "0s")) for each in run.scenario["agents"]))
+    return Between(0.999 * time if exact else 0, time + 1000)  # signatures take a little time
+
+
+def is_worker(role):
+    return not role.role.startswith(("root", "manager"))
+
+
+def tenures(run):
+    """Each `role_assigned`, with the time `until` which it held: a redesign, the holder's next role, or its removal.
+
+    A member that starts a task without a worker's role counts as a worker in the same way, with the role "".
+    """
+    held, found, terms = [], [], collections.Counter()
+    for each in run.events("structure_designed", "role_assigned", "reorganised", "member_joined", "task_started"):
+        team = run.peers(each.by)
+        if each.name == "member_joined":
+            terms[team] = max(terms[team], each.epoch["term"])
+            earlier = [role for role in found if role.holder == each.by and role.role][-1:]
+            if earlier and earlier[0].get("removed_in", math.inf) < terms[team]:  # the new root has not heard of it
+                held.append(Event(earlier[0], t=each.t, until=math.inf, removed_in=math.inf))
+                found.append(held[-1])
+        if each.name == "task_started" and not any(role.holder == each.by and is_worker(role) for role in held):
+            held.append(Event(each, holder=each.by, role="", epoch=None, until=math.inf))
+            found.append(held[-1])
+        if each.name in ("member_joined", "task_started") or each.epoch["term"] < terms[team]:
+            continue
+        for role in held:
+            if (run.peers(role.by) == team if each.name == "structure_designed" else
+                    role.holder == each.holder and role.epoch != each.epoch if each.name == "role_assigned" else
+                    role.holder == each.about and each.reason in REMOVALS):
+                role.update(until=each.t, removed_in=each.epoch["term"] if each.name == "reorganised" else math.inf)
+        held = [role for role in held if role.until == math.inf]
+        if each.name == "role_assigned":
+            held.append(Event(each, until=math.inf))
+            found.append(held[-1])
+    return found
 
 
 def load(run, units, started):
+    """Of tasks with one core."""
     start, stop = min(unit.offered for unit in units.values()), max(unit.ended or run.last_event for unit in units.values())
-    busy = collections.Counter()
-    for each in started:
-        busy[each.by] += each.busy
-    workers = set(busy) | {agent for agent, each in last(run.events("member_joined"), "by").items() if not each.reports}
-    present = sum(stop - start - overlap(run.down[agent] + run.paused[agent], start, stop) for agent in workers)
-    times = [busy[agent] for agent in workers]
-    return {"profiles": [{"agent": run.names[agent], "busy_ns": busy[agent]} for agent in run.running("hierarchy_member")],
-            "load_distribution": {"workers": len(workers), "idle": times.count(0), "busy_share": sum(times) / present,
-                                  "busy_mean_ns": statistics.mean(times), "busy_median_ns": statistics.median(times),
-                                  "busy_least_ns": min(times), "busy_most_ns": max(times)}}
+    own = grouped(started, "by")
+    roles = grouped(filter(is_worker, tenures(run)), "holder")
+    workers, capacity = own.keys() | roles.keys(), 0
+    for agent in workers:
+        absent = run.down[agent] + run.paused[agent]
+        present = [(each.t, each.until) for each in roles[agent] + own[agent]]
+        cores = run.scenario["platform"]["star"]["cores"] if run.group(agent)["hierarchy_member"]["all_cores"] else 1
+        capacity += cores * (overlap(present + absent, start, stop) - overlap(absent, start, stop))
+    times, share = [busy(own[agent]) for agent in workers], busy(started, stop) / capacity
+    return {"profiles": [{"agent": run.names[agent], "busy_ns": computed(run, busy(own[agent]))}
+                         for agent in run.running("hierarchy_member")],
+            "load_distribution": {"workers": len(workers), "busy_share": Between(share - 0.001, share),
+                                  "idle": Between(times.count(0), sum(computed(run, each).least == 0 for each in times)),
+                                  "busy_mean_ns": computed(run, statistics.fmean(times)), "busy_median_ns": computed(run, median(times)),
+                                  "busy_least_ns": computed(run, min(times)), "busy_most_ns": computed(run, max(times))}}
+
+
+def wasted(run, started):
+    results = first(sorted((each for each in started if each.finished), key=lambda each: each.until), "job", "task")
+    lost = [each for each in started if each.until < run.end and results.get((each.job, each.task)) is not each]
+    stops = first(run.events("job_stopped"), "job")
+    stopped = [each for each in lost if each.job in stops and stops[each.job].t <= each.until]
+    return {"_stopped": len(stopped), "_stopped_ns": computed(run, busy(stopped)), "_repeated_ns": computed(run, busy(lost) - busy(stopped))}
 
 
 def jobs(run):
@@ -69,8 +142,9 @@ def jobs(run):
 
 def organisation(run):
     design = run.events("structure_designed")[-1]
-    places = last((each for each in run.events("role_assigned") if each.line > design.line), "position", "role")
-    held = [each for each in places.values() if not run.ends_down(each.holder)]
+    places = [each for each in tenures(run) if each.role]
+    left = {agent for agent, each in last(run.events("member_joined", "place_left"), "by").items() if each.name == "place_left"}
+    held = [each for each in places if each.until == math.inf and not run.ends_down(each.holder) and each.holder not in left]
     vacant = [each for each in run.events("role_unassigned") if each.line > design.line]
     suitability = [each.suitability / 1000 for each in held] + [0] * (len(vacant) + len(places) - len(held))
     options = run.group(design.by)["hierarchy_member"]
@@ -86,12 +160,19 @@ def organisation(run):
 
 def figures(run):
     units, started = job_units(run), list(executions(run))
-    found = {"jobs": list(jobs(run)), "reorganisations": len(run.events("reorganised")),
+    found = {"jobs": list(jobs(run)), "reorganisations": len({(run.peers(each.by), str(each.epoch)) for each in run.events("reorganised")}),
              "waste": {"repeated_executions": len(started) - len(first(started, "job", "task")),
                        "accusations": len(run.events("member_accused")), "fallbacks": len(run.events("fallback_executed")),
                        "false_accusations": sum(each.accused not in run.byzantine for each in run.events("member_accused"))}}
     if run.events("structure_designed"):
         found.update(organisation(run))
+        found.update(_unplaced=len(found["unassigned_agents"]))
+    for key, name in (("_created", "task_created"), ("_attempts", "attempt_failed")):
+        found[key] = collections.Counter(each.cause for each in first(run.honest(name), "job", "task").values())
+    ratios = [(own["makespan_ns"] / own["lower_bound_ns"], own["lower_bound_ns"]) for job in found["jobs"]
+              if (own := job.get("measured", {})).get("lower_bound_ns")]
+    found.update(zip(("_ratio", "_bound"), max(ratios, default=())), _first=min(found["jobs"], key=lambda job: job["job"], default=None),
+                 _preemptions=len(run.honest("task_preempted")), **wasted(run, started))
     if started:
         found.update(load(run, units, started))
     if run.events("job_due"):

@@ -5,17 +5,22 @@ import copy
 import json
 import math
 import re
+import statistics
 
 import yaml
 
 Between = collections.namedtuple("Between", "least most")  # a figure that the trace only bounds
-UNKNOWN = Between(-math.inf, math.inf)
 UNITS_NS = {"ns": 1, "us": 10**3, "ms": 10**6, "s": 10**9, "min": 60 * 10**9, "h": 3600 * 10**9, "d": 86400 * 10**9}
 
 
 def nanoseconds(text):
     number, unit = re.fullmatch(r"([\d.e+]+) ?([a-z]+)", text).groups()
     return round(float(number) * UNITS_NS[unit])
+
+
+def median(values):
+    values = list(values)
+    return int(statistics.median(values)) if values else None
 
 
 def overlap(periods, start, stop):
@@ -42,7 +47,8 @@ class RecordedRun:
             header = json.loads(next(lines))
             for number, line in enumerate(map(json.loads, lines)):
                 fields = line.get("record") or {**line, "name": line["event"]}
-                self._events[fields["name"]].append(Event(fields, t=line["t"], by=line["agent"], line=number))
+                self._events[fields["name"]].append(Event(fields, t=line["t"], by=line["agent"], line=number,
+                                                          faults=line.get("faults")))
                 self.last_event = line["t"]
         self.groups = {each["group"]: range(each["first"], each["first"] + each["count"]) for each in header["agents"]}
         self.names = [f"{group}[{rank}]" for group, agents in self.groups.items() for rank in range(len(agents))]
@@ -53,14 +59,14 @@ class RecordedRun:
             self._note_stop(event)
 
     def _note_stop(self, event):
-        what = event.get("what", event.name)
-        for periods, begins, ends in ((self.down[event.by], ("stopped", "crashed"), ("restarted", "recovered")),
-                                      (self.paused[event.by], "paused", "resumed")):
-            is_open = periods and periods[-1][1] == math.inf
-            if what.startswith(begins) and not is_open:
-                periods.append((event.t, math.inf))
-            elif what.startswith(ends) and is_open:
-                periods[-1] = periods[-1][0], event.t
+        what, down = event.get("what", event.name), self.down[event.by]
+        if what in ("stopped", "crashed") and not self.ends_down(event.by):
+            down.append((event.t, math.inf))
+        elif what.startswith(("restarted", "recovered")) and self.ends_down(event.by):
+            down[-1] = down[-1][0], event.t
+        elif what == "paused":
+            pause = self.scenario["faults"][event.faults[0]]
+            self.paused[event.by].append((nanoseconds(pause["from"]), nanoseconds(pause["until"])))
 
     def only(self, groups):
         """The run as the instance of these groups sees it."""
@@ -84,6 +90,13 @@ class RecordedRun:
     def running(self, protocol):
         return [agent for each in self.scenario["agents"] if protocol in each.get("stack", ())
                 for agent in self.groups[each["group"]] if agent in self.agents]
+
+    def offers(self, agent):
+        """The times of its requests. Those of a periodic workload count even if the agent is down."""
+        workload = self.group(agent).get("workload", {})
+        if workload.get("arrivals", "periodic") != "periodic" or not {"requests", "every"} <= workload.keys():
+            return [each.t for each in self.events("requested") if each.by == agent]
+        return range(nanoseconds(workload.get("start", "0s")), self.end, nanoseconds(workload["every"]))[:workload["requests"]]
 
     def ends_down(self, agent):
         return any(until == math.inf for _, until in self.down[agent])

@@ -1,10 +1,12 @@
 """The metric catalogue knows every path of the results, and `expect` and `explain` use it."""
 
 import json
+import re
 import unittest
 from typing import Any, Iterator
 
 import shipped
+from figure_audit import laws
 from support import OK, SMALL, USAGE, CliTest
 
 
@@ -31,9 +33,20 @@ class Catalogue(CliTest):
             outcome, metrics = (json.loads((shipped.results(scenario) / "run" / name).read_text())
                                 for name in ("outcome.json", "metrics.json"))
             outcome = {name: value for name, value in outcome.items() if name in built_in}
-            found.update(paths({**shipped.report(scenario), "outcome": outcome, "metrics": metrics}, ""))
+            results = {**shipped.report(scenario), "outcome": outcome, "metrics": metrics}
+            found.update(paths(results, ""))
+            with self.subTest(scenario):
+                self.assertEqual([], list(laws.violations(results)))
         self.assertGreater(len(found), 1000)
         self.validate(OK, {f"count({path[1:]})": 1 for path in sorted(found) if path})
+
+    def test_shares_are_declared_and_each_law_can_fail(self) -> None:
+        shares = {path: unit for path, unit in laws.catalogue().items() if re.search("(share|coverage|accuracy|utilisation)$", path)}
+        self.assertEqual({"0..1"}, set(shares.values()), shares)
+        results = {"performance": {"completed_share": 1.1, "latency_ns": {"p50": 2, "p99": 1}},
+                   "work": {"jobs": {"offered": 3, "completed": 2}}, "metrics": {"bytes_sent": -1, "hosts": [{"handling": 1.7}]}}
+        self.assertEqual(["performance.completed_share", "performance.latency_ns", "work.jobs.offered", "metrics.bytes_sent"],
+                         [path for path, _ in laws.violations(results)])
 
     def test_validate_finds_a_misspelling_at_any_depth(self) -> None:
         meant = {"work_timing.requests.latncy_ns.p99": "work_timing.requests.latency_ns.p99",

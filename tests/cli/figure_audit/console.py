@@ -1,0 +1,110 @@
+"""The phrases of the short summary, as patterns in which `<path>` stands for one of the audit's figures.
+
+`<>` is a number that the trace does not determine, such as an option or a property of the platform. Each needs its reason here.
+"""
+
+import decimal
+import re
+
+from .recorded_run import UNITS_NS
+
+SCALES = {**UNITS_NS, "%": 0.01, "B": 1, "kB": 1e3, "MB": 1e6, "GB": 1e9, None: 1}
+NUMBER = rf"(-?\d+(?:\.\d+)?(?:e[+-]\d+)?)(?: ?({'|'.join(filter(None, SCALES))})(?!\w))?"
+
+# These are compared with the ledger's results, which recomputed_test.py recounts from the trace.
+WORK = ("<completed> of <offered> completed", "<failed> failed", "<open> open", "<cancelled> cancelled", "<expired> expired",
+        "<refused> refused", "<rate> per second", "latency <latency_ns.p50> median, <latency_ns.max> worst",
+        "from <>:")  # the option `after`
+PHRASES = {
+    "consensus": (
+        "<rounds_decided> of <rounds_total> slots? decided", "<rounds_decided> slots? decided", "reached view <highest_view>",
+        "<_conflicts> slots? with conflicting decisions",
+        *(rf"<leader_slots.{how}.total> {how}(?: \(<leader_slots.{how}.direct> directly, <leader_slots.{how}.indirect> indirectly)?"
+          for how in ("committed", "skipped")),
+        "slot latency <> median, <> worst",  # recounted by recomputed_test.py
+        "up to <_client_wait> in the client", "read latency <_read_latency> median", "write latency <_write_latency> median",
+        "[^·]* are faulty, and [^·]*", "refused: [^·]*"),  # restate the scenario
+    "auction": (
+        "paid <paid>, welfare <welfare>", "<shortfall> below the optimum, <optimum>", "<gap> below",
+        "<missed> feasible tasks? not done", "<bids_late> late bids?", "<cut_off> auctions? cut off",
+        "<phantoms> contracts? executed but", "makespan <waste.makespan_ns>, lower bound <waste.makespan_lower_bound_ns>",
+        "<waste.accusations> accusations?", "<waste.fallback_awards> fallback awards?", "<waste.repeated_executions> repeated",
+        r"<waste.unpaid_executions> unpaid executions?(?: \(<waste.unpaid_ns>\))?"),
+    "hierarchy": (
+        "of <structure.members> members?, span <structure.span>, <structure.levels> levels?",
+        "<deadlines.met> of <deadlines.jobs> deadlines met",
+        "makespan <_first.predicted.makespan> predicted[a-z ]*, <_first.measured.makespan_ns> measured",
+        "· makespan <_ratio> times its lower bound of <_bound>", "makespans at most <_ratio> times their lower bounds",
+        "<reorganisations> reorganisations?", r"<waste.accusations> accusations?(?: \(<waste.false_accusations> false\))?",
+        r"<waste.repeated_executions> repeated executions?(?: \(<_repeated_ns>\))?",
+        r"<_stopped> executions? for stopped jobs \(<_stopped_ns>\)", "<_unplaced> members? without a place",
+        "<waste.fallbacks> fallback executions?", "<_created.created> tasks? created", "<_created.review> reviews?",
+        "<_attempts.failed> failed attempts?", "<_attempts.rejected> rejections?", "<_attempts.limit> tasks? stopped by",
+        "<_preemptions> preemptions?"),
+    "delivery": ("<duplicates> duplicate deliver", "<retransmissions> retransmissions?, <given_up> given up",
+                 "<_lost> lost and <_repeated> repeated by restarts"),
+    "bundles": ("<taken> of <tasks> tasks? taken by <agents> agents?", "after <rounds> rounds?, <_agreed_ns>", "<done> done",
+                "<reallocated> allocated again", "<repeated_executions> executed again", "<taken_twice> taken twice",
+                "<> below the optimum", "<> below"),  # needs a search over all routes, which cbba_test.py does
+    "gossip": ("coverage <coverage>", "hops <hops.mean> mean, <hops.most> at most", "<duplicates_per_receipt> duplicates per",
+               *(rf"{share}%: (?:<_time_to_{share}>(?: \(<_reached_{share}> of <messages>\))?|never)" for share in (50, 90, 99, 100))),
+    "coded": ("<complete> of <broadcasts> coded", "<byzantine_broadcasts> more by", "<rejections> rejections?",
+              "<repair.requests> repair requests? completed <repair.deliveries> deliver\\w+ with <repair.bytes>",
+              "upload per member: <upload_bytes.mean> mean, <upload_bytes.max> by",
+              *(rf"{share}%: (?:<_time_to_{share}>(?: \(<_reached_{share}>\))?|never)" for share in (50, 67, 90, 100))),
+    "membership": ("<detected> of <failures> failures?", "first suspicion <first_suspicion_ns.median>",
+                   "first declaration <first_declaration_ns.median>", "all informed <all_informed_ns.median>",
+                   "<false_suspicions> false suspicions?, <false_deaths> false deaths?", "rejoin <_rejoin>",
+                   "<messages_per_member_period> messages and <bytes_per_member_period> per member"),
+    "maelstrom": ("<ok> ok, <fail> fail, <info> info", "<between_servers_per_operation> messages between servers"),
+    "models": ("<calls.replied> of <calls.sent> calls?", "<calls.failed> refused", "<calls.timed_out> timed out", "<calls.open> open",
+               "<calls.cancelled> cancelled", "cost <_cost>", "<_abandoned> for abandoned", "of at most <>",  # an option
+               "cost per task: [^·]*", "accuracy <>[^·]*", "single agent <>"),  # the trace has no task's owner or right answer
+    "voting": ("<decided> of <polls> polls?", "<unanimous> unanimous, <> of them wrong",  # likewise
+               "agreed on <agreed_by_replicas> results?, <> of them wrong"),
+    "network": ("<sent> messages? sent", "<duplicated> duplicates?", "<delivered> delivered", "<dropped> dropped",
+                "<in_flight> in flight", "· <bytes>(?= ·|$)",
+                "mean queueing delay [^·]*", "<> utilised"),  # the trace has no queues
+}
+# Rows that restate the scenario, or measure what is no event.
+WITHOUT_EVENTS = ("faults", "time", "fingerprint", "results", "overlay", "movement", "tcp", "disk", "energy")
+
+
+def look_up(found, path):
+    for key in path.split("."):
+        found = found.get(key) if isinstance(found, dict) else None
+    return found
+
+
+def work_figures(kind, results, after_warm_up):
+    timing = results["over_time" if after_warm_up else "work_timing"][kind]
+    return {**timing, **results["work"][kind], "rate": timing["done_per_s" if after_warm_up else "completed_per_s"]}
+
+
+def read_row(name, text, phrases, found):
+    for phrase in phrases:
+        if match := re.search(re.sub("<.*?>", lambda _: NUMBER, phrase), text):
+            for path, number, unit in zip(re.findall("<(.*?)>", phrase), match.groups()[::2], match.groups()[1::2]):
+                if path and number:
+                    rounding = 0.501 * 10 ** decimal.Decimal(number).as_tuple().exponent
+                    yield f"console.{name}.{path}", look_up(found, path), float(number) * SCALES[unit], rounding * SCALES[unit]
+            text = text[:match.start()] + text[match.end():]
+    for item in text.split("·"):
+        if re.search(r"(?<![\w\[.-])\d", item):  # but not in the name of an agent or a host
+            yield f"console.{name}", "a phrase in figure_audit/console.py", item.strip(), 0
+
+
+def figures(summary, found, results):
+    """Yields the path, the recomputed value, the printed value and the rounding error of each figure."""
+    for name, lines in re.findall(r"^    (\w[\w ]*?)  +(\S.*(?:\n {8,}\S.*)*)", summary, re.MULTILINE):
+        text, kind = re.sub(r"\n +", " · ", lines), name.replace(" ", "_")
+        if kind in results["work"]:
+            yield from read_row("work", text, WORK, work_figures(kind, results, "from " in text))
+        elif instance := results.get("instances", {}).get(name):
+            own = {key: value for family in found["instances"][name].values() for key, value in family.items()}
+            own["work"] = {each: work_figures(each, instance, False) for each in instance["work"]}
+            phrases = [f"<work.{each}.completed> of <work.{each}.offered> {each.replace('_', ' ')}"
+                       f"(?:, median <work.{each}.latency_ns.p50>)?" for each in instance["work"]]
+            yield from read_row("instance", text, phrases + [each for key in instance["outcome"] for each in PHRASES[key]], own)
+        elif name not in WITHOUT_EVENTS:
+            yield from read_row(name, text, PHRASES.get(name, ()), found.get(name))
