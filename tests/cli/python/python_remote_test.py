@@ -124,6 +124,17 @@ class Calls(RemoteTest):
                          self.notes())
         self.assertIn("the Shop has no such method", (self.folder / "run/verdict.json").read_text())
 
+    def test_an_attribute_is_no_value(self):
+        self.call("""
+            assert asyncio.iscoroutinefunction(shop.echo)
+            for use in (bool, hash, str, list, "{}".format, lambda x: x == 1, lambda x: 1 < x, lambda x: 1 + x, lambda x: x.upper):
+                try:
+                    use(shop.seen)
+                except (TypeError, AttributeError) as error:
+                    self.note(str(error).partition(",")[0])
+            """)
+        self.assertEqual(["`seen` of a proxy is used as a value"] * 9, self.notes())
+
     def test_gather_cannot_hide_an_assertion_or_a_value_that_cannot_be_sent(self):
         for call, text in (("fail('assertion')", "an invariant"), ("echo(lambda: 1)", "echo() cannot be sent: found a function")):
             self.call(f"await asyncio.gather(shop.{call}, return_exceptions=True)")

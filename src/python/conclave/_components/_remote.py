@@ -1,5 +1,6 @@
 """Remote objects: each call of a proxy's method is an ask() to the agent that serves the object."""
 
+import functools
 from collections.abc import Awaitable
 from typing import Any, Callable, NoReturn
 
@@ -101,6 +102,30 @@ def _failure(server: int, caller: int, call: RemoteCall, error: Exception) -> Re
     return RemoteFailure(call.method, error)
 
 
+class _RemoteMethod(functools.partial[Any]):
+    """It can only be called. As a partial, it is a coroutine function to `inspect` if its function is one."""
+    __name__: str
+
+    def _mistake(self) -> str:
+        return (f"`{self.__name__}` of a proxy is used as a value, but a proxy forwards only calls: call it if it is a method, or "
+                "give the remote object a method that returns it")
+
+    def _refuse(self, *arguments: object) -> NoReturn:
+        raise TypeError(self._mistake())
+
+    def __getattr__(self, name: str) -> NoReturn:
+        raise AttributeError(name if name.startswith("_") else self._mistake())
+
+    def __repr__(self) -> str:
+        return f"<remote method {self.__name__}>"
+
+
+_OPERATORS = "add sub mul truediv floordiv mod pow and or xor".split()
+for _name in (*"bool eq ne lt le gt ge hash str format int float index round neg abs len iter contains getitem setitem".split(),
+              "await", *_OPERATORS, *(f"r{each}" for each in _OPERATORS)):
+    setattr(_RemoteMethod, f"__{_name}__", _RemoteMethod._refuse)
+
+
 class Proxy:
     """Stands for an object that another agent serves. Its own members are private, so that every method's name is free."""
 
@@ -121,7 +146,9 @@ class Proxy:
                 return await loop.run_in_executor(None, lambda: _blocking_call(*arguments, **keywords))
             return await self._call(RemoteCall(self._target, method, list(arguments), keywords))
         _awaited_call.__qualname__ = method  # for the warning about a missing `await`
-        return _blocking_call if self._blocking else _awaited_call
+        remote = _RemoteMethod(_blocking_call if self._blocking else _awaited_call)
+        vars(remote).update(__name__=method, __qualname__=method)
+        return remote
 
     async def _call(self, call: RemoteCall) -> Any:
         try:
