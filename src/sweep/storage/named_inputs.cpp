@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "scenario/files/folder_entries.hpp"
 #include "scenario/files/input_files.hpp"
 #include "scenario/files/shipped.hpp"
 
@@ -19,9 +20,8 @@ void list_inputs(const fs::path& base, const fs::path& name, std::set<fs::path>&
   }
   for (fs::recursive_directory_iterator entry(base / name, failed), end; !failed && entry != end;
        entry.increment(failed)) {
-    const std::string file = entry->path().filename().string();
     std::error_code dangling;
-    if (file.starts_with('.') || file == "__pycache__" || file == "results") {
+    if (role_in_folder(entry->path()) != EntryRole::input) {
       entry.disable_recursion_pending();
     } else if (entry->is_regular_file(dangling)) {
       names.insert(name / entry->path().lexically_relative(base / name));

@@ -24,8 +24,8 @@ bool is_too_large_to_hash(const std::filesystem::path& file);
 /// The hash of hash_input(). Throws InputError, without reading, above kHashedBytesMax.
 std::string hash_within_limit(const std::filesystem::path& file, const std::string& name = {});
 
-/// Hashes the sweep's `inputs` with hash_input(), and returns a line for each file. Hidden entries, `__pycache__` and
-/// `results` within folders are skipped. Throws InputError.
+/// Hashes the sweep's `inputs` with hash_input(), and returns a line for each file. Within folders,
+/// role_in_folder() selects them. Throws InputError.
 std::string hash_declared_inputs(const Sweep& sweep);
 
 /// The texts in the options of a scenario's protocols and layers, without the arguments of programs.
