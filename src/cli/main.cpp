@@ -118,7 +118,7 @@ int run_command_line(int argc, char** argv) {
 #ifdef __SANITIZE_ADDRESS__
   std::exit(exit_code);  // leaks are looked for there
 #else
-  std::_Exit(exit_code);
+  std::quick_exit(exit_code);
 #endif
 }
 

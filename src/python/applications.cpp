@@ -2,6 +2,8 @@
 
 #include <unistd.h>
 
+#include <cstdlib>
+#include <filesystem>
 #include <optional>
 #include <string>
 #include <vector>
@@ -10,6 +12,7 @@
 #include "core/user_error.hpp"
 #include "python/context.hpp"
 #include "python/native.hpp"
+#include "scenario/files/folder_entries.hpp"
 #include "scenario/files/input_files.hpp"
 #include "scenario/python/python_application.hpp"
 
@@ -44,9 +47,27 @@ std::string read_application(const Value& options) {
   }
 }
 
+/// The interpreter is never finalised, so Python cannot do this itself. Takes at most one folder in a process.
+void remove_at_exit(std::string folder) {
+  static const std::string removed = std::move(folder);
+  const auto remove_folder = [] {
+    std::error_code ignored;
+    if (::getpid() == first_process) std::filesystem::remove_all(removed, ignored);
+  };
+  std::atexit(remove_folder);
+  std::at_quick_exit(remove_folder);
+}
+
+int role_number(const Bytes& path) {
+  const auto& [name] = path;
+  return static_cast<int>(role_in_folder(name));
+}
+
 const bool registered =
     set_application_reader(&read_application) &&
     add_native<1>("read_input", [](Arguments given) { return Bytes{*read_input(as<std::string>(given[0])).text}; }) &&
+    add_native<1>("role_in_folder", [](Arguments given) { return role_number(as<Bytes>(given[0])); }) &&
+    add_native<1>("remove_at_exit", [](Arguments given) { remove_at_exit(as<std::string>(given[0])); }) &&
     add_native<0>("is_first_process", [](Arguments) { return ::getpid() == first_process; });
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <set>
 #include <tuple>
 #include <vector>
 
@@ -43,6 +44,7 @@ struct PythonFailure {
 struct {
   std::optional<PythonFailure> first;
   std::uint64_t count = 0;
+  std::set<AgentId> stopped;
 } failures;
 
 std::vector<const FinalCall*> final_calls;
@@ -68,6 +70,7 @@ DescribedException record_failure(const Context& context, const Object& exceptio
                                       .function = described["function"].as<std::string>()});
   const PythonFailure failure{context.true_now().value_or(kNever), context.self, detail};
   failures.count++;
+  if (context.out) failures.stopped.insert(context.self);
   if (!failures.first || std::tie(failure.time, failure.agent) < std::tie(failures.first->time, failures.first->agent))
     failures.first = failure;
   return {described["type"].as<std::string>(), detail};
@@ -151,6 +154,10 @@ bool is_python_execution() {
 
 bool has_raised() {
   return failures.first.has_value();
+}
+
+bool has_raised_in_step(AgentId id) {
+  return failures.stopped.contains(id);
 }
 
 FinalCall::FinalCall() {

@@ -26,6 +26,8 @@ class FinalCall {
 bool is_python_execution();
 /// Whether an exception has failed the current execution so far.
 bool has_raised();
+/// Whether an exception has stopped this agent.
+bool has_raised_in_step(AgentId id);
 
 /// Declares the checker. Making it begins an execution of the library.
 void declare_exception_check(Library& library);

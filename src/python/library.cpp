@@ -9,6 +9,7 @@
 #include "core/hash.hpp"
 #include "core/reporting.hpp"
 #include "core/user_error.hpp"
+#include "python/application_states.hpp"
 #include "python/code_checks.hpp"
 #include "python/context.hpp"
 #include "python/failures.hpp"
@@ -245,6 +246,8 @@ void Library::declare() {
   for (Component& component : components_)
     at_declaration(component.declaration, [&] { binding_of(component).declare(component); });
   declare_code_checks();
+  if (std::ranges::any_of(components_, [](const Component& each) { return each.has_flag("application"); }))
+    declare_application_observers();
 }
 
 void Library::activate() {
@@ -270,6 +273,7 @@ void Library::deactivate() {
   for (const Component& component : library->components_) binding_of(component).withdraw(component.name);
   CheckerCatalog::withdraw(kExceptionCheck);
   withdraw_code_checks();
+  withdraw_application_observers();
 }
 
 void Library::begin_execution(std::uint64_t seed) {

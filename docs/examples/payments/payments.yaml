@@ -9,5 +9,8 @@ agents:
   - group: client
     count: 1
     stack: [python_application]
-    python_application: { run: client.py, arguments: ["http://service-0:8000"] }
+    python_application:
+      run: client.py
+      arguments: ["http://service-0:8000"]
+      expected_final_state: exited
 stop_at: 10s

@@ -80,6 +80,16 @@ def leave_process() -> None:
         process.leave()
 
 
+def final_processes() -> list[Any]:
+    protocol = sys.modules.get(f"{__package__}._applications._protocol")
+    return list(protocol.final_processes()) if protocol else []
+
+
+def logged_connection_errors() -> list[Any]:
+    logged = sys.modules.get(f"{__package__}._applications._logged_errors")
+    return list(logged.connection_errors) if logged else []
+
+
 def run_warnings() -> list[list[str]]:
     """Call it before run_notes()."""
     _shared_variables.report()
@@ -139,7 +149,7 @@ def describe(error: BaseException) -> Description:
     except BaseException:  # so can its `__notes__`, or the fields of a SyntaxError
         pass
     headline = "".join(f"{name}: {message}".removesuffix(": ").splitlines()[:1])
-    text = "\n".join([headline, *lines] if len(lines) > 1 else [headline])
+    text = _open_files.with_real_paths("\n".join([headline, *lines] if len(lines) > 1 else [headline]))
     # UTF-8 cannot encode half a surrogate pair.
     return Description(*(each.encode(errors="backslashreplace").decode() for each in (name, function, text)))
 

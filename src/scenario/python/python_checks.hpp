@@ -9,5 +9,11 @@ namespace conclave {
 inline constexpr std::string_view kPythonWarningCheck = "no_python_warnings";
 /// Fails if the `main` of a live agent has not returned by the end of the run.
 inline constexpr std::string_view kMainCheck = "main_returns";
+/// Fails if an application does not end the run in its `expected_final_state`.
+inline constexpr std::string_view kApplicationStateCheck = "application_states";
+
+/// The kinds of the notes that run/judge/application_warnings.hpp turns into warnings.
+inline constexpr std::string_view kUnfinishedApplication = "unfinished_application";
+inline constexpr std::string_view kLoggedConnectionError = "logged_connection_error";
 
 }  // namespace conclave

@@ -10,6 +10,7 @@
 #include "scenario/draft.hpp"
 #include "scenario/files/named_file.hpp"
 #include "scenario/python/python_application.hpp"
+#include "scenario/python/python_checks.hpp"
 
 namespace conclave {
 
@@ -40,6 +41,18 @@ void note_unlisted_checkers(Draft& draft) {
       "unlisted_checkers",
       fmt::format("no checker of the Python files runs, because `checks` does not list `{}`", join_text(own, "` or `")),
       {{"checks", own}});
+}
+
+bool declares_final_state(const GroupSection& group) {
+  if (group.protocol.name != kPythonApplication) return false;
+  const Value* state = group.protocol.options.find("expected_final_state");
+  return state && state->is_scalar();
+}
+
+void add_unless_listed(std::string_view check, Draft& draft) {
+  std::vector<CheckerCatalog::Chosen>& checks = draft.scenario.checks;
+  if (std::ranges::count(checks, check, &CheckerCatalog::Chosen::name) == 0)
+    checks.push_back(CheckerCatalog::configure(check, Value::map(), draft.diagnostics));
 }
 
 }  // namespace
@@ -86,11 +99,11 @@ bool read_python(Draft& draft) {
 }
 
 void add_exception_check(Draft& draft) {
-  std::vector<CheckerCatalog::Chosen>& checks = draft.scenario.checks;
-  const auto listed = [](const CheckerCatalog::Chosen& check) { return check.name == kExceptionCheck; };
-  if (!draft.scenario.python.empty()) note_unlisted_checkers(draft);
-  if (draft.scenario.python.empty() || std::any_of(checks.begin(), checks.end(), listed)) return;
-  checks.push_back(CheckerCatalog::configure(kExceptionCheck, Value::map(), draft.diagnostics));
+  if (draft.scenario.python.empty()) return;
+  note_unlisted_checkers(draft);
+  add_unless_listed(kExceptionCheck, draft);
+  if (std::ranges::any_of(draft.scenario.groups, declares_final_state))
+    add_unless_listed(kApplicationStateCheck, draft);
 }
 
 }  // namespace conclave

@@ -32,7 +32,8 @@ void import_python_files(const std::vector<std::string>& files);
 
 /// Call it before any other section is read. Returns false after an error.
 bool read_python(Draft& draft);
-/// Requires read_checks(). Appends kExceptionCheck, which does not appear in the resolved scenario.
+/// Requires read_checks(). Appends kExceptionCheck, and kApplicationStateCheck if a group needs it. Neither
+/// appears in the resolved scenario.
 void add_exception_check(Draft& draft);
 
 }  // namespace conclave

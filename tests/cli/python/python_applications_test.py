@@ -123,11 +123,6 @@ class Folders(ApplicationTest):
             done = self.conclave("sweep", "run", "sweep.yaml", "--jobs", 1)
             self.assertEqual(verdict == CHECK_FAILED, "no_exceptions" in done.stdout + done.stderr, done.stdout + done.stderr)
 
-    def test_a_write_outside_the_folder_gets_a_note(self):
-        self.application("import pathlib; pathlib.Path(__file__).with_name('state.txt').write_text('x')")
-        self.output()
-        self.assertIn("state.txt", self.advice["shared_file"])
-
     def test_sqlite_waits_for_a_lock_in_simulated_time(self):
         self.application("""
             import sqlite3, threading, time

@@ -5,6 +5,7 @@ import io
 import os
 from typing import Any
 
+from .._interpreter._debugging import line_prefix
 from .._native import native
 
 LAST_LINES = 5  # that an error quotes
@@ -23,7 +24,7 @@ class Lines:
         for line in lines:
             self.last.append(line.decode(errors="replace"))
             if self._is_shown:
-                os.write(2, f"{self._name} {native.true_ns() / 1e9:.3f} s | {self.last[-1]}\n".encode())
+                os.write(2, f"{line_prefix(self._name)}{self.last[-1]}\n".encode())
 
     def finish(self) -> None:
         if self._unfinished:

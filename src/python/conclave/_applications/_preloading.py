@@ -4,6 +4,7 @@ It takes only the imports with which a module begins, because other code may pre
 """
 
 import ast
+import builtins
 import contextlib
 import functools
 import importlib
@@ -11,7 +12,7 @@ import os
 from importlib.machinery import PathFinder
 from typing import Iterable
 
-from . import _output
+from . import _dependents, _output
 from ._sources import Sources
 
 
@@ -20,6 +21,8 @@ def preload(sources: Sources, run: str, arguments: Iterable[str], environment: I
     variables = {name: value for name, _, value in (each.partition("=") for each in environment) if name and "{" not in value}
     outer = dict(os.environ)
     os.environ.update(variables)
+    outer_import = builtins.__import__
+    setattr(builtins, "__import__", _dependents.recording_import)
     try:
         importer = _Importer(sources, {*fresh})
         first = run.removesuffix(".py").partition(":")[0]
@@ -29,6 +32,7 @@ def preload(sources: Sources, run: str, arguments: Iterable[str], environment: I
             if sources.module_named(argument.partition(":")[0]) is not None:
                 importer.visit(argument.partition(":")[0])
     finally:
+        setattr(builtins, "__import__", outer_import)
         for name in variables:
             os.environ.pop(name, None)
         os.environ.update({name: outer[name] for name in variables if name in outer})
@@ -48,13 +52,14 @@ class _Importer:
     def visit(self, name: str) -> bool:
         """Returns false if importing the module runs code of the user."""
         source = self._sources.module_named(name)
+        is_program = name.partition(".")[0] == self._sources.installed_program  # each process executes it, as if it were fresh
         if source is not None:
             if name in self._seen:
-                return False
+                return is_program
             self._seen.add(name)
             imported, is_all = _leading_imports(source)
-            return all(self.visit(each) for each in imported) and is_all
-        if name.partition(".")[0] in self._skipped:
+            return (all(self.visit(each) for each in imported) and is_all) or is_program
+        if is_program or name.partition(".")[0] in self._skipped:
             return name.partition(".")[0] not in self._sources.own_names
         # A package that keeps a standard stream must get that of the applications.
         with contextlib.redirect_stdout(_output.stream), contextlib.redirect_stderr(_output.stream):

@@ -2,6 +2,7 @@
 
 import asyncio
 import atexit
+import builtins
 import contextlib
 import copy
 import io
@@ -17,13 +18,17 @@ import weakref
 from importlib.machinery import ModuleSpec
 from typing import Any, Callable, NoReturn
 
+from .._interpreter import _open_files
 from .._interpreter._cleanup import Cleanup
 from .._interpreter._imports import finder, is_installed
-from .._interpreter._warnings import remark
+from .._interpreter._warnings import refused, remark
 from .._native import native
 from .._stdlib._seeding import ImportScope
-from . import _output
-from ._sources import Loader, Sources, is_known
+from . import _dependents, _final_state, _logged_errors, _output
+from ._agent_folder import AgentFolder
+from ._file_access import FileAccess
+from ._sources import Loader, Sources, is_known, original_module
+from ._test_runners import PYTEST_OPTIONS
 
 FIRST_PROCESS_ID = 1 << 23  # above all real ones
 _LOGGER_SETTINGS = ("handlers", "filters", "level", "propagate", "disabled", "_cache")
@@ -32,29 +37,37 @@ current: "Process | None" = None
 
 
 class Process:
-    def __init__(self, loop: Any, folder: str, sources: Sources, fresh: tuple[str, ...]) -> None:
-        """`folder` has the subfolders `home` and `tmp`."""
+    def __init__(self, loop: Any, files: AgentFolder, sources: Sources, fresh: tuple[str, ...], *, refuses_changes: bool,
+                 expected_state: str | None) -> None:
+        folder = files.path
+        self.logged_errors = _logged_errors.LoggedErrors(loop, sources.installed_program)
         self.lines = _output.Lines(native.name(loop.agent))
         self.exit_functions: list[tuple[Callable[..., Any], tuple[Any, ...], dict[str, Any]]] = []
         self.logger_settings: dict[tuple[logging.Logger, str], Any] = {}
-        self._loop, self._folder, self._fresh = loop, folder, fresh
-        self._working_folder = os.path.join(folder, "home")
+        self.fresh = {*fresh, *_dependents.with_dependents(sources.installed_program)}
+        self._loop, self._folder, self._files, self._program = loop, folder, files, sources.installed_program
+        self._access = FileAccess(files.mirror, refuses_changes)
+        self._expected_state = expected_state
+        self._state_when_killed: _final_state.FinalProcess | None = None
+        self._working_folder = files.variables["PWD"]
         self._modules = {"__main__": types.ModuleType("__main__")}
-        private = {*fresh, *sources.own_names}
-        self._module_names = {"__main__", *finder.known, *(name for name in sys.modules if name.partition(".")[0] in private)}
+        self._import_hooks: list[Any] = []  # of pytest, while they are not in place
+        self._module_names = {"__main__", *finder.known, *_python_modules_of(self.fresh | sources.own_names)}
         self._settings: list[tuple[dict[str, Any], dict[str, Any]]] = []  # an object's attributes, and the values not in place
         self._timeout: float | None = None  # likewise, the default of sockets
-        self._is_dead = False
 
-    def configure(self, path: str, argv: list[str], environment: dict[str, str], number: int, exit_now: Callable[..., Any]) -> None:
-        """Call it on the main thread. `path` is searched first for modules, and `number` differs from all other processes'."""
-        temporary, main = os.path.join(self._folder, "tmp"), threading.current_thread()
+    def configure(self, argv: list[str], environment: dict[str, str], number: int, exit_now: Callable[..., Any]) -> None:
+        """Call it on the main thread. `number` differs from all other processes'."""
+        temporary, main = self._files.variables["TMPDIR"], threading.current_thread()
         main.name = "MainThread"
-        variables = {**os.environ, "HOME": self._working_folder, "PWD": self._working_folder, "TMPDIR": temporary, **environment}
+        variables = {**os.environ, **self._files.variables, **environment}
+        variables["PYTEST_ADDOPTS"] = f"{PYTEST_OPTIONS} {variables.get('PYTEST_ADDOPTS', '')}"
         encoded = {os.fsencode(name): os.fsencode(value) for name, value in variables.items()}
         own: list[tuple[object, dict[str, object]]] = [
-            (sys, {"argv": argv, "path": [path, *sys.path], "stdin": io.TextIOWrapper(io.BytesIO()), "stdout": _output.stream,
-                   "stderr": _output.stream}),
+            (sys, {"argv": argv, "path": [self._files.source, *sys.path], "stdin": io.TextIOWrapper(io.BytesIO()),
+                   "stdout": _output.stream, "stderr": _output.stream}),
+            (builtins, {"__import__": _dependents.recording_import}),
+            (_open_files, {"application": self._access}), (_logged_errors, {"current": self.logged_errors}),
             (os, {"putenv": _ignore, "unsetenv": _ignore, "getpid": lambda: FIRST_PROCESS_ID + number, "_exit": exit_now,
                   "fsync": _ignore, "fdatasync": _ignore}),
             (os.environ, {"_data": encoded}), (os.environb, {"_data": encoded}),
@@ -70,25 +83,36 @@ class Process:
     def enter(self) -> None:
         global current
         current, self._outer_folder = self, os.getcwd()
-        self._swap()
         try:
             os.chdir(self._working_folder)
         except FileNotFoundError:  # the application has removed it
             os.chdir(self._folder)
+        self._swap()
+        sys.meta_path[:0] = self._import_hooks
+        self._module_count = len(sys.modules)
 
     def leave(self) -> None:
         global current
         current = None
         with contextlib.suppress(FileNotFoundError):
             self._working_folder = os.getcwd()
-        os.chdir(self._outer_folder)
+        if len(sys.modules) != self._module_count:
+            self._adopt_new_modules()
+        self._import_hooks = [each for each in sys.meta_path if type(each).__module__.startswith("_pytest.")]
+        for each in self._import_hooks:
+            sys.meta_path.remove(each)
         self._swap()
+        os.chdir(self._outer_folder)
+
+    def final_state(self) -> _final_state.FinalProcess:
+        """A search kills the processes before it checks the execution."""
+        return self._state_when_killed or _final_state.describe(self._loop, self._expected_state, self._program)
 
     def kill(self) -> None:
         """Frees its memory, descriptors and locks. Nothing of that can be observed."""
-        if self._is_dead:
+        if self._state_when_killed:
             return
-        self._is_dead = True
+        self._state_when_killed = self.final_state()
         with Cleanup(self._loop.agent, crashed=True, folder=self._folder):
             self.enter()
             try:
@@ -99,6 +123,7 @@ class Process:
                 if isinstance(getattr(module, "__loader__", None), Loader):
                     vars(module).clear()
             self._modules, self._settings, self.logger_settings, self.exit_functions = {}, [], {}, []
+            self._import_hooks = []
 
     def _swap(self) -> None:
         for variables, own in self._settings:
@@ -110,19 +135,34 @@ class Process:
         socket.setdefaulttimeout(self._timeout)
         self._modules, self._timeout = removed, timeout
 
+    def _adopt_new_modules(self) -> None:
+        """Those that another loader has found in the mirror, as that of pytest does, and new dependents of the program."""
+        if dependents := _dependents.with_dependents(self._program) - self.fresh:
+            self.fresh |= dependents
+            self._module_names.update(_python_modules_of(dependents))
+        for name, module in list(sys.modules.items()):
+            if name not in self._module_names and (file := _file_of(module)).startswith(self._folder + os.sep):
+                self._module_names.add(name)
+                _note_unless_listed(name, file)
+
     def _spec_of(self, found: ModuleSpec) -> ModuleSpec | None:
         """The spec of a module that this process executes for itself, or None for a shared one."""
         file = str(found.origin or next(iter(found.submodule_search_locations or ()), ""))
         package = found.name.partition(".")[0]
         is_source = file.endswith(".py") and os.path.isfile(file)
-        if (is_installed(file) and package not in self._fresh) or not (is_source or found.origin is None):
+        if (is_installed(file) and package not in self.fresh) or not (is_source or found.origin is None):
+            if file.startswith(self._folder) and (real := original_module(file)):  # it outlives the mirror
+                _move(found, real)
             return None
         self._module_names.add(found.name)
         if is_source:
             found.loader = Loader(found.name, file)
-            if not (is_known(file) or is_installed(file) or file.startswith(self._folder)):
-                remark("unlisted_module", f"an application imports `{found.name}`, which neither its options nor its modules name, "
-                       "so sweeps and saved searches do not notice a change of that file: name it in a comment of the application")
+            _note_unless_listed(found.name, file)
+            if not file.startswith(self._folder) and (package == self._program or not is_installed(file)):
+                real = os.path.abspath(file)
+                with _open_files.copying():
+                    self._files.mirror.add_folder(os.path.dirname(real))
+                _move(found, self._files.mirror.top + real)
         return found
 
     def _register(self, function: Callable[..., Any], /, *arguments: Any, **options: Any) -> Callable[..., Any]:
@@ -135,6 +175,30 @@ class Process:
         self.exit_functions[:] = [each for each in self.exit_functions if each[0] != function]
 
 
+def _file_of(module: object) -> str:
+    """It does not make a lazy module load itself."""
+    return str(object.__getattribute__(module, "__dict__").get("__file__")) if issubclass(type(module), types.ModuleType) else ""
+
+
+def _python_modules_of(packages: set[str]) -> list[str]:
+    """Those that have been imported. A compiled module cannot be executed twice."""
+    return [name for name, module in list(sys.modules.items())
+            if name.partition(".")[0] in packages and not _file_of(module).endswith(".so")]
+
+
+def _move(spec: ModuleSpec, file: str) -> None:
+    spec.origin = file
+    setattr(spec.loader, "path", file)
+    if spec.submodule_search_locations:
+        spec.submodule_search_locations = [os.path.dirname(file)]
+
+
+def _note_unless_listed(name: str, file: str) -> None:
+    if (real := original_module(file)) and not (is_known(real) or is_installed(real)):
+        remark("unlisted_module", f"an application imports `{name}`, which neither its options nor its modules name, "
+               "so sweeps and saved searches do not notice a change of that file: name it in a comment of the application")
+
+
 def _ignore(*arguments: object) -> None:
     pass
 
@@ -144,7 +208,7 @@ def _wait_for_signal(*arguments: object) -> None:
 
 
 def _refuse_alarm(seconds: int) -> NoReturn:
-    raise RuntimeError("signal.alarm() is outside the simulation, because an agent never gets a signal: use threading.Timer")
+    raise refused("signal.alarm() is outside the simulation, because an agent never gets a signal: use threading.Timer")
 
 
 class _LoggerSetting:

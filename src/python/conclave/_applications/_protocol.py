@@ -10,22 +10,31 @@ import runpy
 import sys
 import threading
 import types
-from typing import Any, NoReturn
+from typing import Any, Literal, NoReturn
 
-from .._components._agent import Agent, _BlockingEntry
+from .._components._agent import Agent, _BlockingEntry, _to_network
 from .._declarations import _registry
 from .._declarations._options import option
 from .._declarations._traits import Traits
-from .._interpreter import _cleanup, _descriptors, _shared_variables
+from .._interpreter import _cleanup, _descriptors, _open_files, _shared_variables
+from .._interpreter._imports import after_import
 from .._native import native
-from .._stdlib._determinism import START_OF_RUN
+from .._net._packets import StreamCut, StreamData, StreamReset
+from . import _file_access, _logged_errors, _mirror_calls, _test_runners
+from ._agent_folder import AgentFolder
+from ._final_state import FinalProcess
 from ._placeholders import expand
 from ._preloading import preload
 from ._process import Process
 from ._root_folder import RootFolder
-from ._sources import Loader, Sources, code_of
+from ._sources import Loader, Sources
 
 _sources: dict[tuple[object, ...], Sources] = {}  # by the options that determine them
+
+_open_files.application_events = _file_access.EVENTS
+_mirror_calls.install()
+_logged_errors.install()
+after_import("unittest", _test_runners.patch_unittest)
 
 
 class ExitStatus(Exception):
@@ -38,7 +47,9 @@ class _Execution:
 
     def __init__(self) -> None:
         self.root = RootFolder()
-        self.folders: dict[int, str] = {}  # by agent
+        _open_files.private_folder = self.root.path + os.sep
+        self.folders: dict[int, list[AgentFolder]] = collections.defaultdict(list)  # by agent; the last one is in use
+        self.latest: dict[int, Process] = {}  # by agent
         self.lives: collections.Counter[int] = collections.Counter()
         self.processes: list[Process] = []
         _cleanup.at_end_of_execution.append(self._end)
@@ -47,33 +58,32 @@ class _Execution:
             gc.collect()
             gc.freeze()
 
-    def folder_of(self, agent: int, is_kept: bool, files: dict[str, bytes | None]) -> str:
-        if not is_kept or agent not in self.folders:
-            folder = self.folders[agent] = os.path.join(self.root.path, str(len(self.processes)))
-            for name in ("home", "tmp"):
-                os.makedirs(os.path.join(folder, name))
-            for name, content in files.items():
-                if content is None:
-                    os.mkdir(os.path.join(folder, "home", name))
-                else:
-                    with open(os.path.join(folder, "home", name), "wb") as file:
-                        file.write(content)
-            for name in (*files, os.curdir):  # a server tells its clients these times
-                os.utime(os.path.join(folder, "home", name), (START_OF_RUN, START_OF_RUN))
-        return self.folders[agent]
+    def folder_of(self, agent: int, is_kept: bool, sources: Sources) -> AgentFolder:
+        if not (is_kept and self.folders[agent]):
+            self.folders[agent].append(AgentFolder(os.path.join(self.root.path, str(len(self.processes))), sources))
+        return self.folders[agent][-1]
 
     def _end(self) -> None:
         _Execution.current = None
         for process in self.processes:
             process.kill()
-        self.root.remove()
+        with _open_files.copying():
+            for folders in self.folders.values():
+                for folder in folders:
+                    folder.release()
+            self.root.remove()
+        for path in [each for each in sys.path_importer_cache if _file_access.is_private(str(each))]:
+            del sys.path_importer_cache[path]
+        _file_access.reported.clear()
+        _logged_errors.end_execution()
 
 
 @_registry.component("protocol", Agent, "python_application", "any", Traits(reads=["wall_clock"]), persists=True, application=True)
 class Application(Agent):
     """Runs an unchanged Python program as a process, with its own memory and its own folder.
 
-    The user's modules are executed afresh for each agent and each life. Installed packages are shared, unless `fresh` lists them.
+    The user's modules, and the package that `run` names, are executed afresh for each agent and each life. Other installed packages
+    are shared, unless `fresh` lists them. The folder has the working directory, the home and a copy of the files around the script.
     Every restart loses the memory. The folder is erased only by `state: lost`. In `arguments` and `environment`, `{rank}`,
     `{count}`, `{host}`, `{hosts}`, `{peers}` and `{hosts.GROUP}` are replaced; `{peers:80}` adds a port to each host, and
     `{*peers}` gives one argument for each.
@@ -84,6 +94,10 @@ class Application(Agent):
     source: str = option(".", "the folder in which `run` and the application's own modules are found; relative to the scenario")
     folder: str | None = option(None, "a folder of which each agent gets a copy as its working directory; by default that is empty")
     fresh: list[str] = option([], "installed packages that are also executed afresh for each agent and each life")
+    expected_final_state: Literal["exited", "running"] | None = option(
+        None, "whether the program must have exited, or must still be running, when the run ends")
+    outside_changes: Literal["report", "refuse"] = option(
+        "report", "what happens if the program changes a file outside its own folders; it guards against accidents only")
 
     _process: Process | None = None
 
@@ -107,35 +121,38 @@ class Application(Agent):
     def _launch(self, keeps_folder: bool) -> None:
         execution = _Execution.current = _Execution.current or _Execution()
         sources = _sources[_key(self.run, self.source, self.arguments, self.environment, self.folder, self.fresh)]
-        folder = execution.folder_of(self.id, keeps_folder, sources.initial_files)
+        folder = execution.folder_of(self.id, keeps_folder, sources)
         loop = self._conclave_own_loop()
         loop.is_application = True
         _cleanup.applications.add(self.id)
-        process = self._process = Process(loop, folder, sources, tuple(self.fresh))
+        process = self._process = Process(loop, folder, sources, tuple(self.fresh), expected_state=self.expected_final_state,
+                                          refuses_changes=self.outside_changes == "refuse")
         variables = (each.partition("=") for each in expand(self.environment, self.id, self.peers, may_split=False))
         number = execution.lives[self.id] % 256 << 20 | self.id
         execution.lives[self.id] += 1
-        process.configure(self.source, [self.run, *expand(self.arguments, self.id, self.peers, may_split=True)],
+        process.configure([self.run, *expand(self.arguments, self.id, self.peers, may_split=True)],
                           {name: value for name, _, value in variables}, number, self._exit)
         execution.processes.append(process)
+        execution.latest[self.id] = process
         native.note_main(False)
-        _shared_variables.add_application(sources.words.difference(self.fresh, sources.own_names))
+        _shared_variables.add_application(sources.words.difference(process.fresh, sources.own_names))
         process.enter()
         try:
-            self._run()
+            self._run(folder.source)
             status = None
         except SystemExit as request:
             status = request.code
         self._shut_down_in_order(process)
         self._exit(status)
 
-    def _run(self) -> None:
+    def _run(self, source: str) -> None:
         module, _, function = self.run.partition(":")
         if self.run.endswith(".py"):
-            path = sys.argv[0] = os.path.join(self.source, self.run)
+            path = sys.argv[0] = os.path.join(source, self.run)
             variables = vars(sys.modules["__main__"])
-            variables.update(__file__=path, __loader__=Loader("__main__", path))
-            exec(code_of(path), variables)
+            loader = Loader("__main__", path)
+            variables.update(__file__=path, __loader__=loader)
+            exec(loader.get_code("__main__"), variables)
         elif function:
             result = functools.reduce(getattr, function.split("."), importlib.import_module(module))()  # type: ignore[operator]
             status = asyncio.run(result) if isinstance(result, types.CoroutineType) else result
@@ -189,6 +206,20 @@ class _ApplicationEntry(_BlockingEntry):
         super().__init__(cls)
         self._has_main, self.check_options = True, self._check_options
         self.close = lambda agent: agent._process.kill() if agent._process else agent._conclave_loop.shut_down()
+        ending: list[Any] = [StreamData, StreamReset, StreamCut]
+        self.handlers |= {kind._kind: _note_end_of_stream for kind in ending}
+
+
+def _note_end_of_stream(agent: Application, sender: int, packet: object) -> None:
+    """A truncated message can cause any exception."""
+    if agent._process and not (isinstance(packet, StreamData) and packet.data):
+        agent._process.logged_errors.stream_ended_ns = native.true_ns()
+    _to_network(agent, sender, packet)
+
+
+def final_processes() -> list[FinalProcess]:
+    latest = _Execution.current.latest if _Execution.current else {}
+    return [latest[agent].final_state() for agent in sorted(latest)]
 
 
 def read_sources(run: str, source: str, arguments: list[str], environment: list[str], folder: str | None, fresh: list[str]) -> str:

@@ -1,4 +1,4 @@
-"""The temporary folder that holds the folders of one execution's applications.
+"""A temporary folder that holds the folders of one execution's applications, or the spare copies of one command.
 
 A process that is killed, as the workers of a search can be, cannot remove it. So each one is locked while it is in use, and the
 next execution removes those whose lock is free.
@@ -17,12 +17,11 @@ _LOCK = "lock"
 
 
 class RootFolder:
+    @_open_files.copying()
     def __init__(self) -> None:
         parent = os.path.realpath(os.environ.get("TMPDIR") or "/tmp")
-        _open_files.private_folder = os.path.join(parent, _PREFIX)  # the files of other executions are no inputs either
         _remove_abandoned(parent)
         self.path = tempfile.mkdtemp(prefix=_PREFIX, dir=parent)
-        _open_files.private_folder = self.path + os.sep
         unpublished = os.path.join(self.path, "new_lock")  # no other process may find the lock before it is held
         self._lock = os.open(unpublished, os.O_RDONLY | os.O_CREAT, 0o600)
         with contextlib.suppress(OSError):  # the file system has no locks

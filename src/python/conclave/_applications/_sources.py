@@ -2,32 +2,50 @@
 
 import contextlib
 import functools
+import inspect
 import os
 import re
 import sys
 import types
 from importlib.machinery import PathFinder, SourceFileLoader
-from typing import Iterable, Iterator
+from typing import Iterable
 
 from .._interpreter import _open_files, _versions
 from .._interpreter._imports import apply_patches, finder, is_installed
-from .._native import native
+from .._native import PACKAGE, native
+from ._initial_files import FILES_MAX, InitialFiles, read_input
+from ._listings import entries_of
+from ._test_runners import RUNNERS, default_test_files
 
-FILES_MAX = 10_000  # in `folder`, and in one package
 _WORD = re.compile(r"[^\W\d]\w*")
 _contents: dict[str, bytes] = {}  # by absolute path, as the latest scenario has read them
 
 
 class Loader(SourceFileLoader):
-    """Executes the source that the scenario has read, and writes no cache of it."""
+    """Executes the source that the scenario has read, and writes no cache of it.
+
+    The path of the module is in its agent's mirror. Its code names the real file, for tracebacks and debuggers.
+    """
 
     def get_code(self, fullname: str) -> types.CodeType:
-        return _installed_code(fullname, self.path) if is_installed(self.path) else code_of(self.path)
+        real = original_module(self.path)
+        if real is None:
+            return code_of(self.path)
+        getattr(inspect, "modulesbyfile")[real] = fullname  # inspect.getmodule() would look for the code's file as `__file__`
+        return _installed_code(fullname, real) if is_installed(real) else code_of(real)
 
     def exec_module(self, module: types.ModuleType) -> None:
         super().exec_module(module)
         if is_installed(self.path):
             apply_patches(module)
+
+
+def original_module(path: str) -> str | None:
+    """The real file behind a module's path, or None if the running process has written the module itself."""
+    real = os.path.normpath(_open_files.with_real_paths(path))
+    is_changed = _open_files.application and os.path.normpath(path) in _open_files.application.mirror.changed
+    exists = is_known(real) or os.path.isfile(real)
+    return real if exists and not is_changed and not real.startswith(_open_files.private_folder) else None
 
 
 @functools.cache
@@ -59,20 +77,30 @@ class Sources:
 
     def __init__(self, run: str, source: str, settings: Iterable[str], folder: str | None, fresh: Iterable[str]) -> None:
         """`source` and `folder` are absolute. Raises ValueError."""
+        entries_of.cache_clear()
+        entries_of(source)  # once for all processes of a search
+        self.source, self.runs_tests = source, run.partition(":")[0] in RUNNERS
+        self.installed_program: str | None = None  # the installed package that `run` names
+        self._program_root = ""
         self.words: set[str] = set()
         self.own_names: set[str] = set()  # of top-level modules and packages
-        self.initial_files: dict[str, bytes | None] = {}  # by relative path; None is a folder
+        self.initial_files = InitialFiles(folder) if folder else None
         self._modules: dict[str, bytes] = {}
         self._roots = [source, *(each for each in sys.path if os.path.isabs(each) and not is_installed(each + os.sep))]
         self._named = [*fresh] if run.endswith(".py") else [*fresh, _module_in(run)]
         for name in self._named:
-            self._add_root_of(name)
+            root = self._add_root_of(name)
+            is_program = not run.endswith(".py") and name == _module_in(run)
+            if is_program and is_installed(root + os.sep) and name not in (*sys.stdlib_module_names, *RUNNERS, PACKAGE):
+                self.installed_program, self._program_root = name, root
         if run.endswith(".py"):
             self._add_module(os.path.join(source, run))
         self._add_words(" ".join([run.removesuffix(".py"), *settings, *fresh]))
-        for path in _paths_below(folder) if folder else ():
-            name = os.path.relpath(path, folder)
-            self.initial_files[name] = None if os.path.isdir(path) else _read(path, is_hidden="/." in f"/{name}")
+        for path in default_test_files(source) if self.runs_tests and not folder else ():
+            self._add_module(path)
+        if files := self.initial_files:
+            _contents.update({os.path.join(files.folder, name): content for name, content in files.contents.items()
+                              if content is not None and name.endswith(".py")})
 
     def identity(self) -> str:
         """It changes with each file, and with the version of each installed package that the modules import."""
@@ -82,25 +110,30 @@ class Sources:
                 codes[path] = code_of(path)
         # The keys name the user's modules, which have no version.
         versions = _versions.versions({f"-{number}": code for number, code in enumerate(codes.values())})
-        modules: dict[str, bytes | None] = {os.path.relpath(path, self._roots[0]): text for path, text in self._modules.items()}
-        return versions + repr([(name, content and native.digest(content))
-                                for files in (modules, self.initial_files) for name, content in sorted(files.items())])
+        modules = sorted((os.path.relpath(path, self.source), native.digest(text)) for path, text in self._modules.items())
+        return versions + repr(modules) + (self.initial_files.identity if self.initial_files else "")
 
     def module_named(self, name: str) -> bytes | None:
-        """The source of one of the user's modules."""
+        """The source of one of the user's modules, or of a module of the installed program."""
+        if name.partition(".")[0] == self.installed_program:
+            for end in ("/__init__.py", ".py"):
+                with contextlib.suppress(OSError), open(os.path.join(self._program_root, *name.split(".")) + end, "rb") as file:
+                    return file.read()
         paths = (os.path.join(root, name.replace(".", os.sep)) + end for root in self._roots for end in ("/__init__.py", ".py"))
         return next((self._modules[path] for path in paths if path in self._modules), None)
 
-    def _add_root_of(self, name: str) -> None:
-        """A package that `pip install -e` has installed need not be on the path."""
+    def _add_root_of(self, name: str) -> str:
+        """Returns the folder that holds it. A package that `pip install -e` has installed need not be on the path."""
         specs = (each.find_spec(name, None) for each in sys.meta_path if each is not finder and hasattr(each, "find_spec"))
         spec = PathFinder.find_spec(name, self._roots[:1]) or next(filter(None, specs), None)
         if not spec:
             raise ValueError(f"there is no module `{name}`: expected a file or a package in {self._roots[0]}, or one that is "
                              f"installed for {sys.executable}")
-        if spec.has_location and spec.origin and not is_installed(spec.origin):
-            root = os.path.dirname(spec.origin.removesuffix("/__init__.py"))
-            self._roots += [] if root in self._roots else [root]
+        place = spec.origin if spec.has_location else next(iter(spec.submodule_search_locations or ()), None)
+        root = os.path.dirname((place or "").removesuffix("/__init__.py"))
+        if spec.has_location and not is_installed(root + os.sep) and root not in self._roots:
+            self._roots.append(root)
+        return root
 
     def _add_words(self, text: str) -> None:
         new = set(_WORD.findall(text)) - self.words
@@ -116,7 +149,7 @@ class Sources:
 
     def _add_module(self, path: str) -> None:
         if path not in self._modules:
-            content = self._modules[path] = _contents[path] = _read(path)
+            content = self._modules[path] = _contents[path] = read_input(path)
             self._add_words(content.decode(errors="replace"))
 
 
@@ -138,22 +171,3 @@ def _modules_at(path: str) -> list[str]:
         return []
     return [file for entry in entries if entry.removesuffix(".py").isidentifier() or entry.endswith(".py")
             for file in _modules_at(os.path.join(path, entry))]
-
-
-def _paths_below(folder: str) -> Iterator[str]:
-    count = 0
-    for parent, folders, files in os.walk(folder, followlinks=True):
-        folders[:] = [each for each in sorted(folders) if each not in ("__pycache__", ".git")]
-        count += len(folders) + len(files)
-        if count > FILES_MAX:
-            raise ValueError(f"{folder} has more than {FILES_MAX} files: give a `folder` with only those that are needed")
-        yield from (os.path.join(parent, name) for name in (*folders, *sorted(files)))
-
-
-def _read(path: str, is_hidden: bool = False) -> bytes:
-    """A hidden file can hold credentials. It is not recorded by the loader, so a result folder gets no copy of it."""
-    if is_hidden:
-        with open(path, "rb") as file:
-            return file.read()
-    _open_files.note_use(path)
-    return bytes(native.read_input(path))

@@ -1,15 +1,18 @@
 """Makes print(), logging, pdb and coverage.py work on code that runs in the simulator."""
 
 import io
+import os
 import sys
 from typing import Any
 
 from .._native import native
 from ._guards import in_debugger
 from ._imports import after_import
+from ._open_files import with_real_paths
 
 # The user's modules are compiled under names that are relative to their folder, so that results are the same on every machine.
 real_paths: dict[str, str] = {}
+_has_prefix = os.environ.get("CONCLAVE_PRINT_PREFIX") != "0"
 
 
 def running_agent_name() -> str:
@@ -18,13 +21,17 @@ def running_agent_name() -> str:
     return "" if agent is None else str(native.name(agent))
 
 
+def line_prefix(agent_name: str) -> str:
+    return f"{agent_name} {native.true_ns() / 1e9:.3f} s | " if _has_prefix else ""
+
+
 class _NamingStream(io.TextIOWrapper):
     """Begins each line that an agent writes with its name and the time, as the lines of applications do."""
     _in_line = False
 
     def write(self, text: str) -> int:
         name = running_agent_name() if isinstance(text, str) else ""
-        prefix = f"{name} {native.true_ns() / 1e9:.3f} s | " if name and not in_debugger() else ""
+        prefix = line_prefix(name) if name and not in_debugger() else ""
         if not prefix:
             self._in_line = False
             return super().write(text)
@@ -56,7 +63,7 @@ def _find_real_paths(module: Any) -> None:
     canonic = module.Bdb.canonic
 
     def canonic_of_real_path(debugger: Any, file: str) -> Any:
-        return canonic(debugger, real_paths.get(file, file))
+        return canonic(debugger, real_paths.get(file) or with_real_paths(file))
     module.Bdb.canonic = canonic_of_real_path
 
 

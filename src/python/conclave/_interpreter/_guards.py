@@ -9,6 +9,7 @@ from typing import Any, Callable, NoReturn
 from .._native import native
 from . import _cleanup, _descriptors, _open_files, _outside
 from ._imports import after_import, finder, is_importing
+from ._warnings import refused
 
 TICK_SECONDS = 0.25  # of CPU time
 TICKS_UNTIL_INTERRUPT = 2
@@ -55,6 +56,11 @@ def _in_simulation() -> bool:
 
 
 def _audit(event: str, arguments: tuple[Any, ...]) -> None:
+    if event in _open_files.application_events:
+        if _open_files.is_copying:
+            return
+        if _open_files.application and not _cleanup.is_crashing():
+            _open_files.application.audit(event, arguments)
     if event == "open":
         _open_files.note_open(*arguments)
     elif event not in _WATCHED_EVENTS:
@@ -66,7 +72,7 @@ def _audit(event: str, arguments: tuple[Any, ...]) -> None:
     elif event not in _REFUSED_EVENTS or (event == "builtins.input" and in_debugger()):
         return
     elif _in_simulation():
-        raise RuntimeError(_REFUSED_EVENTS[event])
+        raise refused(_REFUSED_EVENTS[event])
     elif event in _PROCESS_EVENTS:
         _outside.check_program()
     elif event == "socket.bind" and arguments[1] == ("::1", 0):  # libraries probe for IPv6 like this
@@ -109,7 +115,7 @@ def in_debugger() -> bool:
 
 def _refuse_thread(*arguments: object) -> NoReturn:
     """Also during imports: such a thread would run in the middle of agents' steps."""
-    raise RuntimeError("real threads are not deterministic: use threading.Thread, which is simulated")
+    raise refused("real threads are not deterministic: use threading.Thread, which is simulated")
 
 
 def _refuse(owner: Any, name: str, reason: str, applies: Callable[[], bool] = _in_simulation) -> None:
@@ -117,7 +123,7 @@ def _refuse(owner: Any, name: str, reason: str, applies: Callable[[], bool] = _i
 
     def guarded(*arguments: Any, **options: Any) -> Any:
         if applies():
-            raise RuntimeError(reason)
+            raise refused(reason)
         return original(*arguments, **options)
     setattr(owner, name, guarded)
 

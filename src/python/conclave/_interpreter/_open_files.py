@@ -1,17 +1,40 @@
 """The files that Python code opens. The interpreter is never finalised, so nothing else saves those that are left open."""
 
+import contextlib
 import os
 import sys
-from typing import Any
+from typing import Any, Iterator
 
 from . import _carried_files, _cleanup, _descriptors
-from ._imports import finder, is_installed
-from ._warnings import remark
+from ._imports import is_installed
 
 _COMPRESSING_MODULES = ("gzip", "bz2", "lzma", "compression.zstd")
+MIRROR_NAME = "files"  # within the folder of an application
 private_folder = "//"  # holds the folders of applications; no path begins with the default
+application: Any = None  # the FileAccess of the process that is running
+application_events: frozenset[str] = frozenset()  # the audit events that it takes
+is_copying = False
 _any_opened = False
 _is_input: dict[str, bool] = {}  # by absolute path: the file was read and never written, or the folder must exist
+
+
+@contextlib.contextmanager
+def copying() -> Iterator[None]:
+    """Meanwhile this package prepares or removes the files of applications, and no use of a file counts as the user's."""
+    global is_copying
+    outer, is_copying = is_copying, True
+    try:
+        yield
+    finally:
+        is_copying = outer
+
+
+def with_real_paths(text: str) -> str:
+    """Replaces the paths in the mirrors of applications by those of the user's own files."""
+    if not os.path.basename(private_folder[:-1]) or private_folder not in text:
+        return text
+    import re
+    return re.sub(rf"{re.escape(private_folder)}\d+/{MIRROR_NAME}(?=/)", "", text)
 
 
 def note_open(path: object, mode: object, flags: int) -> None:
@@ -26,27 +49,29 @@ def note_open(path: object, mode: object, flags: int) -> None:
             raise _cleanup.refusal()
         if writes:
             _descriptors.note_open(name)
-        _note_data(name, reads=not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL), writes=writes)
+        _note_data(name, reads=not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL))
     _any_opened = _any_opened or (writes and name != os.devnull and not name.startswith(private_folder))
     note_use(path, writes)
 
 
+def database_file(path: object) -> tuple[str, bool]:
+    """The file that sqlite3.connect() opens, which is empty for a database in memory, and whether it is writable."""
+    name, query = os.fsdecode(path) if isinstance(path, (str, bytes, os.PathLike)) else "", ""
+    if name.startswith("file:"):
+        from urllib.parse import unquote, urlsplit
+        name, query = unquote(urlsplit(name).path), urlsplit(name).query
+    return "" if name == ":memory:" or "mode=memory" in query else name, "mode=ro" not in query
+
+
 def note_database(path: object) -> None:
     note_use(path)
-    name = os.fsdecode(path) if isinstance(path, (str, bytes, os.PathLike)) else ""
-    if name.startswith("file:"):
-        name = "" if "mode=memory" in name else name.removeprefix("file:").partition("?")[0]
-    if name not in ("", ":memory:"):
-        _note_data(os.path.abspath(name), reads=True, writes="mode=ro" not in str(path))
+    if name := database_file(path)[0]:
+        _note_data(os.path.abspath(name), reads=True)
 
 
-def _note_data(name: str, reads: bool, writes: bool) -> None:
-    if name.startswith((private_folder, "/dev/", "/proc/")) or is_installed(name):
-        return
-    _carried_files.note_use(name, reads)
-    if writes and finder.in_application:
-        remark("shared_file", f"an application has opened `{name}` for writing, which is outside its folder, so all agents "
-               "share it, and no fault or new run resets it: use a path that is relative to the working directory")
+def _note_data(name: str, reads: bool) -> None:
+    if not (name.startswith((private_folder, "/dev/", "/proc/")) or is_installed(name)):
+        _carried_files.note_use(name, reads)
 
 
 def _absolute(path: object) -> str:

@@ -4,6 +4,7 @@ import sys
 from types import FrameType
 
 from .._native import PACKAGE, native
+from . import _cleanup
 from ._imports import is_installed
 from ._warnings import import_remarks
 
@@ -25,7 +26,7 @@ def _importing_module() -> str | None:
 def refusal(action: str) -> str:
     """The text of the error. The run also gets a note, because the module may catch that."""
     text = f"{action} would leave the simulation"
-    if (module := _importing_module()) is not None:
+    if not _cleanup.current and (module := _importing_module()) is not None:
         text += f" while `{module}` is imported: move that code into a handler, or set `python_outside_access: true`"
         import_remarks[f"refused: {text}"] = "outside_access"
     return text

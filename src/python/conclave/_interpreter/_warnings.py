@@ -73,6 +73,13 @@ def violation(text: str) -> RuntimeError:
     return error
 
 
+def refused(text: str) -> RuntimeError:
+    """The error for an operation that is not simulated. The run also gets a note, because the code may catch the error."""
+    if native.in_run() and not _collecting:
+        remark("refused_operation", f"refused: {text}")
+    return RuntimeError(text)
+
+
 def note(kind: str, text: str) -> None:
     _noted[text] = kind
 

@@ -9,6 +9,7 @@ from typing import Any, Iterable, Iterator, NamedTuple
 
 from .._interpreter._imports import is_installed
 from .._native import PACKAGE_FOLDER, native
+from .._net._network import EPHEMERAL_PORTS
 from ._event_loop import AgentLoop
 
 STACKS_MAX = 10
@@ -34,10 +35,10 @@ class Wait(NamedTuple):
 def find_waits(loops: Iterable[AgentLoop]) -> list[Wait]:
     deadlocked = _agents_in_cycles()
     explained = bool(native.ask_warnings())  # a handler has returned no answer, which has its own warning
-    waits = []
+    waits, clients = [], set()
     for loop in sorted((each for each in loops if not each.has_exited), key=lambda each: each.agent):
         stacks = {task: frames for task in loop.tasks()
-                  if task.get_loop().is_running() and (frames := list(_frames(task.get_coro())))}
+                  if task.get_loop().is_running() and (frames := list(frames_of(task.get_coro())))}
         needed = {each for task, frames in stacks.items() if _runs_main(frames, loop) for each in _with_awaited_tasks(task)}
         stacks = {task: frames for task, frames in stacks.items() if not _waits_for_tasks(task)}
         # If any task waits for something else, it may hold the lock, and a message may still release it.
@@ -49,12 +50,19 @@ def find_waits(loops: Iterable[AgentLoop]) -> list[Wait]:
             kind = "stuck_main" if operation == "Agent.ask" and task in needed and not explained else "waiting_tasks"
             if locked or (loop.agent in deadlocked and operation in ("Agent.ask", *_WAITS_FOR_HOLDER)):
                 kind = "deadlocked_tasks"
-            places = [_place(frame) for frame in reversed(frames) if not _in_library(frame)]
+            places = [place_of(frame) for frame in reversed(frames) if not _in_library(frame)]
             stack = f"in {operation}()" if operation else "for a future"
             stack += f" at {', called from '.join(places)}" if places else ""
             waits.append(Wait(loop.agent, kind, stack))
         waits += [Wait(loop.agent, "waiting_tasks", stack) for stack in _thread_stacks(loop)]
-    return waits
+        if loop.is_application and not listens(loop):  # _applications/_final_state.py reports where it waits
+            clients.add(loop.agent)
+    return [wait for wait in waits if wait.kind != "waiting_tasks" or wait.agent not in clients]
+
+
+def listens(loop: AgentLoop) -> bool:
+    """A client of UDP has a port too, but an ephemeral one."""
+    return loop.has_network() and bool(loop.network.servers or any(port not in EPHEMERAL_PORTS for port in loop.network.endpoints))
 
 
 def report(waits: Iterable[Wait], names: dict[int, str], may_lack_messages: bool) -> list[list[str]]:
@@ -89,7 +97,8 @@ def _with_awaited_tasks(task: Any) -> list[Any]:
 def _thread_stacks(loop: AgentLoop) -> Iterator[str]:
     """Without daemons, the threads that only libraries know, and those that wait for a task or a client."""
     for thread, stack in loop.waiting_threads.items():
-        places = [_place(frame) for frame, _ in traceback.walk_stack(stack.gr_frame) if not is_installed(frame.f_code.co_filename)]
+        places = [place_of(frame) for frame, _ in traceback.walk_stack(stack.gr_frame)
+                  if not is_installed(frame.f_code.co_filename)]
         is_serving = loop.is_application and thread.operation == "select()"
         if places and not is_serving and not getattr(thread.described, "daemon", False) and thread.operation not in _SERVING:
             yield f"in {thread.operation} at {', called from '.join(places)}"
@@ -105,7 +114,7 @@ def _lines(heading: str, stacks: dict[str, list[str]]) -> list[str]:
     return lines
 
 
-def _frames(awaited: Any) -> Iterator[types.FrameType]:
+def frames_of(awaited: Any) -> Iterator[types.FrameType]:
     """Outermost first."""
     while frame := getattr(awaited, "cr_frame", None) or getattr(awaited, "gi_frame", None):
         yield frame
@@ -116,7 +125,7 @@ def _in_library(frame: types.FrameType) -> bool:
     return frame.f_code.co_filename.startswith(_LIBRARIES)
 
 
-def _place(frame: types.FrameType) -> str:
+def place_of(frame: types.FrameType) -> str:
     return f"{frame.f_code.co_filename}:{frame.f_lineno} in {frame.f_code.co_name}"
 
 

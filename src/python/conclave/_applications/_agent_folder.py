@@ -1,0 +1,55 @@
+"""All files of one agent. They last from its start, or from a restart without state, until the end of the execution."""
+
+import contextlib
+import os
+
+from .._interpreter import _open_files
+from .._stdlib._determinism import START_OF_RUN
+from ._initial_files import SMALL_FILES_MAX
+from ._mirror import Mirror
+from ._sources import Sources
+
+# Unless they are set, programs derive these folders from HOME and TMPDIR.
+_FOLDER_VARIABLES = ("XDG_CACHE_HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME", "XDG_RUNTIME_DIR", "TMP", "TEMP")
+
+
+class AgentFolder:
+    def __init__(self, path: str, sources: Sources) -> None:
+        """Creates the folder."""
+        self.path, self._initial = path, sources.initial_files
+        self.variables = {name: os.path.join(path, name.lower()) for name in _FOLDER_VARIABLES if name in os.environ}
+        self.variables |= {"HOME": os.path.join(path, "home"), "TMPDIR": os.path.join(path, "tmp")}
+        with _open_files.copying():
+            for folder in self.variables.values():
+                os.makedirs(folder)
+                os.utime(folder, (START_OF_RUN, START_OF_RUN))
+            self.mirror = Mirror(os.path.join(path, _open_files.MIRROR_NAME))
+            self._copy_initial_files()
+            self._add_source(sources.source)
+        self.source = self.mirror.top + sources.source
+        self.variables["PWD"] = self.source if sources.runs_tests and not self._initial else self.variables["HOME"]
+
+    def release(self) -> None:
+        """Call it when its processes have ended, and before it is removed."""
+        if self._initial:
+            self._initial.keep_as_spare(self.variables["HOME"], self._stamps)
+
+    def _copy_initial_files(self) -> None:
+        """The copy has the place of the real folder, so a relative path and a path from `__file__` reach the same file."""
+        if self._initial:
+            real = self._initial.folder
+            copy = self.variables["HOME"] = self.mirror.top + real
+            self.mirror.add_folder(os.path.dirname(real))
+            self.mirror.claim(*os.path.split(copy))
+            self._stamps = self._initial.copy_to(copy)
+            for name in self._initial.ignored:
+                self.mirror.add_stub(stub := os.path.join(copy, name), os.path.join(real, name))
+                os.utime(os.path.dirname(stub), (START_OF_RUN, START_OF_RUN))
+
+    def _add_source(self, source: str) -> None:
+        """Compiled code finds nothing in a sparse folder, and data often lies beside a folder such as `src`."""
+        self.mirror.add_folder(source)
+        self.mirror.copy_ahead(source)
+        with contextlib.suppress(OSError):
+            if len(os.listdir(os.path.dirname(source))) <= SMALL_FILES_MAX:
+                self.mirror.fill(os.path.dirname(self.mirror.top + source))

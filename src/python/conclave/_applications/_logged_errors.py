@@ -1,0 +1,146 @@
+"""Exceptions that a library catches and logs, as a web server does with those of the user's handlers.
+
+The first frame of a traceback is the one that has caught the exception. It is examined when the thread next waits, because a
+library may log an exception and then pass it on to the user's code.
+"""
+
+import asyncio
+import builtins
+import errno
+import logging
+import sys
+import traceback
+from types import FrameType
+from typing import Any, Iterator, NamedTuple
+
+from .._interpreter import _cleanup
+from .._interpreter._imports import is_installed
+from .._interpreter._open_files import with_real_paths
+from .._interpreter._warnings import Unobserved, is_collecting, lost_exceptions, note, remark
+from .._native import PACKAGE, native
+
+_PEER_HAS_LEFT = (BrokenPipeError, ConnectionResetError)  # any client may hang up
+_CONNECTION_ERRORS = (ConnectionError, TimeoutError, asyncio.TimeoutError, asyncio.IncompleteReadError)
+_UNREACHABLE = (errno.EHOSTUNREACH, errno.ENETUNREACH, errno.ENOTCONN)
+
+
+class LoggedConnectionError(NamedTuple):
+    text: str
+    time_ns: int
+
+
+current: "LoggedErrors | None" = None
+connection_errors: list[LoggedConnectionError] = []  # the simulator decides whether a fault explains them
+_reported: set[tuple[str, str, bool]] = set()  # each type once for each place, with and without a broken connection
+
+
+def end_execution() -> None:
+    connection_errors.clear()
+    _reported.clear()
+
+
+def is_of_user(frame: FrameType) -> bool:
+    return not (is_installed(frame.f_code.co_filename) or frame.f_code.co_filename.startswith("<"))
+
+
+def package_of(frame: FrameType) -> str:
+    return str(frame.f_globals.get("__name__")).partition(".")[0]
+
+
+class LoggedErrors:
+    """Those of one process. `package` is the installed package that `run` names."""
+
+    def __init__(self, loop: Any, package: str | None) -> None:
+        self.stream_ended_ns: int | None = None  # when a peer has last closed or reset a connection
+        self._loop, self._package = loop, package
+        self._pending: dict[int, Exception] = {}
+
+    def add(self, error: Exception) -> None:
+        if not self._pending:
+            self._loop.call_soon(self._report_pending)
+        self._pending[id(error)] = error
+
+    def _report_pending(self) -> None:
+        pending, self._pending = self._pending, {}
+        for error in pending.values():
+            catcher = error.__traceback__.tb_frame if error.__traceback__ else None
+            if catcher and not is_of_user(catcher) and package_of(catcher) != PACKAGE:
+                for each in _leaves(error):
+                    self._report(each, package_of(catcher))
+
+    def _report(self, error: BaseException, catcher: str) -> None:
+        frames = [(frame, line) for frame, line in traceback.walk_tb(error.__traceback__) if not _is_assertion_helper(frame)]
+        own = [(frame, line) for frame, line in frames if is_of_user(frame) or package_of(frame) == self._package != catcher]
+        place = "".join(f" at {frame.f_code.co_filename}:{line} in {frame.f_code.co_name}" for frame, line in (own or frames)[-1:])
+        is_of_connection = self.stream_ended_ns == native.true_ns() or any(map(_is_connection_error, _with_causes(error)))
+        if (key := (type(error).__name__, place, is_of_connection)) in _reported:
+            return
+        _reported.add(key)
+        text = with_real_paths(f"{native.name(self._loop.agent)}: `{catcher}` has caught and logged an exception{place}: "
+                               f"{_headline(error)}").encode(errors="backslashreplace").decode()
+        if isinstance(error, AssertionError) and own and own[-1] == frames[-1]:
+            lost_exceptions.append(Unobserved(self._loop.agent, native.true_ns(), error))
+        elif not own or isinstance(error, _PEER_HAS_LEFT):
+            remark("logged_exception", text)
+        elif is_of_connection:
+            connection_errors.append(LoggedConnectionError(text, native.true_ns()))
+        else:
+            note("logged_exception", text)
+
+
+def _headline(error: BaseException) -> str:
+    return traceback.format_exception_only(error)[0].splitlines()[0]
+
+
+def _is_assertion_helper(frame: FrameType) -> bool:
+    """By the conventions of unittest and pytest."""
+    return "__unittest" in frame.f_globals or "__tracebackhide__" in frame.f_code.co_varnames
+
+
+def _is_connection_error(error: BaseException) -> bool:
+    return isinstance(error, _CONNECTION_ERRORS) or (isinstance(error, OSError) and error.errno in _UNREACHABLE)
+
+
+def _leaves(error: Any) -> list[BaseException]:
+    is_group = isinstance(error, getattr(builtins, "BaseExceptionGroup", ()))
+    return [leaf for each in error.exceptions for leaf in _leaves(each)] if is_group else [error]
+
+
+def _with_causes(error: BaseException | None) -> Iterator[BaseException]:
+    seen = set()
+    while error is not None and id(error) not in seen:
+        seen.add(id(error))
+        yield error
+        error = error.__cause__ or error.__context__
+
+
+def _notice(error: object, through: str) -> None:
+    """`through` is the module that was called. If the user's code has called it, that code handles the exception."""
+    if current and isinstance(error, Exception) and native.in_run() and not (_cleanup.current or is_collecting()):
+        callers = (frame for frame, _ in traceback.walk_stack(sys._getframe()) if package_of(frame) not in (PACKAGE, through))
+        if (caller := next(callers, None)) and not is_of_user(caller) and package_of(caller) != "logging":
+            current.add(error)
+
+
+def install() -> None:
+    """The verdict must not depend on the level of logging, so asking whether errors are logged counts too."""
+    is_enabled, handle, print_exception = logging.Logger.isEnabledFor, logging.Logger.handle, traceback.print_exception
+
+    def is_enabled_for(logger: logging.Logger, level: int) -> bool:
+        if level >= logging.ERROR:
+            _notice(sys.exc_info()[1], "logging")
+        return is_enabled(logger, level)
+
+    def handle_record(logger: logging.Logger, record: logging.LogRecord) -> None:
+        error = record.exc_info[1] if isinstance(record.exc_info, tuple) else None
+        if error is not None and (record.levelno >= logging.ERROR or isinstance(error, AssertionError)):
+            _notice(error, "logging")
+        handle(logger, record)
+
+    def print_noticed(*arguments: Any, **options: Any) -> None:
+        for each in arguments[:2]:
+            _notice(each, "traceback")
+        print_exception(*arguments, **options)
+    setattr(logging.Logger, "isEnabledFor", is_enabled_for)
+    setattr(logging.Logger, "handle", handle_record)
+    setattr(traceback, "print_exception", print_noticed)

@@ -1,0 +1,155 @@
+"""An agent's own copy of the files around its modules. The copy is lazy, because a project can be of any size.
+
+The real path /a/b is TOP/a/b in the mirror. An entry begins as a stub: a symbolic link to the real entry, through which compiled
+code can read. Before Python code uses a path, resolve() replaces the stubs along it: a folder by a folder of stubs, and a file by a
+copy. The folders above the modules are sparse, which means that they get a stub only when its name is looked up.
+
+Every method that touches files requires _open_files.copying().
+"""
+
+import contextlib
+import os
+import posix
+import shutil
+import stat
+from typing import Iterator
+
+from .._interpreter import _open_files
+from .._stdlib._determinism import START_OF_RUN
+from ._initial_files import SMALL_BYTES_MAX, SMALL_FILES_MAX
+from ._listings import Role, entries_of
+
+LINKS_MAX = 40  # in one path, as on Linux
+_STUB_MARK = "/././."  # begins the target of a stub, which is therefore still known after a rename
+
+
+def _target_of(path: str) -> str:
+    try:
+        return os.readlink(path)
+    except (OSError, ValueError):
+        return ""
+
+
+def real_entry_of(path: str) -> str:
+    """Empty unless the path is a stub."""
+    target = _target_of(path)
+    return target.removeprefix(_STUB_MARK) if target.startswith(_STUB_MARK) else ""
+
+
+@contextlib.contextmanager
+def _keeping_times(folder: str) -> Iterator[None]:
+    before = posix.lstat(folder)
+    yield
+    os.utime(folder, ns=(before.st_atime_ns, before.st_mtime_ns))
+
+
+class Mirror:
+    def __init__(self, top: str) -> None:
+        self.top = top
+        self.changed: set[str] = set()  # the resolved paths that the program has changed
+        self._sparse: dict[str, set[str]] = {top: set()}  # by folder, the names that have been looked up
+        self._originals: dict[str, str] = {}  # of the files that have been copied
+        os.mkdir(top)
+
+    def add_folder(self, real: str) -> None:
+        """Makes it and its parents sparse folders, as far as they have not been looked up."""
+        folder = self.top
+        for name in filter(None, real.split(os.sep)):
+            is_new = self.claim(folder, name)
+            folder = os.path.join(folder, name)
+            if is_new:
+                with _keeping_times(os.path.dirname(folder)):
+                    os.mkdir(folder)
+                os.utime(folder, (START_OF_RUN, START_OF_RUN))
+                self._sparse[folder] = set()
+
+    def claim(self, folder: str, name: str) -> bool:
+        """True if the folder is sparse and the name is new to it. The caller then makes the entry."""
+        if folder not in self._sparse or name in self._sparse[folder]:
+            return False
+        self._sparse[folder].add(name)
+        return True
+
+    def add_stub(self, path: str, real: str) -> None:
+        """A link of the user stays a link, and leads into the mirror. Devices, pipes and sockets are left out."""
+        with contextlib.suppress(FileNotFoundError, FileExistsError, PermissionError, ValueError):
+            mode = posix.lstat(real).st_mode
+            if stat.S_ISLNK(mode):
+                target = os.path.realpath(real)
+                os.symlink(target if target.startswith("/dev/") else self.top + target, path)
+            elif stat.S_ISDIR(mode) or stat.S_ISREG(mode):
+                os.symlink(_STUB_MARK + real, path)
+
+    def fill(self, folder: str) -> None:
+        """Gives a sparse folder all its entries."""
+        if (known := self._sparse.pop(folder, None)) is not None and os.path.isdir(folder):
+            real = folder.removeprefix(self.top) or os.sep
+            with _keeping_times(folder):
+                for name in entries_of(real):
+                    if name not in known:
+                        self.add_stub(os.path.join(folder, name), os.path.join(real, name))
+
+    def copy_ahead(self, real: str) -> None:
+        """Copies as much of a folder as is cheap, so that in a small project even compiled code changes only copies."""
+        self.fill(self.resolve(self.top + real))
+        folders, files_left, bytes_left = [real], SMALL_FILES_MAX, SMALL_BYTES_MAX
+        for folder in folders:
+            if len(entries := entries_of(folder)) > files_left:
+                continue
+            files_left -= len(entries)
+            copy = self.resolve(self.top + folder)
+            for name in (each for each, role in entries.items() if role == Role.INPUT and not each.endswith(".py")):
+                if os.path.isdir(original := real_entry_of(os.path.join(copy, name))):
+                    folders.append(original)
+                elif os.access(original, os.R_OK) and (size := os.path.getsize(original)) <= bytes_left:
+                    bytes_left -= size
+                    self.copy_file(os.path.join(copy, name))
+
+    def resolve(self, path: str, follows: bool = True) -> str:
+        """Like os.path.realpath() for an absolute path, but the result can be the stub of a file.
+
+        Without `follows`, a link at the end of the path is not followed.
+        """
+        done = self.top if path.startswith(self.top + os.sep) else ""
+        names, links = path.removeprefix(done).split(os.sep)[::-1], 0
+        while names:
+            if (name := names.pop()) in ("", os.curdir, os.pardir):
+                done = done.rpartition(os.sep)[0] if name == os.pardir else done
+                continue
+            entry = f"{done}/{name}"
+            if self.claim(done, name):
+                with contextlib.suppress(FileNotFoundError), _keeping_times(done):
+                    self.add_stub(entry, entry.removeprefix(self.top))
+            target = _target_of(entry)
+            if target.startswith(_STUB_MARK):
+                if os.path.isdir(target):
+                    self._replace_by_folder(entry, target.removeprefix(_STUB_MARK))
+            elif target and (names or follows) and links < LINKS_MAX:
+                names += target.split(os.sep)[::-1]
+                entry, links = "" if os.path.isabs(target) else done, links + 1
+            done = entry
+        return done or os.sep
+
+    def copy_file(self, path: str) -> None:
+        """Has no effect unless the resolved path is a stub. If it raises OSError, the stub remains."""
+        if real := real_entry_of(path):
+            copy = shutil.copy(real, f"{self.top}.partial")
+            os.utime(copy, (START_OF_RUN, START_OF_RUN))
+            with _keeping_times(os.path.dirname(path)):
+                os.replace(copy, path)
+            self._originals[path] = real
+
+    def prepare_read(self, path: str) -> None:
+        """Records the real file as an input. A small one is copied, so that its locks are the agent's own."""
+        if (real := real_entry_of(path)) and os.path.getsize(real) <= SMALL_BYTES_MAX:
+            self.copy_file(path)
+        if path not in self.changed:
+            _open_files.note_use(real or self._originals.get(path))
+
+    def _replace_by_folder(self, stub: str, real: str) -> None:
+        with _keeping_times(os.path.dirname(stub)):
+            os.remove(stub)
+            os.mkdir(stub)
+        for name in entries_of(real):
+            self.add_stub(os.path.join(stub, name), os.path.join(real, name))
+        os.utime(stub, (START_OF_RUN, START_OF_RUN))

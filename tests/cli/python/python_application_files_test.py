@@ -1,0 +1,192 @@
+"""An application has its own copy of the files that it regards as its own. All real files here are in the test's folder."""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+import textwrap
+import unittest
+
+from application_support import ApplicationTest, group
+from sizes import only_in_full
+from support import CHECK_FAILED, OK, USAGE
+
+MANY = 80  # more files than are copied in advance
+CHANGES = """
+    import os, pathlib, shutil, sqlite3
+    here = pathlib.Path(__file__).resolve().parent
+    data = here / "data"
+    print((here.parent / "above.txt").read_text(), (data / "1").is_symlink(), (here / "link").is_symlink())
+    print(sum(each.is_file(follow_symlinks=False) for each in os.scandir(data)), (data / "large").stat().st_size)
+    (data / "0").unlink()
+    (data / "1").resolve().write_text("new")
+    (data / "2").rename(data / "3")
+    os.truncate(data / "4", 0)
+    os.chmod(data / "5", 0o600)
+    os.link(data / "6", data / "hard")
+    os.write(os.open("7", os.O_WRONLY, dir_fd=os.open(data, os.O_RDONLY)), b"x")
+    sqlite3.connect(f"file:{data}/empty%20base", uri=True).execute("CREATE TABLE t (x)")
+    for path in (data / "3", data / "hard", data / "large", here / "link/8", here / "../above.txt"):
+        with open(path, "a") as file:
+            file.write("+")
+    shutil.copytree(data / "deep", here / "copy")
+    shutil.rmtree(data / "deep")
+    os.chdir(data.rename(here / "moved"))
+    print([open(name).read() for name in "1346789"], os.path.getsize("large"), os.listdir("../copy/deeper"))
+    (here / "made.py").write_text("print('generated')")
+    import made
+    """
+
+
+class FilesTest(ApplicationTest):
+    def setUp(self):
+        super().setUp()
+        for name in ("HOME", "TMPDIR", "XDG_DATA_HOME", "XDG_CACHE_HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME"):
+            self.environment[name] = str(self.folder / "machine" / name)
+            os.makedirs(self.environment[name])
+
+    def command(self, *arguments, code=OK, cwd="."):
+        return self.expect(code, self.conclave(*arguments, cwd=self.folder / cwd, environment=self.environment)).stdout
+
+    def contents(self, name):
+        return {path: (path.stat().st_mode, path.is_file() and path.read_bytes()) for path in (self.folder / name).rglob("*")}
+
+
+class PrivateFiles(FilesTest):
+    def test_changes_around_the_script_act_as_in_python_but_on_a_copy(self):
+        files = {f"app/data/{number}": str(number) for number in range(MANY)}
+        files |= {"app/data/large": "x" * (2 << 20), "app/data/deep/deeper/a": "", "app/data/empty base": "", "above.txt": "above"}
+        for name, content in {**files, "app/main.py": textwrap.dedent(CHANGES)}.items():
+            self.write(f"project/{name}", content)
+        (self.folder / "project/app/link").symlink_to(self.folder / "project/app/data")
+        before = self.contents("project")
+        self.scenario(group("node", "project/app/main.py", count=2))
+        lines = self.output()
+        self.assertEqual((before, {}), (self.contents("project"), self.advice))
+        real = subprocess.check_output([sys.executable, self.folder / "project/app/main.py"], text=True).splitlines()
+        self.assertEqual({"node[0]": real, "node[1]": real}, lines)
+
+    def test_a_kill_keeps_all_own_folders_and_lost_state_resets_them(self):
+        self.write("site-packages/shop/__init__.py", "import plugin\nlives = []\n")
+        self.write("site-packages/plugin.py", "import shop\n")
+        self.write("site-packages/shop/__main__.py", textwrap.dedent("""
+            import os, pathlib, sys, tempfile, time, plugin, shop
+            plugin.shop.lives.append(1)
+            folders = ".", pathlib.Path.home(), tempfile.gettempdir(), os.environ["XDG_DATA_HOME"], shop.__path__[0], sys.path[0]
+            files = [open(f"{folder}/count{number}", "ab", buffering=0) for number, folder in enumerate(folders)]
+            print(len(shop.lives), {file.write(b"x") and file.tell() for file in files})
+            time.sleep(3)
+            """))
+        self.environment["PYTHONPATH"] = str(self.folder / "site-packages")
+        self.scenario(group("node", "shop", count=2), more="""
+            faults:
+              - { behaviour: process_kill, agents: "node[0]", at: 1s, lasts: 1s }
+              - { behaviour: crash_recover, agents: "node[0]", at: 3s, lasts: 1s, state: lost }
+            """)
+        self.assertEqual({"node[0]": ["1 {1}", "1 {2}", "1 {1}"], "node[1]": ["1 {1}"]}, self.output())
+        self.assertEqual([], [name for name in self.files() if "count" in name])
+
+    def test_changes_elsewhere_are_reported_or_refused(self):
+        code = """
+            import contextlib, os, sys
+            os.chdir(sys.argv[1])
+            os.makedirs(sys.argv[1], exist_ok=True)
+            for change, *arguments in ((os.remove, "a"), (os.rename, "b", "c"), (os.mkdir, "d"), (open, "e", "w")):
+                with contextlib.suppress(PermissionError):
+                    change(*arguments)
+            """
+        outside = self.write("outside/a", "").parent
+        self.write("outside/b", "")
+        for mode, kind, named, left in (("refuse", "refused_operation", "abde", "ab"), ("report", "shared_file", "abcde", "cde")):
+            self.application(code, options=f"arguments: ['{outside}']" + ", outside_changes: refuse" * (mode == "refuse"))
+            notes = json.loads(self.command("run", "run.yaml", "--json", "--strict"))["advisories"]
+            self.assertEqual([str(outside / name) for name in named],
+                             sorted(each["text"].split("`")[1] for each in notes if each["kind"] == kind))
+            self.assertEqual(list(left), self.files(outside))
+
+    def test_a_traceback_names_the_real_file_and_the_results_have_the_data(self):
+        self.write("project/word.txt", "given")
+        script = self.write("project/main.py", "import pathlib\nassert 0, pathlib.Path(__file__).with_name('word.txt').read_text()")
+        self.scenario(group("node", "project/main.py"))
+        report = json.loads(self.command("run", "run.yaml", "--out", "first", "--json", code=CHECK_FAILED))
+        self.assertIn(f'File "{script}", line 2', report["checks"][0]["detail"])
+        shutil.rmtree(self.folder / "project")
+        self.assertIn("AssertionError: given", self.command("run", "first/scenario.yaml", code=CHECK_FAILED))
+
+    def test_a_search_reuses_a_large_folder_and_undoes_all_changes(self):
+        for number in range(MANY):
+            self.write(f"data/{number}", "old")
+        self.write("data/z", "x" * (16 << 20))  # the clock of the file system advances while it is copied
+        log = self.folder / "machine/log"
+        self.application(f"""
+            import ctypes, os, socket, time
+            if time.monotonic() == 0 and not os.path.exists(started := os.environ["TMPDIR"] + "/started"):
+                os.mkdir(started)
+                assert [open(name).read() for name in "123"] == ["old"] * 3 and not os.path.exists("new")
+                status = ctypes.create_string_buffer(256)
+                ctypes.CDLL(None).statx(-100, b"0", 0, 0xfff, status)
+                with open("{log}", "a") as log:
+                    print(status.raw[96:112].hex(), file=log)  # the real change time
+                ctypes.CDLL(None).truncate(b"1", 0)
+                os.renames("2", "new/2")
+                open("3", "w").write("new")
+            socket.socket(type=socket.SOCK_DGRAM).sendto(b"", ("node-1", 1))
+            """, options="folder: data", count=2)
+        self.command("explore", "run.yaml", "--schedules", 4, "--jobs", 1)
+        copies = log.read_text().split()
+        self.assertLess(len(set(copies)), len(copies) / 2)
+        self.assertEqual([], os.listdir(self.environment["TMPDIR"]))
+
+    @only_in_full
+    def test_the_static_files_of_flask_are_deterministic(self):
+        self.write("static/a", "text")
+        self.write("app.py", "import flask\napp = flask.Flask(__name__)\n")
+        self.write("client.py", "import urllib.request\nprint(urllib.request.urlopen('http://server-0:5000/static/a').read())")
+        self.scenario(group("server", "flask", "arguments: [--app, app, run]"), group("client", "client.py"))
+        self.assertEqual(["b'text'"], self.output("--twice")["client[0]"])
+
+
+class Projects(FilesTest):
+    def test_the_outputs_of_commands_are_no_inputs(self):
+        self.application("""
+            import os
+            assert sorted(os.listdir()) == ["main.py", "run.yaml", "settings.ini", "sweep.yaml"], os.listdir()
+            assert os.path.samefile(__file__, "main.py")
+            """, options="folder: .")
+        self.write("project/settings.ini", "port = 80")
+        self.write("project/sweep.yaml", "scenario: run.yaml\nrepetitions: 1\ninputs: [.]\n")
+        for name in ("main.py", "run.yaml"):
+            (self.folder / name).rename(self.folder / "project" / name)
+        for _ in range(2):
+            self.command("run", "run.yaml", cwd="project")
+            self.command("test", "run.yaml", "--update", "--junit", "tests.xml", cwd="project")
+            self.assertNotIn("no_exceptions", self.command("sweep", "run", "sweep.yaml", "--db", "a.db", cwd="project"))
+        self.command("test", "run.yaml", "--junit", "settings.ini", cwd="project", code=USAGE)
+
+    def runner(self, name):
+        self.scenario(group("node", name, "source: project", count=2))
+        self.write("project/memory.py", "runs = []")
+        self.assertIn("exit code 5", self.command("run", "run.yaml", code=CHECK_FAILED))
+        self.write("project/test_it.py", textwrap.dedent("""
+            import socket, time, unittest, memory
+            class Test(unittest.TestCase):
+                def test_it(self):
+                    memory.runs.append(socket.gethostname())
+                    time.sleep(1)
+                    self.assertEqual(["node-0"], memory.runs)
+            """))
+        states = json.loads(self.command("run", "run.yaml", "--json", code=CHECK_FAILED))["outcome"]["applications"]
+        self.assertEqual({"node": {"exited": 1, "running": 0, "failed": 1, "down": 0}}, states)
+        self.assertEqual(["memory.py", "test_it.py"], self.files(self.folder / "project"))
+
+    def test_unittest_finds_its_tests_and_fails_without_any(self):
+        self.runner("unittest")
+
+    @only_in_full
+    def test_pytest_finds_its_tests_and_fails_without_any(self):
+        self.runner("pytest")
+
+
+if __name__ == "__main__":
+    unittest.main()
