@@ -20,6 +20,7 @@
 #include "observe/work_recorder.hpp"
 #include "run/causes/cause_tester.hpp"
 #include "run/judge/advisers.hpp"
+#include "run/judge/application_warnings.hpp"
 #include "run/judge/cost_notes.hpp"
 #include "run/judge/fault_coverage.hpp"
 #include "run/judge/fault_log.hpp"
@@ -286,6 +287,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   add_setup_advisories(scenario, run, strikes, report);
   report.checks = checkers.conclude(end);  // first, because users' checkers can cause warnings
   sources.advise(facts, report.warnings, report.notes);
+  promote_application_notes(recorder.timeline(), report);
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
   add_absent_families(report);
   add_checker_advisories(checkers, report.checks, report.warnings, report.notes);
