@@ -70,14 +70,20 @@ class ApplicationStateCheck final : public Checker {
   Verdict conclude(const RunEnd& end) override {
     std::vector<FinalProcess> processes = final_processes(facts_, end.at);
     std::erase_if(processes, [](const FinalProcess& each) { return each.expected.empty(); });
-    if (end.interrupted) return {.detail = "the run was interrupted", .judged = processes.size()};
-    std::erase_if(processes, [&](const FinalProcess& each) {
+    if (end.interrupted)
+      return with_cases({.detail = "the run was interrupted", .judged = processes.size()},
+                        {.undecided = processes.size()});
+    CaseCounts cases;
+    cases.excused = std::erase_if(processes, [&](const FinalProcess& each) {
       return each.state == ProcessState::down || !facts_.roster.truthful(each.agent);
     });
     const std::size_t judged = processes.size();
-    if (judged == 0) return {.detail = "no agent with an `expected_final_state` is up at the end", .judged = 0};
-    std::erase_if(processes, [](const FinalProcess& each) { return each.expected == each.state_name(); });
-    if (processes.empty()) return {.detail = counted(judged, "application") + " ended as declared", .judged = judged};
+    if (judged == 0)
+      return {.detail = "no agent with an `expected_final_state` is up at the end", .judged = 0, .cases = cases};
+    cases.held = std::erase_if(processes, [](const FinalProcess& each) { return each.expected == each.state_name(); });
+    cases.violated = processes.size();
+    if (processes.empty())
+      return {.detail = counted(judged, "application") + " ended as declared", .judged = judged, .cases = cases};
     const FinalProcess& first = processes.front();
     const std::string found = first.state == ProcessState::running
                                   ? fmt::format("is still running at {}", rounded(end.at - kStartOfRun))
@@ -89,7 +95,8 @@ class ApplicationStateCheck final : public Checker {
         .judged = judged,
         .subject = {.agents = {first.agent}},
         .kind = "unexpected_state",
-        .values = {{"count", processes.size()}, {"state", std::string_view(first.state_name())}}};
+        .values = {{"count", processes.size()}, {"state", std::string_view(first.state_name())}},
+        .cases = cases};
   }
 
  private:

@@ -22,7 +22,9 @@ std::int64_t integer_of_note(const Advisory& note, std::string_view name) {
 /// The checks that it leaves out also hold for programs that do nothing.
 bool shows_application_work(const CheckResult& check) {
   return check.name != kExceptionCheck && check.name != kPythonWarningCheck && check.name != kApplicationStateCheck &&
-         check.vacuity == Vacuity::none && check.verdict.judged != 0;
+         check.vacuity == Vacuity::none &&
+         (check.verdict.cases ? check.verdict.cases->held + check.verdict.cases->violated > 0
+                              : check.verdict.judged != 0);
 }
 
 /// kNever if no fault has triggered.
