@@ -22,6 +22,7 @@
 #include "observe/work_recorder.hpp"
 #include "run/causes/cause_tester.hpp"
 #include "run/judge/advisers.hpp"
+#include "run/judge/application_warnings.hpp"
 #include "run/judge/cost_notes.hpp"
 #include "run/judge/fault_coverage.hpp"
 #include "run/judge/fault_log.hpp"
@@ -302,6 +303,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   add_setup_advisories(scenario, run, strikes, report);
   report.checks = checkers.conclude(end);  // first, because users' checkers can cause warnings
   sources.advise(facts, report.warnings, report.notes);
+  promote_application_notes(recorder.timeline(), report);
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
   for (const CheckResult& check : report.checks)
     if (auto warning = vacuity_warning(check)) report.warnings.push_back(std::move(*warning));
