@@ -140,7 +140,10 @@ def load_sweep(database):
                        how="left").drop(columns="run")
     frame.attrs["units"] = dict(zip(metrics["name"], metrics["unit"]))
     presented = meta.get("presented_campaign") == meta["campaign"] and meta.get("presentation")
-    shares = {each["name"] for each in json.loads(presented)["metrics"] if each["share"]} if presented else set()
+    declared = json.loads(presented)["metrics"] if presented else []
+    shares = {each["name"] for each in declared if each["share"]}
+    frame.attrs["binary"] = [each["name"] for each in declared
+                             if each.get("shape") == "verdict" or re.fullmatch(r"[^ +*/(]*\.saturated", each.get("path", ""))]
     frame.attrs["shares"] = [name for name, unit in frame.attrs["units"].items()
                              if name in shares or unit == "%" or (unit == "1" and name.endswith("_share"))]
     frame.attrs["paths"] = {name: path for path, name in names.items()}
@@ -167,12 +170,12 @@ def t95(degrees):
     return z + (z**3 + z) / (4 * degrees) + (5 * z**5 + 16 * z**3 + 3 * z) / (96 * degrees**2)
 
 
-def _share_interval(values, ci, whole):
-    """Wilson's interval if each value is 0 or `whole`; otherwise the mean's, cut off at these."""
+def _share_interval(values, ci, whole, binary):
+    """Wilson's interval for a metric that can only be 0 or `whole`; otherwise the mean's, cut off at these."""
     mean, runs = values.mean(), len(values)
     if runs < 2 or not values.between(0, whole).all():
         return mean - ci, mean + ci
-    if values.isin([0, whole]).all():
+    if binary:
         share, added = mean / whole, 1.959964**2 / runs
         mean = whole * (share + added / 2) / (1 + added)
         ci = whole * math.sqrt(added * share * (1 - share) + added**2 / 4) / (1 + added)
@@ -193,7 +196,8 @@ def mean_ci(frame, by, metric):
     out["ci"] = [t95(runs - 1) * std / math.sqrt(runs) if runs > 1 else math.nan for std, runs in zip(out["std"], out["runs"])]
     if metric in frame.attrs.get("shares", ()):
         whole = 100 if frame.attrs["units"][metric] == "%" else 1
-        ends = [_share_interval(groups.obj[groups.ngroup() == group], ci, whole) for group, ci in enumerate(out["ci"])]
+        binary = metric in frame.attrs.get("binary", ())
+        ends = [_share_interval(groups.obj[groups.ngroup() == group], ci, whole, binary) for group, ci in enumerate(out["ci"])]
         out["low"], out["high"] = [low for low, _ in ends], [high for _, high in ends]
     return out.drop(columns="std")
 

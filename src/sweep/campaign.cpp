@@ -3,12 +3,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
+#include "core/json.hpp"
 #include "core/quantity.hpp"
 #include "core/wording.hpp"
 #include "engine/platform/platform.hpp"
 #include "scenario/document/include.hpp"
 #include "sweep/design/axis.hpp"
+#include "sweep/design/completion_bound.hpp"
 #include "sweep/design/equal_points.hpp"
 #include "sweep/statistics/fault_marks.hpp"
 #include "sweep/statistics/limit_search.hpp"
@@ -97,14 +100,27 @@ class PointSurvey {
         return error;
       record_files(*loaded.scenario);
       metrics_.add(*loaded.scenario);
+      all_bound_completion_ = all_bound_completion_ && expects_completed_share(*loaded.scenario);
       pairing_.add(points[i], loaded.scenario->roster);
     }
+    complete_limit();
     campaign_.metric_errors = metrics_.errors();
     if (!pairing_.note().empty()) campaign_.plan.notes.push_back(pairing_.note());
     return {};
   }
 
  private:
+  /// The default target of a limit is the scenarios' `expect`, which the sweep file alone does not show.
+  void complete_limit() {
+    Sweep& sweep = campaign_.sweep;
+    if (!sweep.limit || !sweep.limit->bounds.empty()) return;
+    LimitRule& rule = *sweep.limit;
+    rule.needs_all_work = !all_bound_completion_;
+    auto presentation = parse_json<nlohmann::ordered_json>(sweep.presentation);
+    presentation["limit"] = limit_rule_json(rule);
+    sweep.presentation = json_line(presentation);
+  }
+
   bool has_new_paths(const Point& point) {
     std::set<std::string> paths;
     for (const Point::Parameter& parameter : point.parameters) paths.insert(parameter.path);
@@ -137,6 +153,7 @@ class PointSurvey {
   std::set<std::string> texts_;
   PairingCheck pairing_;
   MetricCheck metrics_;
+  bool all_bound_completion_ = true;
 };
 
 /// Reads the files that a parameter `scenario` or a variant names. Returns the error, if any. Throws InputError.

@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "sweep/design/completion_bound.hpp"
 #include "sweep/design/design.hpp"
 #include "sweep/design/paths.hpp"
 #include "sweep/design/presentation.hpp"
 #include "sweep/design/unit_conversion.hpp"
+#include "sweep/statistics/point_statistics.hpp"
 #include "sweep/storage/run_record.hpp"
 
 namespace conclave {
@@ -31,7 +33,8 @@ const ParamTable& LimitSection::params() {
           .add("lowest", &LimitSection::lowest, "the parameter whose lowest such value is sought, instead of `highest`")
           .add("target", &LimitSection::target,
                R"(bounds for metrics, as in `{ p99: "< 100ms" }`; by default the scenario's `expect`. )"
-               "A run must also pass its checks")
+               "A run must also pass its checks, and be neither incomplete nor saturated unless the completed share "
+               "has a bound")
           .add("share", &LimitSection::share, "the share of the runs at a value that must meet the target");
   return table;
 }
@@ -73,6 +76,9 @@ std::optional<LimitRule::Bound> read_limit_bound(const Value::Entry& entry, cons
 
 bool LimitRule::is_met_by(const RunRecord& run) const {
   if (!run.ok() || run.verdict != "pass") return false;
+  PointCaveats caveats;
+  caveats.add(stored_verdict(run));
+  if (needs_all_work && caveats.incomplete + caveats.saturated > 0) return false;
   if (bounds.empty()) return run.missed_expectations.empty();
   return std::ranges::all_of(bounds, [&](const Bound& bound) {
     const auto metric = std::ranges::find(run.metrics, bound.metric, &Metric::name);
@@ -109,6 +115,10 @@ LimitRule read_limit(const LimitSection& section, const Value& written, const Sw
     if (auto bound = read_limit_bound(entry, sweep, diagnostics)) rule.bounds.push_back(std::move(*bound));
     rule.target += fmt::format("{}{} {}", rule.target.empty() ? "" : " and ", entry.key, entry.value.text);
   }
+  rule.needs_all_work = std::ranges::none_of(rule.bounds, [&](const LimitRule::Bound& bound) {
+    return bound.relation.starts_with('>') &&
+           is_completed_share(*std::ranges::find(sweep.metrics, bound.metric, &MetricSpec::name));
+  });
   return rule;
 }
 
@@ -120,11 +130,13 @@ nlohmann::ordered_json limit_rule_json(const LimitRule& rule) {
           {"lowest", rule.lowest},
           {"share", rule.share},
           {"target", rule.target},
+          {"needs_all_work", rule.needs_all_work},
           {"bounds", std::move(bounds)}};
 }
 
 LimitRule limit_rule_of(const nlohmann::ordered_json& stored) {
   LimitRule rule{stored.at("parameter"), stored.at("lowest"), stored.at("share"), {}, stored.at("target")};
+  rule.needs_all_work = stored.value("needs_all_work", false);  // earlier releases chose their runs without it
   for (const auto& bound : stored.at("bounds"))
     rule.bounds.push_back({bound.at("metric"), bound.at("relation"), bound.at("value")});
   return rule;

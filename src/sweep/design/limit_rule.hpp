@@ -37,6 +37,8 @@ struct LimitRule {
   double share = 0;
   std::vector<Bound> bounds{};  ///< if there are none, the scenario's `expect` is the target
   std::string target{};         ///< the bounds as written, such as `p99 < 100ms`
+  /// An incomplete or saturated run misses the target. False if the target bounds the completed share itself.
+  bool needs_all_work = false;
 
   /// A run without results, with a failed check or without one of the metrics does not meet the target.
   bool is_met_by(const RunRecord& run) const;

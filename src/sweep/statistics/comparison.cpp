@@ -55,7 +55,7 @@ class CaveatMarks {
     if (caveats.session_limited > 0)
       found += use('C', "client: much of the latency is the wait for one of a client's default sessions");
     if (caveats.incomplete > 0)
-      found += use('I', "incomplete: a run has failed or overdue work, which its latency omits");
+      found += use('I', "incomplete: a run has failed, dropped or overdue work, which its latency omits");
     if (estimate.values < caveats.with_results || !complete)
       found += use('M', "missing: some runs are not done, or lack the metric");
     if (caveats.is_saturated())

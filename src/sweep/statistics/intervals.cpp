@@ -40,13 +40,16 @@ PointEstimate mean_estimate(const std::vector<double>& values) {
   return {values.size(), mean, half, ConfidenceInterval{mean - half, mean + half}};
 }
 
-PointEstimate share_estimate(const std::vector<double>& values, double whole) {
+PointEstimate bounded_mean_estimate(const std::vector<double>& values, double whole) {
   const PointEstimate plain = mean_estimate(values);
   if (!plain.interval || std::ranges::min(values) < 0 || std::ranges::max(values) > whole) return plain;
-  if (std::ranges::any_of(values, [&](double value) { return value != 0 && value != whole; })) {
-    const auto [low, high] = *plain.interval;
-    return low >= 0 && high <= whole ? plain : with_interval(plain, std::max(low, 0.0), std::min(high, whole));
-  }
+  const auto [low, high] = *plain.interval;
+  return low >= 0 && high <= whole ? plain : with_interval(plain, std::max(low, 0.0), std::min(high, whole));
+}
+
+PointEstimate share_estimate(const std::vector<double>& values, double whole) {
+  const PointEstimate plain = mean_estimate(values);
+  if (!plain.interval) return plain;
   const auto count = static_cast<double>(values.size());
   const double share = plain.mean / whole, added = kNormalQuantile * kNormalQuantile / count;
   const double centre = (share + added / 2) / (1 + added);

@@ -21,8 +21,9 @@ struct PointEstimate {
 
 /// Student's t.
 PointEstimate mean_estimate(const std::vector<double>& values);
-/// The mean of shares, of which all is `whole`. If each is 0 or all, it has Wilson's score interval, and otherwise
-/// Student's t, cut off at 0 and at `whole`.
+/// Student's t, cut off at 0 and at `whole` if all values lie between these.
+PointEstimate bounded_mean_estimate(const std::vector<double>& values, double whole);
+/// The mean of values that can only be 0 or `whole`, with Wilson's score interval.
 PointEstimate share_estimate(const std::vector<double>& values, double whole);
 /// The mean of paired differences between shares that are 0 or `whole`, with the interval of Agresti and Min, which
 /// adds half a pair to each of the four combinations.

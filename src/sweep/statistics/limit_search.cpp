@@ -114,8 +114,9 @@ std::vector<Limit> find_limits(const SweepPlan& plan, const MetRuns& met) {
 
 std::string limit_heading(const SweepPlan& plan, const std::string& label) {
   const LimitRule& rule = limit_rule_in(plan);
-  return fmt::format("{} {} at which {:g}% of the runs pass {}", rule.lowest ? "lowest" : "highest", label,
-                     100 * rule.share, rule.target.empty() ? "and meet any `expect`" : "with " + rule.target);
+  return fmt::format("{} {} at which {:g}% of the runs pass {}{}", rule.lowest ? "lowest" : "highest", label,
+                     100 * rule.share, rule.target.empty() ? "and meet any `expect`" : "with " + rule.target,
+                     rule.needs_all_work ? ", and are neither incomplete nor saturated" : "");
 }
 
 std::string limit_text(const SweepPlan& plan, const Limit& limit) {

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/json.hpp"
+#include "sweep/design/completion_bound.hpp"
 #include "sweep/design/paths.hpp"
 
 namespace conclave {
@@ -30,7 +31,8 @@ PointEstimate MetricSamples::at(std::size_t point) const {
     for (const auto& [seed, value] : own->second) values.push_back(value);
   if (median) return median_estimate(std::move(values));
   const std::optional<double> all = whole();
-  return all ? share_estimate(values, *all) : mean_estimate(values);
+  if (!all) return mean_estimate(values);
+  return binary ? share_estimate(values, *all) : bounded_mean_estimate(values, *all);
 }
 
 PointEstimate MetricSamples::difference(std::size_t point, std::size_t baseline) const {
@@ -38,16 +40,13 @@ PointEstimate MetricSamples::difference(std::size_t point, std::size_t baseline)
   const std::map<std::uint64_t, double> others(samples_.at(baseline).begin(), samples_.at(baseline).end());
   std::vector<double> differences;
   const double all = whole().value_or(0);
-  const auto is_extreme = [all](double value) { return all > 0 && (value == 0 || value == all); };
-  bool binary = true;
   for (const auto& [seed, value] : samples_.at(point)) {
     const auto other = others.find(seed);
     if (other == others.end()) continue;
     differences.push_back(value - other->second);
-    binary = binary && is_extreme(value) && is_extreme(other->second);
   }
   if (median) return median_estimate(std::move(differences));
-  if (binary) return share_difference_estimate(differences, all);
+  if (binary && all > 0) return share_difference_estimate(differences, all);
   PointEstimate estimate = mean_estimate(differences);
   const bool of_shares = std::ranges::all_of(differences, [all](double each) { return std::abs(each) <= all; });
   if (!of_shares || !estimate.interval || (estimate.interval->low >= -all && estimate.interval->high <= all))
@@ -84,7 +83,8 @@ void PointCaveats::add(const RunVerdict& verdict) {
   with_results += verdict.has_result();
   failed += verdict.status != RunStatus::passed;
   saturated += verdict.has_advisory(AdvisoryLevel::note, "saturated");
-  incomplete += verdict.has_advisory(AdvisoryLevel::warning, "incomplete_work");
+  incomplete += verdict.has_advisory(AdvisoryLevel::warning, "incomplete_work") ||
+                verdict.has_advisory(AdvisoryLevel::note, kDroppedWork);
   session_limited += verdict.has_advisory(AdvisoryLevel::note, "session_limit");
 }
 
@@ -99,6 +99,9 @@ void PointStatistics::present(const SweepPlan& plan) {
     metric.share = each.at("share");
     metric.median = each.value("median", false);
     metric.shape = metric_shape_named(each.value("shape", ""));
+    const std::string path = each.value("path", "");
+    const bool is_flag = path.ends_with(".saturated") && path.find_first_of(" +*/(") == std::string::npos;
+    metric.binary = metric.shape == MetricShape::verdict || is_flag;
   }
 }
 

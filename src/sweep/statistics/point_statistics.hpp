@@ -21,6 +21,7 @@ class MetricSamples {
   std::string label;
   std::string unit;
   bool share = false;   ///< shown as a percentage
+  bool binary = false;  ///< by its definition, each run has 0 or 100%
   bool median = false;  ///< summarised by the median over seeds instead of the mean
   MetricShape shape = MetricShape::number;
   std::string entry_of;  ///< for `NAME[3]`, the declared metric NAME
@@ -45,7 +46,7 @@ struct PointCaveats {
   std::size_t with_results = 0;
   std::size_t failed = 0;  ///< without results, or with a failed check
   std::size_t saturated = 0;
-  std::size_t incomplete = 0;  ///< some work failed or is overdue
+  std::size_t incomplete = 0;  ///< some work failed, was dropped or is overdue
   std::size_t session_limited = 0;
 
   void add(const RunVerdict& verdict);

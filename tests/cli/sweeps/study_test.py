@@ -67,7 +67,7 @@ class Shares(Study):
     def test_verdicts_have_wilsons_interval(self) -> None:
         expect = {"values": {"work.messages.completed": 1}}
         metrics = {"passed": "verdict", "check": "checks.delivery_integrity", "all": "expectations",
-                   "one": "expectations.values.work.messages.completed", "completed": "performance.completed_share"}
+                   "one": "expectations.values.work.messages.completed"}
         said = self.study(scenario={**MESSAGE, "expect": expect}, metrics=metrics, repetitions=30,
                           designs={"whole": {}, "lossy": {LOSS: "20%"}})
         passed = sum(row["verdict"] == "pass" for row in self.rows("--wide", "--where", "design = lossy"))
@@ -78,6 +78,12 @@ class Shares(Study):
                 for wanted, end in zip(wilson(successes, 30), ("low", "high")):
                     self.assertAlmostEqual(wanted, row[end])
         self.assertRegex(said, rf"whole +100.0 \[88.6, 100.0\]\n +lossy .*\] F{30 - passed} ")
+
+    def test_all_work_is_no_less_certain_than_nearly_all(self) -> None:
+        self.study(set={"agents.a.workload": {"requests": 200, "every": "1ms"}}, repetitions=5,
+                   parameters=grid({LOSS: ["0%", "0.5%"]}), metrics=["performance.completed_share"])
+        whole, nearly = self.status()["estimates"]
+        self.assertTrue(nearly["low"] < nearly["estimate"] < whole["low"] == 1, (whole, nearly))
 
     def test_a_mean_of_fractions_stays_below_all(self) -> None:
         self.study(set={"agents.a.workload.requests": 20, LOSS: "2%"}, repetitions=4, metrics=["performance.completed_share"])
@@ -153,6 +159,31 @@ class Limits(Study):
         self.study(scenario={**MESSAGE, "expect": {"values": {DELAY["delay"]: "< 15ms"}}}, parameters=self.STEPS, metrics=DELAY,
                    limit={"highest": "latency"})
         self.assertEqual("7ms", self.status()["limits"][0]["limit"])
+
+    def test_lost_work_misses_a_target_that_does_not_bound_it(self) -> None:
+        bounded = {"expect": {"values": {"work.messages.completed": ">= 80%"}}}
+        for target, stated, limit in (({"delay": "< 1s"}, {}, "0%"), ({"done": "<= 100%"}, {}, "0%"), ({}, {}, "0%"),
+                                      ({"done": ">= 80%"}, {}, "10%"), ({}, bounded, "10%")):
+            self.study("--force", scenario={**MESSAGE, **stated}, set={"agents.a.workload": {"requests": 100, "every": "1ms"}},
+                       parameters=grid({LOSS: ["0%", "10%", "50%"]}), metrics={**DELAY, "done": "performance.completed_share"},
+                       limit={"highest": "probability", "target": target})
+            self.assertEqual(limit, self.status()["limits"][0]["limit"], (target, stated))
+
+    def test_a_saturated_run_misses_the_target(self) -> None:
+        self.study(set={"agents.b.handling": "10ms", "agents.a.workload": {"duration": "2s"}}, metrics=DELAY,
+                   parameters=grid({"agents.a.workload.rate": ["50/s", "200/s"]}),
+                   limit={"highest": "rate", "target": {"delay": "< 9s"}})
+        self.assertEqual("50/s", self.status()["limits"][0]["limit"])
+
+    def test_refused_work_misses_the_target(self) -> None:
+        agents = [{"group": "member", "count": 3, "stack": ["hierarchy_member"], "hierarchy_member": {"job_limit": 1}},
+                  {"group": "owner", "count": 1, "stack": ["job_owner"], "job_owner": {"job": {"tasks": 1, "work": "500Mf"}},
+                   "workload": {"requests": 5}}]
+        said = self.study(scenario={**MESSAGE, "agents": agents, "faults": [], "checks": []}, metrics=DELAY,
+                          parameters=grid({"agents.owner.workload.rate": ["1/s", "10/s"]}),
+                          limit={"highest": "rate", "target": {"delay": "< 9s"}})
+        self.assertEqual("1/s", self.status()["limits"][0]["limit"])
+        self.assertIn("jobs expired or were refused", said)
 
     def test_a_parameter_that_follows_the_searched_one_is_named(self) -> None:
         for second, named in ((["2ms", "3ms"], False), (["3ms", "4ms"], True)):
