@@ -274,7 +274,7 @@ void add_run(const Command& app) {
   run.flag("--tables", command->tables,
            "keep every list in the results whole, and write work_units.csv even without a trace");
   run.flag("--strict", command->strict,
-           "fail on any warning, such as for unfinished work; short for --set strict=true");
+           "fail on any warning that `expect` does not state; short for --set strict=true");
   run.flag("--swarm", command->swarm, "generate random faults for this seed from the scenario's `swarm` section");
   run.flag("--compress", command->compress, "write the trace, compressed with zstd");
   run.option("--threads", command->threads, "threads for the windowed executor; the result does not depend on it")

@@ -12,6 +12,7 @@
 #include "core/units.hpp"
 #include "core/wording.hpp"
 #include "run/results/shown_verdict.hpp"
+#include "scenario/expectations/stated_warnings.hpp"
 #include "scenario/python/python_files.hpp"
 #include "trace/result_path.hpp"
 
@@ -76,11 +77,12 @@ void judge_warnings(const std::vector<std::string>& kinds, const Report& report,
   std::vector<std::string> found;
   for (const Advisory& warning : report.all_warnings()) {
     found.push_back(warning.kind);
-    if (!contains(kinds, warning.kind))
+    if (!states_warning(report.expect, warning.kind))
       problems.push_back(fmt::format("warning {}: not expected, found: {}", warning.kind, warning.text));
   }
   for (const std::string& kind : kinds)
-    if (!contains(found, kind)) problems.push_back(fmt::format("warning {}: expected, and it is not there", kind));
+    if (!kind.starts_with(kOptionalWarning) && !contains(found, kind))
+      problems.push_back(fmt::format("warning {}: expected, and it is not there", kind));
 }
 
 /// A checker that has raised an exception has not found the expected violation, unless `says` names the exception.

@@ -59,7 +59,9 @@ const ParamTable& ExpectSection::params() {
           .add("values", &ExpectSection::values,
                "expected results as `PATH: VALUE`, where VALUE is a number, a quantity, a text, a bound such as "
                "`\"< 3s\"`, a range such as `1ms..2ms` or `10..`, or `{ value: 1450, tolerance: 2% }`")
-          .add("warnings", &ExpectSection::warnings, "the kinds of all warnings of the run; `[]` expects none")
+          .add("warnings", &ExpectSection::warnings,
+               "the kinds of all warnings of the run, which `strict` then accepts; `optional KIND` need not occur, and "
+               "`[]` expects none")
           .add("lost_from", &ExpectSection::lost_from,
                "point of no return of a failing run; `conclave explore` writes it, and reports show the events at that "
                "time")

@@ -1,5 +1,5 @@
 // `expect`: what a scenario is there to show, so that `conclave test` can tell whether it still does. A run uses only
-// the checkers that it lists as passing: those may be vacuous.
+// the checkers that it lists as passing, which may be vacuous, and the warnings, which `strict` accepts.
 #pragma once
 
 #include <filesystem>

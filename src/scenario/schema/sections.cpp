@@ -367,7 +367,7 @@ const ParamTable& ScenarioSection::params() {
                "conclude at that time instead of `stop_at`",
                {.least = std::chrono::milliseconds(1)})
           .add("results", &ScenarioSection::results, "how much of the trace and of the outcome's lists a run keeps")
-          .add("strict", &ScenarioSection::strict, "fail the run if it has any warning, such as for unfinished work")
+          .add("strict", &ScenarioSection::strict, "fail the run if it has any warning that `expect` does not state")
           .add("over_time", &ScenarioSection::over_time,
                "time series to record: work started, completed and open per interval, and its latency")
           .add("measure", &ScenarioSection::measure,
