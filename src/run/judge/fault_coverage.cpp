@@ -129,6 +129,11 @@ std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResu
     else
       known->triggered = known->triggered || triggered;
   }
+  std::size_t samples = scenario_.drawn.size();  // they are the last entries of `faults`
+  for (auto whole = wholes.rbegin(); whole != wholes.rend() && samples > 0; ++whole) {
+    whole->sampled = whole->first.type != ListedFault::Type::outage;
+    if (whole->sampled) samples--;
+  }
   return wholes;
 }
 
@@ -165,7 +170,7 @@ Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult
 std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {
   std::vector<Advisory> behaviours, links;
   for (const WholeFault& whole : whole_faults(result)) {
-    if (whole.triggered) continue;
+    if (whole.triggered || whole.sampled) continue;
     if (whole.first.type == ListedFault::Type::behaviour) behaviours.push_back(idle_behaviour(whole, result));
     if (whole.first.type == ListedFault::Type::link) links.push_back(idle_link_fault(whole, result));
   }
@@ -173,9 +178,20 @@ std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {
   return behaviours;
 }
 
+std::vector<Advisory> FaultCoverage::idle_samples(const RunResult& result) const {
+  std::vector<Advisory> notes;
+  for (const WholeFault& whole : whole_faults(result)) {
+    if (whole.triggered || !whole.sampled) continue;
+    const bool is_link = whole.first.type == ListedFault::Type::link;
+    const Advisory idle = is_link ? idle_link_fault(whole, result) : idle_behaviour(whole, result);
+    notes.push_back({"idle_sampled_fault", "the sampled " + idle.text, {{"fault", whole.first.name}}});
+  }
+  return notes;
+}
+
 std::vector<std::string> FaultCoverage::injected(const RunResult& result) const {
   std::vector<std::string> all;
-  for (const auto& [first, position, name, triggered] : whole_faults(result))
+  for (const auto& [first, position, name, triggered, sampled] : whole_faults(result))
     if (triggered) all.push_back((name.empty() ? first.what : fmt::format("{} of {}", first.name, name)) + first.when);
   return all;
 }

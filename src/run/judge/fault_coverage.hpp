@@ -27,6 +27,8 @@ class FaultCoverage final : public Observer {
 
   /// A warning for each entry of `faults` that never triggered. It suggests kinds of messages that were sent.
   std::vector<Advisory> missed(const RunResult& result) const;
+  /// A note instead for each such fault that a swarm has sampled, because chance decides whether it triggers.
+  std::vector<Advisory> idle_samples(const RunResult& result) const;
   /// The faults that triggered and the outages that began, in words.
   std::vector<std::string> injected(const RunResult& result) const;
   /// Reports each `phase` of a fault that no message had. Only a name close to that of another phase is a warning.
@@ -39,6 +41,7 @@ class FaultCoverage final : public Observer {
     std::size_t position;  ///< of the first entry, among the scenario's faults of its type
     std::string name;      ///< empty unless it has parts
     bool triggered;
+    bool sampled = false;
   };
   std::vector<WholeFault> whole_faults(const RunResult& result) const;
   Advisory idle_behaviour(const WholeFault& whole, const RunResult& result) const;

@@ -27,6 +27,7 @@
 #include "run/judge/long_timers.hpp"
 #include "run/judge/settled_end.hpp"
 #include "run/judge/streamed_run.hpp"
+#include "run/judge/strict_check.hpp"
 #include "run/judge/work_end.hpp"
 #include "run/results/instance_outcomes.hpp"
 #include "run/results/measurement_period.hpp"
@@ -44,20 +45,6 @@
 namespace conclave {
 
 namespace {
-
-/// Warnings fail as a check, so that every command that lists failed checks reports them. Its one case is the run.
-CheckResult strict_check(const Report& report) {
-  std::vector<Advisory> all = report.result.warnings;
-  all.insert(all.end(), report.warnings.begin(), report.warnings.end());
-  if (all.empty()) return {"strict", {.detail = "no warnings", .judged = 1}};
-  const std::string count = all.size() == 1 ? "1 warning" : fmt::format("{} warnings, the first", all.size());
-  return {"strict",
-          {.holds = false,
-           .detail = fmt::format("{}: {}", count, all.front().text),
-           .judged = 1,
-           .kind = "warnings",
-           .values = {{"warnings", all.size()}, {"first", all.front().kind}}}};
-}
 
 void add_advisories(const Advisories& advisories, Report& report) {
   report.warnings.insert(report.warnings.end(), advisories.warnings.begin(), advisories.warnings.end());
@@ -194,6 +181,7 @@ void add_setup_advisories(const Scenario& scenario, const Run& run, const FaultC
   report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
   for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
     report.notes.insert(report.notes.end(), notes->begin(), notes->end());
+  add_advisories({.notes = strikes.idle_samples(report.result)}, report);
   add_advisories(strikes.unknown_phases(), report);
 }
 
@@ -307,7 +295,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   add_advisories({.notes = session_limit_notes(ledger, scenario, run.estimate())}, report);
   if (auto note = stall.note(ledger, report.result)) report.notes.push_back(*note);
   early_ends.add_notes(ledger, report);
-  if (scenario.strict) report.checks.push_back(strict_check(report));
+  if (scenario.strict) add_strict_check(report);
   return report;
 }
 
