@@ -13,6 +13,7 @@
 #include "run/judge/checker_set.hpp"
 #include "run/judge/fault_coverage.hpp"
 #include "run/trials/trial.hpp"
+#include "scenario/expectations/stated_warnings.hpp"
 #include "scenario/python/python_files.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
@@ -118,7 +119,9 @@ std::optional<WrittenRun> run_as_written(const Scenario& scenario, const SearchC
   }
   if (verdict->status == RunStatus::invalid) throw InvalidScenario(verdict->reason + "\n");
   WrittenRun written{*verdict};
+  const Expect expect = expect_in(scenario.resolved).value_or(Expect());
   for (const RunAdvisory& advisory : verdict->advisories) {
+    if (states_warning(expect, advisory.kind)) continue;
     const bool may_yet_trigger =
         !verdict->has_result() && (advisory.kind == kIdleBehaviour || advisory.kind == kIdleLinkFault);
     if (advisory.level == AdvisoryLevel::warning && !may_yet_trigger) written.warnings.push_back(advisory.text);
