@@ -6,7 +6,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 3be71d5d2655ee02ff3716a94915056db01730df
+  CONCLAVE_VERSION: 27aaab5e2937f43a5ea6dc05c9a3566fc3b5cb33
 jobs:
   test:
     runs-on: ubuntu-latest
@@ -42,9 +42,9 @@ jobs:
       - name: Scenarios
         run: |
           mkdir -p results
-          conclave test . --junit results/scenarios.xml --github --json >results/scenarios.json
+          conclave test . --strict --junit results/scenarios.xml --github --json >results/scenarios.json
       - name: Search
-        run: conclave explore pbft.yaml --schedules 500 --out results/found.yaml
+        run: conclave explore pbft.yaml --strict --schedules 500 --out results/found.yaml
       - name: Reports of failed scenarios and counterexamples
         if: failure()
         run: |

@@ -31,7 +31,7 @@ constexpr std::string_view kPythonTemplates = "python";
 constexpr std::string_view kFindInstalled = "find_package(Conclave REQUIRED)\n";
 constexpr std::string_view kWorkflowSource = "${{ vars.CONCLAVE_REPOSITORY }}";
 /// The commit that the templates' workflows name. A new project gets the commit of this build instead.
-constexpr std::string_view kTemplateCommit = "3be71d5d2655ee02ff3716a94915056db01730df";
+constexpr std::string_view kTemplateCommit = "27aaab5e2937f43a5ea6dc05c9a3566fc3b5cb33";
 /// Python's `sys.stdlib_module_names`, from 3.10 on, each between spaces. Creating a project needs no interpreter.
 constexpr std::string_view kStandardPythonModules =
     " abc aifc annotationlib antigravity argparse array ast asynchat asyncio asyncore atexit audioop base64 bdb "
@@ -128,6 +128,8 @@ std::vector<fs::path> templates_of(const std::string& family, bool python) {
 std::string adapted(std::string text, const NewCommand& command) {
   const std::string_view commit = build_commit().empty() ? kTemplateCommit : build_commit();
   replace_all(text, kTemplateCommit, commit);
+  // The `--strict` of that commit rejects the warnings that the templates' scenarios state.
+  if (build_commit().empty()) replace_all(text, " --strict --junit", " --junit");
   if (!command.from.empty()) {
     replace_all(text, kWorkflowSource, command.from);
     replace_all(text, kFindInstalled,
@@ -179,7 +181,7 @@ int create(const NewCommand& command) {
   if (build_commit().empty())
     fmt::print(stderr,
                "note: this build does not know its commit, so the project pins the earlier commit {}: replace it with "
-               "the commit that you use\n",
+               "the commit that you use, and add --strict to the workflow's `test`\n",
                kTemplateCommit);
   if (command.python) return print_python_steps(command.name), kExitOk;
   fmt::print(

@@ -16,7 +16,7 @@ foreach(family auction consensus delivery hierarchy)
   set(template ${PROJECT_SOURCE_DIR}/docs/templates/${family})
   conclave_program(conclave_unison_${family} ${template}/unison.cpp)
   target_compile_options(conclave_unison_${family} PRIVATE $<$<NOT:$<STREQUAL:${family},consensus>>:-O0>)  # `make bench` times one
-  add_test(NAME "template: ${family}" COMMAND conclave_unison_${family} test ${template}/scenarios)
+  add_test(NAME "template: ${family}" COMMAND conclave_unison_${family} test ${template}/scenarios --strict)
 endforeach()
 
 add_test(NAME "template: Python equals C++"

@@ -4,10 +4,12 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
 
 import yaml
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROGRAM, PROJECT, SMALL, CliTest, clean_environment
 
 WORKFLOWS = [yaml.safe_load(file.read_text())
@@ -15,11 +17,12 @@ WORKFLOWS = [yaml.safe_load(file.read_text())
 
 
 class Workflows(CliTest):
-    def step(self, name):
-        script = next(step["run"] for step in WORKFLOWS[0]["jobs"]["test"]["steps"] if step.get("name", "").startswith(name))
-        path = f"{pathlib.Path(PROGRAM).parent}:{os.environ['PATH']}"
-        return subprocess.run(["sh", "-e", "-c", script], cwd=self.folder, capture_output=True, text=True,
-                              env=clean_environment({"CI": "true", "GITHUB_ACTIONS": "true", "PATH": path}))
+    def step(self, name, workflow=WORKFLOWS[0], folder="."):
+        script = next(step["run"] for step in workflow["jobs"]["test"]["steps"] if step.get("name", "").startswith(name))
+        path = f"{pathlib.Path(PROGRAM).parent}:{pathlib.Path(sys.executable).parent}:{os.environ['PATH']}"
+        return subprocess.run(["sh", "-e", "-c", script], cwd=self.folder / folder, capture_output=True, text=True,
+                              env=clean_environment({"CI": "true", "GITHUB_ACTIONS": "true", "PATH": path,
+                                                     "PYTHONPATH": str(PROJECT / "src/python")}))
 
     def fetched(self, workflow):
         """The commit that the workflow's own git commands check out from this repository."""
@@ -31,6 +34,37 @@ class Workflows(CliTest):
 
     def test_the_shipped_ones_fetch_one_commit(self):
         self.assertEqual({self.fetched(WORKFLOWS[0])}, {workflow["env"]["CONCLAVE_VERSION"] for workflow in WORKFLOWS})
+
+    def test_each_is_strict_and_pins_the_newest_release(self):
+        """A commit cannot name itself, so the pin may be one version behind until the release has been made."""
+        def versions(commit):
+            log = subprocess.run(["git", "log", "-p", commit, "--", "pyproject.toml"], cwd=PROJECT, capture_output=True, text=True)
+            return re.findall(r'^\+version = "(.*)"', log.stdout, re.MULTILINE)
+        for workflow in WORKFLOWS:
+            self.assertIn(versions(workflow["env"]["CONCLAVE_VERSION"])[0], versions("HEAD")[:2])
+            self.assertRegex(str(workflow["jobs"]), r"conclave test \S+ --strict")
+
+    @in_both_sizes
+    def test_a_generated_project_passes_its_steps_until_it_has_a_new_warning(self):
+        for family in sample(("delivery", "consensus", "auction", "hierarchy"), 4):
+            with self.subTest(family):
+                name = f"my_{family}"
+                self.expect(OK, self.conclave("new", "protocol", name, "--python", "--family", family))
+                workflow = yaml.safe_load((self.folder / name / ".github/workflows/test.yml").read_text())
+                self.expect(OK, self.step("Scenarios", workflow, name))
+                self.expect(OK, self.step("Tests", workflow, name))
+                self.write(f"{name}/scenarios/idle.yaml", SMALL + "faults: [{ link: loss, kinds: [new_view] }]\nexpect: {}\n")
+                self.assertIn("warnings: [idle_link_fault]", self.expect(CHECK_FAILED, self.step("Scenarios", workflow, name)).stderr)
+                self.expect(OK, self.step("Reports", workflow, name))
+                self.assertTrue((self.folder / name / "results/scenarios_idle.yaml.html").exists())
+
+    def test_the_shipped_one_passes_in_the_folder_of_the_tutorial(self):
+        page = (PROJECT / "docs/tutorial.md").read_text()
+        for name, text in re.findall(r"<!-- file: (\S+yaml) -->\n```yaml\n(.*?)```", page, re.DOTALL):
+            self.write(name, text)
+        self.expect(OK, self.conclave("test", "--update", "."))
+        self.expect(OK, self.step("Scenarios"))
+        self.expect(OK, self.step("Search"))
 
     def test_a_new_project_fetches_the_commit_of_this_build(self):
         head = subprocess.run(["git", "rev-parse", "HEAD"], cwd=PROJECT, capture_output=True, text=True).stdout.strip()
@@ -60,6 +94,7 @@ class Workflows(CliTest):
 
     def test_a_counterexample_gets_a_report(self):
         self.write("pbft.yaml", (PROJECT / "scenarios/byzantine/two_faced_f_plus_1.yaml").read_text())
+        self.expect(OK, self.conclave("test", "--update", "."))
         self.expect(OK, self.step("Scenarios"))
         self.expect(CHECK_FAILED, self.step("Search"))
         self.expect(OK, self.step("Reports"))

@@ -12,4 +12,4 @@ faults:
   - { behaviour: twins, agents: "replica[0]" }
 stop_at: 10s
 checks: [agreement, validity, integrity]
-expect: { verdict: pass }
+expect: { verdict: pass, warnings: [incomplete_work] }

@@ -10,4 +10,4 @@ faults:
   - { link: loss, probability: 5% }
 stop_at: 2s
 checks: [delivery_integrity, no_duplication, fifo_order]
-expect: { verdict: pass }
+expect: { verdict: pass, warnings: [incomplete_work] }  # the layer drops late updates, and resends nothing

@@ -4,7 +4,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 3be71d5d2655ee02ff3716a94915056db01730df
+  CONCLAVE_VERSION: 27aaab5e2937f43a5ea6dc05c9a3566fc3b5cb33
 jobs:
   test:
     runs-on: ubuntu-latest
@@ -40,7 +40,7 @@ jobs:
       - name: Scenarios
         run: |
           mkdir -p results
-          conclave test scenarios --junit results/scenarios.xml --github --json >results/scenarios.json
+          conclave test scenarios --strict --junit results/scenarios.xml --github --json >results/scenarios.json
       # A search in a test writes its counterexample to results/.
       - name: Tests
         run: python3 -m pytest
