@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
+#include <utility>
 
 #include "cli/commands.hpp"
 #include "cli/run_sources.hpp"
@@ -18,6 +19,7 @@
 #include "process/interrupt.hpp"
 #include "regression/swarm_runs.hpp"
 #include "regression/test_junit.hpp"
+#include "run/judge/fault_coverage.hpp"
 #include "run/results/output_guard.hpp"
 #include "run/trials/given_scenario.hpp"
 #include "scenario/load.hpp"
@@ -72,11 +74,6 @@ class Swarm {
   }
 
  private:
-  struct FileCounts {
-    VerdictTally shown;
-    VerdictTally usual;  ///< only the warnings of is_usual_in_swarm()
-  };
-
   SeededScenario seeded(const std::string& file) const { return {file, command_.set, true}; }
 
   void print_json() const {
@@ -85,45 +82,49 @@ class Swarm {
              {"without_result", statuses_.without_result()},
              {"interrupted", interrupt_asked.load()},
              {"findings", shown_}};
-    Json usual = Json::object();
-    for (const std::string& file : std::set(command_.files.begin(), command_.files.end())) {
-      const FileCounts counts = counts_.contains(file) ? counts_.at(file) : FileCounts();
-      add_counts_json(counts.shown, seeded(file), all);
-      add_counts_json(counts.usual, seeded(file), usual);
+    for (const std::string& file : std::set(command_.files.begin(), command_.files.end()))
+      add_counts_json(counts_.contains(file) ? counts_.at(file) : VerdictTally(), seeded(file), all);
+    all["usual_warnings"] = Json::array();  // scripts find three kinds under this key
+    for (const Json& warning : std::exchange(all["warnings"], Json::array())) {
+      const auto kind = warning.at("kind").get<std::string>();
+      const bool usual = kind == kIdleBehaviour || kind == kIdleLinkFault || kind == "incomplete_work";
+      all[usual ? "usual_warnings" : "warnings"].push_back(warning);
     }
-    all["usual_warnings"] = usual.at("warnings");
     fmt::print("{}\n", json_line(all));
   }
 
   void print_summary() const {
-    std::uint64_t missed = 0;
+    std::uint64_t missed = 0, warned = 0;
     for (const auto& [file, counts] : counts_) {
-      fmt::print("{}", counts_text(counts.shown, "", file));
-      missed += counts.shown.with_missed_expectations;
+      fmt::print("{}", counts_text(counts, "", file));
+      missed += counts.with_missed_expectations;
+      warned += counts.with_warnings;
     }
     fmt::print("{} passed, {} failed{}", runs_ - findings_, findings_, interrupt_asked ? ", interrupted" : "");
     if (statuses_.without_result() > 0) fmt::print("; {}", statuses_.without_result_text());
     if (missed > 0) fmt::print("; {} missed an expectation", missed);
+    if (warned > 0) fmt::print("; {} with warnings", warned);
     fmt::print("\n");
   }
 
   void count(const SwarmRun& run) {
     runs_++;
     statuses_.add(run.verdict.status);
-    RunVerdict shown = run.verdict, usual;
-    shown.advisories.clear();
+    counts_[run.file].add(run.verdict, {.seed = run.seed});
+  }
+
+  TestCase test_case(const SwarmRun& run, const std::string& finding) const {
+    TestCase test{run.file, fmt::format("seed {}", run.seed), run.wall_time_s,
+                  finding.empty() ? finding : finding + "reproduce: " + seeded(run.file).command(run.seed)};
     for (const RunAdvisory& advisory : run.verdict.advisories)
-      (is_usual_in_swarm(advisory) ? usual : shown).advisories.push_back(advisory);
-    counts_[run.file].shown.add(shown, {.seed = run.seed});
-    counts_[run.file].usual.add(usual, {.seed = run.seed});
+      if (advisory.level == AdvisoryLevel::warning) test.warnings.push_back(advisory.text);
+    return test;
   }
 
   void take(const SwarmRun& run) {
     count(run);
     const std::string finding = finding_text(run.verdict, command_.time_limit);
-    if (!command_.junit.empty())
-      cases_.push_back({run.file, fmt::format("seed {}", run.seed), run.wall_time_s,
-                        finding.empty() ? finding : finding + "reproduce: " + seeded(run.file).command(run.seed)});
+    if (!command_.junit.empty()) cases_.push_back(test_case(run, finding));
     if (finding.empty()) return;
     if (++findings_ <= kFindingsShown) command_.json ? list(run) : show(run, finding);
     if (findings_ == kFindingsShown + 1 && !command_.json) fmt::print("further findings are only counted\n");
@@ -156,7 +157,7 @@ class Swarm {
   StatusCounts statuses_;
   Json shown_ = Json::array();   ///< for `--json`
   std::vector<TestCase> cases_;  ///< for `--junit`, in the order in which they ended
-  std::map<std::string, FileCounts> counts_;  ///< by file
+  std::map<std::string, VerdictTally> counts_;  ///< by file
 };
 
 int execute(const SwarmCommand& command) {
@@ -188,7 +189,7 @@ void add_swarm(const Command& app) {
   swarm.time_limit(command->time_limit);
   swarm.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   swarm.option("--junit", command->junit, "also write the results to this file as JUnit XML").of("FILE");
-  swarm.flag("--strict", command->strict, "fail on any warning, such as for unfinished work");
+  swarm.flag("--strict", command->strict, "fail on any warning that `expect` does not state");
   swarm.flag("--json", command->json, "print one JSON object");
   swarm.examples(R"(conclave swarm scenarios/swarm/pbft.yaml --seeds 1000      look for crashes and violations
 conclave shrink FILE --swarm --seed 17                     minimise the faults of a failing seed)");

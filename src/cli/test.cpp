@@ -37,6 +37,7 @@ struct TestCommand : SuiteOptions {
   bool json = false;
   bool github = false;
   std::string junit;
+  std::string written_tolerance;
 
   bool by_lines() const { return !tap && !json; }  ///< for people, as results come
 };
@@ -51,14 +52,33 @@ void print_case(const TestCase& test, const std::optional<Expectation>& found, s
   std::fflush(stdout);
 }
 
-/// What a passing run says beside its verdict. Warnings that its `expect` states are left out.
+/// The warnings that `expect` does not state, and the notes of a passing run. Of several seeds, all are counted.
 void print_case_advisories(const SuiteCase& each) {
+  for (const std::string& warning : each.seeds.runs > 1 ? each.remarks : each.test.warnings)
+    if (each.test.failure.find(warning) == std::string::npos) fmt::print("    warning: {}\n", warning);
   if (each.seeds.runs > 1) return fmt::print("{}", counts_text(each.seeds, "    "));
   if (!each.verdict || each.verdict->status != RunStatus::passed) return;
-  const bool stated = std::ranges::count(each.verdict->expectations, "warnings", &ExpectationResult::name) > 0;
   for (const RunAdvisory& advisory : each.verdict->advisories)
-    if (advisory.level == AdvisoryLevel::note || !stated)
-      fmt::print("    {}: {}\n", name_of(advisory.level), advisory.text);
+    if (advisory.level == AdvisoryLevel::note) fmt::print("    note: {}\n", advisory.text);
+}
+
+Json figure_changes_json(const std::vector<FigureChange>& figures) {
+  const auto number = [](std::optional<double> value) { return value ? Json(*value) : Json(); };
+  Json list = Json::array();
+  for (const FigureChange& figure : figures)
+    list.push_back({{"name", figure.name},
+                    {"recorded", number(figure.before)},
+                    {"found", number(figure.after)},
+                    {"worse", figure.is_worse_by_more_than(0)}});
+  return list;
+}
+
+/// Throws UserError unless the text is a percentage, which may exceed 100%.
+double read_tolerance(const std::string& written) {
+  Factor percent;
+  if (!written.ends_with('%') || parse(std::string_view(written).substr(0, written.size() - 1), percent))
+    throw UserError(fmt::format("--tolerance: expected a percentage such as `10%`, found `{}`", written));
+  return static_cast<double>(percent.millionths) / (100.0 * Factor::kOne);
 }
 
 std::uint64_t runs_without_result(const std::vector<SuiteCase>& cases) {
@@ -67,10 +87,10 @@ std::uint64_t runs_without_result(const std::vector<SuiteCase>& cases) {
   return runs;
 }
 
-void print_json(const std::vector<SuiteCase>& cases, bool strict) {
+void print_json(const std::vector<SuiteCase>& cases, const ScenarioSelection& selection, bool strict) {
   Json list = Json::array();
   std::size_t failed = 0;
-  for (const auto& [test, found, change, verdict, seeds] : cases) {
+  for (const auto& [test, found, change, verdict, seeds, remarks] : cases) {
     SeededScenario scenario{(fs::path(test.folder) / test.name).string()};
     if (strict) scenario.set.emplace_back("strict=true");
     Json entry{{"file", scenario.file}, {"passed", test.failure.empty()}};
@@ -85,6 +105,8 @@ void print_json(const std::vector<SuiteCase>& cases, bool strict) {
       add_counts_json(seeds, scenario, entry);
     }
     if (!change.empty()) entry["change"] = change;
+    entry["changed_figures"] = figure_changes_json(test.figures);
+    entry["test_warnings"] = remarks;
     entry["wall_time_s"] = test.wall_time_s;
     if (!test.failure.empty()) entry["failure"] = test.failure, failed++;
     list.push_back(std::move(entry));
@@ -92,6 +114,7 @@ void print_json(const std::vector<SuiteCase>& cases, bool strict) {
   const Json all{{"passed", cases.size() - failed},
                  {"failed", failed},
                  {"without_result", runs_without_result(cases)},
+                 {"skipped", std::vector<std::string>(selection.skipped.begin(), selection.skipped.end())},
                  {"scenarios", std::move(list)}};
   fmt::print("{}\n", json_line(all));
 }
@@ -113,6 +136,9 @@ int run_tests(const TestCommand& command) {
   std::optional<Output> junit;
   if (!command.junit.empty()) junit.emplace(command.junit);  // now: it would be a pity to find out at the end
 
+  for (const fs::path& file : selection.skipped)
+    fmt::print(command.by_lines() ? stdout : stderr, "skipped {}: its keys are not those of a scenario\n",
+               file.string());
   std::size_t width = 0;
   for (const fs::path& scenario : selection.scenarios) width = std::max(width, scenario.string().size());
   std::size_t done = 0;
@@ -128,7 +154,7 @@ int run_tests(const TestCommand& command) {
     return kExitInterrupted;
   }
   // After all lines, so that no change is lost among many scenarios.
-  for (const auto& [test, found, change, verdict, seeds] : result->cases)
+  for (const auto& [test, found, change, verdict, seeds, remarks] : result->cases)
     if (!change.empty())
       fmt::print(command.by_lines() ? stdout : stderr, "! {}: {}\n", (fs::path(test.folder) / test.name).string(),
                  indented(change, 2));
@@ -139,7 +165,7 @@ int run_tests(const TestCommand& command) {
   const auto failed = std::count_if(cases.begin(), cases.end(), [](const auto& test) { return !test.failure.empty(); });
   const std::uint64_t missing = runs_without_result(result->cases);
   if (command.json)
-    print_json(result->cases, command.strict);
+    print_json(result->cases, selection, command.strict);
   else if (command.tap)
     fmt::print("{}", tap(cases));
   else
@@ -171,7 +197,10 @@ void add_test(const Command& app) {
   test.flag("--update", command->update,
             "record the current results in expected.txt, except checks that begin to fail");
   test.flag("--decisions", command->decisions, "compare only verdicts and decisions, not their timing");
-  test.flag("--strict", command->strict, "give a run with any warning the verdict `fail`");
+  test.option("--tolerance", command->written_tolerance,
+              "accept a new fingerprint if the checks hold and no figure is worse by more than this, as in 10%")
+      .of("SHARE");
+  test.flag("--strict", command->strict, "fail on any warning that `expect` does not state");
   test.option("--seeds", command->seeds, "require the verdict and `expect` on N consecutive seeds (default: 1)")
       .between(1, 100'000);
   test.option("--against", command->against, "another build of conclave, run to find the first event that differs")
@@ -183,10 +212,12 @@ void add_test(const Command& app) {
   test.jobs(command->jobs);
   test.time_limit(command->time_limit);
   test.examples(R"(conclave test --update tests/               record the expected results
-conclave test tests/ --junit junit.xml      compare with them, for example in CI)");
+conclave test tests/ --junit junit.xml      compare with them, for example in CI
+conclave test --strict --tolerance 10%      accept changes that make nothing much worse)");
   test.runs([command] {
     const char* actions = std::getenv("GITHUB_ACTIONS");
     if (actions && std::string_view(actions) == "true") command->github = true;
+    if (!command->written_tolerance.empty()) command->tolerance = read_tolerance(command->written_tolerance);
     return execute(*command);
   });
 }

@@ -1,14 +1,9 @@
 #include "regression/swarm_runs.hpp"
 
-#include "run/judge/fault_coverage.hpp"
 #include "run/trials/pooled_runs.hpp"
 #include "run/trials/trial.hpp"
 
 namespace conclave {
-
-bool is_usual_in_swarm(const RunAdvisory& advisory) {
-  return advisory.kind == kIdleBehaviour || advisory.kind == kIdleLinkFault || advisory.kind == "incomplete_work";
-}
 
 void run_swarm(const SwarmOptions& options, const std::function<void(const SwarmRun&)>& report) {
   const auto file = [&](std::size_t number) { return options.files[number % options.files.size()]; };

@@ -28,9 +28,6 @@ struct SwarmRun {
   double wall_time_s = 0;
 };
 
-/// Random faults often miss, and often cost some work, so a swarm lists the warnings about that apart from the others.
-bool is_usual_in_swarm(const RunAdvisory& advisory);
-
 /// Calls `report` as each run ends. An interrupt ends it early.
 void run_swarm(const SwarmOptions& options, const std::function<void(const SwarmRun&)>& report);
 

@@ -3,11 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 #include <fstream>
 #include <iterator>
 #include <sstream>
 
 #include "core/join_text.hpp"
+#include "core/wording.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -31,6 +33,23 @@ void read_failed_checks(const std::string& comment, Expectations& expectations) 
   for (std::string name; names >> name;)
     entry->second.failed[name.substr(0, name.find('?'))] =
         name.ends_with('?') ? CheckState::vacuous : CheckState::violated;
+}
+
+/// As in `# NAME.yaml figures of 20 seeds: {"messages_sent": 29}`, which is a comment for the same reason.
+constexpr std::string_view kFiguresMark = " figures of ";
+
+/// False if the comment begins like the figures of a listed scenario, but is damaged or repeats them.
+bool read_figures(std::string_view comment, Expectations& expectations) {
+  for (std::size_t at = comment.find(kFiguresMark); at != comment.npos; at = comment.find(kFiguresMark, at + 1)) {
+    const auto entry = expectations.find(std::string(comment.substr(0, at)));
+    if (entry == expectations.end()) continue;
+    const std::string_view rest = comment.substr(at + kFiguresMark.size());
+    std::uint64_t seeds = 0;
+    std::from_chars(rest.data(), rest.data() + rest.size(), seeds);
+    const std::optional<TestFigures> figures = parse_test_figures(rest.substr(rest.find(':') + 1));
+    return seeds > 0 && figures && entry->second.figures.emplace(seeds, *figures).second;
+  }
+  return true;
 }
 
 std::string read_all(const std::filesystem::path& file) {
@@ -77,12 +96,12 @@ Expectations read_expectations(const std::filesystem::path& folder, std::vector<
   std::istringstream lines(read_all(file));
   std::size_t number = 0;
   std::error_code ignored;
-  std::vector<std::string> comments;
+  std::map<std::size_t, std::string> comments;  // by line
   for (std::string line; std::getline(lines, line);) {
     number++;
     line.erase(line.find_last_not_of(" \t\r") + 1);  // Git and editors on Windows
     if (number == 1 && line.starts_with("\xef\xbb\xbf")) line.erase(0, 3);
-    if (line.starts_with("# ")) comments.push_back(line.substr(2));
+    if (line.starts_with("# ")) comments[number] = line.substr(2);
     const auto entry = parse_line(line);
     // A file name may begin with `#`; a commented-out entry names no existing file.
     if (line.empty() || (line.starts_with('#') && !(entry && std::filesystem::exists(folder / entry->first, ignored))))
@@ -94,7 +113,14 @@ Expectations read_expectations(const std::filesystem::path& folder, std::vector<
       problems.push_back(fmt::format("{}:{}: error: `{}` is here twice", file.string(), number, entry->first));
     }
   }
-  for (const std::string& comment : comments) read_failed_checks(comment, expectations);
+  for (const auto& [line, comment] : comments) {
+    read_failed_checks(comment, expectations);
+    if (!read_figures(comment, expectations))
+      problems.push_back(
+          fmt::format("{}:{}: error: `# {}` is damaged or here twice; expected `# NAME.yaml figures of N seeds: "
+                      "{{\"FIGURE\": NUMBER, ...}}`, which --update writes",
+                      file.string(), line, comment));
+  }
   return expectations;
 }
 
@@ -106,6 +132,8 @@ bool write_expectations(const std::filesystem::path& folder, const Expectations&
     for (const auto& [check, state] : expectation.failed)
       names.push_back(check + (state == CheckState::vacuous ? "?" : ""));
     if (!names.empty()) text += fmt::format("# {}{}{}\n", name, kFailsMark, join_text(names, " "));
+    for (const auto& [seeds, figures] : expectation.figures)
+      text += fmt::format("# {}{}{}: {}\n", name, kFiguresMark, counted(seeds, "seed"), stored_test_figures(figures));
   }
   for (const auto& [name, expectation] : expectations) text += fmt::format("{} {}\n", name, expectation.text());
   std::string present = read_all(file);

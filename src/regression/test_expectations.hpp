@@ -8,11 +8,15 @@
 #include <string>
 #include <vector>
 
+#include "regression/test_figures.hpp"
 #include "run/results/run_verdict.hpp"
 
 namespace conclave {
 
 inline constexpr std::string_view kExpectedFile = "expected.txt";
+
+/// By the number of seeds of which they are the means.
+using FiguresBySeeds = std::map<std::uint64_t, TestFigures>;
 
 /// What a run gave, or must give.
 struct Expectation {
@@ -20,6 +24,7 @@ struct Expectation {
   std::string fingerprint;
   std::string decisions;  ///< their fingerprint; empty in files of old, which did not hold it
   std::map<std::string, CheckState> failed{};  ///< by name; empty in files that did not hold them
+  FiguresBySeeds figures{};                    ///< likewise
   bool operator==(const Expectation&) const = default;
   std::string text() const { return verdict + " " + fingerprint + (decisions.empty() ? "" : " " + decisions); }
 

@@ -13,10 +13,15 @@ namespace {
 std::string case_xml(const TestCase& test) {
   const std::string opening = fmt::format(R"(    <testcase classname="{}" name="{}" time="{:.3f}")",
                                           xml_text(test.folder), xml_text(test.name), test.wall_time_s);
-  if (test.failure.empty()) return opening + "/>\n";
-  const std::string summary = test.failure.substr(0, test.failure.find('\n'));
-  return fmt::format("{}>\n      <failure message=\"{}\">{}</failure>\n    </testcase>\n", opening, xml_text(summary),
-                     xml_text(test.failure));
+  std::string body, figures, warnings;
+  if (!test.failure.empty())
+    body = fmt::format("      <failure message=\"{}\">{}</failure>\n",
+                       xml_text(test.failure.substr(0, test.failure.find('\n'))), xml_text(test.failure));
+  for (const FigureChange& figure : test.figures) figures += figure.text() + "\n";
+  for (const std::string& warning : test.warnings) warnings += fmt::format("warning: {}\n", warning);
+  if (!figures.empty()) body += fmt::format("      <system-out>{}</system-out>\n", xml_text(figures));
+  if (!warnings.empty()) body += fmt::format("      <system-err>{}</system-err>\n", xml_text(warnings));
+  return body.empty() ? opening + "/>\n" : fmt::format("{}>\n{}    </testcase>\n", opening, body);
 }
 
 }  // namespace

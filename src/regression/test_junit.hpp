@@ -5,6 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "regression/test_figures.hpp"
+
 namespace conclave {
 
 /// One test and what came of it.
@@ -13,6 +15,8 @@ struct TestCase {
   std::string name;
   double wall_time_s = 0;
   std::string failure;  ///< empty if it passed; the first line sums it up
+  std::vector<std::string> warnings{};
+  std::vector<FigureChange> figures{};  ///< those that differ from the record
 };
 
 /// The whole document; `suite` is the command that ran them.

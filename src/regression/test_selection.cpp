@@ -5,6 +5,8 @@
 #include <algorithm>
 
 #include "core/user_error.hpp"
+#include "regression/foreign_yaml.hpp"
+#include "regression/test_expectations.hpp"
 #include "run/trials/given_scenario.hpp"
 #include "scenario/document/include.hpp"
 #include "scenario/document/yaml.hpp"
@@ -27,20 +29,16 @@ bool is_scenario(const fs::path& file) {
   return (file.extension() == ".yaml" || file.extension() == ".yml") && file_kind(file) != FileKind::sweep;
 }
 
-/// False if there is no scenario in it.
-bool select_folder(const fs::path& folder, std::set<fs::path>& scenarios, std::set<fs::path>& searched) {
-  bool found = false;
+void select_folder(const fs::path& folder, std::set<fs::path>& scenarios, std::set<fs::path>& searched) {
   searched.insert(folder);
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
     if (entry.path().filename().native().starts_with('.')) continue;
     if (entry.is_directory()) {
-      if (!holds_results(entry.path())) found = select_folder(entry.path(), scenarios, searched) || found;
+      if (!holds_results(entry.path())) select_folder(entry.path(), scenarios, searched);
     } else if (is_scenario(entry.path())) {
       scenarios.insert(entry.path());
-      found = true;
     }
   }
-  return found;
 }
 
 /// The files that a scenario includes itself.
@@ -71,7 +69,15 @@ void leave_out_parts(std::set<fs::path>& scenarios) {
   std::set<fs::path> included;
   for (const fs::path& scenario : scenarios)
     for (fs::path& file : included_by(scenario)) included.insert(std::move(file));
-  std::erase_if(scenarios, [&](const fs::path& file) { return included.contains(file) && !is_complete(file); });
+  std::erase_if(scenarios,
+                [&](const fs::path& file) { return included.contains(file.lexically_normal()) && !is_complete(file); });
+}
+
+/// A file that expected.txt lists is a scenario, whatever it now holds.
+bool belongs_to_other_tool(const fs::path& file) {
+  std::vector<std::string> ignored;
+  return is_foreign_yaml(text_of_file(file)) &&
+         !read_expectations(file.parent_path(), ignored).contains(file.filename());
 }
 
 }  // namespace
@@ -83,7 +89,7 @@ std::set<fs::path> ScenarioSelection::folders() const {
 }
 
 ScenarioSelection select_scenarios(const std::vector<std::string>& paths) {
-  std::set<fs::path> scenarios, searched;
+  std::set<fs::path> scenarios, searched, skipped;
   for (const std::string& written : paths) {
     fs::path path = fs::path(written).lexically_normal();
     if (!path.has_filename()) path = path.parent_path();  // `scenarios/` is `scenarios`
@@ -94,16 +100,20 @@ ScenarioSelection select_scenarios(const std::vector<std::string>& paths) {
         scenarios.insert(path);
       } else {
         std::set<fs::path> found;
-        if (!select_folder(path, found, searched))
-          throw UserError(fmt::format("{}: there is no scenario (*.yaml, *.yml) in this folder", written));
+        select_folder(path, found, searched);
         leave_out_parts(found);
+        for (const fs::path& file : found)
+          if (belongs_to_other_tool(file)) skipped.insert(file);
+        for (const fs::path& file : skipped) found.erase(file);
+        if (found.empty())
+          throw UserError(fmt::format("{}: there is no scenario (*.yaml, *.yml) in this folder", written));
         scenarios.merge(found);
       }
     } catch (const fs::filesystem_error& error) {
       throw UserError(fmt::format("{}: cannot look for scenarios: {}", written, error.code().message()));
     }
   }
-  return {{scenarios.begin(), scenarios.end()}, std::move(searched)};
+  return {{scenarios.begin(), scenarios.end()}, std::move(searched), std::move(skipped)};
 }
 
 }  // namespace conclave

@@ -12,6 +12,7 @@ namespace conclave {
 struct ScenarioSelection {
   std::vector<std::filesystem::path> scenarios;  ///< in order
   std::set<std::filesystem::path> searched;      ///< folders all of whose scenarios are selected
+  std::set<std::filesystem::path> skipped;       ///< YAML files of other tools in those folders
 
   bool has(const std::filesystem::path& scenario) const {
     return std::binary_search(scenarios.begin(), scenarios.end(), scenario);

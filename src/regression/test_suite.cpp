@@ -6,12 +6,12 @@
 
 #include "core/join_text.hpp"
 #include "core/user_error.hpp"
+#include "core/wording.hpp"
 #include "process/shell_word.hpp"
-#include "regression/test_difference.hpp"
 #include "regression/test_trials.hpp"
+#include "regression/trial_judge.hpp"
 #include "regression/variation_search.hpp"
-#include "regression/verdict_change.hpp"
-#include "scenario/expectations/expect.hpp"
+#include "scenario/expectations/stated_warnings.hpp"
 
 namespace conclave {
 
@@ -24,93 +24,17 @@ struct Folder {
   Expectations found;
 };
 
-struct TrialJudgement {
-  std::string failure{};
-  std::string change{};
-  bool recordable = false;
-};
-
-std::string command_line(std::string_view label, std::string_view name, const fs::path& scenario, bool strict) {
-  return fmt::format("\n{}: {} {} {}{}", label, program_name(), name, shell_word(scenario.native()),
-                     strict ? " --strict" : "");
-}
-
-/// Each line begins with a line end, as in the next function.
-std::string failed_check_lines(const RunVerdict& verdict) {
-  std::string lines;
-  for (const CheckVerdict& check : verdict.failures()) lines += fmt::format("\n  {}: {}", check.name, check.shown());
-  return lines;
-}
-
-std::string missed_expectation_lines(const RunVerdict& verdict) {
-  std::string lines;
-  for (const ExpectationResult& expectation : verdict.expectations)
-    for (const std::string& problem : expectation.problems) lines += "\n  " + problem;
-  return lines;
-}
-
-/// Fingerprints are recorded for one seed. Each other seed must have a result, meet `expect`, and fail no check that
-/// the scenario's own seed passes, unless `expect` allows it. Returns the failure, or nothing.
-std::string judge_further_seeds(const fs::path& scenario, const Trial& trial, bool strict) {
-  if (trial.further_seeds.empty() || !trial.failure.empty()) return {};
-  const Expectation own = recorded_form(trial.verdict);
-  const std::optional<Expect> expect = load_expect(scenario);
-  std::uint64_t failed = 0, seed = trial.verdict.seed;
-  std::string first;
-  for (const RunVerdict& verdict : trial.further_seeds) {
-    seed++;
-    const std::string problems = verdict.has_result()
-                                     ? missed_expectation_lines(verdict)
-                                     : fmt::format("\n  {}: {}", name_of(verdict.status), indented(verdict.reason, 2));
-    if (problems.empty() && !VerdictChange(&own, recorded_form(verdict), expect).is_regression()) continue;
-    if (failed++ == 0)
-      first = fmt::format("first with seed {}{}{}{} --seed {}", seed, problems, failed_check_lines(verdict),
-                          command_line("reproduce", "run", scenario, strict), seed);
+/// The warnings of all seeds, except those that `expect` states.
+std::vector<std::string> unstated_warnings(const fs::path& scenario, const VerdictTally& seeds) {
+  std::vector<std::string> texts;
+  if (seeds.warnings.empty()) return texts;
+  const Expect expect = load_expect(scenario).value_or(Expect());
+  for (const auto& [topic, count] : seeds.warnings) {
+    if (states_warning(expect, count.name)) continue;
+    const std::string runs = fmt::format(" (in {}, first with seed {})", counted(count.runs, "run"), count.first.seed);
+    texts.push_back(count.text + (seeds.runs > 1 ? runs : ""));
   }
-  return failed == 0 ? "" : fmt::format("{} of {} further seeds fail, {}", failed, trial.further_seeds.size(), first);
-}
-
-TrialJudgement judge(const fs::path& scenario, const Trial& trial, const Expectations& expectations,
-                     const SuiteOptions& options) {
-  const auto command = [&](std::string_view label, std::string_view name) {
-    return command_line(label, name, scenario, options.strict);
-  };
-  const std::string repeat = command("reproduce", "run");
-  if (!trial.failure.empty()) return {trial.failure + repeat};
-  const Expectation found = recorded_form(trial.verdict);
-  const std::string failed_checks = failed_check_lines(trial.verdict);
-  const auto entry = expectations.find(scenario.filename());
-  const Expectation* wanted = entry == expectations.end() ? nullptr : &entry->second;
-  const std::optional<Expect> expect = load_expect(scenario);
-  const VerdictChange change(wanted, found, expect);
-  if (std::string missed = missed_expectation_lines(trial.verdict); !missed.empty()) {
-    if (expect && !expect->because.empty()) missed += "\n  what it should show: " + expect->because;
-    return {.failure = "the scenario expects something else" + missed + failed_checks + command("reproduce", "test"),
-            .recordable = !wanted || (change.text().empty() && !change.is_unknown())};
-  }
-  const std::string regression = failed_checks + change.how_to_accept() + repeat;
-  if (options.update) {
-    if (wanted && change.is_regression()) return {"not recorded: " + change.text() + regression};
-    std::string what = change.text();
-    if (!found.failed.empty() && (!wanted || change.is_unknown()))
-      what = wanted ? "its failed checks are recorded for the first time" : "new, and recorded as failing";
-    return {.change = what.empty() ? "" : what + failed_checks, .recordable = true};
-  }
-  const std::string hint = command("if this is intended", "test --update");
-  // A new folder: what its scenarios expect of themselves is all that there is to be met.
-  if (expectations.empty() && expect)
-    return {change.is_regression() ? "a check fails, and `expect` does not say so" + regression : ""};
-  if (!wanted)
-    return {fmt::format("{} does not mention it{}{}{}", (scenario.parent_path() / kExpectedFile).string(),
-                        failed_checks, hint, repeat)};
-  if (change.text().empty() && wanted->is_met_by(found, options.decisions)) return {};
-  const std::string parting = first_difference(scenario, wanted->fingerprint, options.against, options.time_limit);
-  std::string what = change.text();
-  if (what.empty() && !wanted->decisions.empty() && wanted->is_met_by(found, true))
-    what = "the fingerprint changed, but the decisions did not";
-  return {fmt::format("the result is not the expected one{}\n  expected  {}\n  found     {}{}{}{}{}",
-                      what.empty() ? "" : ": " + what, wanted->text(), found.text(), failed_checks, parting,
-                      change.is_regression() ? change.how_to_accept() : hint, repeat)};
+  return texts;
 }
 
 /// Only a test that has passed so far needs them.
@@ -172,12 +96,12 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
   const auto add = [&](SuiteCase each) { report(result.cases.emplace_back(std::move(each))); };
   const auto compare = [&](const fs::path& scenario, const Trial& trial) {
     Folder& folder = folders.at(scenario.parent_path());
-    const TrialJudgement judged = judge(scenario, trial, folder.expected, options);
-    const std::string further = judge_further_seeds(scenario, trial, options.strict);
+    const TrialJudgement judged = judge_trial(scenario, trial, folder.expected, options);
     SuiteCase each{{.folder = scenario.parent_path().string(),
                     .name = scenario.filename().string(),
                     .wall_time_s = trial.wall_time_s,
-                    .failure = judged.failure + (judged.failure.empty() || further.empty() ? "" : "\n") + further},
+                    .failure = judged.failure,
+                    .figures = judged.figures},
                    trial.failure.empty() ? std::optional(recorded_form(trial.verdict)) : std::nullopt,
                    judged.change,
                    trial.verdict};
@@ -185,7 +109,10 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
     for (const RunVerdict& verdict : trial.further_seeds)
       each.seeds.add(verdict, {.seed = trial.verdict.seed + each.seeds.runs});
     add_variations(scenario, options, each);
-    if (each.found && judged.recordable) folder.found[scenario.filename()] = *each.found;
+    each.remarks = judged.warnings;
+    each.test.warnings = unstated_warnings(scenario, each.seeds);
+    each.test.warnings.insert(each.test.warnings.end(), judged.warnings.begin(), judged.warnings.end());
+    if (judged.record) folder.found[scenario.filename()] = *judged.record;
     add(std::move(each));
   };
   if (!run_trials(selection.scenarios, options, compare)) return std::nullopt;

@@ -18,15 +18,17 @@ namespace conclave {
 struct SuiteOptions : TrialPlan {
   bool update = false;     ///< record the results in expected.txt instead of comparing
   bool decisions = false;  ///< compare decisions instead of all events
+  std::optional<double> tolerance;  ///< accept other events if no figure is worse by more than this share
   std::string against;     ///< another build of Conclave, used to find the first event that differs
 };
 
 struct SuiteCase {
   TestCase test;
   std::optional<Expectation> found;     ///< nothing if the scenario gave no result
-  std::string change{};                 ///< a new failure or a changed verdict that `update` has recorded
+  std::string change{};                 ///< a difference from the record that was accepted, or recorded
   std::optional<RunVerdict> verdict{};  ///< of its own seed; nothing if there is no such scenario
   VerdictTally seeds{};                 ///< of all its seeds
+  std::vector<std::string> remarks{};   ///< those of the test's warnings that no run has given
 };
 
 struct SuiteResult {

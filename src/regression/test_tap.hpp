@@ -11,11 +11,12 @@ namespace conclave {
 /// The whole stream: `prove` of Debian 12 knows version 13, and refuses 14.
 std::string tap(const std::vector<TestCase>& cases);
 
-/// Workflow commands, which GitHub shows beside the code. It takes ten of a step: the last of more counts the others.
+/// Workflow commands, which GitHub shows beside the code. It takes ten of each level from a step: the last of more
+/// counts the others.
 inline constexpr std::size_t kAnnotationsMax = 10;
 std::string github_annotations(const std::vector<TestCase>& cases);
 
-/// A table in Markdown for GitHub's page of the run, which takes a megabyte.
+/// Tables in Markdown for GitHub's page of the run, which takes a megabyte.
 std::string github_summary(const std::vector<TestCase>& cases);
 
 }  // namespace conclave

@@ -2,11 +2,14 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "core/units.hpp"
 #include "process/scratch.hpp"
+#include "run/judge/strict_check.hpp"
 #include "run/trials/trial.hpp"
 
 namespace conclave {
@@ -15,8 +18,8 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// Runs in the child process.
-RunVerdict run_once(const fs::path& scenario, bool strict, std::uint64_t seed_offset, Recording recording) {
+/// Runs in the child process, and returns its output. Only a run without a folder gives figures.
+std::string run_once(const fs::path& scenario, bool strict, std::uint64_t seed_offset, Recording recording) {
   Overrides overrides;
   if (strict) overrides.set.emplace_back("strict=true");
   Loaded loaded = load_scenario(scenario, overrides);
@@ -26,7 +29,13 @@ RunVerdict run_once(const fs::path& scenario, bool strict, std::uint64_t seed_of
   }
   if (loaded.scenario && loaded.scenario->results.trace.value_or(TraceKept::always) != TraceKept::always)
     recording.trace = Recording::Trace::small;
-  return run_trial(loaded, {.recording = std::move(recording)});
+  nlohmann::json results;
+  const bool measures = recording.folder.empty();
+  RunVerdict verdict = run_trial(loaded, {.recording = std::move(recording), .results = measures ? &results : nullptr});
+  // A test gives its own advice, which covers all its seeds.
+  std::erase_if(verdict.advisories, [](const RunAdvisory& each) { return each.kind == kUnstatedWarnings; });
+  TestFigures figures = measures && verdict.has_result() ? test_figures_of(results) : TestFigures();
+  return trial_output(std::move(verdict), std::move(figures));
 }
 
 std::string missing_result_text(const RunVerdict& verdict, std::string_view which, Duration limit) {
@@ -37,12 +46,19 @@ std::string missing_result_text(const RunVerdict& verdict, std::string_view whic
 
 /// Takes the runs of one scenario by their position: with a trace, without, and then the further seeds.
 Trial trial_of(const std::map<std::size_t, JobResult>& runs, Duration limit) {
-  Trial trial{read_trial(runs.at(0)).verdict, {}};
+  Trial trial{read_trial<TestFigures>(runs.at(0)).verdict, {}};
+  RunVerdict untraced;
+  std::vector<TestFigures> figures;
   for (const auto& [position, ended] : runs) {
     trial.wall_time_s += ended.wall_time_s;
-    if (position > 1) trial.further_seeds.push_back(read_trial(ended).verdict);
+    if (position == 0) continue;
+    TrialResult<TestFigures> result = read_trial<TestFigures>(ended);
+    (position == 1 ? untraced : trial.further_seeds.emplace_back()) = std::move(result.verdict);
+    figures.push_back(std::move(result.figures));
   }
-  RunVerdict untraced = read_trial(runs.at(1)).verdict;
+  trial.figures[1] = mean_test_figures({figures.front()});
+  if (std::ranges::all_of(trial.further_seeds, &RunVerdict::has_result))
+    trial.figures[figures.size()] = mean_test_figures(figures);
   if (!trial.verdict.has_result()) {
     trial.failure = missing_result_text(trial.verdict, "with a trace", limit);
   } else if (!untraced.has_result()) {
@@ -82,12 +98,12 @@ bool run_trials(const std::vector<fs::path>& scenarios, const TrialPlan& plan,
   const auto job = [&](std::size_t number) {
     const fs::path& scenario = scenarios[number / runs_each];
     if (const std::size_t position = number % runs_each; position > 0)
-      return trial_output(run_once(scenario, plan.strict, position - 1, {}));
+      return run_once(scenario, plan.strict, position - 1, {});
     // Compressed, because the trace of a large scenario is hundreds of megabytes.
     const Recording recording{scratch.path() / fmt::format("{}", number), Recording::Trace::compressed};
-    RunVerdict verdict = run_once(scenario, plan.strict, 0, recording);
+    std::string output = run_once(scenario, plan.strict, 0, recording);
     fs::remove_all(recording.folder);
-    return trial_output(std::move(verdict));
+    return output;
   };
   std::vector<std::map<std::size_t, JobResult>> ended(scenarios.size());
   std::size_t reported = 0;

@@ -5,11 +5,12 @@
 #include <algorithm>
 
 #include "core/join_text.hpp"
+#include "run/judge/strict_check.hpp"
 
 namespace conclave {
 
-VerdictChange::VerdictChange(const Expectation* recorded, const Expectation& found,
-                             const std::optional<Expect>& expect) {
+VerdictChange::VerdictChange(const Expectation* recorded, const Expectation& found, const std::optional<Expect>& expect,
+                             bool strict) {
   const bool failed_before = recorded && recorded->verdict == "fail";
   unknown_ = failed_before && recorded->failed.empty();
   if (unknown_) {
@@ -21,19 +22,17 @@ VerdictChange::VerdictChange(const Expectation* recorded, const Expectation& fou
   if (recorded)
     for (const auto& [name, state] : recorded->failed) states[name].second = state;
   // `--strict` adds this check, so a failing scenario has it in some runs only, and `expect` cannot name it.
-  const std::string strict = "strict";
-  if (failed_before && !found.failed.empty()) states.erase(strict);
+  if (failed_before && !found.failed.empty()) states.erase(std::string(kStrictCheck));
   const Expect stated = expect.value_or(Expect());
   const bool expects_failure = stated.passes == false || !std::ranges::all_of(stated.checks, &ExpectedCheck::holds);
   for (const auto& [name, change] : states) {
     const auto [now, before] = change;
     if (now != before) changed_[change].push_back(name);
-    const bool nameable = now == CheckState::violated && name != strict;
-    const bool allowed =
-        nameable ? stated.names_failure_of(name) || (stated.passes == false && !failed_before) : expects_failure;
-    if (now <= before || allowed) continue;
-    regression_ = true;
-    if (nameable) unexpected_violations_.push_back(name);
+    const bool nameable = now == CheckState::violated && name != kStrictCheck;
+    const bool allowed = nameable
+                             ? stated.names_failure_of(name) || (stated.passes == false && !failed_before && !strict)
+                             : expects_failure;
+    regression_ = regression_ || (now > before && !allowed);
   }
 }
 
@@ -47,12 +46,6 @@ std::string VerdictChange::text() const {
     parts.push_back(
         fmt::format("{} changed from {} to {}", join_text(names, ", "), word(change.second), word(change.first)));
   return join_text(parts, "; ");
-}
-
-std::string VerdictChange::how_to_accept() const {
-  const std::string checks = fmt::format(", checks: {{ {}: fail }}", join_text(unexpected_violations_, ": fail, "));
-  return fmt::format("\nif this is intended, add to the scenario: expect: {{ verdict: fail, because: REASON{} }}",
-                     unexpected_violations_.empty() ? "" : checks);
 }
 
 }  // namespace conclave

@@ -14,8 +14,10 @@ namespace conclave {
 
 class VerdictChange {
  public:
-  /// Without a record, all checks count as having passed.
-  VerdictChange(const Expectation* recorded, const Expectation& found, const std::optional<Expect>& expect);
+  /// Without a record, all checks count as having passed. Under `strict`, `verdict: fail` allows no violation that
+  /// `expect` does not name.
+  VerdictChange(const Expectation* recorded, const Expectation& found, const std::optional<Expect>& expect,
+                bool strict);
 
   /// A check has become worse, and `expect` does not say so.
   bool is_regression() const { return regression_; }
@@ -23,13 +25,10 @@ class VerdictChange {
   bool is_unknown() const { return unknown_; }
   /// Empty if nothing is known to have changed.
   std::string text() const;
-  /// A line of advice, after a line end.
-  std::string how_to_accept() const;
 
  private:
   std::map<std::pair<CheckState, CheckState>, std::vector<std::string>, std::greater<>>
       changed_;  ///< by new and old state
-  std::vector<std::string> unexpected_violations_;
   bool regression_ = false;
   bool unknown_ = false;
 };

@@ -75,6 +75,7 @@ class Expectation(Regression):
         self.write("scenarios/e.yaml", "include: [a.yaml]\nseed: 8\n")
         self.assertIn("5 passed, 0 failed", self.expect(OK, self.run_tests("--update")).stdout)
         self.assertNotIn("base.yaml", self.expected_a.read_text())
+        self.expect(OK, self.run_tests(".", cwd=self.folder / "scenarios"))
 
     def test_second_update_changes_nothing(self):
         self.update()
@@ -289,6 +290,22 @@ class Selection(Regression):
         self.assertIn("4 passed, 1 failed", result.stdout)
         self.assertIn("✘ scenarios/broken.yaml", result.stdout)
         self.assertRegex(self.expected_a.read_text(), r"\A(#.*\n)+a\.yaml pass .*\nd\.yml pass .*\n\Z")
+
+    def test_skips_the_files_of_other_tools_but_no_broken_scenario(self):
+        foreign = ["services: { web: { image: x } }\nnetworks: {}\n", "x-base: &base { a: 1 }\r\nservices:\r\n  web: *base\r\n",
+                   "kind: Pod\n---\nkind: Service\n", "- name: play\n  hosts: all\n", "seed: 1\nrate: 0.1\nepochs: 3\n"]
+        broken = [TINY.replace("agents", "agnets").replace("stop_at", "end"), "inclde: a.yaml\nfoo: 1\nbar: 2\n", "sede: 1\nAgents: [\n",
+                  "title: x\nseed: 1\n", "wrapper:\n  " + TINY.replace("\n", "\n  "), "", "scenaro: a.yaml\nparameters: []\n"]
+        for number, text in enumerate(foreign + broken):
+            self.write(f"mixed/{number}.yml", text)
+        result = self.expect(CHECK_FAILED, self.run_tests("mixed", "--json"))
+        self.assertEqual([f"mixed/{number}.yml" for number in range(len(foreign))], json.loads(result.stdout)["skipped"])
+        self.assertEqual(len(broken), json.loads(result.stdout)["failed"])
+        self.assertIn("skipped mixed/0.yml: ", result.stderr)
+        self.expect(CHECK_FAILED, self.run_tests("mixed/0.yml"))
+        self.update()
+        self.write("scenarios/a.yaml", foreign[0])
+        self.expect(CHECK_FAILED, self.run_tests("--update"))
 
     def test_bad_options(self):
         for arguments in (["--jobs", "0"], ["--jobs", "x"], ["--time-limit", "5"], ["--time-limit", "0s"]):

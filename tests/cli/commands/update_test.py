@@ -25,7 +25,8 @@ class Updating(CliTest):
         self.write("t.yaml", SOUND)
         refusal = self.update(SOUND + FORK, code=CHECK_FAILED)
         self.assertRegex(refusal, "not recorded: agreement.* changed from pass to fail")
-        self.assertTrue(self.recorded().startswith(before + "t.yaml pass"))
+        self.assertLess(set(before.splitlines()), set(self.recorded().splitlines()))
+        self.assertIn("t.yaml pass", self.recorded())
         self.assertNotIn("--update", self.expect(CHECK_FAILED, self.conclave("test", ".")).stdout)
         advice = refusal.split("add to the scenario: ")[1].splitlines()[0]
         self.assertRegex(self.update(SOUND + FORK + advice), "s.yaml: agreement.* changed from pass to fail")
@@ -57,7 +58,7 @@ class Updating(CliTest):
         self.assertIn("progress changed from pass to fail; agreement changed from pass to not tested", refusal)
         self.update(stall + refusal.split("add to the scenario: ")[1].splitlines()[0])
         refusal = self.update(SOUND + FORK + "expect: { verdict: fail, because: a stall }", code=CHECK_FAILED)
-        self.assertIn("agreement changed from not tested to fail", refusal)
+        self.assertIn("agreement changed from pass to fail", refusal)
 
     def test_a_record_without_its_failed_checks_still_holds(self):
         self.update(LATE)

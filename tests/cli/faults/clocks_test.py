@@ -199,7 +199,7 @@ class Swarm(ClockTest):
         warning, = (line for line in lines if line.startswith("! warning"))
         self.assertIn(f"warning in {len(warned)} runs of swarm.yaml, first with seed {warned[0]}: `agents.replica.raft.max_drift`",
                       warning)
-        self.assertEqual("8 passed, 0 failed; 8 missed an expectation", total)  # its scenario expects a stale read
+        self.assertIn("8 passed, 0 failed; 8 missed an expectation; ", total)  # its scenario expects a stale read
         summary, = json.loads(self.conclave(*swarm, "--json").stdout)["warnings"]
         self.assertEqual((len(warned), warned[0]), (summary["runs"], summary["seed"]))
 

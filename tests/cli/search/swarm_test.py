@@ -26,7 +26,7 @@ class Swarm(CliTest):
         self.write("harmless.yaml", HARMLESS)
         run = self.conclave("swarm", "harmless.yaml", "--seeds", "20")
         self.assertEqual(OK, run.returncode, run.stderr)
-        self.assertEqual("20 passed, 0 failed\n", run.stdout)
+        self.assertEqual("20 passed, 0 failed", run.stdout.splitlines()[-1])
 
     def test_repeats_every_finding_with_the_command_that_it_prints(self):
         self.write("swarm.yaml", SWARM)

@@ -1,0 +1,123 @@
+"""`conclave test` says what got worse, and `--tolerance` accepts everything else."""
+
+import json
+import re
+import statistics
+import subprocess
+import unittest
+from xml.etree import ElementTree
+
+import yaml
+from support import CHECK_FAILED, OK, PROJECT, SMALL, USAGE, CliTest
+
+FAST = SMALL + "edition: 2\n"
+SLOW = FAST.replace("500us", "650us")
+JITTER = "faults: [{ link: jitter, mean: 1ms }]\n"
+VOTE = "        self.broadcast(vote)\n"
+HARMLESS = {
+    "a renamed message": (r"\bVote\b", "Ballot"),
+    "a further field": (r"(digest: conclave.Digest\n)", r"\1    flags: int = 0\n"),
+    "a saved verification": (r"not self.verify\(proposal, self.leader\)", "(sender != self.id and \\g<0>)"),
+    "reordered effects": (r"( +self.emit\(Proposed.*\n)(.*\n)", r"\2\1")}
+HARMFUL = {
+    r"median latency of requests.* got more than 10% worse": (VOTE, "        [self.sign(vote) for _ in range(30)]\n" + VOTE),
+    r"one: messages sent got more than 10% worse": (VOTE, 2 * VOTE),
+    r"completed requests: 50 → 40 \(-20%, worse\)": ("if self.id != self.leader", r"\g<0> or self.proposed == 40"),
+    r"agreement: slot \d+: ": (r"byzantine_quorum\(len.*", r"\g<0> - 1")}
+
+
+class GeneratedProject(CliTest):
+    def test_the_documented_command_tells_harmless_changes_from_harmful_ones(self):
+        command = re.search(r"`conclave (test [^`]*--tolerance[^`]*)`", (PROJECT / "docs/regression.md").read_text())[1].split()
+        self.expect(OK, self.conclave("new", "protocol", "mine", "--python"))
+        project = self.folder / "mine"
+        self.expect(OK, self.conclave("test", ".", "--strict", "--update", cwd=project))
+        source = (project / "mine.py").read_text()
+        for name, (pattern, replacement) in (HARMLESS | HARMFUL).items():
+            with self.subTest(name):
+                (project / "mine.py").write_text(re.sub(pattern, replacement, source))
+                said = self.expect(OK if name in HARMLESS else CHECK_FAILED, self.conclave(*command, cwd=project)).stdout
+                self.assertRegex(said, "mine.yaml: the fingerprint changed" if name in HARMLESS else name)
+
+
+class Recorded(CliTest):
+    def check(self, text, *options, code=OK):
+        self.write("s.yaml", text)
+        return self.expect(code, self.conclave("test", ".", *options)).stdout
+
+    def record(self):
+        return (self.folder / "expected.txt").read_text()
+
+    def test_a_failure_and_an_update_list_the_largest_change_first(self):
+        self.check(FAST, "--update")
+        for options, code in (([], CHECK_FAILED), (["--update"], OK)):
+            self.assertRegex(self.check(SLOW.replace("requests: 3", "requests: 6"), *options, code=code),
+                             r"messages sent: 87 → 174 \(\+100%, worse\)\s+completed requests: 3 → 6 \(\+100%, better\)\s+"
+                             r"median latency of requests: 5\.\d+ ms → 6\.\d+ ms \(\+29\.\d%, worse\)")
+
+    def test_equal_figures_are_called_equal(self):
+        self.check(FAST, "--update")
+        for options, code in (([], CHECK_FAILED), (["--tolerance", "0%"], OK), (["--update"], OK)):
+            self.assertIn("latency and messages are equal", self.check(FAST.replace("100ms", "90ms"), *options, code=code))
+
+    def test_the_tolerance_includes_its_bound_and_guards_an_update(self):
+        self.check(FAST.replace("requests: 3", "requests: 10"), "--update")
+        before, fewer = self.record(), FAST.replace("requests: 3", "requests: 7")
+        self.check(fewer, "--tolerance", "30%")
+        self.check(fewer, "--tolerance", "30%", "--decisions", code=CHECK_FAILED)
+        self.assertIn("not recorded: completed requests", self.check(fewer, "--tolerance", "29.9%", "--update", code=CHECK_FAILED))
+        self.assertEqual(before, self.record())
+        for wrong in ("10", "0.1", "-1%", "nan%"):
+            self.check(fewer, f"--tolerance={wrong}", code=USAGE)
+
+    def test_a_record_without_figures_holds_but_tolerates_nothing(self):
+        self.check(FAST, "--update")
+        self.write("expected.txt", re.sub("# s.yaml figures.*\n", "", self.record()))
+        self.assertNotIn("figures", self.check(FAST))
+        self.assertIn("warning: --tolerance has no figures", self.check(FAST, "--tolerance", "50%"))
+        self.assertIn("has no figures", self.check(SLOW, "--tolerance", "50%", code=CHECK_FAILED))
+
+    def test_damaged_figures_are_an_error(self):
+        self.check(FAST, "--update")
+        whole = self.record()
+        for old, new in (("}", ""), (": 87", ": -87"), ("p50_ns", "p5_ns"), ("1 seed", "a seed")):
+            self.write("expected.txt", whole.replace(old, new))
+            self.assertIn("expected.txt:3: error", self.expect(USAGE, self.conclave("test", ".")).stderr)
+        self.check(FAST, "--update")
+        self.assertEqual(whole, self.record())
+
+    def test_several_seeds_compare_their_means(self):
+        self.check(FAST + JITTER, "--update", "--seeds", 3)
+        medians = [self.run_json("s.yaml", "--seed", seed)["performance"]["latency_ns"]["p50"] for seed in (7, 8, 9)]
+        self.assertNotIn("wrote", self.check(FAST + JITTER, "--update"))
+        case, = json.loads(self.check(SLOW + JITTER, "--seeds", 3, "--tolerance", "50%", "--json"))["scenarios"]
+        recorded = {each["name"]: each["recorded"] for each in case["changed_figures"]}
+        self.assertEqual(round(statistics.mean(medians)), recorded["requests.p50_ns"])
+        self.assertIn("no figures of 2 seeds", self.check(SLOW + JITTER, "--seeds", 2, "--tolerance", "50%", code=CHECK_FAILED))
+        self.assertIn("figures of 3 seeds were outdated", self.check(SLOW + JITTER, "--update"))
+
+
+class Formats(CliTest):
+    def test_each_has_the_warnings_and_the_figures_as_text(self):
+        name, idle = "a`|<b>&,%.yaml", "faults: [{ link: loss, kinds: [new_view] }]\n"
+        self.expect(OK, self.conclave("test", "--update", self.write(name, FAST + idle)))
+        warning, = self.run_json(self.write(name, SLOW + idle))["warnings"]
+        done = self.expect(OK, self.conclave("test", name, "--decisions", "--tap", "--github", "--junit", "j.xml",
+                                             environment={"GITHUB_STEP_SUMMARY": "summary.md"}))
+        block = yaml.safe_load(done.stdout.split("  ---\n")[1].split("  ...\n")[0])
+        self.assertEqual([{"message": warning}], block["warnings"])
+        figure = block["figures"][0]["message"]
+        self.assertIn("median latency of requests: ", figure)
+        self.expect(OK, subprocess.run(["prove", "--exec", "cat", str(self.write("out.tap", done.stdout))], capture_output=True))
+        case = ElementTree.parse(self.folder / "j.xml").find(".//testcase")
+        self.assertEqual((name, f"warning: {warning}\n"), (case.get("name"), case.findtext("system-err")))
+        self.assertIn(figure, case.findtext("system-out"))
+        place = "file=a`|<b>&%2C%25.yaml,title=conclave test%3A a`|<b>&%2C%25.yaml"
+        self.assertIn(f"::warning {place}::{warning}\n::notice {place}::{figure.replace('%', '%25')}%0A", done.stderr)
+        summary, cell = (self.folder / "summary.md").read_text(), r"| `` a`\|<b>&,%.yaml `` |"
+        self.assertIn(f"{cell} `` {warning} `` |\n", summary)
+        self.assertIn(f"{cell} median latency of requests | 5.", summary)
+
+
+if __name__ == "__main__":
+    unittest.main()
