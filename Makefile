@@ -202,9 +202,12 @@ big: build ## one decision among a hundred thousand replicas, and ten million me
 	@for scenario in tests/big/*.yaml; do $(BUILD)/conclave run $$scenario --no-trace || exit 1; done
 
 SEEDS ?= 10000
+# The bound of `progress` in this scenario does not allow for a faulty proposer (docs/reference/search-rules.md derives one that does).
+TENDERMINT := scenarios/swarm/tendermint.yaml
 swarm: TARGET := --target conclave
 swarm: build ## random faults for many seeds of the shipped scenarios (SEEDS=10000): no crash, no violation
-	@$(BUILD)/conclave swarm $$(grep -lE '^swarm:' -r scenarios --include='*.yaml' | sort) --seeds $(SEEDS) --jobs $(JOBS)
+	@$(BUILD)/conclave swarm $$(grep -lE '^swarm:' -r scenarios --include='*.yaml' | grep -vx $(TENDERMINT) | sort) --seeds $(SEEDS) --jobs $(JOBS)
+	@$(BUILD)/conclave swarm $(TENDERMINT) --set 'checks[7].progress.within=25s' --seeds $(SEEDS) --jobs $(JOBS)
 
 SCHEDULES ?= 10000000
 explore: TARGET := --target conclave
