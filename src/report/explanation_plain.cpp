@@ -176,6 +176,7 @@ Explanation tell_of_first(const CausalTrace& trace) {
       tried++;
       Explanation story = tell_course(trace, course, i);
       story.work = course.work;
+      if (tried > 1) story.work += course.end == course.task_end ? " that closed a task" : " that ended";
       if (!story.steps.empty()) return story;
     }
   }

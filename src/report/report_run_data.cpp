@@ -182,9 +182,18 @@ std::optional<CausalTrace> trace_of(const fs::path& folder) {
 std::string sentence_of_pass(const Json& checks) {
   if (checks.empty()) return "The scenario has no checks.";
   std::uint64_t judged = 0;
-  for (const Json& check : checks) judged += check.value("judged", std::uint64_t{0});
-  const std::string all = checks.size() == 1 ? "The one check holds" : fmt::format("All {} checks hold", checks.size());
-  return judged == 0 ? all + "." : fmt::format("{}, over {} examined cases.", all, rounded_count(judged));
+  std::size_t untested = 0;
+  for (const Json& check : checks) {
+    judged += check.value("cases", Json::object()).value("held", check.value("judged", std::uint64_t{0}));
+    if (check.value("kind", "") == "vacuous") untested++;
+  }
+  const std::size_t held = checks.size() - untested;
+  if (held == 0) return "No check was tested.";
+  std::string text = held == 1 ? "The one check holds" : fmt::format("All {} checks hold", held);
+  if (untested > 0) text = fmt::format("{} of {} checks {}", held, checks.size(), held == 1 ? "holds" : "hold");
+  if (judged > 0) text += fmt::format(", over {} examined cases", rounded_count(judged));
+  if (untested > 0) text += fmt::format("; {} {} not tested", untested, untested == 1 ? "was" : "were");
+  return text + ".";
 }
 
 /// A check's message as the console shows it.
@@ -379,6 +388,20 @@ Json results_json(const RunResults& run) {
           {"scenario", read_text(run.folder / "scenario.yaml")}};
 }
 
+/// The totals of `over_time` by kind, if the run has a warm-up.
+Json totals_after_warm_up(const fs::path& folder) {
+  const fs::path file = folder / "over_time.json";
+  Json totals = Json::object();
+  if (!fs::exists(file)) return totals;
+  Json all = read_json(file);
+  for (const auto& [kind, series] : all.items()) {
+    if (const Json& steps = series.at("steps"); !steps.empty() && steps.front().at("at_s") == 0) continue;
+    series.erase("steps");
+    totals[kind] = series;
+  }
+  return totals;
+}
+
 /// One side of a parting: the events that led there and the one that only this run has.
 Json side_json(const PartingSide& side, const CausalTrace& trace) {
   Json events = Json::array();
@@ -419,6 +442,7 @@ ReportPage report_of_run(const RunResults& run) {
     about["rows"] = {{"all", trace->rows().size()}, {"shown", chosen.size()}, {"share", share}, {"sampled", sampled}};
   }
   about["work_plots"] = work_plots(run.folder, about["verdict"], trace ? &*trace : nullptr);
+  if (about["verdict"].contains("work_timing")) about["after_warm_up"] = totals_after_warm_up(run.folder);
   about["story"] = story_json(explained, trace, places);
   about["map"] = map_data(run.folder);
   about["effects"] = fault_effects(resolved);

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "report/plot_steps.hpp"
 #include "run/results/time_series.hpp"
 #include "run/results/work_table.hpp"
 #include "trace/run_folder.hpp"
@@ -18,17 +19,17 @@ namespace {
 
 /// With more completed units, the latency plot shows the mean and the maximum of each step.
 constexpr std::uint64_t kLatencyDotsMax = 20'000;
-/// Steps are so long that a regular rhythm does not beat against them.
+/// Steps with fewer units would show mostly noise.
 constexpr std::uint64_t kUnitsPerPlotStep = 6, kPlotStepsMin = 8, kPlotStepsMax = 60;
 
-nlohmann::ordered_json records_by_step(const CausalTrace& trace, Duration every, Time until, std::size_t steps) {
+nlohmann::ordered_json records_by_step(const CausalTrace& trace, const std::vector<Time>& borders) {
   std::map<std::string_view, std::vector<std::uint64_t>> counts;
   for (const CausalTraceRow& row : trace.rows()) {
-    if (row.kind != EventKind::emitted || row.time_ns > nanoseconds(until) || steps == 0) continue;
+    const Time at{Duration(row.time_ns)};
+    if (row.kind != EventKind::emitted || borders.size() < 2 || at < borders.front() || at > borders.back()) continue;
     std::vector<std::uint64_t>& of_name = counts[trace.subject(row)];
-    of_name.resize(steps);
-    of_name[std::min(static_cast<std::size_t>(std::max<std::int64_t>(row.time_ns - 1, 0) / every.count()),
-                     steps - 1)]++;
+    of_name.resize(borders.size() - 1);
+    of_name[step_containing(borders, at - Duration(1))]++;
   }
   auto out = nlohmann::ordered_json::object();
   for (const auto& [name, of_name] : counts) out[std::string(name)] = of_name;
@@ -43,18 +44,19 @@ nlohmann::ordered_json plots_of(const std::vector<WorkUnit>& units, Time end, co
     for (const WorkUnit& unit : units) visit(unit);
   });
   const WorkCount count = account.count(end);
-  const Time until = std::max(account.period(end).until, account.active_until(end));
   const auto parts =
       static_cast<std::int64_t>(std::clamp(count.offered / kUnitsPerPlotStep, kPlotStepsMin, kPlotStepsMax));
-  const Duration every = std::max(Duration(1), (until - kStartOfRun + Duration(parts - 1)) / parts);
-  nlohmann::ordered_json steps = time_series(account, kStartOfRun, every, end).at("steps"), latencies;
+  std::vector<Time> offers(units.size());
+  std::ranges::transform(units, offers.begin(), &WorkUnit::offered);
+  const std::vector<Time> borders = plot_step_borders(std::move(offers), account.active_until(end), parts);
+  nlohmann::ordered_json steps = work_steps(account, borders, end), latencies;
   if (count.completed <= kLatencyDotsMax) {
     latencies = nlohmann::ordered_json::array();
     for (const WorkUnit& unit : units)
       if (unit.state == WorkState::completed)
         latencies.push_back({nanoseconds(unit.ended), (unit.ended - unit.offered).count()});
   }
-  auto records = trace ? records_by_step(*trace, every, until, steps.size()) : nlohmann::ordered_json::object();
+  auto records = trace ? records_by_step(*trace, borders) : nlohmann::ordered_json::object();
   return {{"steps", std::move(steps)}, {"latencies", std::move(latencies)}, {"records", std::move(records)}};
 }
 

@@ -9,7 +9,7 @@
 namespace conclave {
 
 /// For each kind in the verdict's `work_timing`:
-/// - `steps`: as in `over_time`
+/// - `steps`: as in `over_time`, with the borders of report/plot_steps.hpp
 /// - `latencies`: the end and the latency of each completed unit, or null if there are too many to draw
 /// - `records`: how often each kind of record was emitted in each step; empty without a trace
 ///

@@ -4,6 +4,8 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
+#include "core/assert.hpp"
+
 namespace conclave {
 
 namespace {
@@ -33,11 +35,8 @@ struct PeriodTotals {
 
 class WorkSeries {
  public:
-  WorkSeries(Time after, Duration every, Time until)
-      : after_(after),
-        every_(every),
-        until_(until),
-        steps_(std::max<std::size_t>(1, static_cast<std::size_t>((until - after + every - Duration(1)) / every))) {}
+  explicit WorkSeries(std::vector<Time> borders)
+      : borders_(std::move(borders)), after_(borders_.front()), until_(borders_.back()), steps_(borders_.size() - 1) {}
 
   void add(const WorkUnit& unit) {
     add_open(std::max(unit.offered, after_), std::min(unit.ended, until_), unit.count);
@@ -57,7 +56,7 @@ class WorkSeries {
     NanosecondSum throughout = 0;
     for (std::size_t i = 0; i < steps_.size(); i++) {
       const Step& step = steps_[i];
-      const Duration length = std::min(every_, until_ - start_of(i));
+      const Duration length = start_of(i + 1) - start_of(i);
       throughout += step.throughout;
       if (length > Duration::zero())
         list.push_back(step_value(step, start_of(i), length, step.open + throughout * length.count()));
@@ -75,11 +74,9 @@ class WorkSeries {
     NanosecondSum throughout = 0;  ///< units that are open for the whole step, less those of the step before
   };
 
-  std::size_t position(Time at) const {
-    return std::min(static_cast<std::size_t>((at - after_) / every_), steps_.size() - 1);
-  }
+  std::size_t position(Time at) const { return step_containing(borders_, at); }
   Step& step_at(Time at) { return steps_[position(at)]; }
-  Time start_of(std::size_t step) const { return after_ + static_cast<std::int64_t>(step) * every_; }
+  Time start_of(std::size_t step) const { return borders_[step]; }
 
   void add_open(Time from, Time until, std::uint64_t count) {
     if (until <= from) return;
@@ -111,19 +108,39 @@ class WorkSeries {
             {"latency_max_ns", std::move(longest)}};
   }
 
+  const std::vector<Time> borders_;
   const Time after_;
-  const Duration every_;
   const Time until_;
   std::vector<Step> steps_;
 };
 
+std::vector<Time> regular_borders(Time after, Duration every, Time until) {
+  std::vector<Time> borders{after};
+  while (until - borders.back() > every) borders.push_back(borders.back() + every);
+  borders.push_back(until);
+  return borders;
+}
+
 }  // namespace
+
+std::size_t step_containing(const std::vector<Time>& borders, Time at) {
+  CONCLAVE_ASSERT(borders.size() >= 2);
+  const auto inner = borders.begin() + 1;
+  return static_cast<std::size_t>(std::upper_bound(inner, borders.end() - 1, at) - inner);
+}
+
+nlohmann::ordered_json work_steps(const WorkAccount& account, const std::vector<Time>& borders, Time end) {
+  if (borders.size() < 2) return nlohmann::ordered_json::array();
+  WorkSeries series(borders);
+  account.each(end, [&](const WorkUnit& unit) { series.add(unit); });
+  return series.value();
+}
 
 nlohmann::ordered_json time_series(const WorkAccount& account, Time after, Duration every, Time end) {
   const TimeWindow period = account.period(end, after);
   const Duration length = period.until - period.from;
   PeriodTotals totals{period};
-  WorkSeries series(after, every, std::max(period.until, account.active_until(end)));
+  WorkSeries series(regular_borders(after, every, std::max(period.until, account.active_until(end))));
   account.each(end, [&](const WorkUnit& unit) {
     totals.add(unit);
     series.add(unit);

@@ -41,6 +41,22 @@ class Pages(CliTest):
     def text(self, selector):
         return self.browser.run(f"document.querySelector({selector!r})?.innerText")
 
+    def rows(self, name):
+        """The rows of a table on the page, as dictionaries by title."""
+        titles, *rows = self.browser.run(f"""[...document.querySelectorAll('[aria-label="{name}"] tr')]
+            .map(row => [...row.cells].map(cell => cell.innerText))""")
+        return [dict(zip(titles, row)) for row in rows]
+
+    def plotted(self, title):
+        """The rows of the CSV file that the figure offers."""
+        text = self.browser.run(f"""new Promise(done => {{
+            URL.createObjectURL = blob => {{ blob.text().then(done); return "#"; }};
+            HTMLAnchorElement.prototype.click = () => {{}};
+            const figure = [...document.querySelectorAll("figure")].find(one => one.innerText.includes({title!r}));
+            [...figure.querySelectorAll("button")].find(button => button.innerText === "CSV").click();
+        }})""")
+        return [[float(cell) if cell else None for cell in row] for row in list(csv.reader(io.StringIO(text)))[1:]]
+
 
 class Run(Pages):
     def test_that_fails_is_explained_on_the_first_screen(self):
@@ -72,7 +88,7 @@ class Run(Pages):
     def test_shows_a_message_that_is_clicked_and_the_next_one_by_key(self):
         self.open(self.report(self.write("a.yaml")))
         box = self.browser.run("""(() => {
-            const canvas = document.querySelector("canvas");
+            const canvas = document.querySelector("[aria-labelledby=space-time-diagram] canvas");
             canvas.scrollIntoView({ block: "center" });
             canvas.focus();
             const box = canvas.getBoundingClientRect();
@@ -131,8 +147,7 @@ class Run(Pages):
 class BestPicture(Pages):
     def test_of_a_hierarchy_is_its_tree(self):
         self.open(self.report("scenarios/hierarchy/deep.yaml"))
-        self.assertEqual("Hierarchy", self.text("h2"))
-        self.assertLess(self.browser.run("document.querySelector('.picture.tree').getBoundingClientRect().top"), 500)
+        self.assertIn("Reporting structure", self.text("section:nth-of-type(2) figcaption"))
 
     def test_of_consensus_is_a_few_requests(self):
         self.open(self.report(self.write("a.yaml", SMALL.replace("requests: 3, every: 100ms", "requests: 30, every: 10ms"))))
@@ -179,12 +194,6 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.write("a.yaml", scenario)
         self.conclave("sweep", "run", self.write("sweep.yaml", sweep), "--jobs", "1")
         self.open(self.report("results/sweep.sqlite"))
-
-    def rows(self, name):
-        """The rows of a table on the page, as dictionaries by title."""
-        titles, *rows = self.browser.run(f"""[...document.querySelectorAll('[aria-label="{name}"] tr')]
-            .map(row => [...row.cells].map(cell => cell.innerText))""")
-        return [dict(zip(titles, row)) for row in rows]
 
     def saved(self, button):
         """The content of the file that a button saves."""

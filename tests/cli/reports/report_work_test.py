@@ -1,7 +1,5 @@
 """A report's plots cover all work and all payments, and show the latencies of the console."""
 
-import csv
-import io
 import json
 import unittest
 
@@ -28,16 +26,6 @@ stop_at: 30s
 
 
 class WorkPlots(Pages):
-    def plotted(self, title):
-        """The rows of the CSV file that the figure offers."""
-        text = self.browser.run(f"""new Promise(done => {{
-            URL.createObjectURL = blob => {{ blob.text().then(done); return "#"; }};
-            HTMLAnchorElement.prototype.click = () => {{}};
-            const figure = [...document.querySelectorAll("figure")].find(one => one.innerText.includes({title!r}));
-            [...figure.querySelectorAll("button")].find(button => button.innerText === "CSV").click();
-        }})""")
-        return [[float(cell) for cell in row] for row in list(csv.reader(io.StringIO(text)))[1:]]
-
     def test_latency_includes_the_wait_in_the_client_and_needs_no_trace(self):
         result = self.run_json(self.write("s.yaml", RAFT_RESTART), "--no-trace", "--tables", "--out", "out")
         expected = result["work_timing"]["requests"]
@@ -46,8 +34,11 @@ class WorkPlots(Pages):
         self.assertEqual(80, len(latencies))
         self.assertGreater(expected["latency_ns"]["mean"], 2 * expected["service_ns"]["mean"])
         self.assertAlmostEqual(expected["latency_ns"]["mean"], sum(latencies) / 80, delta=1)
-        rates = self.plotted("Throughput")
-        self.assertAlmostEqual(80, sum(row[1] for row in rates) * (rates[1][0] - rates[0][0]), places=3)
+        start, completed = 1, 0
+        for middle, _, rate in self.plotted("Throughput"):
+            length = 2 * (middle - start)
+            start, completed = start + length, completed + rate * length
+        self.assertAlmostEqual(80, completed, places=3)
 
     def test_rejected_results_and_the_lost_trust_of_their_bidder_are_shown(self):
         self.open(self.report(PROJECT / "scenarios/auction/overclaiming.yaml"))
@@ -67,6 +58,7 @@ class WorkPlots(Pages):
         self.assertIn("The diagram has 1 in 2 messages", self.text("main"))
         payments = self.plotted("Cumulative payments")
         self.assertEqual(20, len(payments))
+        self.assertRegex(self.text("[aria-labelledby=auctions] p"), rf"^Paid {paid:.6g}, welfare \d")
         self.assertAlmostEqual(paid, payments[-1][1])
         self.assertIn("“Task assignment over time” is left out", self.text("main"))
 

@@ -9,10 +9,9 @@ import { gantt } from "./gantt.js";
 import { gossip } from "./gossip.js";
 import { membership } from "./membership.js";
 import { models } from "./models.js";
-import { olderBroadcastPlots, olderMessagePlots, olderRequestPlots } from "./older_runs.js";
 import { organisation } from "./organisation.js";
 import { overlay } from "./overlay.js";
-import { latencyPlot, points, rates, seconds, shortenedNote, spans, throughputPlot, whole } from "./plots.js";
+import { points, rates, recordPlot, seconds, shortenedNote, spans, whole } from "./plots.js";
 import { routeMap } from "./route_map.js";
 import { table } from "./table.js";
 import { duration, moment, rounded } from "./units.js";
@@ -36,10 +35,7 @@ function consensus(outcome, trace, faults, work) {
   const phases = (round) => Object.entries(round.phases || {}).map(([name, count]) => `${name} ${count}`).join(", ");
   return section("Consensus",
     h("div", { class: "figures" },
-      work ? [
-        latencyPlot("Request latency", work.requests, faults),
-        throughputPlot("Throughput", work.requests, { done: "completed requests", records: { decided: "decisions of all replicas" } }, faults),
-      ] : olderRequestPlots(trace, faults),
+      recordPlot("Decisions", work?.requests, { decided: "decisions of all replicas" }, faults),
       whole(trace, ["view_entered"], "Highest view", () => highestView(trace, faults))),
     dagFigures(trace),
     shortenedNote(outcome, "rounds", "slots"),
@@ -85,6 +81,13 @@ function holdingsChart(trace, tasks) {
   return gantt("Task assignment over time", trace, bars.sort((a, b) => a.from - b.from));
 }
 
+/** In the words of the console. Older results do not say whether their optimum is only a bound, so they get no comparison. */
+function welfareText({ paid, welfare, gap, optimum_is_bound: isBound, optimum_of_bids: ofBids }) {
+  const comparison = gap == null || isBound === undefined ? ""
+    : `, ${(100 * gap).toFixed(2)}% below ${isBound ? "a bound that ignores capacity" : "the optimum"}${ofBids ? " (from the bids)" : ""}`;
+  return `Paid ${rounded(paid, 6)}, welfare ${rounded(welfare, 6)}${comparison}.`;
+}
+
 function auction(outcome, trace, faults) {
   const tasks = outcome.auctions.flatMap((one) => one.tasks.map((task) => ({ auction: one.auction_id, auctioneer: one.auctioneer, ...task })));
   const bids = outcome.auctions.flatMap((one) => (one.bids || []).map((bid) => ({ auction: one.auction_id, ...bid })));
@@ -92,6 +95,7 @@ function auction(outcome, trace, faults) {
   const payments = [];
   trace?.eachSaid(["bidder_paid"], (row, said) => payments.push([trace.time[row], (paid += said.amount / 1e6)]));
   return section("Auctions",
+    outcome.welfare != null && h("p", {}, welfareText(outcome)),
     holdings(trace, tasks),
     h("div", { class: "figures" }, whole(trace, ["bidder_paid"], "Cumulative payments", () => points("Cumulative payments", "total paid", payments, faults)),
       whole(trace, ["capability_assessed"], "Assessed reliability", () => assessments("Assessed reliability", trace, faults))),
@@ -176,18 +180,12 @@ function bufferLevels(trace, faults) {
   return points("Peak buffer occupancy", "messages", levels, faults);
 }
 
-function delivery(outcome, trace, faults, work) {
-  const lines = { offered: "offered", done: "delivered", records: { retransmitted: "retransmitted", dead_lettered: "dead-lettered" } };
+function delivery(outcome, trace, faults) {
   return section("Message delivery", h("div", { class: "figures" },
-    work ? [latencyPlot("End-to-end latency", work.messages, faults), throughputPlot("Message rates", work.messages, lines, faults)]
-      : olderMessagePlots(trace, faults),
     whole(trace, ["buffer_level"], "Peak buffer occupancy", () => bufferLevels(trace, faults))), facts(outcome));
 }
 
-function broadcast(outcome, trace, faults, work) {
-  return section("Reliable broadcast",
-    h("div", { class: "figures" }, work ? latencyPlot("Delivery latency", work.broadcasts, faults) : olderBroadcastPlots(trace, faults)), facts(outcome));
-}
+const broadcast = (outcome) => section("Reliable broadcast", facts(outcome));
 
 /** The operations of Maelstrom's clients, in the order of their invocations. */
 function history(trace) {
@@ -215,9 +213,8 @@ function maelstrom(outcome, trace, faults, work) {
   const bar = (one) => ({ ...one, until: one.until ?? trace.activeUntil, label: `${one.name} ${one.argument}: ${one.end}`, bad: one.end !== "ok" });
   return section("Operations",
     h("div", { class: "figures" },
-      work ? latencyPlot("Operation latency", work.operations, faults)
-        : points("Operation latency", "latency [ms]", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults),
-      rates("Operations by result", ["ok", "fail", "info"].map((end) => [end, ends(end)]), faults)),
+      !work && points("Operation latency", "latency [ms]", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults),
+      rates("Operations by result", ["ok", "fail", "info"].map((end) => [end, ends(end)]), faults, work?.operations)),
     whole(trace, records, "Operations of each client", () => gantt("Operations of each client", trace, operations.map(bar), faults)),
     operations.length > 0 && table([
       { name: "client", value: (one) => trace.nameOf(one.agent) },
@@ -246,18 +243,6 @@ function facts(outcome) {
 
 const VIEWS = { consensus, broadcast, auction, bundles, hierarchy, delivery, maelstrom, gossip, coded, membership, models, overlay };
 
-/** The kinds of work that the views above plot. */
-const PLOTTED = ["requests", "broadcasts", "messages", "operations"];
-
-function otherWork(work, faults) {
-  const plots = Object.entries(work ?? {}).filter(([kind]) => !PLOTTED.includes(kind)).flatMap(([kind, data]) => {
-    const name = kind.replaceAll("_", " ");
-    const latency = latencyPlot(`Latency of ${name}`, data, faults);
-    return latency ? [latency, throughputPlot(`Throughput of ${name}`, data, { offered: "offered", done: "completed" }, faults)] : [];
-  });
-  return plots.length > 0 && section("Work over time", h("div", { class: "figures" }, plots));
-}
-
 /** The families whose pictures say more than the space-time diagram. */
 const LEADING = ["hierarchy"];
 
@@ -268,5 +253,5 @@ const LEADING = ["hierarchy"];
 export function families(outcomes, trace, faults, work) {
   const sections = (lead) => Object.entries(outcomes).filter(([family]) => LEADING.includes(family) === lead).map(([family, outcome]) =>
     VIEWS[family] ? VIEWS[family](outcome, trace, faults, work) : section(`Outcome: ${family}`, facts(outcome)));
-  return { leading: sections(true), others: [...sections(false), otherWork(work, faults)] };
+  return { leading: sections(true), others: sections(false) };
 }

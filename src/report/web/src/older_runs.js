@@ -20,16 +20,16 @@ function recordRates(title, trace, lines, faults) {
     rates(title, Object.entries(lines).map(([record, name]) => [name, timesOf(trace, record)]), faults));
 }
 
-export const olderRequestPlots = (trace, faults) => [
+const olderRequestPlots = (trace, faults) => [
   latencyFromSending("Request latency", trace, ["request_issued", "request_completed"], (row, said) => `${trace.agent[row]} ${said.request}`, faults),
   recordRates("Throughput", trace, { request_completed: "completed requests", decided: "decisions of all replicas" }, faults),
 ];
 
-export const olderBroadcastPlots = (trace, faults) =>
+const olderBroadcastPlots = (trace, faults) =>
   latencyFromSending("Delivery latency", trace, ["broadcast_started", "broadcast_delivered"],
     (row, said) => `${said.origin ?? trace.agent[row]} ${said.number}`, faults);
 
-export function olderMessagePlots(trace, faults) {
+function olderMessagePlots(trace, faults) {
   const keyOf = (row, said) => {
     const { author = trace.agent[row], life, number } = said.message ?? said;
     return `${author} ${life} ${number}`;
@@ -40,3 +40,10 @@ export function olderMessagePlots(trace, faults) {
     recordRates("Message rates", trace, lines, faults),
   ];
 }
+
+/** A list of plots for each family of the run that has some. */
+export const olderPlots = ({ consensus, broadcast, delivery }, trace, faults) => [
+  consensus && olderRequestPlots(trace, faults),
+  broadcast && [olderBroadcastPlots(trace, faults)],
+  delivery && olderMessagePlots(trace, faults),
+].filter(Boolean);

@@ -3,7 +3,7 @@ import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
 import { savedDrawing, sentences } from "./saved_drawing.js";
 import { BENIGN, NOBODY } from "./trace.js";
-import { moment } from "./units.js";
+import { counted, moment } from "./units.js";
 
 /** Who reported to whom at a moment: a map from member to manager. `joined` are { time, member, manager }, in order. */
 export function membersAt(joined, left, time) {
@@ -19,18 +19,20 @@ export function membersAt(joined, left, time) {
 
 const LEAVES_MAX = 40;
 const LABEL_BOTTOM = 27; // below the centre of a member; its edges start there, so that they cross no label
+const [LEVEL_HEIGHT, LEVEL_LABEL_WIDTH] = [64, 100];
+const BOX_KEY = "A box counts the members of its level that are not drawn singly.";
 
-/** Folds a wide tree: the subordinates that are drawn of each member, and how many others are below it. */
+/** The members `top`, their subordinates, and so on. */
+function levelsFrom(top, reports) {
+  const levels = [];
+  for (let level = top; level.length; level = level.flatMap((member) => reports.get(member) ?? [])) levels.push(level);
+  return levels;
+}
+
+/** Folds a wide tree: the subordinates that are drawn of each member, and the levels of the others below it. */
 function fold(roots, reports, notable) {
-  const sizes = new Map();
-  const kept = new Set(); // notable members and their managers
-  const measure = (member) => {
-    const below = reports.get(member) ?? [];
-    sizes.set(member, below.reduce((sum, one) => sum + 1 + measure(one), 0));
-    if (notable.has(member) || below.some((one) => kept.has(one))) kept.add(member);
-    return sizes.get(member);
-  };
-  roots.forEach(measure);
+  const kept = new Set(notable); // and their managers
+  for (const member of levelsFrom(roots, reports).flat().reverse()) if (reports.get(member)?.some((one) => kept.has(one))) kept.add(member);
   const drawn = new Map();
   let leaves = roots.length;
   for (let level = roots, whole = true; level.length; level = level.flatMap((member) => drawn.get(member))) {
@@ -38,8 +40,24 @@ function fold(roots, reports, notable) {
     whole &&= (leaves += added) <= LEAVES_MAX;
     for (const member of level) drawn.set(member, (reports.get(member) ?? []).filter((one) => whole || kept.has(one)));
   }
-  const hidden = (member) => drawn.get(member).reduce((rest, one) => rest - 1 - sizes.get(one), sizes.get(member));
+  const hidden = (member) => levelsFrom((reports.get(member) ?? []).filter((one) => !drawn.has(one)), reports);
   return { drawn, hidden };
+}
+
+/** A box for each of the folded `levels`, in a column at `x` below their manager. */
+function drawBoxes(levels, [managerX, managerY], x, room, off) {
+  const width = Math.min(room - 2, 110);
+  return levels.map((level, i) => {
+    const y = managerY + (i + 1) * LEVEL_HEIGHT;
+    const down = level.filter((member) => off.has(member)).length;
+    const text = (dy, words, more) => svg("text", { x, y: y + dy, "text-anchor": "middle", "font-size": width < 50 ? 9 : 11, ...more }, words);
+    return [
+      svg("line", { x1: i ? x : managerX, y1: y - LEVEL_HEIGHT + LABEL_BOTTOM, x2: x, y2: y - 10, stroke: "#999", "stroke-width": 3 }),
+      svg("rect", { x: x - width / 2, y: y - 10, width, height: 20, rx: 4, fill: "#0072b2", "fill-opacity": 0.2, stroke: "#0072b2" }),
+      text(4, width < 100 ? String(level.length) : counted(level.length, "member"), { class: "folded" }),
+      down > 0 && text(22, width < 50 ? `${down} ○` : `${down} down`),
+    ];
+  });
 }
 
 function drawTree(trace, members, off) {
@@ -49,21 +67,32 @@ function drawTree(trace, members, off) {
   const places = new Map();
   let next = 0;
   const notable = [...members.keys()].filter((member) => trace.troubleOf(member)).slice(0, LEAVES_MAX / 2);
-  const folded = fold(roots, reports, new Set(notable));
+  const folded = fold(roots, reports, notable);
+  const boxes = [];
   const place = (member, level) => {
     const below = folded.drawn.get(member).map((one) => place(one, level + 1));
+    const hidden = folded.hidden(member);
+    if (hidden.length) {
+      boxes.push({ member, hidden, column: next });
+      below.push(next++);
+    }
     const x = below.length ? (below[0] + below[below.length - 1]) / 2 : next++;
     places.set(member, [x, level]);
     return x;
   };
   for (const root of roots) place(root, 0);
-  const step = Math.max(26, Math.min(120, 1060 / Math.max(next, 1)));
-  const levels = Math.max(0, ...[...places.values()].map(([, level]) => level)) + 1;
-  const [width, height] = [Math.max(next * step + 40, 300), levels * 64 + 20];
-  const at = (member) => [places.get(member)[0] * step + step / 2 + 20, places.get(member)[1] * 64 + 26];
+  const step = Math.max(25, Math.min(120, 1000 / Math.max(next, 1)));
+  const levels = levelsFrom(roots, reports);
+  const [width, height] = [Math.max(LEVEL_LABEL_WIDTH + next * step + 20, 300), levels.length * LEVEL_HEIGHT + 10];
+  const [across, down] = [(column) => LEVEL_LABEL_WIDTH + (column + 0.5) * step, (level) => level * LEVEL_HEIGHT + 26];
+  const at = (member) => [across(places.get(member)[0]), down(places.get(member)[1])];
   const drawn = [...places.keys()];
   return svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, width, height, role: "img", "font-family": "sans-serif", "font-size": 11,
     "aria-label": `${members.size} members below ${roots.map((root) => trace.nameOf(root)).join(", ")}` },
+    levels.map((level, i) => [
+      svg("text", { x: 4, y: down(i) - 2, "font-weight": "bold" }, i ? `level ${i}` : "root"),
+      svg("text", { x: 4, y: down(i) + 12, class: "level" }, counted(level.length, "member"))]),
+    boxes.map(({ member, hidden, column }) => drawBoxes(hidden, at(member), across(column), step, off)),
     drawn.filter((member) => places.has(members.get(member))).map((member) => {
       const [[x1, y1], [x2, y2]] = [at(members.get(member)), at(member)];
       return svg("line", { x1, y1: y1 + LABEL_BOTTOM, x2, y2, stroke: "#999" });
@@ -76,7 +105,6 @@ function drawTree(trace, members, off) {
         svg("circle", { cx: x, cy: y, r: 8, fill: off.has(member) ? "#fff" : colour, stroke: colour, "stroke-width": 2 },
           svg("title", {}, [trace.nameOf(member), fault, off.has(member) && "down"].filter(Boolean).join(", "))),
         svg("text", { x, y: y + 22, "text-anchor": "middle" }, step < 80 ? String(trace.nameOf(member).match(/\d+/g).pop()) : trace.nameOf(member)),
-        folded.hidden(member) > 0 && svg("text", { x, y: y + 35, "text-anchor": "middle", "font-size": 9 }, `+${folded.hidden(member)}`),
       ];
     }));
 }
@@ -110,10 +138,10 @@ export function organisation(trace) {
   const rows = () => [["member", "reports to"], ...[...members].map((pair) => pair.map((agent) => trace.nameOf(agent)))];
   const saved = () => savedDrawing(`Reporting structure ${status.textContent}`, holder.firstChild, sentences([
     `Red members are ${trace.byzantine ? "Byzantine" : "faulty"}, amber ones have a benign fault, and hollow ones are down.`,
-    members.size > LEAVES_MAX && "+n counts the subordinates that are not drawn."]));
+    members.size > LEAVES_MAX && BOX_KEY]));
   return figure("Reporting structure", { drawing: saved, rows },
     h("div", { class: "tools" }, h("label", {}, "step through changes ", slider), status,
       h("span", { class: "bad" }, `red: ${trace.byzantine ? "Byzantine" : "faulty"}`), h("span", { class: "warn" }, "amber: benign fault; hollow: down"),
-      members.size > LEAVES_MAX && h("span", {}, "+n: subordinates that are not drawn")),
+      members.size > LEAVES_MAX && h("span", {}, BOX_KEY)),
     holder);
 }

@@ -1,7 +1,7 @@
 // Plots over the time of a run. Each covers all units of work or all records, never a sample.
 import { curve } from "./curve.js";
 import { h } from "./dom.js";
-import { count } from "./units.js";
+import { count, ticks } from "./units.js";
 
 export const seconds = (ns) => ns / 1e9;
 export const spans = (faults) => faults.map((span) => span.map(seconds));
@@ -17,12 +17,24 @@ export function shortenedNote(object, key, entries) {
   return cut && h("p", { class: "note" }, `The results list the first ${count(cut.listed)} of ${count(cut.total)} ${entries}. A run with --tables lists all.`);
 }
 
-/** How often something happened in each of equal parts of the run, a second. */
-function rate(times, end, parts) {
-  const counts = new Array(parts).fill(0);
-  for (const time of times) counts[Math.min(Math.floor((time / end) * parts), parts - 1)]++;
-  const part = seconds(end) / parts;
-  return { x: counts.map((_, i) => (i + 0.5) * part), values: counts.map((count) => count / part) };
+const stepAxis = (steps) => ({ name: "time [s]", values: steps.map((step) => step.at_s + step.length_s / 2) });
+
+/** The rate of the ascending `times` in each step, per second. */
+function rate(times, steps) {
+  const counts = steps.map(() => 0);
+  let step = 0;
+  for (const time of times) {
+    while (seconds(time) >= steps[step + 1]?.at_s) step++;
+    counts[step]++;
+  }
+  return counts.map((all, i) => all / steps[i].length_s);
+}
+
+/** For a run without a work ledger. Steps of a round length suit the usual intervals of a workload. */
+function roundSteps(series) {
+  const wanted = Math.min(60, Math.max(8, Math.min(...series.map((times) => times.length)) / 6));
+  const starts = ticks(0, Math.max(...series.map((times) => times[times.length - 1]), 1), wanted).map(seconds);
+  return starts.map((start) => ({ at_s: start, length_s: starts[1] }));
 }
 
 /** Points in the order of their times, or nothing: a curve through one point says nothing. */
@@ -38,14 +50,12 @@ export function points(title, name, found, faults) {
   });
 }
 
-export function rates(title, named, faults) {
+export function rates(title, named, faults, work) {
   const seen = named.filter(([, times]) => times.length);
   if (!seen.length) return null;
-  // Parts so long that a regular rhythm does not beat against them.
-  const parts = Math.min(60, Math.max(8, Math.floor(Math.min(...seen.map(([, times]) => times.length)) / 6)));
-  const end = Math.max(...seen.map(([, times]) => times[times.length - 1]), 1);
-  const lines = seen.map(([name, times]) => ({ name, ...rate(times, end, parts) }));
-  return curve({ title, x: { name: "time [s]", values: lines[0].x }, y: "per second", lines, faults: spans(faults) });
+  const steps = work?.steps.length ? work.steps : roundSteps(seen.map(([, times]) => times));
+  const lines = seen.map(([name, times]) => ({ name, values: rate(times, steps) }));
+  return curve({ title, x: stepAxis(steps), y: "per second", lines, faults: spans(faults) });
 }
 
 export const timesOf = (trace, name) => {
@@ -55,26 +65,33 @@ export const timesOf = (trace, name) => {
   return times;
 };
 
-const stepAxis = (steps) => ({ name: "time [s]", values: steps.map((step) => step.at_s + step.length_s / 2) });
-
 /** From the offer to the completion. `work` is one kind of the work ledger (src/report/work_plots.hpp). */
 export function latencyPlot(title, work, faults) {
-  if (!work) return null;
   if (work.latencies) return points(title, "latency [ms]", work.latencies.map(([end, latency]) => [end, latency / 1e6]), faults);
   const line = (name, key) => ({ name, values: work.steps.map((step) => (step[key] == null ? null : step[key] / 1e6)) });
   const lines = [line("mean of each interval", "latency_ns"), line("maximum of each interval", "latency_max_ns")];
   return curve({ title, x: stepAxis(work.steps), y: "latency [ms]", lines, faults: spans(faults) });
 }
 
-/** `names` label the lines of offered and of completed units, and of emitted records by their kind. */
-export function throughputPlot(title, work, names, faults) {
-  if (!work?.steps.length) return null;
-  const { steps, records } = work;
-  const lines = [
-    { name: names.offered, values: steps.map((step) => step.begun_per_s) },
-    { name: names.done, values: steps.map((step) => step.done_per_s) },
-    { name: "failed", values: steps.map((step) => step.failed_per_s) },
-    ...Object.entries(names.records ?? {}).map(([record, name]) => ({ name, values: (records[record] ?? []).map((all, i) => all / steps[i].length_s) })),
-  ].filter((line) => line.name && line.values.some((value) => value > 0));
+function ratePlot(title, { steps }, all, faults) {
+  const lines = all.filter((line) => line.values.some((value) => value > 0));
   return lines.length > 0 && curve({ title, x: stepAxis(steps), y: "per second", lines, faults: spans(faults) });
+}
+
+const recordLines = ({ steps, records }, names = {}) =>
+  Object.entries(names).map(([record, name]) => ({ name, values: (records[record] ?? []).map((all, i) => all / steps[i].length_s) }));
+
+/** `names` label the lines of emitted records by their kind. */
+export const recordPlot = (title, work, names, faults) => work && ratePlot(title, work, recordLines(work, names), faults);
+
+/** `done` labels the line of completed units, and `records` those of emitted records. The line of offers ends with the last one. */
+export function throughputPlot(title, work, { done, records }, faults) {
+  const { steps } = work;
+  const last = steps.map((step) => step.begun_per_s > 0).lastIndexOf(true);
+  return ratePlot(title, work, [
+    { name: "offered", values: steps.map((step, i) => (i <= last || last === 0 ? step.begun_per_s : null)) },
+    { name: done, values: steps.map((step) => step.done_per_s) },
+    { name: "failed", values: steps.map((step) => step.failed_per_s) },
+    ...recordLines(work, records),
+  ], faults);
 }

@@ -12,7 +12,7 @@ import { SpaceTime } from "./space_time.js";
 import { table } from "./table.js";
 import { Trace } from "./trace.js";
 import { count, duration, moment } from "./units.js";
-import { workSection } from "./work.js";
+import { workSections } from "./work.js";
 
 const WORDS = { pass: "PASS", fail: "FAIL", interrupted: "INTERRUPTED" };
 
@@ -30,12 +30,15 @@ function causes(story, passed, pick) {
 
 function checksOf(checks) {
   if (!checks.length) return null;
-  const failure = (check) => check.kind === "vacuous" ? "? not tested" : "✘ fail";
-  const mark = (check) => h("span", { class: check.verdict === "pass" ? "good" : "bad" }, check.verdict === "pass" ? "✔ pass" : failure(check));
+  const state = (check) => (check.kind === "vacuous" ? "not tested" : check.verdict);
+  const mark = (check) => h("span", { class: state(check) === "pass" ? "good" : "bad" }, `${{ pass: "✔", fail: "✘" }[state(check)] ?? "?"} ${state(check)}`);
+  const checked = ({ cases, judged }) => (cases ? cases.held + cases.violated : judged);
+  const unjudged = ["excused", "undecided"].filter((name) => checks.some((check) => check.cases?.[name] > 0));
   return section("Checks", table([
     { name: "check", value: (check) => check.name },
-    { name: "verdict", value: (check) => check.verdict, show: mark },
-    ...(checks.some((check) => check.judged !== undefined) ? [{ name: "cases checked", value: (check) => check.judged }] : []),
+    { name: "verdict", value: state, show: mark },
+    ...(checks.some((check) => checked(check) !== undefined) ? [{ name: "cases checked", value: checked }] : []),
+    ...unjudged.map((name) => ({ name, value: (check) => check.cases?.[name] })),
     { name: "detail", value: (check) => check.shown },
   ], checks, "checks"));
 }
@@ -151,21 +154,18 @@ export function runReport(about) {
   const { movement: travel, ...outcomes } = about.outcome;
   const { leading, others } = families(about.map ? outcomes : about.outcome, trace, faults, about.work_plots);
   if (about.map && travel) leading.push(movement(travel, about.map, faults));
+  const work = workSections(about, trace, faults);
+  const notes = (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${note}`));
+  const explanation = [story.stuck && stuckWork(story.stuck), causes(story, verdict.verdict === "pass", goTo), about.lost && noReturn(about.lost)];
+  const results = [work.main, instancesSection(verdict.instances)];
   return [
     h("p", { class: "title" }, verdict.title),
     h("h1", {}, h("span", { class: `verdict ${verdict.verdict === "pass" ? "good" : "bad"}` }, WORDS[verdict.verdict] || verdict.verdict), " ", story.sentence),
     failed && failureCause(about),
     verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${warning}`)),
-    (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${note}`)),
-    !failed && possibleCauses(verdict),
-    !failed && leading,
-    story.stuck && stuckWork(story.stuck),
-    causes(story, verdict.verdict === "pass", goTo),
-    about.lost && noReturn(about.lost),
-    failed && leading,
+    ...(failed ? [notes, explanation, results, leading] : [results, notes, possibleCauses(verdict), leading, explanation]),
     trace && faultTimeline(about.faults, trace, about.outcome?.consensus?.changes),
-    workSection(verdict),
-    instancesSection(verdict.instances),
+    work.other,
     section("Reproduce this run", commandLine(about.command),
       failed && [h("p", {}, "Shrink the failure to a minimal scenario:"), commandLine(about.smaller)]),
     checksOf(verdict.checks),
