@@ -22,6 +22,7 @@
 #include "engine/platform/route_table.hpp"
 #include "engine/platform_estimate.hpp"
 #include "engine/tcp/tcp_network.hpp"
+#include "host/disk_timers.hpp"
 
 namespace conclave {
 
@@ -365,6 +366,8 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
                                    .process = process,
                                    .random = Random(draws.child(scenario.roster.random_key(id))),
                                    .crypto = Crypto(*simulation.keys, id, cost)});
+      if (section.handling + cost.sign + cost.verify > Duration::zero())
+        simulation.agents.back().disk_layer = static_cast<std::uint8_t>(disk_layer_depth(*plan));
       if (process) continue;  // its votes cannot be counted ahead of a stop
       Agent& added = simulation.agents.back();
       added.absorber = cost.verify == Duration::zero() ? dynamic_cast<Absorber*>(added.protocol.get())
@@ -377,9 +380,9 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
 
 std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Profiles& profiles,
                                              const std::vector<sg::Host*>& hosts) {
-  std::vector<std::string> names;
-  for (const sg::Host* host : hosts) names.push_back(host->get_name());
-  const std::vector<std::uint32_t> placed = place_agents(scenario, names);
+  const Placement placement = placement_on(scenario, hosts);
+  const std::vector<std::string>& names = placement.hosts;
+  const std::vector<std::uint32_t>& placed = placement.host_of_agent;
   set_group_links(scenario, hosts, placed);
   std::vector<char> used(hosts.size(), false);
   bool shared_host = false;

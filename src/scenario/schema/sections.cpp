@@ -340,6 +340,9 @@ const ParamTable& ScenarioSection::params() {
                "happens for each run and each explored schedule; false by default")
           .only_if("python is given")
           .require("platform", &ScenarioSection::platform, "hosts and links; give exactly one of its keys")
+          .add("placement", &ScenarioSection::placement,
+               "how groups without `hosts` take the hosts. packed (the default): in the order of their names; spread: "
+               "one from each region, rack or zone in turn")
           .add("network", &ScenarioSection::network, "network model")
           .add("crypto", &ScenarioSection::crypto, "signature scheme and its simulated cost")
           .only_if("stack reads crypto")
@@ -367,7 +370,7 @@ const ParamTable& ScenarioSection::params() {
                "conclude at that time instead of `stop_at`",
                {.least = std::chrono::milliseconds(1)})
           .add("results", &ScenarioSection::results, "how much of the trace and of the outcome's lists a run keeps")
-          .add("strict", &ScenarioSection::strict, "fail the run if it has any warning, such as for unfinished work")
+          .add("strict", &ScenarioSection::strict, "fail the run if it has any warning that `expect` does not state")
           .add("over_time", &ScenarioSection::over_time,
                "time series to record: work started, completed and open per interval, and its latency")
           .add("measure", &ScenarioSection::measure,
