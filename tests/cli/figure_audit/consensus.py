@@ -47,13 +47,15 @@ def client_times(run):
 
 
 def figures(run):
-    events = [each for each in run.events("proposed") + run.honest("proposal_refused", "phase_timed_out", "decided") if each.sequence]
+    events = [each for each in run.events("proposed") + run.honest("proposal_refused", "phase_timed_out", "decided")
+              if each.sequence]
     for each in events:
         each["group"] = run.peers(each.by).start
     slots = [found for _, found in sorted(grouped(events, "group", "sequence").items())]
     rounds = [slot(run, found) for found in slots]
     return {"rounds": rounds, "rounds_total": len(rounds), "rounds_decided": sum(each["consensus_reached"] for each in rounds),
             "highest_view": max((each.view for each in run.honest("view_entered") if each.leader != NOBODY), default=0),
-            "byzantine_detected": [{"agent": run.names[each.accused], "type": OFFENCES[each.offence]} for each in run.honest("accused")],
+            "byzantine_detected": [{"agent": run.names[each.accused], "type": OFFENCES[each.offence]}
+                                   for each in run.honest("accused")],
             **leader_slots(run), **client_times(run),
             "_conflicts": sum(len({each.digest for each in found if each.name == "decided"}) > 1 for found in slots)}

@@ -14,7 +14,7 @@ NUMBER = rf"(-?\d+(?:\.\d+)?(?:e[+-]\d+)?)(?: ?({'|'.join(filter(None, SCALES))}
 # These are compared with the ledger's results, which recomputed_test.py recounts from the trace.
 WORK = ("<completed> of <offered> completed", "<failed> failed", "<open> open", "<cancelled> cancelled", "<expired> expired",
         "<refused> refused", "<rate> per second", "latency <latency_ns.p50> median, <latency_ns.max> worst",
-        "from <>:")  # the option `after`
+        "from <>:", "<> requests? never offered")  # restate the scenario
 PHRASES = {
     "consensus": (
         "<rounds_decided> of <rounds_total> slots? decided", "<rounds_decided> slots? decided", "reached view <highest_view>",
@@ -47,7 +47,8 @@ PHRASES = {
                 "<reallocated> allocated again", "<repeated_executions> executed again", "<taken_twice> taken twice",
                 "<> below the optimum", "<> below"),  # needs a search over all routes, which cbba_test.py does
     "gossip": ("coverage <coverage>", "hops <hops.mean> mean, <hops.most> at most", "<duplicates_per_receipt> duplicates per",
-               *(rf"{share}%: (?:<_time_to_{share}>(?: \(<_reached_{share}> of <messages>\))?|never)" for share in (50, 90, 99, 100))),
+               *(rf"{share}%: (?:<_time_to_{share}>(?: \(<_reached_{share}> of <messages>\))?|never)"
+                 for share in (50, 90, 99, 100))),
     "coded": ("<complete> of <broadcasts> coded", "<byzantine_broadcasts> more by", "<rejections> rejections?",
               "<repair.requests> repair requests? completed <repair.deliveries> deliver\\w+ with <repair.bytes>",
               "upload per member: <upload_bytes.mean> mean, <upload_bytes.max> by",
@@ -57,7 +58,8 @@ PHRASES = {
                    "<false_suspicions> false suspicions?, <false_deaths> false deaths?", "rejoin <_rejoin>",
                    "<messages_per_member_period> messages and <bytes_per_member_period> per member"),
     "maelstrom": ("<ok> ok, <fail> fail, <info> info", "<between_servers_per_operation> messages between servers"),
-    "models": ("<calls.replied> of <calls.sent> calls?", "<calls.failed> refused", "<calls.timed_out> timed out", "<calls.open> open",
+    "models": ("<calls.replied> of <calls.sent> calls?", "<calls.failed> refused", "<calls.timed_out> timed out",
+               "<calls.open> open",
                "<calls.cancelled> cancelled", "cost <_cost>", "<_abandoned> for abandoned", "of at most <>",  # an option
                "cost per task: [^·]*", "accuracy <>[^·]*", "single agent <>"),  # the trace has no task's owner or right answer
     "voting": ("<decided> of <polls> polls?", "<unanimous> unanimous, <> of them wrong",  # likewise
@@ -67,7 +69,7 @@ PHRASES = {
                 "mean queueing delay [^·]*", "<> utilised"),  # the trace has no queues
 }
 # Rows that restate the scenario, or measure what is no event.
-WITHOUT_EVENTS = ("faults", "time", "fingerprint", "results", "overlay", "movement", "tcp", "disk", "energy")
+WITHOUT_EVENTS = ("faults", "placement", "time", "fingerprint", "results", "overlay", "movement", "tcp", "disk", "energy")
 
 
 def look_up(found, path):

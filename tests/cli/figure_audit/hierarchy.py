@@ -114,7 +114,8 @@ def load(run, units, started):
                          for agent in run.running("hierarchy_member")],
             "load_distribution": {"workers": len(workers), "busy_share": Between(share - 0.001, share),
                                   "idle": Between(times.count(0), sum(computed(run, each).least == 0 for each in times)),
-                                  "busy_mean_ns": computed(run, statistics.fmean(times)), "busy_median_ns": computed(run, median(times)),
+                                  "busy_mean_ns": computed(run, statistics.fmean(times)),
+                                  "busy_median_ns": computed(run, median(times)),
                                   "busy_least_ns": computed(run, min(times)), "busy_most_ns": computed(run, max(times))}}
 
 
@@ -123,7 +124,8 @@ def wasted(run, started):
     lost = [each for each in started if each.until < run.end and results.get((each.job, each.task)) is not each]
     stops = first(run.events("job_stopped"), "job")
     stopped = [each for each in lost if each.job in stops and stops[each.job].t <= each.until]
-    return {"_stopped": len(stopped), "_stopped_ns": computed(run, busy(stopped)), "_repeated_ns": computed(run, busy(lost) - busy(stopped))}
+    return {"_stopped": len(stopped), "_stopped_ns": computed(run, busy(stopped)),
+            "_repeated_ns": computed(run, busy(lost) - busy(stopped))}
 
 
 def jobs(run):
@@ -160,7 +162,8 @@ def organisation(run):
 
 def figures(run):
     units, started = job_units(run), list(executions(run))
-    found = {"jobs": list(jobs(run)), "reorganisations": len({(run.peers(each.by), str(each.epoch)) for each in run.events("reorganised")}),
+    found = {"jobs": list(jobs(run)),
+             "reorganisations": len({(run.peers(each.by), str(each.epoch)) for each in run.events("reorganised")}),
              "waste": {"repeated_executions": len(started) - len(first(started, "job", "task")),
                        "accusations": len(run.events("member_accused")), "fallbacks": len(run.events("fallback_executed")),
                        "false_accusations": sum(each.accused not in run.byzantine for each in run.events("member_accused"))}}
@@ -171,7 +174,8 @@ def figures(run):
         found[key] = collections.Counter(each.cause for each in first(run.honest(name), "job", "task").values())
     ratios = [(own["makespan_ns"] / own["lower_bound_ns"], own["lower_bound_ns"]) for job in found["jobs"]
               if (own := job.get("measured", {})).get("lower_bound_ns")]
-    found.update(zip(("_ratio", "_bound"), max(ratios, default=())), _first=min(found["jobs"], key=lambda job: job["job"], default=None),
+    found.update(zip(("_ratio", "_bound"), max(ratios, default=())),
+                 _first=min(found["jobs"], key=lambda job: job["job"], default=None),
                  _preemptions=len(run.honest("task_preempted")), **wasted(run, started))
     if started:
         found.update(load(run, units, started))

@@ -17,7 +17,8 @@ ASCENDING = (("min", "least", "p50", "median", "p90", "p95", "p99", "max", "wors
 # The end of an object's path, its total, and the parts. An object or a list stands for the sum of its entries.
 SUMS = ((r"work\.\w+|job_ends", "offered", "completed failed open cancelled expired refused"),
         ("metrics", "messages_dropped", "messages_dropped_by_reason"), ("metrics", "messages_sent", "messages_by_kind"),
-        ("auction", "tasks", "done failed open withdrawn"), ("auction", "welfare", "kept earned"), ("auction", "paid", "cost earned"),
+        ("auction", "tasks", "done failed open withdrawn"), ("auction", "welfare", "kept earned"),
+        ("auction", "paid", "cost earned"),
         (r"auction|auctions\[\]", "optimum", "welfare shortfall"), ("auction", "welfare", "auctions.welfare"),
         ("auction|bundles|hierarchy", "busy_ns", "executions.busy_ns"), ("hierarchy", "busy_ns", "profiles.busy_ns"),
         ("attempts", "count", "distribution.copies"), ("committed|skipped", "total", "direct indirect"),

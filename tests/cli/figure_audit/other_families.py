@@ -11,7 +11,8 @@ PICOS = 10**12
 
 def traffic(run, messages):
     """The copies and bytes of these `sent` events. The trace shows a multicast's receivers only when it arrives."""
-    arrivals = collections.Counter((each["from"], each.message) for each in run.events("delivered", "dropped") if "copy" not in each)
+    arrivals = collections.Counter((each["from"], each.message) for each in run.events("delivered", "dropped")
+                                   if "copy" not in each)
     slowest = max((each.latency_ns for each in run.events("delivered")), default=0)
 
     def copies(each):
@@ -61,14 +62,15 @@ def times_to(reach, needed):
 
 
 def gossip(run):
-    """Of an overlay that is one group, or all agents."""
+    """Of origins that publish each message before their next request."""
     reach, hops = [], []
     peers = {agent for each in first(run.events("gossip_published", "gossip_received"), "by") for agent in run.peers(each)}
     for start, receipts in spreads(run.honest("gossip_published"), run.honest("gossip_received")):
+        offered = max((time for time in run.offers(start.by) if time <= start.t), default=start.t)
         horizon = 2 * max((each.t for each in receipts.values()), default=start.t) - start.t
         live = [agent for agent in peers - run.byzantine - {start.by}
                 if not overlap(run.down[agent], start.t, 1 + (receipts[agent].t if agent in receipts else horizon))]
-        reach.append((sorted(receipts[agent].t - start.t for agent in live if agent in receipts), len(live)))
+        reach.append((sorted(receipts[agent].t - offered for agent in live if agent in receipts), len(live)))
         hops += [receipts[agent].hops for agent in live if agent in receipts]
     found = {"messages": len(reach), "coverage": len(hops) / sum(total for _, total in reach),
              "hops": {"mean": statistics.fmean(hops), "most": max(hops)},
@@ -86,7 +88,8 @@ def coded(run):
     sent = [each for each in run.events("sent") if each.kind.startswith("coded_")]
     uploads = list(zip(*(traffic(run, own)[1] for own in grouped(sent, "by").values())))
     found = {"broadcasts": len(reach), "complete": sum(len(delays) == total for delays, total in reach),
-             "byzantine_broadcasts": len(run.events("coded_dispersed")) - len(reach), "rejections": len(run.events("coded_rejected")),
+             "byzantine_broadcasts": len(run.events("coded_dispersed")) - len(reach),
+             "rejections": len(run.events("coded_rejected")),
              "upload_bytes": {"mean": Between(*(sum(side) // len(run.running("coded")) for side in uploads)),
                               "max": Between(*map(max, uploads))},
              "repair": {"requests": traffic(run, grouped(sent, "kind")["coded_request"])[0],
@@ -112,7 +115,8 @@ def membership(run):
     messages, size = (Between(*(side / periods for side in total)) for total in traffic(run, run.events("sent")))
 
     def delay(claims):
-        return {"median": median(next(each.t for each in claims[agent] if each.t >= since) - since for agent, since in failures.items())}
+        return {"median": median(next(each.t for each in claims[agent] if each.t >= since) - since
+                                 for agent, since in failures.items())}
 
     def mistakes(claims):
         return sum(len(first(own, "incarnation")) for agent, own in claims.items() if agent not in failures)

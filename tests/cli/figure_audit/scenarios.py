@@ -25,7 +25,8 @@ def market(rng, name, workload):
 def team(rng, name, workload):
     owner = {"members": name, "job": {"tasks": rng.randint(1, 3), "work": "500Mf"}, "deadline": "2s", "expire": rng.random() < 0.5}
     return [group(f"{name}_source", 1, "job_owner", job_owner=owner, workload=workload),
-            group(name, 5, "hierarchy_member", hierarchy_member={"all_cores": rng.random() < 0.5, "heartbeat": "300ms"})], ["misreport"]
+            group(name, 5, "hierarchy_member",
+                  hierarchy_member={"all_cores": rng.random() < 0.5, "heartbeat": "300ms"})], ["misreport"]
 
 
 def shard(rng, name, workload):

@@ -11,7 +11,8 @@ from sizes import count, in_both_sizes
 from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 SHIPPED = ("auction/contract_net", "auction/cbba", "byzantine/two_faced_primary", "delivery/asking", "hierarchy/fallback_report")
-ALSO_IN_FULL = r"auction/|hierarchy/|delivery/|byzantine/"
+ALSO_IN_FULL = ("auction/|hierarchy/|delivery/|byzantine/|consensus/(pbft_reads|raft_5|simplex_4|bracha_7)|gossip/flood|coded/slices|"
+                "membership/crash|models/(vote_of_five|timeouts)|programs/broadcast|pipeline/bare")
 
 
 class AuditTest(CliTest):
