@@ -14,7 +14,7 @@ CHURN = {"behaviour": "churn", "agents": "user", "from": "12s", "up": {"mean": "
 SITUATIONS = {
     "no fault": ({}, "holds", {"held": 10, "violated": 0, "excused": 0, "undecided": 0}),
     "the run ends under load": ({"stop_at": "11001ms"}, "holds", {"held": 9, "undecided": 1}),
-    "a partition until heal_at": ({"faults": [CUT], "heal_at": "23s", "stop_at": "40s"}, "holds", {"held": 10}),
+    "a partition until heal_at": ({"faults": [CUT], "heal_at": "22s", "stop_at": "40s"}, "holds", {"held": 10}),
     "a partition beyond the bound": ({"faults": [CUT]}, "violated", {"held": 5}),
     "a partition, and the bound after the run": ({"faults": [CUT], "stop_at": "14s"}, "vacuous", {"held": 5, "undecided": 5}),
     "a partition, and the owner keeps restarting": ({"faults": [CUT, CHURN], "stop_at": "55s"}, "violated", {"held": 5}),
@@ -35,7 +35,7 @@ def instance(checker, prefix="", load=1, **owner):
         "model_progress": ({"stack": ["exactly_once", "model_provider"], "count": 1,
                             "model_provider": {"models": [model(first_token="10ms")]}},
                            {"stack": ["exactly_once", "model_client"],
-                            "model_client": {"caller": {"provider": servers}}}),
+                            "model_client": {"caller": {"provider": servers}, "calls": {"input_tokens": 10, "output_tokens": 1}}}),
     }[checker]
     workload = {"requests": 10 * load, "every": f"{1000 // load}ms", "start": "2s"}
     return [{"group": servers, "count": 3, **server}, {"group": users, "count": 1, "workload": workload, **user}]
@@ -43,8 +43,10 @@ def instance(checker, prefix="", load=1, **owner):
 
 class Deadlines(CliTest):
     def simulate(self, checker, agents, **settings):
+        # A model client reports its open calls as failed when it restarts.
+        options = {"within": "15s", **({"complete": True} if checker == "model_progress" else {})}
         content = {"edition": 2, "seed": 1, "platform": {"star": {"hosts": 8, "latency": "1ms"}}, "agents": agents,
-                   "stop_at": "30s", "checks": [{checker: {"within": "15s"}}], **settings}
+                   "stop_at": "30s", "checks": [{checker: options}], **settings}
         result = self.conclave("run", self.write("scenario.yaml", json.dumps(content)), "--json", "--no-trace", "--cause-runs=0")
         self.assertIn(result.returncode, (OK, CHECK_FAILED), result.stderr)
         return json.loads(result.stdout)

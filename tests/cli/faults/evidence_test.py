@@ -5,7 +5,7 @@ import unittest
 
 import shipped
 import yaml
-from support import CHECK_FAILED, OK, CliTest
+from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 HISTORIES = '''
 import asyncio
@@ -33,6 +33,9 @@ class User(conclave.Agent):
 '''
 # A run without cases meets these upper bounds, so they depend only on their family.
 UPPER_BOUNDS = {"bounded_buffers", "programs", "reorganisations", "supervision"}
+# The checkers that no shipped scenario lists, each with a scenario and the changes that give it cases.
+UNLISTED = {"job_finality": ["hierarchy/deep.yaml"], "job_stop": ["hierarchy/deep.yaml", "agents.owner.job_owner.deadline=200ms"],
+            "model_progress": ["models/fallback.yaml"]}
 DURABLE = {"exactly_once": {"durable": True}, "disk": {"sync": "1ms"}}
 
 
@@ -84,12 +87,21 @@ class Catalogue(EvidenceTest):
         if checker["family"] == "maelstrom":
             self.assertTrue(has_tick(self.history(name)))
             return self.history(name, answered=False)
-        sound = next((file for file in shipped.SCENARIOS if name in file.read_text(encoding="utf-8")
-                      and any(each["name"] == name and has_tick(each) for each in shipped.report(file)["checks"])), None)
-        self.assertIsNotNone(sound, "no shipped scenario gives this checker evidence")
+        sound, arguments = self.sound_run(name)
         groups = yaml.safe_load(shipped.resolved(sound).read_text(encoding="utf-8"))["agents"]
-        crashes = [{"behaviour": "crash", "agents": each["group"]} for each in groups]
-        return self.check(name, sound, "--set", f"faults={json.dumps(crashes)}")
+        crashes = [{"behaviour": "crash", "agents": each["group"], "at": "0s"} for each in groups]
+        return self.check(name, sound, *arguments, "--set", f"faults={json.dumps(crashes)}")
+
+    def sound_run(self, name):
+        if name in UNLISTED:
+            file, *changes = UNLISTED[name]
+            arguments = [f"--set={change}" for change in (f"checks=[{name}]", "expect={}", *changes)]
+            self.assertTrue(has_tick(self.check(name, PROJECT / "scenarios" / file, *arguments)))
+            return PROJECT / "scenarios" / file, arguments
+        for file in shipped.SCENARIOS:
+            if any(each["name"] == name and has_tick(each) for each in shipped.report(file)["checks"]):
+                return file, []
+        self.fail("no shipped scenario gives this checker evidence; add one, or a row of UNLISTED")
 
     def test_each_checker_says_what_its_case_is(self):
         self.assertEqual([], [each["name"] for each in self.checkers() if "A case is" not in each["about"]])
@@ -150,8 +162,8 @@ class Restarts(EvidenceTest):
 
     def test_a_lost_message_is_not_in_flight(self):
         hasty = {"exactly_once": {"durable": True, "acknowledge": "before_sync"}, "disk": {"sync": "20ms"}}
-        fault = {**kill("consumer", "1s"), "behaviour": "power_failure"}
-        report = self.stream("conservation", DURABLE, hasty, [fault], layers=["exactly_once"], stop_at="5s")
+        churn = {"behaviour": "churn", "agents": "consumer", "up": "200ms", "down": "20ms", "state": "disk", "until": "2s"}
+        report = self.stream("conservation", DURABLE, hasty, [churn], stop_at="5s")
         check = report["checks"][0]
         self.assertEqual(("failed", report["outcome"]["delivery"]["durable"]["lost"]), (check["kind"], check["cases"]["violated"]))
 
