@@ -623,7 +623,7 @@ class ConsensusClient final : public Protocol {
 };
 
 const bool registered =
-    ProtocolCatalog::add<ConsensusClient>({.name = std::string(kConsensusClientName),
+    ProtocolCatalog::add<ConsensusClient>({.name = kConsensusClientName,
                                            .family = "consensus",
                                            .summary = "sends the requests of its workload to a group of replicas",
                                            .traits = {.reads = "workload, workload.payload, crypto",
