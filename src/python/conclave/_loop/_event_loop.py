@@ -12,7 +12,7 @@ import weakref
 from typing import TYPE_CHECKING, Any, AsyncGenerator, Callable, Container, NoReturn
 
 from .._components._component import AWAITED
-from .._interpreter._warnings import Unobserved, is_collecting, lost_exceptions, violation
+from .._interpreter._warnings import Unobserved, is_collecting, lost_exceptions, refused, violation
 from .._native import native
 from .._stdlib._executors import Workers, workers_of
 from .._stdlib._http_clients import Destination
@@ -251,7 +251,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     run_forever = run_until_complete = stop = close = _refuse_control
 
     def _refuse_real_io(self, *arguments: Any, **options: Any) -> NoReturn:
-        raise RuntimeError(_REAL_IO)
+        raise refused(_REAL_IO)
 
     create_unix_connection = create_unix_server = start_tls = sendfile = sock_sendfile = _refuse_real_io
     connect_read_pipe = connect_write_pipe = subprocess_exec = subprocess_shell = _refuse_real_io
@@ -265,7 +265,7 @@ for _name in ("add_reader", "add_writer", "remove_reader", "remove_writer", "con
 def _refuse_tls(options: dict[str, Any]) -> None:
     """Other options, such as `reuse_port`, tune a real socket."""
     if options.get("ssl"):
-        raise RuntimeError(_REAL_IO)
+        raise refused(_REAL_IO)
 
 
 def _callable_or_none(given: Any) -> Any:

@@ -5,6 +5,7 @@ import errno
 import socket
 from typing import Any, Callable
 
+from .._interpreter._warnings import refused
 from .._net._connection import os_error
 
 
@@ -57,7 +58,7 @@ class SocketMethods:
     def _state(self, file: Any) -> Any:
         state = self._loop.network.sockets.get(_descriptor(file))
         if state is None:
-            raise RuntimeError("files are outside the simulation: an event loop watches only its agent's open sockets and pipes")
+            raise refused("files are outside the simulation: an event loop watches only its agent's open sockets and pipes")
         return state
 
     def _watch(self, file: Any, condition: str, call: Callable[[], object]) -> None:
@@ -142,7 +143,7 @@ class SocketMethods:
         """The protocol takes the place of the socket at its transport."""
         state = self._state(sock)
         if options.get("ssl"):
-            raise RuntimeError("TLS is outside the simulation")
+            raise refused("TLS is outside the simulation")
         if not hasattr(state.transport, "hand_over") or state.transport.is_closing():
             raise state.error or os_error(errno.ENOTCONN)
         del self._loop.network.sockets[sock.detach()]

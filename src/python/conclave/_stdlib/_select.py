@@ -5,6 +5,7 @@ import os
 import select
 from typing import Any, Iterable
 
+from .._interpreter._warnings import refused
 from .._loop import _threads
 from .._native import native
 
@@ -51,7 +52,7 @@ class Poll:
     def wait(self, seconds: float | None, reports_hangups: bool = False) -> list[tuple[int, int]]:
         loop = _threads.agent_loop()
         if any(number < FIRST_DESCRIPTOR and not (loop and number in loop.network.sockets) for number in self.wanted):
-            raise RuntimeError("files are outside the simulation: select() and poll() take only an agent's sockets and pipes")
+            raise refused("files are outside the simulation: select() and poll() take only an agent's sockets and pipes")
         states = {number: loop.network.sockets.get(number) for number in self.wanted}
 
         def ready() -> list[tuple[int, int]]:

@@ -5,7 +5,7 @@ import socket
 import struct
 from typing import TYPE_CHECKING, Any, Callable, Iterable
 
-from .._interpreter._warnings import remark, violation
+from .._interpreter._warnings import refused, violation
 from .._loop import _threads
 from .._native import native
 from .._net._connection import os_error
@@ -74,9 +74,7 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
 
     def _wait(self, ready: Callable[[], bool], operation: str, flags: int = 0, waited: float = 0) -> None:
         if unknown := int(flags) & ~_FLAGS:
-            text = f"the flag {socket.MsgFlag(unknown).name or unknown} of socket.{operation}() is outside the simulation"
-            remark("refused_operation", text)
-            raise RuntimeError(text)
+            raise refused(f"the flag {socket.MsgFlag(unknown).name or unknown} of socket.{operation}() is outside the simulation")
         timeout: float | None = 0 if flags & socket.MSG_DONTWAIT or not self.timeout else self.timeout - waited
         if self._blocks(flags):
             timeout = self._state.options.timeout_seconds("SO_SNDTIMEO" if operation in ("send", "connect") else "SO_RCVTIMEO")
