@@ -77,6 +77,8 @@ void judge_warnings(const std::vector<std::string>& kinds, const Report& report,
   std::vector<std::string> found;
   for (const Advisory& warning : report.all_warnings()) {
     found.push_back(warning.kind);
+    // It stands in for a failure so that older scenarios keep their exit code, and their lists cannot name it.
+    if (warning.kind == "untested_check") continue;
     if (!states_warning(report.expect, warning.kind))
       problems.push_back(fmt::format("warning {}: not expected, found: {}", warning.kind, warning.text));
   }
