@@ -46,8 +46,8 @@ class Validity final : public Checker {
     if (executions_ == 0) return {true, "nothing was judged: no honest replica has executed anything", executions_};
     std::string detail = fmt::format("{} executions, {} distinct requests issued", executions_, issued_.size());
     if (unknown > 0) detail += fmt::format("; {} values executed can only be a faulty client's", unknown);
-    const std::size_t excused = exposed_ ? executed_.size() : unknown;
-    return with_cases({true, std::move(detail), executions_}, {.held = executed_.size() - excused, .excused = excused});
+    const std::uint64_t excused = exposed_ ? executions_ : of_byzantine_clients_;
+    return with_cases({true, std::move(detail), executions_}, {.held = executions_ - excused, .excused = excused});
   }
 
  private:
@@ -67,10 +67,12 @@ class Validity final : public Checker {
     if (recovers_from_disk(event)) replica.replays = replica.executed;
     const auto* executed = event.record->as<Executed>();
     if (!executed) return;
-    executions_ += replica.replays == 0 || executed->sequence > replica.replays;
+    const bool byzantine = index(executed->client) < roster_.size() && !roster_.truthful(executed->client);
+    const bool is_new = replica.replays == 0 || executed->sequence > replica.replays;
+    executions_ += is_new;
+    of_byzantine_clients_ += is_new && byzantine;
     replica.executed = std::max(replica.executed, executed->sequence);
     if (issued_.contains(executed->request_digest)) return;
-    const bool byzantine = index(executed->client) < roster_.size() && !roster_.truthful(executed->client);
     executed_.try_emplace(executed->request_digest, First{executed->sequence, event, byzantine});
   }
 
@@ -80,6 +82,7 @@ class Validity final : public Checker {
   std::set<Digest> issued_;
   std::map<Digest, First> executed_;  ///< before any client had issued them
   std::uint64_t executions_ = 0;
+  std::uint64_t of_byzantine_clients_ = 0;
   bool exposed_ = false;  ///< to a client that may forge requests
 };
 
@@ -87,7 +90,7 @@ const bool registered = CheckerCatalog::add<Validity>(
     {.name = "validity",
      .family = "consensus",
      .summary = "every executed request was issued by a client",
-     .about = "A case is an executed value. It is excused if a Byzantine client can have asked for it.",
+     .about = "A case is an execution. It is excused if a Byzantine client can have asked for it.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -200,8 +200,8 @@ class Conservation final : public DeliveryChecker {
       totals.held++;
       held_for_ever_.emplace(message, to);
       count_undelivered(copy, {kStartOfRun, kNever}, end, "is held for ever behind a dead letter");
-    } else if (due > end && mark.confirmed && losses_.is_lost(message, to)) {
-      fail_as_lost(copy, "was confirmed, and then lost in a restart of its receiver");
+    } else if (due > end && losses_.is_lost(message, to)) {
+      fail_as_lost(copy, "was lost in a restart of its receiver");
     } else if (tally_.add(copy, due, end) == Timeliness::overdue) {
       fail(
           fmt::format("{}, {}, was neither received nor given up by {:.6f} s", name(copy), history(copy), seconds(due)),

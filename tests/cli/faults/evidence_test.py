@@ -142,6 +142,10 @@ class Comparisons(EvidenceTest):
         self.assertNotIn("✔", console)
         self.expect(CHECK_FAILED, self.conclave("run", "scenario.yaml", "--strict"))
 
+    def test_an_older_list_of_warnings_is_still_met(self):
+        report = self.simulate({**self.messages("fifo_order", 1), "expect": {"warnings": []}})
+        self.assertEqual([True], [each["met"] for each in report["expectations"]])
+
     def test_a_scenario_can_expect_a_check_without_cases(self):
         report = self.simulate({**self.messages("fifo_order", 1), "expect": {"checks": {"fifo_order": "pass"}}}, "--strict")
         self.assertEqual(("pass", "vacuous"), (report["verdict"], report["checks"][0]["kind"]))
