@@ -51,7 +51,7 @@ WorkloadReach workload_reach(const WorkloadSection& workload, AgentRange agents,
   };
   const bool is_poisson = workload.arrivals == ArrivalPattern::poisson;
   const double passed = is_poisson ? mean_within(end - Time(workload.start)) : static_cast<double>(reach.offered);
-  const auto by_time = static_cast<std::uint64_t>(std::round(std::max(0.0, mean_within(*workload.duration) - passed)));
+  const auto by_time = static_cast<std::uint64_t>(std::ceil(std::max(0.0, mean_within(*workload.duration) - passed)));
   reach.is_estimate = by_time < by_count;
   reach.left = std::max(reach.left, std::min(by_count, by_time));
   return reach;

@@ -7,6 +7,15 @@ from support import CliTest
 
 REGIONS = {"regions": {"names": ["us", "eu", "asia"], "hosts": 5,
                        "round_trips": [["2ms", "80ms", "160ms"], ["80ms", "2ms", "220ms"], ["160ms", "220ms", "2ms"]]}}
+ENDER = """\
+import asyncio, conclave
+
+@conclave.protocol("ender")
+class Ender(conclave.Agent):
+    async def main(self):
+        await asyncio.sleep(2)
+        self.end_run()
+"""
 
 
 def service(workload, clients=1, **replica):
@@ -43,8 +52,10 @@ class Plan(CliTest):
         agents = service({"requests": 2}, stack=["raft"], changes=[{"at": "9s", "remove": "replica[3]"}])
         outages = [{"host": "host-3", "at": "8s"}]
         self.assertEqual([], self.never_began(agents, outages=outages))
-        self.assertEqual([("outages[0]", 8), ("agents.replica.changes[0]", 9)],
-                         self.never_began(agents, outages=outages, stop_after_work="1s"))
+        self.assertEqual([("outages[0]", 8)], self.never_began(service({"requests": 2}), outages=outages, stop_after_work="1s"))
+        self.write("ender.py", ENDER)
+        self.assertEqual([("agents.replica.changes[0]", 9)],
+                         self.never_began(agents + [{"group": "ender", "count": 1, "stack": ["ender"]}], python=["ender.py"]))
 
     def test_a_track_that_never_begins_is_a_warning(self):
         cars = [{"group": "car", "count": 1, "stack": ["flood", "gossip_peer"], "places": {"file": "track.csv"}}]
