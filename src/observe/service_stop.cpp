@@ -44,7 +44,7 @@ struct ServiceHistory {
   std::uint64_t unserved = 0;
 };
 
-/// Fewer units can be unusually large or unlucky.
+/// Fewer units can be unusually large, or wait for the retry of one lost message.
 constexpr std::uint64_t kSeveralUnserved = 3;
 
 /// An overloaded system sheds some units between any two completions, and so also after the last.
@@ -59,7 +59,7 @@ bool is_unusual_silence(const ServiceStop& stop, Time until, const ServiceHistor
                         const DurationSummary& recent) {
   const Duration silence = until - stop.since, period = until - history.first_offer;
   const bool is_long = silence > period / 20, is_unprecedented = silence / 4 > history.worst_latency;
-  if (stop.open + stop.shed < kSeveralUnserved) return stop.open > 0 && is_long && is_unprecedented;
+  if (stop.open + stop.shed < kSeveralUnserved) return stop.open > 0 && silence > period / 4 && is_unprecedented;
   // In a short run, the recent latencies include those of the system's start.
   return is_unprecedented || (is_long && silence / 4 > recent.max) ||
          (silence > period / 4 && silence / 2 > recent.p50);
