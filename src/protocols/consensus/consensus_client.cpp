@@ -497,7 +497,7 @@ class ConsensusClient final : public Protocol {
 
   /// Replicas serve requests in order. So one that nothing has overtaken is queued, as long as earlier ones complete.
   bool waits_in_backlog(const View& view, const Session& session) const {
-    if (!extends_retry() || !completed_at_ || view.now - *completed_at_ >= retry_) return false;
+    if (!extends_retry() || is_stalled(view)) return false;
     if (queues_ && session.chosen && queues_->holds(*session.chosen, session.sent_at, view.now)) return true;
     return !at_former_leader(session) && !overtaken(session);
   }
@@ -507,9 +507,17 @@ class ConsensusClient final : public Protocol {
   }
   bool overtaken(const Session& session) const { return latest_completed_issue_ > session.sent_at; }
 
+  /// To broadcast all large requests that an outage has lost would congest a leader that answers again.
+  bool leader_suffices(const View& view, const Session& session) const {
+    return has_backlog() && ask_ == Asked::leader && session.retries == 0 && session.sent_at < resumed_at_ &&
+           !is_stalled(view) && !pacing_.fits_packet(session.wanted.payload_bytes + kRequestOverheadBytes);
+  }
+  bool is_stalled(const View& view) const { return !completed_at_ || view.now - *completed_at_ >= retry_; }
+
   void on_overdue(const View& view, std::uint32_t rank, Outbox& out) {
     Session& session = sessions_[rank];
     if (probes() && at_former_leader(session)) return redirect(view, rank, out);
+    if (leader_suffices(view, session)) return redirect(view, rank, out);
     // If the last result needed a retry, only a later request could show that the others do not.
     const bool probably_lost = overtaken(session) || session.sent_at < untested_before_;
     const bool suspects_replica = choice_ && session.retries == 0 && !all_queues_stalled(session);
@@ -523,7 +531,7 @@ class ConsensusClient final : public Protocol {
     retransmit(view, rank, out);
   }
 
-  /// The new leader is known, so it alone gets the request.
+  /// The leader is known, so it alone gets the request.
   void redirect(const View& view, std::uint32_t rank, Outbox& out) {
     Session& session = sessions_[rank];
     session.retries++;
@@ -575,6 +583,7 @@ class ConsensusClient final : public Protocol {
   }
 
   void believe(const View& view, std::uint32_t rank, const ClientReply& reply, Outbox& out) {
+    if (is_stalled(view)) resumed_at_ = view.now;
     view_ = reply.view;
     completed_at_ = view.now;
     latest_completed_issue_ = std::max(latest_completed_issue_, sessions_[rank].issued_at);
@@ -613,6 +622,7 @@ class ConsensusClient final : public Protocol {
   std::uint32_t usual_open_ = kSessionsMax;
   std::uint64_t view_ = 0;
   std::optional<Time> completed_at_;  ///< of the last result
+  Time resumed_at_{};                 ///< of the last result that ended a stall
   Time latest_completed_issue_{};     ///< when the youngest of the completed requests was issued
   Time untested_before_{};  ///< of the retry that brought the last result, if no request has been issued since
   std::optional<std::uint32_t> probe_;   ///< the session that retries during a stall

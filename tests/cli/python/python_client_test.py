@@ -68,7 +68,8 @@ class Submit(CliTest):
 
     def test_work_and_latency_are_those_of_the_built_in_client(self):
         def figures(*settings):
-            results = self.results("checks=[]", "agents.writer.workload={requests: 20, start: 1s, every: 1ms}", *settings)
+            results = self.results("checks=[]", "stop_at=3s", "agents.writer.workload={requests: 20, start: 1s, every: 1ms}",
+                                   *settings)
             return results["work"]["requests"], results["work_timing"]["requests"]["latency_ns"]
 
         for setting in ("faults=[]", "agents.writer.handling=3ms", "faults=[{behaviour: crash, agents: writer, at: 1010500us}]",
@@ -80,7 +81,7 @@ class Submit(CliTest):
 
     def test_progress_includes_the_wait_for_a_session(self):
         results = self.results("agents.writer.workload={requests: 100, start: 1s, every: 10us}",
-                               "checks=[{progress: {within: 50ms}}]",
+                               "checks=[{progress: {within: 50ms}}]", "stop_at=3s",
                                "agents.writer.writer.consensus_client.outstanding=1", code=CHECK_FAILED)
         self.assertEqual(["east", "west"], results["checks"][0]["values"]["instances"])
 

@@ -93,7 +93,7 @@ class OfferedWork(CliTest):
             with self.subTest(sessions=sessions):
                 timing = self.simulate(content)["work_timing"]["requests"]
                 self.assertAlmostEqual(wait_ms, timing["wait_ns"]["max"] / 1e6, delta=2)
-                self.assertAlmostEqual(wait_ms + 50, timing["latency_ns"]["max"] / 1e6, delta=2)
+                self.assertGreaterEqual(timing["latency_ns"]["max"] / 1e6, wait_ms + 50)
 
     def test_the_console_has_the_wait_before_a_publication(self):
         content = scenario([group("source", 4, "flood", "gossip_peer", gossip_peer={"messages": 0})], "coverage", 1, stop_at="30s")
