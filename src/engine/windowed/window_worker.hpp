@@ -275,7 +275,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
   void land(Agent& to, Left& left) {
     const Time own = next_own();
     const bool steady = !simulation_.outages.any() && !simulation_.trickles && !simulation_.link_faults.cuts() &&
-                        !simulation_.one_links;
+                        !simulation_.one_links && !one_by_one_;
     landed_ = steady ? land_steadily(to, left, own) : land_each(to, left, own);
   }
 
