@@ -11,7 +11,8 @@ from support import CliTest
 class Forgery(CliTest):
     def accused(self, protocol, *faults, seed=1, **layers):
         """The agents with an invalid signature. `accountability` fails the run if an honest one is accused of anything."""
-        replicas = {"group": "replica", "count": 4, "stack": [*layers, protocol], **layers, **({"overlay": "ring"} if layers else {})}
+        replicas = {"group": "replica", "count": 4, "stack": [*layers, protocol], **layers,
+                    **({"overlay": {"ring": {}}} if layers else {})}
         client = {"group": "client", "count": 1, "stack": ["consensus_client"], "workload": {"requests": 12}}
         content = {"edition": 2, "seed": seed, "platform": {"star": {"hosts": 5}}, "agents": [replicas, client], "faults": faults,
                    "stop_at": "5s", "checks": ["accountability"]}
@@ -31,7 +32,8 @@ class Forgery(CliTest):
     def test_a_replayed_signature_is_valid(self):
         for protocol in BYZANTINE:
             with self.subTest(protocol):
-                self.assertEqual(set(), self.accused(protocol, {"behaviour": "replay", "agents": "replica[1]", "probability": "50%"}))
+                self.assertEqual(set(), self.accused(protocol,
+                                                     {"behaviour": "replay", "agents": "replica[1]", "probability": "50%"}))
 
     def test_an_origin_is_not_accused_of_what_a_relay_has_corrupted(self):
         for protocol in BYZANTINE:

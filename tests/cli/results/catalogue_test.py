@@ -41,7 +41,8 @@ class Catalogue(CliTest):
         self.validate(OK, {f"count({path[1:]})": 1 for path in sorted(found) if path})
 
     def test_shares_are_declared_and_each_law_can_fail(self) -> None:
-        shares = {path: unit for path, unit in laws.catalogue().items() if re.search("(share|coverage|accuracy|utilisation)$", path)}
+        shares = {path: unit for path, unit in laws.catalogue().items()
+                  if re.search("(share|coverage|accuracy|utilisation)$", path)}
         self.assertEqual({"0..1"}, set(shares.values()), shares)
         results = {"performance": {"completed_share": 1.1, "latency_ns": {"p50": 2, "p99": 1}},
                    "work": {"jobs": {"offered": 3, "completed": 2}}, "metrics": {"bytes_sent": -1, "hosts": [{"handling": 1.7}]}}

@@ -11,8 +11,8 @@ from sizes import count, in_both_sizes
 from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 SHIPPED = ("auction/contract_net", "auction/cbba", "byzantine/two_faced_primary", "delivery/asking", "hierarchy/fallback_report")
-ALSO_IN_FULL = ("auction/|hierarchy/|delivery/|byzantine/|consensus/(pbft_reads|raft_5|simplex_4|bracha_7)|gossip/flood|coded/slices|"
-                "membership/crash|models/(vote_of_five|timeouts)|programs/broadcast|pipeline/bare")
+ALSO_IN_FULL = ("auction/|hierarchy/|delivery/|byzantine/|consensus/(pbft_reads|raft_5|simplex_4|bracha_7)|gossip/flood|"
+                "coded/slices|membership/crash|models/(vote_of_five|timeouts)|programs/broadcast|pipeline/bare")
 
 
 class AuditTest(CliTest):
@@ -61,11 +61,13 @@ class Recount(AuditTest):
         folder, results, summary = self.run_of(generated(0))
         results["outcome"]["auction"]["kept"] += 1
         audit = Audit(folder, results, summary.replace("  paid ", "  7 bribes · paid 1", 1))
-        self.assertEqual({"outcome.auction.kept", "console.auction.paid", "console.auction"}, {each[0] for each in audit.disagreements})
+        self.assertEqual({"outcome.auction.kept", "console.auction.paid", "console.auction"},
+                         {each[0] for each in audit.disagreements})
 
 
 def market(task, requests, every, **options):
-    return [group("buyer", 1, "auctioneer", auctioneer={"tasks": [task], **options}, workload={"requests": requests, "every": every}),
+    return [group("buyer", 1, "auctioneer", auctioneer={"tasks": [task], **options},
+                  workload={"requests": requests, "every": every}),
             group("bidder", 4, "bidder", bidder={"members": [{"cost": cost} for cost in (10, 40, 60, 80)]})]
 
 
