@@ -396,7 +396,7 @@ class HierarchyOutcome final : public Outcome,
     // Only a removal ends a role. A member that is placed or elected anew may keep its role, which is not announced
     // again.
     if (std::ranges::find(kRemovalReasons, change.reason) == kRemovalReasons.end()) return;
-    if (change.epoch.term < term_) return;  // that root has been replaced
+    if (change.epoch.term < term_of(event)) return;  // that root has been replaced
     if (auto roles = roles_.extract(change.about)) {
       removed_[change.about] = {change.epoch, std::move(roles.mapped())};
       attendance_.go(change.about, event.time);
@@ -451,11 +451,12 @@ class HierarchyOutcome final : public Outcome,
   void on_joined(const Event& event, const MemberJoined& joined) {
     joins_++;
     placeless_.erase(event.agent);
-    term_ = std::max(term_, joined.epoch.term);
+    term_of(event) = std::max(term_of(event), joined.epoch.term);
     // A new root may not have heard of a removal. Then the member keeps its roles, which are not announced again.
     // Its charter can be older than the removal, because unchanged managers keep their appointments.
     if (const auto removed = removed_.find(event.agent);
-        removed != removed_.end() && (removed->second.first < joined.epoch || removed->second.first.term < term_)) {
+        removed != removed_.end() &&
+        (removed->second.first < joined.epoch || removed->second.first.term < term_of(event))) {
       if (roles_.try_emplace(event.agent, std::move(removed->second.second)).second) come_back(event.agent, event.time);
       removed_.erase(removed);
     }
@@ -478,24 +479,28 @@ class HierarchyOutcome final : public Outcome,
   /// Whether the member is alive and in the tree, as far as it knows.
   bool in_office(AgentId member) const { return !off_.contains(member) && !placeless_.contains(member); }
 
+  /// The totals see several hierarchies, and neither a design nor a term concerns the members of another.
+  bool in_last_design(AgentId member) const {
+    const Group* group = &roster_.group_of(member);
+    return group == designer_ || !designing_groups_.contains(group);
+  }
+  std::uint64_t& term_of(const Event& event) { return terms_[roster_.group_of(event.agent).agents.first]; }
+
   void on_designed(const Event& event, const StructureDesigned& designed) {
     designed_ = event.record;
     designs_++;
-    roles_.clear(), removed_.clear(), unassigned_.clear(), weights_.clear(), designed_roles_.clear();
-    // The totals see several hierarchies, and a design does not dismiss the members of another.
-    const Group* own = &roster_.group_of(event.agent);
-    designing_groups_.insert(own);
-    const auto is_dismissed = [&](AgentId agent) {
-      const Group* group = &roster_.group_of(agent);
-      return group == own || !designing_groups_.contains(group);
-    };
-    attendance_.go_if(is_dismissed, event.time);
+    unassigned_.clear(), weights_.clear(), designed_roles_.clear();
+    designer_ = &roster_.group_of(event.agent);
+    designing_groups_.insert(designer_);
+    const auto is_dismissed = [&](const auto& member) { return in_last_design(member.first); };
+    std::erase_if(roles_, is_dismissed), std::erase_if(removed_, is_dismissed);
+    attendance_.go_if([&](AgentId member) { return in_last_design(member); }, event.time);
     design_ = designed.epoch;
     certifying_ = true;
   }
 
   void on_assigned(const Event& event, const RoleAssigned& role) {
-    if (role.epoch.term < term_ && role.epoch != design_) return;
+    if (role.epoch.term < term_of(event) && role.epoch != design_) return;
     std::vector<RecordPtr>& own = roles_[role.holder];
     if (!own.empty() && own.front()->as<RoleAssigned>()->epoch != role.epoch) own.clear();
     own.push_back(event.record);
@@ -530,7 +535,7 @@ class HierarchyOutcome final : public Outcome,
         // A manager that was promoted later has a role without a level.
         const auto designed = role.role == "manager" ? designed_roles_.find(role.position) : designed_roles_.end();
         const auto weight = weights_.find(designed == designed_roles_.end() ? role.role : designed->second);
-        if (in_office(holder) && weight != weights_.end())
+        if (in_office(holder) && in_last_design(holder) && weight != weights_.end())
           filled[weight->first] += weight->second.each * role.suitability / 1000;
       }
     std::uint64_t wanted = 0, reached = 0;
@@ -705,13 +710,14 @@ class HierarchyOutcome final : public Outcome,
   std::set<AgentId> off_;
   Attendance attendance_;
   std::set<const Group*> designing_groups_;  ///< only looked up
+  const Group* designer_ = nullptr;
   JobChanges job_changes_;
   std::map<std::uint64_t, Job> jobs_;
   Places places_;
   RecordPtr designed_;
   std::map<AgentId, std::vector<RecordPtr>> roles_;
   std::map<AgentId, std::pair<Epoch, std::vector<RecordPtr>>> removed_;  ///< when, and from which roles
-  std::uint64_t term_ = 0;                                               ///< the highest in which a place was taken
+  std::map<AgentId, std::uint64_t> terms_;  ///< by group: the highest in which a place was taken
   std::vector<RecordPtr> unassigned_;
   std::set<AgentId> placeless_;  ///< members that have left a place and taken no other
   bool certifying_ = false;      ///< the certificates of the last design are still to come

@@ -12,7 +12,7 @@ class Forgery(CliTest):
     def accused(self, protocol, *faults, seed=1, **layers):
         """The agents with an invalid signature. `accountability` fails the run if an honest one is accused of anything."""
         replicas = {"group": "replica", "count": 4, "stack": [*layers, protocol], **layers,
-                    **({"overlay": {"ring": {}}} if layers else {})}
+                    **({"overlay": {"random_regular": {"degree": 2}}} if layers else {})}
         client = {"group": "client", "count": 1, "stack": ["consensus_client"], "workload": {"requests": 12}}
         content = {"edition": 2, "seed": seed, "platform": {"star": {"hosts": 5}}, "agents": [replicas, client], "faults": faults,
                    "stop_at": "5s", "checks": ["accountability"]}

@@ -144,7 +144,8 @@ def waste(run, tasks, started, unpaid):
              "unpaid_ns": Between(0, sum(each.until - each.t + 1 for each in unpaid)),  # shared cores make it less
              "accusations": len(run.events("accused")),
              "idle_bidders": len(first(run.events("bidder_ability"), "by").keys() - first(run.events("task_held"), "by").keys())}
-    if done := [each for each in run.events("task_closed") if each.done and tasks[each.by, each.task]["operations"]]:
+    begun = first(run.events("task_begun"), "auctioneer", "task")
+    if done := [each for each in run.events("task_closed") if each.done and (each.by, each.task) in begun]:
         found["makespan_ns"] = done[-1].t - min(tasks[each.by, each.task]["call"].t for each in done)
         found["makespan_lower_bound_ns"] = Between(0, found["makespan_ns"])
     return found

@@ -38,8 +38,12 @@ def leader_slots(run):
 def client_times(run):
     """A client numbers its requests in its own way, so the nth that it sends is taken for the nth that it was offered."""
     completed, waits, latencies = first(run.honest("request_completed"), "by", "request"), [0], {True: [], False: []}
+    queued = first(run.events("request_queued"), "by", "request")
     for client, issued in grouped(first(run.honest("request_issued"), "by", "request").values(), "by").items():
-        for offered, each in zip(run.offers(client), issued):
+        embedded = [queued.get((client, each.request), each) for each in issued]
+        offers = run.offers(client) if client in run.running("consensus_client") else [
+            each.get("offered_ns") or each.t for each in embedded]
+        for offered, each in zip(offers, issued):
             if end := completed.get((client, each.request)):
                 waits.append(each.t - offered)
                 latencies[each.read_only].append(end.t - offered)

@@ -101,6 +101,8 @@ def tenures(run):
 def load(run, units, started):
     """Of tasks with one core."""
     start, stop = min(unit.offered for unit in units.values()), max(unit.ended or run.last_event for unit in units.values())
+    # The tasks of a job go on if its owner is down.
+    stop = max([stop] + [each.t for each in run.events("task_settled") if run.ends_down(each.job >> 32)])
     own = grouped(started, "by")
     roles = grouped(filter(is_worker, tenures(run)), "holder")
     workers, capacity = own.keys() | roles.keys(), 0
@@ -172,8 +174,9 @@ def figures(run):
         found.update(_unplaced=len(found["unassigned_agents"]))
     for key, name in (("_created", "task_created"), ("_attempts", "attempt_failed")):
         found[key] = collections.Counter(each.cause for each in first(run.honest(name), "job", "task").values())
+    ends = first(run.events("job_finished", "job_stopped"), "job")
     ratios = [(own["makespan_ns"] / own["lower_bound_ns"], own["lower_bound_ns"]) for job in found["jobs"]
-              if (own := job.get("measured", {})).get("lower_bound_ns")]
+              if (own := job.get("measured", {})).get("lower_bound_ns") and ends[job["job"]].name == "job_finished"]
     found.update(zip(("_ratio", "_bound"), max(ratios, default=())),
                  _first=min(found["jobs"], key=lambda job: job["job"], default=None),
                  _preemptions=len(run.honest("task_preempted")), **wasted(run, started))
