@@ -36,11 +36,12 @@ class Forgery(CliTest):
                                                      {"behaviour": "replay", "agents": "replica[1]", "probability": "50%"}))
 
     def test_an_origin_is_not_accused_of_what_a_relay_has_corrupted(self):
+        faults = [{"behaviour": "corrupt_bytes", "agents": "replica[1]"},  # whose copies arrive first
+                  *({"link": "slow", "by": "5ms", "senders": others} for others in ("replica[0]", "replica[2..3]"))]
         for protocol in BYZANTINE:
             for sign in (True, False):
                 with self.subTest(protocol, sign=sign):
-                    accused = self.accused(protocol, {"behaviour": "corrupt_bytes", "agents": "replica[1]"}, flood={"sign": sign})
-                    self.assertLessEqual(accused, {"replica[1]"})
+                    self.assertLessEqual(self.accused(protocol, *faults, flood={"sign": sign}), {"replica[1]"})
 
 
 if __name__ == "__main__":
