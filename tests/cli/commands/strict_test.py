@@ -30,19 +30,19 @@ class Strict(CliTest):
         return re.search(r"the scenario: (expect: .*\n)", self.said(CHECK_FAILED, text, command))[1]
 
     def test_the_advised_line_accepts_its_warning_and_no_other(self):
-        line = "expect: { warnings: [idle_link_fault] }\n"
+        line = "expect: {warnings: [idle_link_fault]}\n"
         for command in ("run --strict", "run --strict --seeds 2", "test --strict", "test --strict --update"):
             with self.subTest(command):
                 self.assertEqual(line, self.advice(SOUND + faults(IDLE), command))
                 self.said(OK, SOUND + faults(IDLE) + line, command)
                 self.assertIn("still open", self.said(CHECK_FAILED, SOUND + faults(IDLE, STALL) + line, command))
         for code, stated in ((CHECK_FAILED, ""), (OK, line)):
-            self.said(code, SOUND + faults(IDLE) + stated, "explore --strict --schedules 5")
+            self.said(code, SOUND + faults(IDLE) + stated, "explore --strict --schedules 60")
 
     def test_the_advice_keeps_what_the_scenario_expects(self):
-        own = 'expect: { verdict: pass, values: { metrics.messages_sent: "> 5" }'
+        own = 'expect: {verdict: pass, values: {metrics.messages_sent: "> 5"}'
         for command in ("run --strict", "test --strict"):
-            self.assertEqual(own + ", warnings: [idle_link_fault] }\n", self.advice(SOUND + faults(IDLE) + own + " }", command))
+            self.assertEqual(own + ", warnings: [idle_link_fault]}\n", self.advice(SOUND + faults(IDLE) + own + " }", command))
 
     def test_an_advised_failure_hides_no_other_violation_and_no_warning(self):
         line = self.advice(LATE + "expect: {}")
@@ -53,7 +53,7 @@ class Strict(CliTest):
 
     def test_a_failure_without_a_name_accepts_no_violation(self):
         text = LATE + "expect: { verdict: fail, because: a warning }"
-        self.assertEqual("expect: { because: a warning, checks: { progress: fail } }\n", self.advice(text).replace('"', ""))
+        self.assertEqual("expect: {because: a warning, checks: {progress: fail}}\n", self.advice(text))
         self.assertIn("warning: `progress` fails, and `expect.checks` does not name it", self.said(OK, text, "test"))
 
     def test_a_warning_of_some_seeds_is_optional(self):
