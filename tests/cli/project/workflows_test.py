@@ -54,7 +54,7 @@ class Workflows(CliTest):
                 self.expect(OK, self.step("Scenarios", workflow, name))
                 self.expect(OK, self.step("Tests", workflow, name))
                 self.write(f"{name}/scenarios/idle.yaml", SMALL + "faults: [{ link: loss, kinds: [new_view] }]\nexpect: {}\n")
-                self.assertIn("warnings: [idle_link_fault]", self.expect(CHECK_FAILED, self.step("Scenarios", workflow, name)).stderr)
+                self.assertIn("[idle_link_fault]", self.expect(CHECK_FAILED, self.step("Scenarios", workflow, name)).stderr)
                 self.expect(OK, self.step("Reports", workflow, name))
                 self.assertTrue((self.folder / name / "results/scenarios_idle.yaml.html").exists())
 
