@@ -8,6 +8,7 @@ import unittest
 from xml.etree import ElementTree
 
 import yaml
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, SMALL, USAGE, CliTest
 
 FAST = SMALL + "edition: 2\n"
@@ -20,20 +21,21 @@ HARMLESS = {
     "a saved verification": (r"not self.verify\(proposal, self.leader\)", "(sender != self.id and \\g<0>)"),
     "reordered effects": (r"( +self.emit\(Proposed.*\n)(.*\n)", r"\2\1")}
 HARMFUL = {
-    r"median latency of requests.* got more than 10% worse": (VOTE, "        [self.sign(vote) for _ in range(30)]\n" + VOTE),
-    r"one: messages sent got more than 10% worse": (VOTE, 2 * VOTE),
+    r"median latency of requests.* got more than 10% worse": (re.escape(VOTE), 30 * "        self.sign(vote)\n" + VOTE),
+    r"one: messages sent got more than 10% worse": (re.escape(VOTE), 2 * VOTE),
     r"completed requests: 50 → 40 \(-20%, worse\)": ("if self.id != self.leader", r"\g<0> or self.proposed == 40"),
     r"agreement: slot \d+: ": (r"byzantine_quorum\(len.*", r"\g<0> - 1")}
 
 
 class GeneratedProject(CliTest):
+    @in_both_sizes
     def test_the_documented_command_tells_harmless_changes_from_harmful_ones(self):
         command = re.search(r"`conclave (test [^`]*--tolerance[^`]*)`", (PROJECT / "docs/regression.md").read_text())[1].split()
         self.expect(OK, self.conclave("new", "protocol", "mine", "--python"))
         project = self.folder / "mine"
         self.expect(OK, self.conclave("test", ".", "--strict", "--update", cwd=project))
         source = (project / "mine.py").read_text()
-        for name, (pattern, replacement) in (HARMLESS | HARMFUL).items():
+        for name, (pattern, replacement) in sample((HARMLESS | HARMFUL).items(), 4):
             with self.subTest(name):
                 (project / "mine.py").write_text(re.sub(pattern, replacement, source))
                 said = self.expect(OK if name in HARMLESS else CHECK_FAILED, self.conclave(*command, cwd=project)).stdout
