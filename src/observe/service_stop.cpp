@@ -1,6 +1,7 @@
 #include "observe/service_stop.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <queue>
 #include <utility>
 #include <vector>
@@ -58,7 +59,10 @@ bool sheds_more_than_before(const ServiceStop& stop, const ServiceHistory& histo
 bool is_unusual_silence(const ServiceStop& stop, Time until, const ServiceHistory& history,
                         const DurationSummary& recent) {
   const Duration silence = until - stop.since, period = until - history.first_offer;
-  const bool is_long = silence > period / 20, is_unprecedented = silence / 4 > history.worst_latency;
+  // Under loss, a system that has recovered from such a silence before may only be waiting for its next retry.
+  constexpr Duration kUsualRetry = std::chrono::seconds(1);
+  const bool is_long = silence > std::max(period / 20, std::min(history.worst_latency, kUsualRetry));
+  const bool is_unprecedented = silence / 4 > history.worst_latency;
   if (stop.open + stop.shed < kSeveralUnserved) return stop.open > 0 && silence > period / 4 && is_unprecedented;
   // In a short run, the recent latencies include those of the system's start.
   return is_unprecedented || (is_long && silence / 4 > recent.max) ||
