@@ -35,6 +35,8 @@ SERVERS = {
         tornado.web.Application([("/", type("Get", (tornado.web.RequestHandler,), {"get": handle}))]).listen(80)
         tornado.ioloop.IOLoop.current().start()""",
 }
+ONLY_KILLS = [f"--without={kind}" for kind in ("losses", "delays", "duplicates", "partitions", "one_way_partitions", "restarts",
+                                               "pauses", "connection_resets")]
 CLIENT = """
 import contextlib, socket, time
 with contextlib.suppress(OSError), socket.create_connection(("server-0", 80), 1) as link:
@@ -122,8 +124,8 @@ class CaughtErrors(VerdictTest):
             self.assertEqual(expected, self.judge())
 
     def test_a_search_finds_an_assertion_that_needs_a_fault(self):
-        self.serve("assert link.recv(99), 'no request'")
-        done = self.conclave("explore", "run.yaml", "--schedules", 60, "--jobs", 1, "--json")
+        self.serve("assert not vars(handle), 'a second request'; handle.seen = 1; link.recv(99)")
+        done = self.conclave("explore", "run.yaml", "--schedules", 60, "--jobs", 1, "--json", *ONLY_KILLS)
         found = json.loads(self.expect(CHECK_FAILED, done).stdout)["found"]
         self.assertEqual(("no_exceptions", 1), (found["check"], len(found["faults"])))
 
