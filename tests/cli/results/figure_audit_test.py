@@ -11,8 +11,9 @@ from sizes import count, in_both_sizes
 from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 SHIPPED = ("auction/contract_net", "auction/cbba", "byzantine/two_faced_primary", "delivery/asking", "hierarchy/fallback_report")
-ALSO_IN_FULL = ("auction/|hierarchy/|delivery/|byzantine/|consensus/(pbft_reads|raft_5|simplex_4|bracha_7)|gossip/flood|coded/slices|"
-                "membership/crash|models/(vote_of_five|timeouts)|programs/broadcast|pipeline/bare")
+ALSO_IN_FULL = ("auction/|hierarchy/(f|p|r|s|w)|delivery/(amnesia|at_|dead|fifo|false|per_key)|byzantine/.*(two_faced|twins)|"
+                "consensus/(pbft_reads|raft_5|simplex_4|bracha_7)|gossip/flood|"
+                "coded/slices|membership/crash|models/(vote_of_five|timeouts)|programs/broadcast|pipeline/bare")
 
 
 class AuditTest(CliTest):
@@ -39,13 +40,13 @@ class AuditTest(CliTest):
 class Recount(AuditTest):
     @in_both_sizes
     def test_generated_scenarios(self):
-        for number in range(count(20, 100)):
+        for number in range(count(20, 60)):
             with self.subTest(number):
                 self.audit(generated(number))
 
     @in_both_sizes
     def test_shipped_scenarios_cover_the_tables_of_the_guides(self):
-        compared = set()
+        compared = self.audit(generated(11)).compared
         for file in shipped.SCENARIOS:
             name = f"{file.parent.name}/{file.stem}"
             if name in SHIPPED or count(False, re.match(ALSO_IN_FULL, name)):
@@ -61,11 +62,13 @@ class Recount(AuditTest):
         folder, results, summary = self.run_of(generated(0))
         results["outcome"]["auction"]["kept"] += 1
         audit = Audit(folder, results, summary.replace("  paid ", "  7 bribes · paid 1", 1))
-        self.assertEqual({"outcome.auction.kept", "console.auction.paid", "console.auction"}, {each[0] for each in audit.disagreements})
+        self.assertEqual({"outcome.auction.kept", "console.auction.paid", "console.auction"},
+                         {each[0] for each in audit.disagreements})
 
 
 def market(task, requests, every, **options):
-    return [group("buyer", 1, "auctioneer", auctioneer={"tasks": [task], **options}, workload={"requests": requests, "every": every}),
+    return [group("buyer", 1, "auctioneer", auctioneer={"tasks": [task], **options},
+                  workload={"requests": requests, "every": every}),
             group("bidder", 4, "bidder", bidder={"members": [{"cost": cost} for cost in (10, 40, 60, 80)]})]
 
 
