@@ -149,7 +149,9 @@ class ApplicationNotes final : public WarningSource {
     if (!is_python_execution()) return found;
     for (const Object& each : elements_of(runtime("logged_connection_errors")().get()))
       found.note(kLoggedConnectionError, each["text"].as<std::string>(),
-                 {{"time_ns", each["time_ns"].as<std::int64_t>()}});
+                 {{"agents", each["agents"].as<std::vector<std::string>>()},
+                  {"since_ns", each["since_ns"].as<std::int64_t>()},
+                  {"time_ns", each["time_ns"].as<std::int64_t>()}});
     if (!has_raised()) add_unfinished(facts, found);  // an exception explains why others wait
     return found;
   }

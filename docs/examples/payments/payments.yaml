@@ -13,4 +13,5 @@ agents:
       run: client.py
       arguments: ["http://service-0:8000"]
       expected_final_state: exited
+heal_at: 6s  # a search injects its faults until then
 stop_at: 10s

@@ -88,7 +88,7 @@ def final_processes() -> list[Any]:
 
 def logged_connection_errors() -> list[Any]:
     logged = sys.modules.get(f"{__package__}._applications._logged_errors")
-    return list(logged.connection_errors) if logged else []
+    return list(logged.connection_errors.values()) if logged else []
 
 
 def run_warnings() -> list[list[str]]:

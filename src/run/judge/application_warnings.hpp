@@ -7,7 +7,7 @@ class FaultTimeline;
 struct Report;
 
 /// An unfinished program warns if no application has exited and no other check has evidence. A connection error that a
-/// server has logged warns if no fault had begun by then. Requires the report's checks, notes and injected faults.
+/// server has logged warns unless a fault explains it. Requires the report's checks, notes and injected faults.
 void promote_application_notes(const FaultTimeline& faults, Report& report);
 
 }  // namespace conclave

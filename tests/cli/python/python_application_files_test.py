@@ -14,12 +14,14 @@ from support import CHECK_FAILED, OK, USAGE
 
 MANY = 80  # more files than are copied in advance
 CHANGES = """
-    import os, pathlib, shutil, sqlite3
+    import inspect, os, pathlib, shutil, sqlite3
     here = pathlib.Path(__file__).resolve().parent
     data = here / "data"
     print((here.parent / "above.txt").read_text(), (data / "1").is_symlink(), (here / "link").is_symlink())
     print(sum(each.is_file(follow_symlinks=False) for each in os.scandir(data)), (data / "large").stat().st_size)
-    (data / "0").unlink()
+    os.remove(os.path.dirname(inspect.getfile(inspect.currentframe())) + "/data/0")
+    print(inspect.getmodule(inspect.currentframe()).__name__)
+    sqlite3.connect("").execute("ATTACH ? AS other", [f"{data}/attached"]).execute("CREATE TABLE other.t (x)")
     (data / "1").resolve().write_text("new")
     (data / "2").rename(data / "3")
     os.truncate(data / "4", 0)
@@ -57,7 +59,7 @@ class PrivateFiles(FilesTest):
     def test_changes_around_the_script_act_as_in_python_but_on_a_copy(self):
         files = {f"app/data/{number}": str(number) for number in range(MANY)}
         files |= {"app/data/large": "x" * (2 << 20), "app/data/deep/deeper/a": "", "app/data/empty base": "", "above.txt": "above"}
-        for name, content in {**files, "app/main.py": textwrap.dedent(CHANGES)}.items():
+        for name, content in {**files, "app/data/attached": "", "app/main.py": textwrap.dedent(CHANGES)}.items():
             self.write(f"project/{name}", content)
         (self.folder / "project/app/link").symlink_to(self.folder / "project/app/data")
         before = self.contents("project")
@@ -89,16 +91,18 @@ class PrivateFiles(FilesTest):
 
     def test_changes_elsewhere_are_reported_or_refused(self):
         code = """
-            import contextlib, os, sys
+            import contextlib, os, sqlite3, sys
             os.chdir(sys.argv[1])
             os.makedirs(sys.argv[1], exist_ok=True)
-            for change, *arguments in ((os.remove, "a"), (os.rename, "b", "c"), (os.mkdir, "d"), (open, "e", "w")):
+            for change, *arguments in ((os.remove, "a"), (os.rename, "b", "c"), (os.mkdir, "d"), (open, "e", "w"),
+                                       (os.mkfifo, "f"), (sqlite3.connect("").executescript, "VACUUM INTO 'g'")):
                 with contextlib.suppress(PermissionError):
                     change(*arguments)
             """
         outside = self.write("outside/a", "").parent
         self.write("outside/b", "")
-        for mode, kind, named, left in (("refuse", "refused_operation", "abde", "ab"), ("report", "shared_file", "abcde", "cde")):
+        for mode, kind, named, left in (("refuse", "refused_operation", "abdefg", "ab"),
+                                        ("report", "shared_file", "abcdefg", "cdefg")):
             self.application(code, options=f"arguments: ['{outside}']" + ", outside_changes: refuse" * (mode == "refuse"))
             notes = json.loads(self.command("run", "run.yaml", "--json", "--strict"))["advisories"]
             self.assertEqual([str(outside / name) for name in named],
@@ -114,6 +118,7 @@ class PrivateFiles(FilesTest):
         shutil.rmtree(self.folder / "project")
         self.assertIn("AssertionError: given", self.command("run", "first/scenario.yaml", code=CHECK_FAILED))
 
+    @only_in_full
     def test_a_search_reuses_a_large_folder_and_undoes_all_changes(self):
         for number in range(MANY):
             self.write(f"data/{number}", "old")

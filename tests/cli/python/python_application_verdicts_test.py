@@ -115,14 +115,15 @@ class CaughtErrors(VerdictTest):
             with self.subTest(server):
                 self.check_server(server)
 
-    def test_a_fault_explains_only_later_errors_of_connections(self):
+    def test_a_fault_explains_only_the_errors_of_its_connections(self):
         kill = "faults: [{ behaviour: process_kill, agents: client, at: 200ms, lasts: 1s }]"
         for statement, expected in (("link.recv(99)[0]", {"logged_connection_error": "note"}),
-                                    ("socket.create_connection(('client-0', 1))", {"logged_connection_error": "warning"}),
-                                    ("link.recv(99) and {}['table']", {"logged_exception": "warning"})):
+                                    ("link.recv(99) and socket.create_connection(('server-0', 1))", {"logged_exception": "warning"}),
+                                    ("link.makefile().read() and {}['table']", {"logged_exception": "warning"})):
             self.serve(statement, more=kill)
             self.assertEqual(expected, self.judge())
 
+    @only_in_full
     def test_a_search_finds_an_assertion_that_needs_a_fault(self):
         self.serve("assert not vars(handle), 'a second request'; handle.seen = 1; link.recv(99)")
         done = self.conclave("explore", "run.yaml", "--schedules", 60, "--jobs", 1, "--json", *ONLY_KILLS)

@@ -24,14 +24,24 @@ _CONNECTION_ERRORS = (ConnectionError, TimeoutError, asyncio.TimeoutError, async
 _UNREACHABLE = (errno.EHOSTUNREACH, errno.ENETUNREACH, errno.ENOTCONN)
 
 
+class EndedStream(NamedTuple):
+    """A connection that its peer has closed, reset or refused."""
+    peer: int
+    opened_ns: int
+    ended_ns: int
+
+
 class LoggedConnectionError(NamedTuple):
+    """A fault of one of the agents explains it, or one of a link, if it acts between the two times."""
     text: str
+    agents: list[str]  # empty for all
+    since_ns: int
     time_ns: int
 
 
 current: "LoggedErrors | None" = None
-connection_errors: list[LoggedConnectionError] = []  # the simulator decides whether a fault explains them
-_reported: set[tuple[str, str, bool]] = set()  # each type once for each place, with and without a broken connection
+connection_errors: dict[object, LoggedConnectionError] = {}  # the first and the last one of each type and place
+_reported: set[tuple[str, str]] = set()  # the types and places of all others
 
 
 def end_execution() -> None:
@@ -51,7 +61,7 @@ class LoggedErrors:
     """Those of one process. `package` is the installed package that `run` names."""
 
     def __init__(self, loop: Any, package: str | None) -> None:
-        self.stream_ended_ns: int | None = None  # when a peer has last closed or reset a connection
+        self.ended_stream: EndedStream | None = None  # the latest
         self._loop, self._package = loop, package
         self._pending: dict[int, Exception] = {}
 
@@ -72,20 +82,30 @@ class LoggedErrors:
         frames = [(frame, line) for frame, line in traceback.walk_tb(error.__traceback__) if not _is_assertion_helper(frame)]
         own = [(frame, line) for frame, line in frames if is_of_user(frame) or package_of(frame) == self._package != catcher]
         place = "".join(f" at {frame.f_code.co_filename}:{line} in {frame.f_code.co_name}" for frame, line in (own or frames)[-1:])
-        is_of_connection = self.stream_ended_ns == native.true_ns() or any(map(_is_connection_error, _with_causes(error)))
-        if (key := (type(error).__name__, place, is_of_connection)) in _reported:
-            return
-        _reported.add(key)
         text = with_real_paths(f"{native.name(self._loop.agent)}: `{catcher}` has caught and logged an exception{place}: "
                                f"{_headline(error)}").encode(errors="backslashreplace").decode()
-        if isinstance(error, AssertionError) and own and own[-1] == frames[-1]:
-            lost_exceptions.append(Unobserved(self._loop.agent, native.true_ns(), error))
-        elif not own or isinstance(error, _PEER_HAS_LEFT):
-            remark("logged_exception", text)
-        elif is_of_connection:
-            connection_errors.append(LoggedConnectionError(text, native.true_ns()))
-        else:
-            note("logged_exception", text)
+        key = type(error).__name__, place
+        is_failure = isinstance(error, AssertionError) and own and own[-1] == frames[-1]
+        is_harmless = not own or isinstance(error, _PEER_HAS_LEFT)
+        if not (is_failure or is_harmless) and (scope := self._explaining_faults(error)):
+            is_repeated = (key, False) in connection_errors
+            connection_errors[key, is_repeated] = LoggedConnectionError(text + " (again)" * is_repeated, *scope, native.true_ns())
+        elif key not in _reported:
+            _reported.add(key)
+            if is_failure:
+                lost_exceptions.append(Unobserved(self._loop.agent, native.true_ns(), error))
+            else:
+                (remark if is_harmless else note)("logged_exception", text)
+
+    def _explaining_faults(self, error: BaseException) -> tuple[list[str], int] | None:
+        """`agents` and `since_ns` of a LoggedConnectionError, or None if no fault can explain the exception."""
+        causes, stream = list(filter(_is_connection_error, _with_causes(error))), self.ended_stream
+        if not stream or stream.ended_ns != native.true_ns():
+            return ([], 0) if causes else None  # a timeout does not show for whom it has waited
+        if any(isinstance(each, ConnectionRefusedError) for each in causes):
+            return [native.name(stream.peer)], 0  # a peer that has restarted may not listen yet
+        # A proxy passes a broken connection on. Any other exception needs a message that a fault has truncated.
+        return [] if causes else [native.name(stream.peer), native.name(self._loop.agent)], stream.opened_ns
 
 
 def _headline(error: BaseException) -> str:

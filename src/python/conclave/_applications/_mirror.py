@@ -47,6 +47,7 @@ class Mirror:
     def __init__(self, top: str) -> None:
         self.top = top
         self.changed: set[str] = set()  # the resolved paths that the program has changed
+        self.modules: dict[str, str] = {}  # the `__file__` of each module, by the real file that its code names
         self._sparse: dict[str, set[str]] = {top: set()}  # by folder, the names that have been looked up
         self._originals: dict[str, str] = {}  # of the files that have been copied
         os.mkdir(top)

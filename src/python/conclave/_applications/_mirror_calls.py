@@ -1,6 +1,7 @@
 """Hides the mirror from programs and tools. These functions have no sufficient audit event, or would show a stub as a link."""
 
 import functools
+import inspect
 import os
 import pathlib
 import posix
@@ -22,6 +23,9 @@ def install() -> None:
     _wrap(os, "access", _look_up)
     _wrap(os, "open", _open)
     _wrap(os, "scandir", _scandir)
+    _wrap(os, "mkfifo", _create)
+    _wrap(os, "mknod", _create)
+    _wrap(inspect, "getfile", _own_file)
     after_import("coverage.inorout", _measure_real_files)
     after_import("werkzeug.utils", _hash_real_paths)
 
@@ -71,6 +75,17 @@ def _open(original: Callable[..., Any], path: Any, *arguments: Any, **options: A
     if options.get("dir_fd") is not None:
         path = absolute(path, options["dir_fd"]) or path
     return original(path, *arguments, **options)
+
+
+def _create(original: Callable[..., Any], path: Any, *arguments: Any, **options: Any) -> Any:
+    _open_files.application.audit("os.mkdir", (path, 0, options.get("dir_fd")))
+    return original(path, *arguments, **options)
+
+
+def _own_file(original: Callable[..., Any], *arguments: Any, **options: Any) -> Any:
+    """Programs also find their folder through a frame or a function."""
+    file = original(*arguments, **options)
+    return _open_files.application.mirror.modules.get(file, file)
 
 
 def _scandir(original: Callable[..., Any], path: Any = os.curdir) -> Any:

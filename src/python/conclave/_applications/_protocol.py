@@ -210,10 +210,11 @@ class _ApplicationEntry(_BlockingEntry):
         self.handlers |= {kind._kind: _note_end_of_stream for kind in ending}
 
 
-def _note_end_of_stream(agent: Application, sender: int, packet: object) -> None:
+def _note_end_of_stream(agent: Application, sender: int, packet: Any) -> None:
     """A truncated message can cause any exception."""
     if agent._process and not (isinstance(packet, StreamData) and packet.data):
-        agent._process.logged_errors.stream_ended_ns = native.true_ns()
+        if connection := agent._conclave_own_loop().network.connections.get((sender, packet.stream)):
+            agent._process.logged_errors.ended_stream = _logged_errors.EndedStream(sender, connection.opened_ns, native.true_ns())
     _to_network(agent, sender, packet)
 
 

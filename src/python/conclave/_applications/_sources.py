@@ -2,7 +2,6 @@
 
 import contextlib
 import functools
-import inspect
 import os
 import re
 import sys
@@ -31,7 +30,8 @@ class Loader(SourceFileLoader):
         real = original_module(self.path)
         if real is None:
             return code_of(self.path)
-        getattr(inspect, "modulesbyfile")[real] = fullname  # inspect.getmodule() would look for the code's file as `__file__`
+        if _open_files.application:
+            _open_files.application.mirror.modules[real] = self.path
         return _installed_code(fullname, real) if is_installed(real) else code_of(real)
 
     def exec_module(self, module: types.ModuleType) -> None:

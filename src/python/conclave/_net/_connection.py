@@ -10,6 +10,7 @@ import errno
 import os
 from typing import TYPE_CHECKING, Any, Protocol
 
+from .._native import native
 from .._stdlib._differences import note_difference
 from ._keepalive import Keepalive
 from ._packets import KEEPALIVE_PROBE, StreamAck, StreamCut, StreamData, StreamOpen, StreamProbe, StreamReset
@@ -46,6 +47,7 @@ class Connection:
         self._network, self._user, self._options = network, user, options
         self._keepalive = Keepalive(network.loop, options, self._probe_if_idle, lambda: self._break(errno.ETIMEDOUT))
         self.peer, self.stream = peer, stream
+        self.opened_ns: int = native.true_ns()
         self.received = 0
         self.ended = False  # the network has forgotten it
         self._opening: StreamOpen | None = None

@@ -15,6 +15,7 @@ from .._loop import _threads
 from .._native import native
 from ._audit_listeners import listen
 from ._differences import note_difference
+from ._sqlite_files import audit_opened_file
 from ._sqlite_locks import BUSY, pragma_in, query, would_wait
 
 RETRY_SECONDS = (0.001, 0.002, 0.005, 0.01, 0.025, 0.05, 0.1)  # between attempts to get a lock; the last one repeats
@@ -107,6 +108,7 @@ class _Rows:
 
 class _Cursor(_Base):  # type: ignore[misc]
     def execute(self, sql: str, parameters: Any = (), /) -> Any:
+        audit_opened_file(self.connection, sql, parameters)
         return _when_unlocked(self.connection, sql, super().execute, sql, parameters)
 
     def executemany(self, sql: str, rows: Any, /) -> Any:
@@ -117,6 +119,7 @@ class _Cursor(_Base):  # type: ignore[misc]
         _when_unlocked(self.connection, "COMMIT", super().executescript, "" if isinstance(script, str) else script)
         plain: Any = sqlite3.Cursor(self.connection)
         for sql in _statements(script):
+            audit_opened_file(self.connection, sql)
             _when_unlocked(self.connection, sql, plain.execute if self.connection.in_transaction else plain.executescript, sql)
             plain.fetchall()
         return self

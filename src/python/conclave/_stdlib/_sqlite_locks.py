@@ -10,9 +10,9 @@ from typing import Any
 from ._differences import note_difference
 
 BUSY = "database is locked"
-_COMMENTS = r"(?:[\s;]|--[^\n]*(?:\n|\Z)|/\*(?:(?!\*/).)*\*/)*"
-_COMMIT = re.compile(_COMMENTS + r"(?:commit|end|release)\b", re.IGNORECASE | re.DOTALL)
-_PRAGMA = re.compile(_COMMENTS + r"pragma\b" + _COMMENTS + r"(?:\W?\w+\W?\s*\.\s*)?\W?(\w+)", re.IGNORECASE | re.DOTALL)
+COMMENTS = r"(?:[\s;]|--[^\n]*(?:\n|\Z)|/\*(?:(?!\*/).)*\*/)*"
+_COMMIT = re.compile(COMMENTS + r"(?:commit|end|release)\b", re.IGNORECASE | re.DOTALL)
+_PRAGMA = re.compile(COMMENTS + r"pragma\b" + COMMENTS + r"(?:\W?\w+\W?\s*\.\s*)?\W?(\w+)", re.IGNORECASE | re.DOTALL)
 
 
 def pragma_in(sql: object) -> str:
