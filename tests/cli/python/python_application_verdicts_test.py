@@ -118,7 +118,8 @@ class CaughtErrors(VerdictTest):
     def test_a_fault_explains_only_the_errors_of_its_connections(self):
         kill = "faults: [{ behaviour: process_kill, agents: client, at: 200ms, lasts: 1s }]"
         for statement, expected in (("link.recv(99)[0]", {"logged_connection_error": "note"}),
-                                    ("link.recv(99) and socket.create_connection(('server-0', 1))", {"logged_exception": "warning"}),
+                                    ("link.recv(99) and socket.create_connection(('server-0', 1))",
+                                     {"logged_exception": "warning"}),
                                     ("link.makefile().read() and {}['table']", {"logged_exception": "warning"})):
             self.serve(statement, more=kill)
             self.assertEqual(expected, self.judge())

@@ -29,7 +29,7 @@ def describe(loop: Any, expected: str | None, package: str | None) -> FinalProce
 def _stacks(loop: Any, package: str | None) -> str:
     """Tasks come first, because the thread of their event loop only waits in select()."""
     waits: list[tuple[str, list[FrameType]]] = [("in a task", list(frames_of(task.get_coro()))[::-1]) for task in loop.tasks()]
-    for thread, stack in sorted(loop.waiting_threads.items(), key=lambda each: each[0].ident):
+    for thread, stack in sorted(loop.waiting_threads.items(), key=lambda each: int(each[0].ident)):
         waits.append((f"in {thread.operation}", [frame for frame, _ in traceback.walk_stack(stack.gr_frame)]))
     texts: dict[str, None] = {}
     for operation, frames in waits:

@@ -109,7 +109,7 @@ class LoggedErrors:
 
 
 def _headline(error: BaseException) -> str:
-    return traceback.format_exception_only(error)[0].splitlines()[0]
+    return traceback.format_exception_only(type(error), error)[0].splitlines()[0]
 
 
 def _is_assertion_helper(frame: FrameType) -> bool:
