@@ -39,6 +39,9 @@ bool is_foreign_yaml(const std::string& text) {
   if (text.find("stop_at") != std::string::npos) return false;  // at any depth, because the indentation can be wrong
   std::vector<std::string> scenario_keys, keys = top_level_keys(text);
   for (const ParamTable::Param& param : ScenarioSection::params().params()) scenario_keys.emplace_back(param.name);
+  // Docker Compose, GitLab CI and Dart's analyser have an `include` too.
+  for (const char* mark : {"services", "stages", "linter", "analyzer"})
+    if (std::ranges::count(keys, std::string(mark)) > 0) std::erase(keys, "include");
   std::size_t familiar = 0;
   for (std::string& key : keys) {
     for (char& letter : key) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));

@@ -293,9 +293,11 @@ class Selection(Regression):
 
     def test_skips_the_files_of_other_tools_but_no_broken_scenario(self):
         foreign = ["services: { web: { image: x } }\nnetworks: {}\n", "x-base: &base { a: 1 }\r\nservices:\r\n  web: *base\r\n",
-                   "kind: Pod\n---\nkind: Service\n", "- name: play\n  hosts: all\n", "seed: 1\nrate: 0.1\nepochs: 3\n"]
+                   "kind: Pod\n---\nkind: Service\n", "- name: play\n  hosts: all\n", "seed: 1\nrate: 0.1\nepochs: 3\n",
+                   "include: [db.yml]\nservices: {}\nnetworks: {}\n"]
         broken = [TINY.replace("agents", "agnets").replace("stop_at", "end"), "inclde: a.yaml\nfoo: 1\nbar: 2\n", "sede: 1\nAgents: [\n",
-                  "title: x\nseed: 1\n", "wrapper:\n  " + TINY.replace("\n", "\n  "), "", "scenaro: a.yaml\nparameters: []\n"]
+                  "title: x\nseed: 1\n", "wrapper:\n  " + TINY.replace("\n", "\n  "), "", "scenaro: a.yaml\nparameters: []\n",
+                  "include: a.yaml\nservices: {}\nagents: []\n"]
         for number, text in enumerate(foreign + broken):
             self.write(f"mixed/{number}.yml", text)
         result = self.expect(CHECK_FAILED, self.run_tests("mixed", "--json"))
