@@ -64,5 +64,9 @@ class RunsOf3be71d5d(ReleasedRuns):
     commit, version = "3be71d5d", "0.5.0"
 
 
+class RunsOf27aaab5e(ReleasedRuns):
+    commit, version = "27aaab5e", "0.6.0"
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -144,5 +144,9 @@ class HalfDoneBy3be71d5d(ReleasedHalfDone):
     commit = "3be71d5d"
 
 
+class HalfDoneBy27aaab5e(ReleasedHalfDone):
+    commit = "27aaab5e"
+
+
 if __name__ == "__main__":
     unittest.main()
