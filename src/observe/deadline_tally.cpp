@@ -14,7 +14,7 @@ Timeliness timeliness_of(const WorkUnit& unit, Time due, Time end) {
     return due > end ? Timeliness::not_due : Timeliness::overdue;
   }
   if (unit.ended > due) return Timeliness::late;
-  if (unit.state != WorkState::completed && unit.state != WorkState::failed) return Timeliness::stopped;
+  if (unit.state != WorkState::completed) return Timeliness::stopped;
   return due == kNever ? Timeliness::excused : Timeliness::on_time;
 }
 
@@ -43,6 +43,7 @@ Timeliness DeadlineTally::add(const WorkUnit& unit, Time due, Time end) {
 
 void DeadlineTally::look_for_stop(const WorkAccount::Source& units, Time end) {
   if (cases_.violated > 0 || (cases_.undecided == 0 && !has_shed_)) return;
+  if (has_shed_) cases_.decided_at = kStartOfRun;  // the open units may be shed too, which decides nothing
   const Duration silence = end - last_completed_.until, latency = last_completed_.until - last_completed_.from;
   if (silence < std::min(latency, (end - kStartOfRun) / 100)) return;  // the run ended in the midst of service
   const auto has_absent_owner = [&](const WorkUnit& unit) {

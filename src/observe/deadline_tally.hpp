@@ -12,10 +12,10 @@
 namespace conclave {
 
 enum class Timeliness : std::uint8_t {
-  on_time,  ///< completed, or reported as failed, by its deadline
+  on_time,  ///< completed by its deadline
   late,     ///< ended after its deadline
   overdue,  ///< open, and the run has reached its deadline
-  stopped,  ///< cancelled, expired or refused by its deadline, which shows no service
+  stopped,  ///< failed, cancelled, expired or refused by its deadline, which shows no service
   excused,  ///< a fault has removed its deadline
   not_due,  ///< open, and the run ended before its deadline
 };

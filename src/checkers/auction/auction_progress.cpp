@@ -91,7 +91,9 @@ class AuctionProgress final : public Checker {
         if (task.state == WorkState::open) check_open_task(task, end.at);
       });
     if (!workers_.any(end.at)) tally_.look_for_stop(tasks, end.at);
-    return with_cases(worded_verdict(waiting, excused), tally_.cases());
+    CaseCounts cases = tally_.cases();
+    if (!options_.within) cases.decided_at = kStartOfRun;  // each further call makes a new promise
+    return with_cases(worded_verdict(waiting, excused), cases);
   }
 
  private:

@@ -13,6 +13,7 @@
 
 #include "checkers/delivery/dead_letter_gaps.hpp"
 #include "checkers/delivery_checker.hpp"
+#include "core/group_stack.hpp"
 #include "core/units.hpp"
 #include "observe/deadline_tally.hpp"
 #include "observe/delivery/message_work.hpp"
@@ -47,6 +48,7 @@ class Conservation final : public DeliveryChecker {
         excuses_(!options.faulty),
         heal_at_(facts.heal_at),
         guarantees_(durable_guarantees(facts.roster, facts.estimate)),
+        estimate_(facts.estimate),
         held_(facts),
         work_(facts),
         losses_(facts, *work_),
@@ -164,6 +166,25 @@ class Conservation final : public DeliveryChecker {
     return false;
   }
 
+  /// True if no crash of the sender can explain why the copy is missing: it cannot retransmit, and a later copy has
+  /// arrived. An outage also drops what is on its way.
+  bool has_left_for_good(const WorkUnit& copy) {
+    const auto downtimes = work_->timeline().downtimes(copy.owner);
+    if (downtimes.empty() || std::ranges::count(downtimes, Downtime::Cause::host_off, &Downtime::cause) > 0)
+      return false;
+    const Group& group = roster().group_of(copy.owner);
+    const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
+    const bool is_described = protocol && protocol->built_in && estimate_.options(group.name, group.protocol);
+    if (!is_described || !stack_layers(estimate_, group).empty()) return false;
+    if (!last_received_) {
+      auto& last = last_received_.emplace();
+      work_->book().each([&](const MessageName& message, AgentId to, const MessageWork::Copy& mark) {
+        if (mark.received) last[{message.author, message.life, to}] = message.number;
+      });
+    }
+    return (*last_received_)[{copy.owner, copy.part, copy.peer}] > copy.number;
+  }
+
   /// The copies that show whether the layers still deliver.
   void each_owed(Time end, const WorkAccount::Visit& visit) const {
     work_->account().each_listed(end, [&](const WorkUnit& copy) {
@@ -187,7 +208,9 @@ class Conservation final : public DeliveryChecker {
     const bool held = is_held(message, to, mark);
     totals.submitted++;
     const bool is_prompt = mark.received && copy.ended <= copy.offered + within_;  // nearly all
-    const Time due = is_prompt ? copy.offered + within_ : deadline(work_->resumed_unit_of(message, to, mark));
+    Time due = is_prompt ? copy.offered + within_ : deadline(work_->resumed_unit_of(message, to, mark));
+    if (due == kNever && mark.is_open() && has_left_for_good(copy))
+      due = deadline({.peer = to, .offered = copy.offered});
     if (mark.received) {
       totals.received++;
       // One that was given up in time may still arrive at any time.
@@ -235,11 +258,14 @@ class Conservation final : public DeliveryChecker {
   const bool excuses_;  ///< downtime and lost state
   const Time heal_at_;
   const std::string guarantees_;
+  const NetworkEstimate& estimate_;
   HeldCopies held_;
   WorkView<MessageWork> work_;
   RestartLosses losses_;
   DeadlineTally tally_;
   std::set<std::pair<MessageName, AgentId>> held_for_ever_;
+  /// By author, life and receiver: the highest number that has arrived. Made at its first use.
+  std::optional<std::map<std::tuple<AgentId, std::uint64_t, AgentId>, std::uint64_t>> last_received_;
   std::uint64_t late_ = 0;
   Violation first_late_;
 };

@@ -348,7 +348,8 @@ class Completion final : public Checker {
           {{"work", kJobsWork}, {"count", accepted.failed}});
     const Time due = deadline(job->first, job->second, event.time);
     note_end(job->second, event.time);
-    const WorkUnit& unit = work_->job(accepted.job);
+    WorkUnit unit = work_->job(accepted.job);
+    if (accepted.completed > 0) unit.state = WorkState::completed;  // it shows service even if other tasks have failed
     if (tally_.add(unit, due, event.time) != Timeliness::late) return;
     violation_.note(roster_, event,
                     fmt::format("hears of the end of {}, {} at {:.6f} s, too late", job_name(roster_, accepted.job),

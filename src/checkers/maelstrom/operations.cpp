@@ -48,7 +48,10 @@ class Operations final : public HistoryChecker {
       story += fmt::format(" (a fault of the node or client excuses {} of the others)", total.all - owed.all);
     if (owed.failed && share + kRounding < available_.value())
       return violated(fmt::format("only {}; the first other was {}", story, text(*owed.failed)), {owed.failed});
-    return with_cases({true, story, total.all}, {.held = total.ok, .excused = total.all - total.ok});
+    CaseCounts cases{.held = total.ok, .excused = total.all - owed.all};
+    for (const HistoryOperation& operation : operations)
+      cases.undecided += operation.end == kInfo && !operation.excused;
+    return with_cases({true, story, total.all}, cases);
   }
 
  private:

@@ -64,11 +64,13 @@ class Transactions final : public HistoryChecker {
  protected:
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
     all_.clear(), keys_.clear(), edges_.clear(), updaters_.clear(), wrong_ = lost_update_ = {};
-    std::size_t succeeded = 0, unknown = 0;
+    std::size_t succeeded = 0, reading = 0, unknown = 0;
+    const auto is_read = [](const Json& step) { return step[0] == "r"; };
     for (const HistoryOperation& operation : operations) {
       if (operation.function != "txn") continue;
       all_.push_back(&operation);
       succeeded += operation.ok();
+      reading += operation.ok() && std::any_of(operation.answered.begin(), operation.answered.end(), is_read);
       unknown += operation.end == kInfo;
     }
     if (succeeded == 0) return unknown_verdict("no transaction succeeded");
@@ -86,7 +88,7 @@ class Transactions final : public HistoryChecker {
     if (!found.edges.empty()) return verdict(found);
     if (lost_update_ && rules_.forbids_lost_update) return lost_update_.verdict(std::nullopt);
     return with_cases({true, fmt::format("{} transactions, {}", succeeded, name(isolation_)), succeeded},
-                      {.held = succeeded, .undecided = unknown});
+                      {.held = reading, .undecided = unknown});
   }
 
  private:
@@ -372,7 +374,7 @@ const bool registered = CheckerCatalog::add<Transactions>(
     {.name = "transactions",
      .family = "maelstrom",
      .summary = "transactions on lists or registers satisfy the given isolation level",
-     .about = "A case is a transaction that succeeded.",
+     .about = "A case is a transaction that reads, and has succeeded.",
      .traits = {.applies_if = "maelstrom_client.workload is txn-list-append|txn-rw-register or python is given",
                 .checker = {.property = PropertyKind::safety},
                 .idle_when_silent = true}});

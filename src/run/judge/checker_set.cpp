@@ -42,10 +42,12 @@ void describe_service_stop(Verdict& verdict, Time stop_at) {
 
 std::optional<Advisory> vacuity_warning(const CheckResult& check) {
   if (check.vacuity == Vacuity::tolerated) {
-    const std::string reason =
-        evidence_of(check.verdict) == Evidence::service_stopped
-            ? "the system has stopped serving"
-            : fmt::format("no case could have failed; `conclave explain {}` says what a case is", check.name);
+    const std::string reason = evidence_of(check.verdict) == Evidence::service_stopped
+                                   ? "the system has stopped serving"
+                                   : fmt::format("{}; `conclave explain {}` says what a case is",
+                                                 is_mostly_unjudged(check.verdict) ? "each case is excused or undecided"
+                                                                                   : "no case could have failed",
+                                                 check.name);
     return Advisory("untested_check", fmt::format("`{}` was not tested, because {}", check.name, reason),
                     {{"check", check.name}});
   }

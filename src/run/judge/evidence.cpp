@@ -61,12 +61,12 @@ bool is_mostly_unjudged(const Verdict& verdict) {
 
 std::string service_stop_text(const CaseCounts& cases, Time stop_at) {
   CONCLAVE_ASSERT(cases.unserved_since != kNever);
-  std::string words = fmt::format("no waiting work has completed since {:.6f} s", seconds(cases.unserved_since));
+  std::string words = fmt::format("no waiting work has completed since {:g} s", seconds(cases.unserved_since));
   if (cases.decided_at >= stop_at)
     words += fmt::format("; `stop_at: {}s` would decide the check",
                          (cases.decided_at - kStartOfRun) / std::chrono::seconds(1) + 1);
   else if (cases.decided_at > kStartOfRun)
-    words += fmt::format("; the run ended before the deadline of {:.6f} s", seconds(cases.decided_at));
+    words += fmt::format("; the run ended before the deadline of {:g} s", seconds(cases.decided_at));
   return words;
 }
 

@@ -69,6 +69,12 @@ class Deadlines(CliTest):
                 later = self.simulate(checker, instance(checker), faults=[CUT], stop_at=stop_at)
                 self.assertEqual("violated", later["checks"][0]["state"])
 
+    def test_no_stop_at_is_named_if_none_would_decide(self):
+        for checker in ("auction_progress", "completion"):
+            agents = instance(checker, deadline="2s")
+            check = self.simulate(checker, agents, faults=[CUT], stop_at="12s", checks=[checker])["checks"][0]
+            self.assertEqual(("vacuous", False), (check["state"], "stop_at" in check["detail"]))
+
     def test_expiry_is_no_service(self):
         for others in ([], instance("completion", "busy_", 20)):
             check = self.simulate("completion", instance("completion", deadline="2s") + others, faults=[CUT])["checks"][0]

@@ -24,12 +24,16 @@ class User(conclave.Agent):
                  "set_full": [(lambda: history.add(1),), (lambda: history.read_set(final=True), [1])],
                  "counter": [(lambda: history.add(1),), (lambda: history.read_counter(final=True), 1)],
                  "unique_ids": [(history.generate, 1), (history.generate, 2)],
-                 "transactions": [(lambda: history.transaction([("append", 1, 1)]), [("append", 1, 1)])],
+                 "transactions": [(lambda: history.transaction([("r", 1, None)]), [("r", 1, None)])],
                  "logs": [(lambda: history.send("x", 1), 0), (history.poll, {"x": [(0, 1)]})]}
         for begin, *result in steps.get(self.check, [(lambda: history.echo(1), 1)]):
             await asyncio.sleep(0.1)
             operation = begin()
             operation.ok(*result) if self.answered else operation.unknown()
+        if self.check == "transactions":
+            history.transaction([("w", 1, 1)]).fail()
+            with history.transaction([("w", 2, 1)]) as blind:
+                blind.ok([("w", 2, 1)])
 '''
 # A run without cases meets these upper bounds, so they depend only on their family.
 UPPER_BOUNDS = {"bounded_buffers", "programs", "reorganisations", "supervision"}
@@ -113,6 +117,10 @@ class Catalogue(EvidenceTest):
                 check = self.starved(checker)
                 self.assertFalse(has_tick(check), check)
 
+    def test_an_aborted_transaction_is_an_answer(self):
+        self.assertEqual(1, self.history("transactions")["cases"]["held"])
+        self.expect(OK, self.conclave("run", "scenario.yaml", "--strict"))
+
     def test_a_main_that_never_returns_is_no_evidence(self):
         self.assertTrue(has_tick(self.history("main_returns")))
         check = self.history("main_returns", faults=[{"behaviour": "crash", "agents": "user", "at": "50ms"}])
@@ -177,6 +185,14 @@ class Restarts(EvidenceTest):
         for consumer, fault, kind in ((DURABLE, restart, "failed"), ({}, restart, "holds"), (DURABLE, crash, "holds")):
             report = self.stream({"conservation": {"complete": True}}, impatient, consumer, [fault], layers=["exactly_once"])
             self.assertEqual(kind, report["checks"][0]["kind"], (consumer, fault))
+
+    def test_failures_alone_are_no_evidence(self):
+        report = self.stream("conservation", {"exactly_once": {"attempts": 2}}, {}, [{"link": "loss", "probability": "100%"}])
+        self.assertEqual(("vacuous", 200), (report["checks"][0]["state"], report["checks"][0]["cases"]["excused"]))
+
+    def test_a_restart_does_not_excuse_what_its_agent_could_not_have_resent(self):
+        faults = [{"link": "loss", "probability": "100%", "from": "505ms", "until": "705ms"}, kill("producer", "5s")]
+        self.assertEqual(20, self.stream("conservation", {}, {}, faults, layers=[])["checks"][0]["cases"]["violated"])
 
     def test_excused_duplicates_are_counted(self):
         report = self.stream("no_duplication", {"workload": {"requests": 600, "every": "2ms"}}, {}, [kill("consumer", "1007ms")])
