@@ -32,7 +32,9 @@ void OperationWork::observe(const Event& event) {
     operations_.start({index(event.agent), begun->process},
                       {.owner = event.agent, .number = ++begun_, .offered = event.time, .started = event.time});
   } else if (const auto* ended = event.record->as<OperationEnded>()) {
-    operations_.end({index(event.agent), ended->process}, event.time, is_completed(*ended));
+    // An abort is an answer. A history without error codes cannot say that a conflict has caused it.
+    const bool is_abort = ended->function == "txn" && ended->end == kFail && ended->problem.empty();
+    operations_.end({index(event.agent), ended->process}, event.time, is_abort || is_completed(*ended));
   }
 }
 
