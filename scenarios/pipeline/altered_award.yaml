@@ -57,5 +57,3 @@ checks:
   - delivery_integrity
   - no_duplication
   - fifo_order
-# The Byzantine agent is a client of the replicas, and may ask for anything. So `validity` cannot fail.
-expect: { warnings: [untested_check] }

@@ -33,9 +33,11 @@ class Validity final : public Checker {
 
   Verdict conclude(const RunEnd&) override {
     std::size_t unknown = 0;
+    bool has_doubt = false;  // a value that is either invented or forged, so that the run shows nothing
     for (const auto& [digest, first] : executed_) {
       if (issued_.contains(digest)) continue;
       unknown++;
+      has_doubt = has_doubt || !first.of_byzantine_client;
       if (exposed_ || first.of_byzantine_client) continue;
       return {false,
               fmt::format("{} executed {} at slot {} at {:.6f} s, which no client had asked for",
@@ -46,7 +48,7 @@ class Validity final : public Checker {
     if (executions_ == 0) return {true, "nothing was judged: no honest replica has executed anything", executions_};
     std::string detail = fmt::format("{} executions, {} distinct requests issued", executions_, issued_.size());
     if (unknown > 0) detail += fmt::format("; {} values executed can only be a faulty client's", unknown);
-    const std::uint64_t excused = exposed_ ? executions_ : of_byzantine_clients_;
+    const std::uint64_t excused = has_doubt ? executions_ : of_byzantine_clients_;
     return with_cases({true, std::move(detail), executions_}, {.held = executions_ - excused, .excused = excused});
   }
 
@@ -90,7 +92,8 @@ const bool registered = CheckerCatalog::add<Validity>(
     {.name = "validity",
      .family = "consensus",
      .summary = "every executed request was issued by a client",
-     .about = "A case is an execution. It is excused if a Byzantine client can have asked for it.",
+     .about = "A case is an execution. Those for a Byzantine client are excused, and all are if it may have forged a "
+              "value that was executed in another client's name.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace
