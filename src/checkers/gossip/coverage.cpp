@@ -101,7 +101,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
         end.at, [&](const Entry& entry, Time offered) { judge(entry, offered, end); },
         [&](const WorkUnit& message) { judge_unpublished(message, end.at); });
     tally_.add_excused(before_healing_ + lost_with_origin_);
-    tally_.look_for_stop(end.at);
+    if (!has_copies_in_transit_) tally_.look_for_stop(end.at);
     return with_cases(worded_verdict(), tally_.cases());
   }
 
@@ -227,6 +227,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
                          (!spreading.in_transit || coverage.down > 0);
     if (!holds && due > end.at && !stopped) {
       too_late_++;
+      has_copies_in_transit_ = has_copies_in_transit_ || (spreading.in_transit && coverage.down == 0);
       return tally_.add_broadcast(offered, received, due, end.at);
     }
     down_ += coverage.caught_up + excuses.down;
@@ -363,6 +364,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
   GossipActivity activity_;
   CutsView cuts_;
   BroadcastTally tally_;
+  bool has_copies_in_transit_ = false;  ///< of an undecided message, so the peers still serve
   TimesByAgent lost_at_;  ///< drops by loss, at the receiver
   std::uint64_t judged_ = 0;
   std::uint64_t before_healing_ = 0;

@@ -111,8 +111,8 @@ class CausalOrder(ScaleTest):
     def test_it_checks_three_thousand_agents(self):
         report = self.simulate({"platform": star(3000), "stop_at": "1s", "checks": ["causal_order"],
                                 "agents": [{"group": "peer", "count": 3000, "stack": ["exactly_once", "causal", "traffic"],
-                                            "traffic": {"pattern": "random"}, "workload": {"requests": 1}}]})
-        self.assertEqual(3000, report["checks"][0]["judged"])
+                                            "traffic": {"pattern": "random"}, "workload": {"requests": 3}}]})
+        self.assertEqual(9000, report["checks"][0]["judged"])
 
 
 class Thousand(ScaleTest):
