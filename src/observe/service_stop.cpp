@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <chrono>
 #include <queue>
+#include <set>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -37,36 +39,72 @@ class RecentLatencies {
   std::priority_queue<EndAndLatency, std::vector<EndAndLatency>, std::greater<>> latest_;
 };
 
+bool is_shed_unit(const WorkUnit& unit) {
+  return unit.state == WorkState::expired || unit.state == WorkState::refused;
+}
+
 struct ServiceHistory {
   Time first_offer = kNever;
   Time last_completion = kStartOfRun;
+  Time last_served_offer = kStartOfRun;  ///< the latest offer among the completed units
+  Time busy_until = kStartOfRun;         ///< the latest end of a unit that had started
   Duration worst_latency{};
   std::uint64_t completed = 0;
-  std::uint64_t unserved = 0;
+  std::uint64_t shed = 0;
+
+  void add(const WorkUnit& unit) {
+    first_offer = std::min(first_offer, unit.offered);
+    if (is_shed_unit(unit)) shed += unit.count;
+    if (unit.started != kNever && unit.ended != kNever) busy_until = std::max(busy_until, unit.ended);
+    if (unit.state != WorkState::completed) return;
+    completed += unit.count;
+    last_completion = std::max(last_completion, unit.ended);
+    last_served_offer = std::max(last_served_offer, unit.offered);
+    worst_latency = std::max(worst_latency, unit.ended - unit.offered);
+  }
+
+  /// An open unit that a later one has overtaken is lost or large. One that a busy system has shed shows an overload.
+  bool explains(const WorkUnit& unserved) const {
+    return completed > 0 && unserved.offered < (is_shed_unit(unserved) ? busy_until : last_served_offer);
+  }
 };
 
-/// Fewer units can be unusually large, or wait for the retry of one lost message.
-constexpr std::uint64_t kSeveralUnserved = 3;
+/// Fewer requests can be unusually large, or wait for the retry of one lost message.
+constexpr std::size_t kSeveralUnserved = 3;
 
-/// An overloaded system sheds some units between any two completions, and so also after the last.
-bool sheds_more_than_before(const ServiceStop& stop, const ServiceHistory& history) {
-  constexpr std::uint64_t kMargin = 8;
-  const std::uint64_t shed_before = history.unserved - stop.open - stop.shed;
-  return stop.open + stop.shed > kMargin * shed_before / history.completed;
-}
+/// The final period in which work waited and none completed.
+struct FinalSilence {
+  ServiceStop stop{.since = kNever};
+  Time until = kStartOfRun;
+  bool any_started = false;
+  /// Up to kSeveralUnserved. The parts of one request, such as the tasks of a job, count once.
+  std::set<std::tuple<AgentId, std::uint64_t, Time>> requests{};
 
-/// Work waited without a completion from `stop.since` to `until`.
-bool is_unusual_silence(const ServiceStop& stop, Time until, const ServiceHistory& history,
-                        const DurationSummary& recent) {
-  const Duration silence = until - stop.since, period = until - history.first_offer;
-  // Under loss, a system that has recovered from such a silence before may only be waiting for its next retry.
-  constexpr Duration kUsualRetry = std::chrono::seconds(1);
-  const bool is_long = silence > std::max(period / 20, std::min(history.worst_latency, kUsualRetry));
-  const bool is_unprecedented = silence / 4 > history.worst_latency;
-  if (stop.open + stop.shed < kSeveralUnserved) return stop.open > 0 && silence > period / 4 && is_unprecedented;
+  void add(const WorkUnit& unit, Time last_completion, Time end) {
+    (unit.state == WorkState::open ? stop.open : stop.shed) += unit.count;
+    stop.since = std::min(stop.since, std::max(unit.offered, last_completion));
+    until = std::max(until, std::min(unit.ended, end));
+    any_started = any_started || unit.started != kNever;
+    if (!has_several()) requests.emplace(unit.owner, unit.number, unit.offered);
+  }
+  bool has_several() const { return requests.size() == kSeveralUnserved; }
+};
+
+bool is_unusual_silence(const FinalSilence& silence, const ServiceHistory& history, const DurationSummary& recent) {
+  // A retry, a large message or a slower link can cause a shorter silence, however fast the system was before.
+  constexpr Duration kSilenceLeast = std::chrono::seconds(1);
+  // An overloaded system sheds some units between any two completions, and so also after the last.
+  constexpr std::uint64_t kShedMargin = 8;
+  const ServiceStop& stop = silence.stop;
+  const Duration length = silence.until - stop.since;
+  if (length <= kSilenceLeast) return false;
+  if (stop.open == 0 && silence.requests.size() == 1) return false;
+  if (stop.open > 0 && stop.open + stop.shed <= kShedMargin * (history.shed - stop.shed) / history.completed)
+    return false;
+  const bool is_much_of_run = length > (silence.until - history.first_offer) / 4;
+  if (!silence.has_several()) return is_much_of_run && length / 4 > history.worst_latency;
   // In a short run, the recent latencies include those of the system's start.
-  return is_unprecedented || (is_long && silence / 4 > recent.max) ||
-         (silence > period / 4 && silence / 2 > recent.p50);
+  return length / 4 > recent.max || (is_much_of_run && length / 2 > recent.p50);
 }
 
 }  // namespace
@@ -74,37 +112,27 @@ bool is_unusual_silence(const ServiceStop& stop, Time until, const ServiceHistor
 std::optional<ServiceStop> service_stop(const WorkAccount& account, Time end,
                                         const std::function<bool(const WorkUnit&)>& is_excused) {
   const auto is_unserved = [&](const WorkUnit& unit) {
-    const bool is_shed = unit.state == WorkState::expired || unit.state == WorkState::refused;
-    return (is_shed || unit.state == WorkState::open) && !unit.deferred && !(is_excused && is_excused(unit));
+    return (is_shed_unit(unit) || unit.state == WorkState::open) && !unit.deferred && !(is_excused && is_excused(unit));
   };
   ServiceHistory history;
+  bool has_unserved = false;
   account.each(end, [&](const WorkUnit& unit) {
-    history.first_offer = std::min(history.first_offer, unit.offered);
-    if (is_unserved(unit)) history.unserved += unit.count;
-    if (unit.state != WorkState::completed) return;
-    history.completed += unit.count;
-    history.last_completion = std::max(history.last_completion, unit.ended);
-    history.worst_latency = std::max(history.worst_latency, unit.ended - unit.offered);
+    history.add(unit);
+    has_unserved = has_unserved || is_unserved(unit);
   });
-  if (history.unserved == 0) return std::nullopt;
+  if (!has_unserved) return std::nullopt;
 
-  ServiceStop stop{.since = kNever};
-  Time until = kStartOfRun;
-  bool all_started = true;
+  FinalSilence silence;
   RecentLatencies recent(history.completed);
   account.each(end, [&](const WorkUnit& unit) {
     if (unit.state == WorkState::completed) recent.add(unit);
-    if (!is_unserved(unit) || unit.ended < history.last_completion) return;
-    (unit.state == WorkState::open ? stop.open : stop.shed) += unit.count;
-    stop.since = std::min(stop.since, std::max(unit.offered, history.last_completion));
-    until = std::max(until, std::min(unit.ended, end));
-    all_started = all_started && unit.started != kNever;
+    if (is_unserved(unit) && !history.explains(unit)) silence.add(unit, history.last_completion, end);
   });
-  if (stop.since == kNever) return std::nullopt;
-  const bool has_stopped = history.completed == 0 ? stop.open > 0 || stop.shed >= kSeveralUnserved || !all_started
-                                                  : sheds_more_than_before(stop, history) &&
-                                                        is_unusual_silence(stop, until, history, recent.take_summary());
-  return has_stopped ? std::optional(stop) : std::nullopt;
+  if (silence.requests.empty()) return std::nullopt;
+  const bool has_stopped = history.completed == 0
+                               ? silence.stop.open > 0 || silence.has_several() || !silence.any_started
+                               : is_unusual_silence(silence, history, recent.take_summary());
+  return has_stopped ? std::optional(silence.stop) : std::nullopt;
 }
 
 }  // namespace conclave

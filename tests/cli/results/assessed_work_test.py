@@ -67,6 +67,17 @@ class AssessedWork(CliTest):
         self.assertGreater(overloaded["work"]["jobs"]["refused"], 40)
         self.assertEqual([], overloaded["warnings"])
 
+    def test_a_stop_takes_a_second_however_long_the_run_is(self):
+        for halt, code in (("96s", CHECK_FAILED), ("99.4s", OK)):
+            self.result(shard("west", 5, "100s"), crash("west[0]", "3s"), crash("west[1]", halt), stop_at="100s",
+                        checks=["progress"], code=code)
+
+    def test_expired_jobs_show_a_stop_only_if_nobody_worked_on_them(self):
+        large = {**team("west", 1, "5Gf", deadline="1s")[1], "group": "large"}
+        for jobs, faults, code in ((1, [], OK), (3, [], OK), (2, [crash("west", "21s")], CHECK_FAILED)):
+            large["workload"] = {"requests": jobs, "every": "10s", "start": "22s"}
+            self.result(team("west", 1) + [large], *faults, stop_at="50s", checks=["completion"], strict=True, code=code)
+
     def test_a_saturated_instance_is_named_with_its_own_bottleneck(self):
         west = team("west", 1.5, "900Mf")
         alone = self.result(west, stop_at="60s")["work_timing"]["jobs"]
