@@ -75,12 +75,16 @@ bool slows_beyond(const BehaviourCatalog::Chosen& behaviour, Time end) {
          behaviour.window.from + ParamType<Duration>::read(*by, none).value_or(Duration()) > end;
 }
 
+std::string due_after_end(Time due, Time end) {
+  return fmt::format("it was due at {}, and the run ended at {}", rounded(due - kStartOfRun),
+                     rounded(end - kStartOfRun));
+}
+
 }  // namespace
 
 Advisory never_began_warning(std::string_view option, std::string_view what, Time due, Time end) {
   return {"never_began",
-          fmt::format("{} never began: it was due at {}, and the run ended at {}", what, rounded(due - kStartOfRun),
-                      rounded(end - kStartOfRun)),
+          fmt::format("{} never began: {}", what, due_after_end(due, end)),
           {{"option", option}, {"due_ns", due}, {"end_ns", end}}};
 }
 
@@ -164,6 +168,7 @@ Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult&
   const auto earlier = std::span(scenario_.faults).first(whole.position);
   if (fault.leader_only && !result.leaders_found.at(std::ranges::count_if(earlier, &BehaviourFault::leader_only)))
     why = "there was no leader at " + rounded(fault.behaviour.window.from - kStartOfRun);
+  if (const Time due = whole.first.window.from; due > result.end.at) why = due_after_end(due, result.end.at);
   const std::string& selection = whole.name.empty() ? fault.written : whole.name;
   const std::string finding = slows_beyond(fault.behaviour, result.end.at)
                                   ? "outlasts the run: an agent that it slows is stalled until the end; lower `by`"
@@ -178,12 +183,13 @@ Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult
   std::vector<std::string> kinds;
   kinds.reserve(fault.kinds.size());
   for (const RecordType* kind : fault.kinds) kinds.emplace_back(kind->name);
-  return {
-      kIdleLinkFault,
-      fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
-                  fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
-                  reason(kinds, result.metrics.sent_by_kind.by_name(), "it selected no message while it was active")),
-      {{"link", fault.rule.name}, {"line", fault.line}}};
+  return {kIdleLinkFault,
+          fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
+                      fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
+                      fault.from > result.end.at ? due_after_end(fault.from, result.end.at)
+                                                 : reason(kinds, result.metrics.sent_by_kind.by_name(),
+                                                          "it selected no message while it was active")),
+          {{"link", fault.rule.name}, {"line", fault.line}}};
 }
 
 std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {

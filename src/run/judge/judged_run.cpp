@@ -192,13 +192,14 @@ void add_outcomes(const NamedOutcomes& outcomes, Output* file, Report& report) {
          InstanceOutcomes::is_summed(name, report) ? SummaryFigures() : outcome->summary_figures(end)});
 }
 
-/// Those of the scenario, its options, the engine, the placement and the plan. Requires the report's result.
+/// Those of the scenario, its options, the engine, the placement and the faults. Requires the report's result.
 void add_setup_advisories(const Scenario& scenario, const Run& run, const FaultCoverage& strikes, Report& report) {
   report.warnings.insert(report.warnings.begin(), run.option_warnings().begin(), run.option_warnings().end());
   report.warnings.insert(report.warnings.begin(), scenario.warnings.begin(), scenario.warnings.end());
   for (const auto* notes : {&scenario.notes, &run.option_notes(), &std::as_const(report.result.notes)})
     report.notes.insert(report.notes.end(), notes->begin(), notes->end());
-  compare_plan_with_run(strikes, run.estimate(), report);
+  add_advisories({.warnings = strikes.missed(report.result)}, report);
+  report.injected_faults = strikes.injected(report.result);
   add_group_zones(run.placement(), report);
   add_advisories({.notes = strikes.idle_samples(report.result)}, report);
   add_advisories(strikes.unknown_phases(), report);
@@ -307,6 +308,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
     report.disk = disks->conclude(facts, report.result.last_event, end, ledger.open_periods(), report.result.metrics);
   if (scenario.over_time) report.over_time = ledger.series_value(*scenario.over_time);
   if (files.work_table) write_work_table(ledger, roster, *files.work_table);
+  compare_plan_with_run(ledger, run.estimate(), report);
   summarise_work(ledger, observed, assessed, faults, report);
   for (const EventWork* source : event_work)
     if (!end.interrupted) add_advisories({.warnings = source->warnings()}, report);

@@ -4,14 +4,17 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core/geography.hpp"
 #include "core/member_plan.hpp"
 #include "core/offers.hpp"
 #include "core/units.hpp"
 #include "observe/served_work.hpp"
+#include "run/judge/fault_coverage.hpp"
 #include "scenario/workload/rate_profile.hpp"
 #include "scenario/workload/section.hpp"
 
@@ -25,6 +28,8 @@ struct WorkloadReach {
   std::uint64_t left = 0;
   Time next = kNever;  ///< of the first that is left
   bool is_estimate = false;
+  std::uint64_t at_end = 0;  ///< of the offered ones, at the last instant
+  bool is_closed_loop = false;
 };
 
 WorkloadReach workload_reach(const WorkloadSection& workload, AgentRange agents, const NetworkEstimate& estimate,
@@ -34,6 +39,7 @@ WorkloadReach workload_reach(const WorkloadSection& workload, AgentRange agents,
     const OfferSchedule schedule = offer_schedule(estimate, id);
     const std::uint64_t offered = schedule.before(end + Duration(1));
     reach.offered += offered;
+    reach.at_end += offered - schedule.before(end);
     if (offered >= schedule.requests) continue;
     reach.left += schedule.requests - offered;
     reach.next = std::min(reach.next, schedule.at(offered + 1));
@@ -43,7 +49,7 @@ WorkloadReach workload_reach(const WorkloadSection& workload, AgentRange agents,
   const std::uint64_t by_count =
       workload.requests_max ? *workload.requests_max * agents.count - reach.offered : UINT64_MAX;
   if (!workload.duration) reach.left = by_count;
-  if (!workload.duration || reach.left == 0) return reach;
+  if (!workload.duration || reach.left + reach.at_end == 0) return reach;
   const RateProfile profile(workload.profile);
   const auto mean_within = [&](Duration time) {
     return profile.nominal_at(static_cast<double>(std::max(time, Duration::zero()).count())) * agents.count /
@@ -57,6 +63,31 @@ WorkloadReach workload_reach(const WorkloadSection& workload, AgentRange agents,
   return reach;
 }
 
+/// By agent, the consensus requests in the ledger; empty if it has none.
+std::vector<std::uint64_t> requests_by_owner(const WorkLedger& ledger, const Roster& roster) {
+  const auto entry = std::ranges::find(ledger.entries(), kRequestsWork, &WorkLedger::Entry::name);
+  if (entry == ledger.entries().end()) return {};
+  std::vector<std::uint64_t> counts(roster.size());
+  entry->account->each_listed(ledger.end(), [&](const WorkUnit& unit) {
+    if (unit.owner != kNobody) counts[index(unit.owner)] += unit.count;
+  });
+  return counts;
+}
+
+/// A closed loop offers a request only when it gets to it, so the ledger has fewer than the schedule.
+void apply_closed_loop(const Group& group, const Roster& roster, std::span<const std::uint64_t> requests,
+                       WorkloadReach& reach) {
+  if (requests.empty() || served_by(group) != kRequestsWork) return;
+  if (!find_component(ProtocolKind::kName, group.protocol)->built_in) return;  // it may bundle or skip requests
+  std::uint64_t listed = 0;
+  for (const AgentId id : group.agents) {
+    if (!roster.truthful(id)) return;
+    listed += requests[index(id)];
+  }
+  reach.is_closed_loop = listed + reach.at_end < reach.offered;
+  if (reach.is_closed_loop) reach.left += std::exchange(reach.offered, listed) - listed;
+}
+
 void warn_never_began(const std::string& option, std::string_view what, Time due, Report& report) {
   report.warnings.push_back(never_began_warning(option, what, due, report.result.end.at));
 }
@@ -64,13 +95,15 @@ void warn_never_began(const std::string& option, std::string_view what, Time due
 void compare_workload(const Group& group, const WorkloadReach& reach, Report& report) {
   if (reach.left == 0) return;
   report.never_offered[std::string(served_by(group))] += reach.left;
-  if (reach.offered == 0)
+  if (reach.offered == 0 && !reach.is_closed_loop)
     return warn_never_began(fmt::format("agents.{}.workload", group.name),
                             fmt::format("the workload of `{}`", group.name), reach.next, report);
   const Duration end = report.result.end.at - kStartOfRun;
+  const std::string which = reach.is_closed_loop            ? "that its closed loop did not reach"
+                            : end < report.scenario.stop_at ? "after the end at " + rounded(end)
+                                                            : "after `stop_at`";
   report.notes.push_back({"shortened_workload",
-                          fmt::format("`{}`: requests after {} are not offered: {}{} of {}", group.name,
-                                      end < report.scenario.stop_at ? "the end at " + rounded(end) : "`stop_at`",
+                          fmt::format("`{}`: requests {} are not offered: {}{} of {}", group.name, which,
                                       reach.is_estimate ? "about " : "", reach.left, reach.offered + reach.left),
                           {{"group", group.name}, {"offered", reach.offered}, {"never_offered", reach.left}}});
 }
@@ -102,16 +135,18 @@ void compare_tracks(const Group& group, const GroupPlaces& places, Report& repor
 
 }  // namespace
 
-void compare_plan_with_run(const FaultCoverage& faults, const NetworkEstimate& estimate, Report& report) {
-  for (Advisory& warning : faults.missed(report.result)) report.warnings.push_back(std::move(warning));
-  report.injected_faults = faults.injected(report.result);
+void compare_plan_with_run(const WorkLedger& ledger, const NetworkEstimate& estimate, Report& report) {
   if (report.result.end.interrupted) return;
   const Roster& roster = report.scenario.roster;
+  const std::vector<std::uint64_t> requests = requests_by_owner(ledger, roster);
   for (std::size_t i = 0; i < roster.groups().size(); i++) {
     const Group& group = roster.groups()[i];
     if (group.agents.count == 0) continue;
-    if (const auto& workload = report.scenario.groups[i].workload)
-      compare_workload(group, workload_reach(*workload, group.agents, estimate, report.result.end.at), report);
+    if (const auto& workload = report.scenario.groups[i].workload) {
+      WorkloadReach reach = workload_reach(*workload, group.agents, estimate, report.result.end.at);
+      apply_closed_loop(group, roster, requests, reach);
+      compare_workload(group, reach, report);
+    }
     if (group.plan) compare_changes(group, *group.plan, report);
     if (const GroupPlaces* places = places_of(roster, group.agents.first)) compare_tracks(group, *places, report);
   }

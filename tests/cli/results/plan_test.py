@@ -38,7 +38,8 @@ class Plan(CliTest):
     def test_offered_and_never_offered_requests_add_up_to_those_of_a_longer_run(self):
         self.write("rows.csv", "time_s\n1\n2\n11\n12\n13\n")
         for workload in ({"requests": 20, "every": "1s"}, {"requests": 20, "every": "1s", "arrivals": "poisson"},
-                         {"rate": 3, "duration": "20s"}, {"replay": "rows.csv"}):
+                         {"rate": 4, "duration": "20s"}, {"every": "1s", "arrivals": "periodic", "duration": "20s"},
+                         {"replay": "rows.csv"}):
             with self.subTest(workload):
                 whole, cut = (self.result(service(workload, 3), stop_at=end, strict=True) for end in ("60s", "10s"))
                 planned, offered = (report["work"]["requests"]["offered"] for report in (whole, cut))
@@ -56,6 +57,16 @@ class Plan(CliTest):
         self.write("ender.py", ENDER)
         self.assertEqual([("agents.replica.changes[0]", 9)],
                          self.never_began(agents + [{"group": "ender", "count": 1, "stack": ["ender"]}], python=["ender.py"]))
+
+    def test_a_closed_loop_reports_the_requests_that_it_did_not_reach(self):
+        report = self.result(service({"requests": 1000, "every": "1ns"}), stop_at="100ms", strict=True)
+        [note] = found(report, "note", "shortened_workload")
+        self.assertEqual(1000, report["work"]["requests"]["offered"] + note["never_offered"])
+
+    def test_a_fault_after_a_stated_end_gives_that_reason(self):
+        faults = [{"behaviour": "crash", "agents": "replica[0]", "at": "8s"}, {"link": "loss", "probability": "9%", "at": "8s"}]
+        report = self.result(service({"requests": 2}), faults=faults, stop_after_work="1s")
+        self.assertEqual(2, "".join(report["warnings"]).count("never triggered: it was due at 8 s"))
 
     def test_a_track_that_never_begins_is_a_warning(self):
         cars = [{"group": "car", "count": 1, "stack": ["flood", "gossip_peer"], "places": {"file": "track.csv"}}]
