@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/group_stack.hpp"
 #include "core/join_text.hpp"
 #include "core/params.hpp"
 #include "core/units.hpp"
@@ -98,7 +99,7 @@ JobProgress::Deadlines JobProgress::deadlines(Time end, TimeWindow period) const
   for (const auto& [id, job] : jobs_) {
     if (!job.deadline) continue;
     const WorkUnit& unit = work_->job(id);
-    const Time due = unit.event.time + *job.deadline;
+    const Time due = unit.offered + *job.deadline;
     if (unit.state == WorkState::open && due > end && !lost_by_owner(unit, timeline(), end)) continue;
     if (unit.state == WorkState::cancelled && unit.ended <= due) continue;
     all.jobs++;
@@ -106,11 +107,13 @@ JobProgress::Deadlines JobProgress::deadlines(Time end, TimeWindow period) const
     all.met++;
     all.met_in_period += period.from <= unit.ended && unit.ended <= period.until;
   }
-  // A job that its owner has lost before submitting it has failed, so it misses the deadline that it would have got.
+  // A job that was never submitted misses the deadline that it would have got, once it is lost or overdue.
   work_->each_unsubmitted(end, [&](const WorkUnit& unit) {
     const Group& owners = roster_.group_of(unit.owner);
     const Value* options = estimate_.options(owners.name, owners.protocol);
-    if (options && options->find("deadline") && lost_by_owner(unit, timeline(), end)) all.jobs += unit.count;
+    const std::optional<Duration> within = option_in<Duration>(options, "deadline");
+    if (within && (lost_by_owner(unit, timeline(), end) || (!unit.deferred && unit.offered + *within <= end)))
+      all.jobs += unit.count;
   });
   return all;
 }
