@@ -17,8 +17,10 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/clock.hpp"
 #include "core/group_stack.hpp"
 #include "core/offered_tokens.hpp"
+#include "core/offers.hpp"
 #include "protocols/hierarchy/election_messages.hpp"
 #include "protocols/hierarchy/job_advice.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
@@ -66,7 +68,7 @@ class JobOwner final : public Protocol {
                    "share of each of these owners relative to others, under the members' `job_order: fair_share`; 1 by "
                    "default",
                    {.least = Factor::of(0.001), .most = Factor::of(1000)})
-              .add("deadline", &Options::deadline, "time from a job's submission in which it should complete",
+              .add("deadline", &Options::deadline, "time from a job's offer in which it should complete",
                    {.least = std::chrono::nanoseconds(1)})
               .add("expire", &Options::expire,
                    "stop a job at its deadline; if false, the results only count it as late")
@@ -85,6 +87,7 @@ class JobOwner final : public Protocol {
       : retry_(options.retry),
         pace_(options.pace),
         deadline_(options.deadline),
+        offers_(offer_schedule(deployment.estimate, deployment.self)),
         expire_(options.expire),
         cancel_after_(options.cancel_after),
         cancel_share_(options.cancel_share),
@@ -204,7 +207,11 @@ class JobOwner final : public Protocol {
     PlannedStop first{kNever, {}};
     if (cancel_after_ && cancel_share_.hits(cancel_draws_.at(id & UINT32_MAX)))
       first = {view.now + *cancel_after_, JobStopped::kCancelled};
-    if (deadline_ && expire_ && view.now + *deadline_ < first.at) first = {view.now + *deadline_, JobStopped::kExpired};
+    if (deadline_ && expire_) {
+      const Duration waited = true_time(view) - offers_.counts_from(id & UINT32_MAX, true_time(view));
+      const Time due = view.now + std::max(*deadline_ - waited, Duration::zero());
+      if (due < first.at) first = {due, JobStopped::kExpired};
+    }
     if (first.at == kNever) return;
     stops_[id] = first;
     out.set_timer({.name = kStop, .id = id}, first.at - view.now);
@@ -303,6 +310,7 @@ class JobOwner final : public Protocol {
   const Duration retry_;
   const bool pace_;
   const std::optional<Duration> deadline_;
+  const OfferSchedule offers_;
   const bool expire_;
   const std::optional<Duration> cancel_after_;
   const Probability cancel_share_;

@@ -147,6 +147,14 @@ class JobsTest(AllocationTest):
         text = " ".join(self.conclave("run", self.write("a.yaml", json.dumps(document))).stdout.split())
         self.assertRegex(text, r"waste: 4 executions for stopped jobs \(7\.\d+ s\)")
 
+    def test_a_deadline_begins_at_the_offer(self):
+        pause = {"behaviour": "pause", "agents": "owner", "at": "500ms", "until": "2500ms"}
+        for expire in (False, True):
+            document = hierarchy(2, {"tasks": 1, "work": "1Gf"}, owner={"deadline": "2s", "expire": expire}, faults=[pause],
+                                 workload={"requests": 2, "start": "1s", "every": "5s"})
+            outcome = self.run_document(document)["outcome"]["hierarchy"]
+            self.assertEqual((0.5, 2 - expire), (outcome["deadlines"]["met_share"], outcome["job_ends"]["completed"]))
+
     def test_a_deadline_without_expiry_only_counts(self):
         stream = {"requests": 10, "every": "500ms", "start": "1s"}
         outcomes = [self.run_document(hierarchy(2, {"tasks": 1, "work": "1Gf"}, owner={"deadline": "2.2s", "expire": expire},
