@@ -22,6 +22,7 @@ std::vector<Time> generated_times(const WorkloadSection& workload, const RatePro
   const bool staggered = workload.phase == ArrivalPhase::staggered;
   const bool poisson = workload.arrivals == ArrivalPattern::poisson;
   const double interval = arrival_interval(workload);
+  const double gap = static_cast<double>(workload.every.count()) / agents;
   const double phase = workload.phase == ArrivalPhase::random ? unit_interval(draws.at(0)) : 0;
   const auto end = static_cast<double>(workload.duration.value_or(2 * kLongestDuration).count());
   const std::uint64_t requests = workload.requests_max.value_or(UINT64_MAX);
@@ -29,12 +30,12 @@ std::vector<Time> generated_times(const WorkloadSection& workload, const RatePro
   double intervals = 0;
   for (std::uint64_t arrival = 0; times.size() < requests && (times.empty() || times.back() < stop_at); arrival++) {
     intervals = poisson ? intervals + draw_exponential(draws.at(arrival)) : phase + static_cast<double>(arrival);
-    const double nominal =
-        staggered ? static_cast<double>(arrival * agents + rank) * (interval / agents) : intervals * interval;
+    const std::uint64_t together = std::min<std::uint64_t>(workload.burst.value_or(1), requests - times.size());
+    const auto earlier_in_stream = static_cast<double>(times.size() * agents + rank * together);
+    const double nominal = staggered ? earlier_in_stream * gap : intervals * interval;
     const double elapsed = std::round(profile.time_of(nominal));
     if (elapsed >= end) break;
     const Time time(workload.start + Duration(static_cast<std::int64_t>(elapsed)));
-    const std::uint64_t together = std::min<std::uint64_t>(workload.burst.value_or(1), requests - times.size());
     times.insert(times.end(), together, times.empty() ? time : std::max(time, times.back()));
   }
   return times;

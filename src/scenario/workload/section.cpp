@@ -118,6 +118,20 @@ bool has_default_sessions(const Value& entry, const GroupSection& group) {
   return !sessions || !sessions->is_scalar();
 }
 
+/// The gap of a periodic stream in whole nanoseconds. Its rounding must not change the number of requests, so
+/// `duration` moves by the accumulated error if it would. A profile's steps cannot move, so its gap is rounded up.
+double fit_gap_and_duration(WorkloadSection& workload, double per_second) {
+  constexpr double kCountTolerance = 1e-6;
+  const double exact = 1e9 / per_second, gap = std::round(exact);
+  if (!workload.duration || gap < 1) return gap;
+  const double nominal = RateProfile(workload.profile).nominal_at(static_cast<double>(workload.duration->count()));
+  const double requests = std::max(std::ceil(nominal / exact - kCountTolerance), 1.0);
+  if (gap == exact || std::ceil(nominal / gap) == requests) return gap;
+  if (workload.profile) return std::ceil(exact);
+  workload.duration = Duration(std::llround(std::min(requests * gap, static_cast<double>(kLongestDuration.count()))));
+  return gap;
+}
+
 /// Sets `every` from `rate`. An override or an including file may replace one of the two keys by the other.
 /// A rate is an offered load, so for a client with `default_sessions` it is an open loop, as if `arrivals` were given.
 /// A periodic rate is one stream, whose interval is rounded first so that its times do not depend on `agents`.
@@ -133,8 +147,8 @@ void convert_rate(WorkloadSection& workload, const Value& written, std::uint32_t
   if (every && precedence(every) > precedence(rate)) return;
   const bool one_stream = workload.arrivals != ArrivalPattern::poisson &&
                           workload.phase.value_or(ArrivalPhase::staggered) == ArrivalPhase::staggered;
-  const double gap_ns = std::round(1e9 / *per_second);
-  const double interval_ns = one_stream && gap_ns >= 1 ? agents * gap_ns : std::round(agents * 1e9 / *per_second);
+  const double gap_ns = one_stream && diagnostics.empty() ? fit_gap_and_duration(workload, *per_second) : 0;
+  const double interval_ns = gap_ns >= 1 ? agents * gap_ns : std::round(agents * 1e9 / *per_second);
   if (interval_ns < 1 || interval_ns > static_cast<double>(kLongestDuration.count()))
     return diagnostics.error(rate->at, fmt::format("the rate `{}` is out of range", rate->text),
                              fmt::format("expected intervals from 1ns to {} for each agent", text(kLongestDuration)));
@@ -462,8 +476,8 @@ void complete_workload(const Value& entry, GroupSection& group, Draft& draft) {
     if (workload.replay) complete_replay(group, *written, draft);
     return;
   }
-  convert_rate(workload, *written, group.count, has_default_sessions(entry, group), draft.diagnostics);
   check_generated(workload, *written, draft.diagnostics);
+  convert_rate(workload, *written, group.count, has_default_sessions(entry, group), draft.diagnostics);
   if (draft.diagnostics.empty()) count_generated(workload, *written, group.count, draft);
 }
 

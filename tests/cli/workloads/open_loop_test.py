@@ -84,6 +84,12 @@ class OpenLoop(WorkloadTest):
         self.assertEqual([[0, 1e9], [0.5e9, 1.5e9]], self.times({"rate": "2/s", "requests": 2}, 2))
         self.expect(OK, self.conclave("diff", "out", "out/scenario.yaml"))
 
+    def test_neither_rounding_nor_a_short_burst_changes_a_rate(self):
+        for keys in ({}, {"profile": [{"for": "1s", "factor": 2}, {"for": "1s", "factor": 0}]}):
+            for count in (1, 3):
+                self.assertEqual(60, sum(map(len, self.times({"rate": "30/s", "duration": "2s", **keys}, count))))
+        self.assertEqual([[0, 0], [2e8, 2e8]], self.times({"rate": "10/s", "requests": 2, "burst": 5}, 2))
+
     def test_fixed_intervals_and_closed_loops_keep_one_session(self):
         for workload, client in (({"requests": 2}, {}), ({"requests": 2, "arrivals": "poisson"}, {"closed_loop": True})):
             self.report(cluster("pbft", workload, client=client), "--no-trace")
