@@ -35,6 +35,7 @@
 #include <numeric>
 
 #include "core/backoff.hpp"
+#include "core/clock.hpp"
 #include "core/estimate.hpp"
 #include "core/offered_tokens.hpp"
 #include "protocols/auction/announcements.hpp"
@@ -57,6 +58,7 @@ Auctioneer::Auctioneer(const Options& options, const Deployment& deployment)
       scoring_(make_by_name<ScoringCatalog>(terms_.scoring)),
       measures_(custom_measures(terms_)),
       restarted_(deployment.instance > 0),
+      workload_(offer_schedule(deployment.estimate, deployment.self)),
       bidders_(options.asked(deployment.roster)),
       task_draws_(deployment.seed, "tasks"),
       lots_(Stream(deployment.seed, "auction lots").child(deployment.roster.random_key(deployment.self))),
@@ -200,11 +202,14 @@ void Auctioneer::on_request(const View& view, const WorkWanted* work, Outbox& ou
   }
   requests_++;
   if (!timed && !waiting_->in_use()) return open(view, std::move(tasks), out);
+  // A busy or paused auctioneer takes up a request later than its workload offers it.
+  const Duration waited = work ? Duration::zero() : true_time(view) - workload_.counts_from(requests_, true_time(view));
   for (const AuctionTask& task : tasks) {
     const TaskOptions& plan = options_.plan(task.number);
-    errands_[task.number] = {.task = task,
-                             .due = plan.due ? std::optional(view.now + *plan.due) : std::nullopt,
-                             .call_at = view.now + plan.earliest};
+    errands_[task.number] = {
+        .task = task,
+        .due = plan.due ? std::optional(view.now + std::max(*plan.due - waited, Duration::zero())) : std::nullopt,
+        .call_at = view.now + plan.earliest};
     if (plan.earliest > Duration::zero()) out.set_timer({.name = kCall, .id = task.number}, plan.earliest);
   }
   for (const AuctionTask& task : tasks)

@@ -11,6 +11,7 @@
 
 #include "core/catalog.hpp"
 #include "core/derivation.hpp"
+#include "core/offers.hpp"
 #include "protocols/auction/auction_options.hpp"
 #include "protocols/auction/deadlines.hpp"
 #include "protocols/auction/model_tasks.hpp"
@@ -146,6 +147,7 @@ class Auctioneer final : public Protocol {
   const std::shared_ptr<const ScoringRule> scoring_;
   const CustomMeasures measures_;
   const bool restarted_;                   ///< it replaces an instance that has lost its state
+  const OfferSchedule workload_;
   const std::vector<AgentRange> bidders_;  ///< of all groups that are asked
   const Stream task_draws_;
   const Stream lots_;

@@ -155,6 +155,13 @@ class JobsTest(AllocationTest):
             outcome = self.run_document(document)["outcome"]["hierarchy"]
             self.assertEqual((0.5, 2 - expire), (outcome["deadlines"]["met_share"], outcome["job_ends"]["completed"]))
 
+    def test_a_task_is_due_from_its_offer(self):
+        for until, completed in (("2s", 2), ("4500ms", 1), ("8s", 1)):
+            document = auction({"tasks": [{"operations": "1Gf", "due": "4s"}]}, [{}], {"requests": 2, "start": "1s", "every": "9s"},
+                               faults=[{"behaviour": "pause", "agents": "auctioneer", "at": "500ms", "until": until}])
+            work = self.run_document(document)["work"]["auctioned_tasks"]
+            self.assertEqual((completed, 2 - completed), (work["completed"], work["failed"]))
+
     def test_a_deadline_without_expiry_only_counts(self):
         stream = {"requests": 10, "every": "500ms", "start": "1s"}
         outcomes = [self.run_document(hierarchy(2, {"tasks": 1, "work": "1Gf"}, owner={"deadline": "2.2s", "expire": expire},
