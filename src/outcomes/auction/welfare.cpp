@@ -5,6 +5,7 @@
 
 #include "core/group_stack.hpp"
 #include "words/auction/best_assignment.hpp"
+#include "words/auction/planned_abilities.hpp"
 
 namespace conclave {
 
@@ -14,9 +15,16 @@ std::optional<double> MarketWelfare::Balance::gap() const {
 }
 
 MarketWelfare::MarketWelfare(const RunFacts& facts, const AuctionTaskWork& work) : facts_(facts), work_(work) {
-  for (const Group& group : facts.roster.groups())
+  for (const Group& group : facts.roster.groups()) {
     if (std::optional<TaskPlan> plan = task_plan(facts, group))
       plans_[group.agents.first] = std::make_shared<const TaskPlan>(std::move(*plan));
+    for (std::uint32_t rank = 0; BidderAbility & planned : planned_abilities(facts, group)) {
+      Event declaration{};
+      declaration.agent = group.agents[rank++];
+      declaration.record = share(std::move(planned));
+      on_declared(declaration);
+    }
+  }
 }
 
 void MarketWelfare::observe(const Event& event) {
@@ -168,9 +176,12 @@ const MarketWelfare::Balance& MarketWelfare::total(Time end) const {
   for (auto next = offered.begin(); next != offered.end();) {
     const Key first = *next;
     const std::shared_ptr<const TaskPlan> plan = plan_of(first);
+    // Whether the tasks that a lot has beyond its bidders are called again depends on the run, so a bound counts them.
+    std::uint64_t bidders = 0;
+    for (const AgentRange group : plan->bidders) bidders += group.count;
+    const std::uint64_t size = plan->lot > bidders && offered.size() > plan->lot ? 1 : plan->lot;
     std::vector<std::uint64_t> lot;
-    for (; next != offered.end() && lot.size() < plan->lot && next->first == first.first && plan_of(*next) == plan;
-         ++next)
+    for (; next != offered.end() && lot.size() < size && next->first == first.first && plan_of(*next) == plan; ++next)
       lot.push_back(next->second);
     add_lot(first.first, lot, balance);
   }

@@ -126,7 +126,8 @@ void JobProgress::add_ends(OrderedJson& out, Time warm_up_end, Time end) const {
   OrderedJson& own = out["deadlines"] = {{"jobs", due.jobs},
                                          {"met", due.met},
                                          {"met_share", static_cast<double>(due.met) / static_cast<double>(due.jobs)}};
-  if (period.until > period.from)
+  const bool only_warm_up = warm_up_end > kStartOfRun && jobs().offer_period(end).until <= warm_up_end;
+  if (period.until > period.from && !only_warm_up)
     own["met_per_s"] = static_cast<double>(due.met_in_period) / seconds(period.until - period.from);
 }
 

@@ -30,6 +30,7 @@
 #include "core/assert.hpp"
 #include "core/backoff.hpp"
 #include "core/distribution.hpp"
+#include "core/group_stack.hpp"
 #include "protocols/auction/bidder_options.hpp"
 #include "protocols/auction/commitments.hpp"
 #include "protocols/auction/deadlines.hpp"
@@ -40,6 +41,7 @@
 #include "protocols/auction/timers.hpp"
 #include "words/auction/events.hpp"
 #include "words/auction/messages.hpp"
+#include "words/auction/planned_abilities.hpp"
 #include "words/execution_note.hpp"
 
 namespace conclave {
@@ -58,16 +60,17 @@ class Bidder final : public Protocol {
         deadlines_(deployment.estimate),
         strategy_(make_strategy(options.strategy.chosen, deployment)),
         commitments_(options_.at_once()) {
-    ability_.cost_least = millionths(options_.cost_least);
-    ability_.cost_most = millionths(options_.cost_most);
-    ability_.known = costs_of(options.costs, deployment.group.agents.rank(deployment.self));
-    ability_.place = options_.place;
-    ability_.way_cost = millionths(options_.way_cost);
-    ability_.quality = quality();
-    ability_.performance = static_cast<Millionths>(speed_);
-    if (!options.caller) return;
-    model_.emplace(*options.caller, deployment);
-    ability_.known = {.tasks = {}, .costs = {std::nullopt}};  // it computes nothing
+    ability_ = ability_of(options, deployment.group.agents.rank(deployment.self), draws_, {speed_});
+    if (options.caller) model_.emplace(*options.caller, deployment);
+  }
+
+  static std::vector<BidderAbility> abilities_of(const RunFacts& facts, const Group& group) {
+    std::vector<BidderAbility> all;
+    if (const auto options = stack_options<Options>(facts.estimate, group.name, group.protocol))
+      for (const AgentId id : group.agents)
+        all.push_back(ability_of(*options, group.agents.rank(id), bidder_draws(facts.seed, facts.roster.random_key(id)),
+                                 facts.estimate.of({id, 1}).speed));
+    return all;
   }
 
   static void check(const Options& options, const Deployment& deployment, const Value& written,
@@ -368,9 +371,19 @@ class Bidder final : public Protocol {
     out.send(auctioneer, share(std::move(declined)));
   }
 
-  Millionths quality() const {
-    const std::uint64_t range = options_.quality_most.millionths - options_.quality_least.millionths;
-    return static_cast<Millionths>(options_.quality_least.millionths + draw_below(draws_.child(0).at(0), range));
+  static BidderAbility ability_of(const Options& options, std::uint32_t rank, const Stream& draws, ComputeSpeed host) {
+    const BidderTraits own = options.traits_of(rank);
+    const std::uint64_t range = own.quality_most.millionths - own.quality_least.millionths;
+    BidderAbility ability;
+    ability.cost_least = millionths(own.cost_least);
+    ability.cost_most = millionths(own.cost_most);
+    ability.known = costs_of(options.costs, rank);
+    if (options.caller) ability.known = {.tasks = {}, .costs = {std::nullopt}};  // it computes nothing
+    ability.place = own.place;
+    ability.way_cost = millionths(own.way_cost);
+    ability.quality = static_cast<Millionths>(own.quality_least.millionths + draw_below(draws.child(0).at(0), range));
+    ability.performance = static_cast<Millionths>(own.speed.value_or(host).flops);
+    return ability;
   }
   /// Time that a task takes a core at most.
   Duration work_on(const AuctionTask& task) const {
@@ -738,6 +751,8 @@ class Bidder final : public Protocol {
   std::optional<ModelBidding> model_;
   std::vector<std::uint64_t> left_;  ///< jobs that ended in this step while their conversation was open
 };
+
+const bool abilities_declared = declare_abilities("bidder", &Bidder::abilities_of);
 
 const bool registered = ProtocolCatalog::add<Bidder>(
     {.name = "bidder",

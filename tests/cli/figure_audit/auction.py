@@ -35,6 +35,7 @@ def offered_lots(run, tasks):
         options = run.group(seller)["auctioneer"]
         rows = options["tasks"] if isinstance(options["tasks"], list) else [{}]
         divisible = any("due" in row or row.get("earliest") != rows[0].get("earliest") for row in rows)
+        divisible |= len(run.offers(seller)) > 1 and options["lot"] > tasks[seller, 1]["call"].asked
         size = 1 if divisible or nanoseconds(options.get("busy_wait", "0s")) else options["lot"]
         offered = [(seller, at + 1, tasks.get((seller, at + 1)) or tasks[seller, at % len(rows) + 1], rows[at % len(rows)])
                    for at in range(len(run.offers(seller)) * options["lot"])]

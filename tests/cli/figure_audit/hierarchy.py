@@ -34,9 +34,10 @@ def deadlines(run, units):
     starts = [nanoseconds(each.get("start", "0s")) for each in workloads]
     lengths = [nanoseconds(each["duration"]) if "duration" in each else each["requests"] * nanoseconds(each["every"])
                for each in workloads]
-    start, stop = period(units.values(), run.end, (min(starts), max(map(sum, zip(starts, lengths)))), run.warm_up)
+    offers_end = max(map(sum, zip(starts, lengths)))
+    start, stop = period(units.values(), run.end, (min(starts), offers_end), run.warm_up)
     return {"jobs": counted, "met": len(met), "met_share": len(met) / counted,
-            "met_per_s": sum(start <= time <= stop for time in met) * 1e9 / (stop - start)}
+            "met_per_s": sum(start <= time <= stop for time in met) * 1e9 / (stop - start) if offers_end > run.warm_up else None}
 
 
 def executions(run):

@@ -86,6 +86,16 @@ class Welfare(AuditTest):
             self.assertGreater(outcome["gap"], 0.7)
             self.assertNotIn("optimum", self.summary)
 
+    def test_the_bound_has_bidders_that_never_start(self):
+        for agents, welfare in (("bidder[0]", 2 * 60), ("bidder", 0)):
+            crash = {"behaviour": "crash", "agents": agents, "at": "0s"}
+            outcome = self.run_of(scenario(market({}, 2, "1s", mechanism="first_price"), [crash]))[1]["outcome"]["auction"]
+            self.assertEqual((welfare, 2 * 90), (outcome["welfare"], outcome["optimum"]))
+
+    def test_the_bound_has_all_tasks_of_lots_that_outnumber_the_bidders(self):
+        for faults in ([], [{"link": "loss", "probability": "10%"}]):
+            self.assertEqual(18 * 90, self.outcome("auction", market({}, 3, "1s", mechanism="vcg", lot=6), faults)["optimum"])
+
 
 def team(workload, tasks=1, member=None, **owner):
     return [group("member", 5, "hierarchy_member", hierarchy_member={"heartbeat": "500ms", **(member or {})}),
@@ -103,6 +113,10 @@ class Hierarchy(AuditTest):
         deadlines = self.outcome("hierarchy", agents, over_time={"every": "1s", "after": "5s"})["deadlines"]
         self.assertGreater(deadlines["met"], 0)
         self.assertEqual(0, deadlines["met_per_s"])
+
+    def test_a_batch_within_the_warm_up_has_no_goodput(self):
+        agents = team({"requests": 8, "every": "1ms"}, deadline="10s")
+        self.assertNotIn("met_per_s", self.outcome("hierarchy", agents, over_time={"every": "1s", "after": "2s"})["deadlines"])
 
     def test_a_paused_worker_is_as_busy_as_a_crashed_one(self):
         shares = [self.outcome("hierarchy", team({"requests": 1}, 40), [{"agents": "member[4]", "at": "2500ms", **fault}])
