@@ -14,7 +14,6 @@
 #include "core/component.hpp"
 #include "core/estimate.hpp"
 #include "core/fault_events.hpp"
-#include "core/group_stack.hpp"
 #include "core/outcome.hpp"
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
@@ -28,6 +27,7 @@
 #include "outcomes/hierarchy/job_progress.hpp"
 #include "outcomes/task_executions.hpp"
 #include "outcomes/values.hpp"
+#include "words/hierarchy/cores_note.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
@@ -201,12 +201,14 @@ class HierarchyOutcome final : public Outcome,
                        });
   }
 
-  void annotated(Time at, const Record& note) override { executions_.annotated(at, note); }
+  void annotated(Time at, const Record& note) override {
+    executions_.annotated(at, note);
+    if (const auto* own = note.as<CoresNote>()) cores_[own->member] = own->cores;
+  }
   void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
   void borrow_computations(const Outcome& totals) override {
-    const auto& whole = dynamic_cast<const HierarchyOutcome&>(totals);
-    executions_.borrow_usage(whole.executions_);
-    warm_up_end_ = whole.warm_up_end_;
+    whole_ = &dynamic_cast<const HierarchyOutcome&>(totals);
+    executions_.borrow_usage(whole_->executions_);
   }
   void set_warm_up_end(Time end) override { warm_up_end_ = end; }
 
@@ -219,7 +221,7 @@ class HierarchyOutcome final : public Outcome,
     for (const auto& [id, job] : jobs_)
       if (jobs.size() < listed) jobs.push_back(value_of_job(id, job, totals.busy_by_job[id]));
     put_list(out, "jobs", std::move(jobs), jobs_.size());
-    progress_.add_ends(out, warm_up_end_, end.at);
+    progress_.add_ends(out, whole_->warm_up_end_, end.at);
     if (designed_) out["structure"] = value_of(designed_);
     if (!members_.empty()) {
       const Group& group = roster_.group_of(members_.begin()->first);
@@ -670,10 +672,7 @@ class HierarchyOutcome final : public Outcome,
   }
 
   std::uint32_t usable_cores(AgentId member) const {
-    const Group& group = roster_.group_of(member);
-    const Value* options = estimate_.options(group.name, group.protocol);
-    if (!option_in<bool>(options, "all_cores").value_or(false)) return 1;
-    return option_in<std::uint32_t>(options->find("machine"), "cores").value_or(estimate_.of({member, 1}).host_cores);
+    return whole_->cores_.contains(member) ? whole_->cores_.at(member) : 1;
   }
 
   /// Of all who were there to work, also of those who never had anything to do.
@@ -702,7 +701,9 @@ class HierarchyOutcome final : public Outcome,
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
+  const HierarchyOutcome* whole_ = this;  ///< the outcome of the whole run, which alone is told the next two
   Time warm_up_end_ = kStartOfRun;
+  std::map<AgentId, std::uint32_t> cores_;
   JobProgress progress_;
   TaskExecutions executions_;
   HierarchyWaste waste_;

@@ -127,6 +127,15 @@ class Hierarchy(AuditTest):
         outcome = self.outcome("hierarchy", team({"requests": 1}, 4, {"all_cores": True}), cores=8)
         self.assertAlmostEqual(4 / 32, outcome["load_distribution"]["busy_share"], delta=0.005)
 
+    def test_each_worker_counts_with_the_cores_of_its_own_host(self):
+        hosts = "".join(f'<host id="h{at}" speed="1Gf" core="{cores}"/>' for at, cores in enumerate((1, 1, 1, 2, 4, 1)))
+        routes = "".join(f'<route src="h{a}" dst="h{b}"><link_ctn id="l"/></route>' for a in range(6) for b in range(a))
+        self.write("p.xml", '<?xml version="1.0"?><!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">'
+                   f'<platform version="4.1"><zone id="z" routing="Full">{hosts}'
+                   f'<link id="l" bandwidth="1GBps" latency="100us"/>{routes}</zone></platform>')
+        results = self.run_of(scenario(team({"requests": 1}, 4, {"all_cores": True}), platform={"file": "p.xml"}))[1]
+        self.assertAlmostEqual(4 / 8, results["outcome"]["hierarchy"]["load_distribution"]["busy_share"], delta=0.005)
+
 
 class Delivery(AuditTest):
     def test_each_held_message_has_its_own_wait(self):

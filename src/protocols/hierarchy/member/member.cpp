@@ -44,11 +44,13 @@
 #include <algorithm>
 
 #include "core/group_stack.hpp"
+#include "core/work_control.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/member/idle_messages.hpp"
 #include "protocols/hierarchy/owner_messages.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/model_caller.hpp"
+#include "words/hierarchy/cores_note.hpp"
 
 namespace conclave {
 
@@ -147,6 +149,9 @@ void HierarchyMember::handle(const View& view, const Input& input, Outbox& out) 
 void HierarchyMember::start(const View& view, Outbox& out) {
   out.emit(
       ProfileDeclared{.abilities = profile_.abilities, .capacity = profile_.capacity, .roles_max = profile_.roles_max});
+  if (labour_.cores() > 1)
+    out.emit(WorkControl{.action = WorkControl::Action::annotate,
+                         .note = share(CoresNote{.member = view.self, .cores = labour_.cores()})});
   if (elector(view.self)) {
     office_.note_profile(view.self, profile_);
     out.set_timer({.name = kRegister}, options_.register_for);
