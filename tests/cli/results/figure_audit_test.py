@@ -86,6 +86,16 @@ class Welfare(AuditTest):
             self.assertGreater(outcome["gap"], 0.7)
             self.assertNotIn("optimum", self.summary)
 
+    def test_the_bound_has_bidders_that_never_start(self):
+        for agents, welfare in (("bidder[0]", 2 * 60), ("bidder", 0)):
+            crash = {"behaviour": "crash", "agents": agents, "at": "0s"}
+            outcome = self.run_of(scenario(market({}, 2, "1s", mechanism="first_price"), [crash]))[1]["outcome"]["auction"]
+            self.assertEqual((welfare, 2 * 90), (outcome["welfare"], outcome["optimum"]))
+
+    def test_the_bound_has_all_tasks_of_lots_that_outnumber_the_bidders(self):
+        for faults in ([], [{"link": "loss", "probability": "10%"}]):
+            self.assertEqual(18 * 90, self.outcome("auction", market({}, 3, "1s", mechanism="vcg", lot=6), faults)["optimum"])
+
 
 def team(workload, tasks=1, member=None, **owner):
     return [group("member", 5, "hierarchy_member", hierarchy_member={"heartbeat": "500ms", **(member or {})}),
@@ -104,6 +114,10 @@ class Hierarchy(AuditTest):
         self.assertGreater(deadlines["met"], 0)
         self.assertEqual(0, deadlines["met_per_s"])
 
+    def test_a_batch_within_the_warm_up_has_no_goodput(self):
+        agents = team({"requests": 8, "every": "1ms"}, deadline="10s")
+        self.assertNotIn("met_per_s", self.outcome("hierarchy", agents, over_time={"every": "1s", "after": "2s"})["deadlines"])
+
     def test_a_paused_worker_is_as_busy_as_a_crashed_one(self):
         shares = [self.outcome("hierarchy", team({"requests": 1}, 40), [{"agents": "member[4]", "at": "2500ms", **fault}])
                   ["load_distribution"]["busy_share"] for fault in ({"behaviour": "crash"}, {"behaviour": "pause", "lasts": "20s"})]
@@ -112,6 +126,15 @@ class Hierarchy(AuditTest):
     def test_idle_cores_lower_the_busy_share(self):
         outcome = self.outcome("hierarchy", team({"requests": 1}, 4, {"all_cores": True}), cores=8)
         self.assertAlmostEqual(4 / 32, outcome["load_distribution"]["busy_share"], delta=0.005)
+
+    def test_each_worker_counts_with_the_cores_of_its_own_host(self):
+        hosts = "".join(f'<host id="h{at}" speed="1Gf" core="{cores}"/>' for at, cores in enumerate((1, 1, 1, 2, 4, 1)))
+        routes = "".join(f'<route src="h{a}" dst="h{b}"><link_ctn id="l"/></route>' for a in range(6) for b in range(a))
+        self.write("p.xml", '<?xml version="1.0"?><!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">'
+                   f'<platform version="4.1"><zone id="z" routing="Full">{hosts}'
+                   f'<link id="l" bandwidth="1GBps" latency="100us"/>{routes}</zone></platform>')
+        results = self.run_of(scenario(team({"requests": 1}, 4, {"all_cores": True}), platform={"file": "p.xml"}))[1]
+        self.assertAlmostEqual(4 / 8, results["outcome"]["hierarchy"]["load_distribution"]["busy_share"], delta=0.005)
 
 
 class Delivery(AuditTest):
