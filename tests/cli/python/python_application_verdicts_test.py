@@ -131,6 +131,24 @@ class CaughtErrors(VerdictTest):
         found = json.loads(self.expect(CHECK_FAILED, done).stdout)["found"]
         self.assertEqual(("no_exceptions", 1), (found["check"], len(found["faults"])))
 
+    def test_an_assertion_fails_in_an_unread_future_and_in_an_rpc_handler(self):
+        self.application("""
+            import concurrent.futures, contextlib, xmlrpc.client, xmlrpc.server
+            def fail(text):
+                assert False, text
+            server = xmlrpc.server.SimpleXMLRPCServer(("", 80))
+            server.register_function(fail)
+            with concurrent.futures.ThreadPoolExecutor() as pool:
+                with contextlib.suppress(AssertionError):
+                    list(pool.map(fail, ["caught", "cancelled"]))
+                pool.submit(fail, "unread")
+                pool.submit(server.handle_request)
+                with contextlib.suppress(xmlrpc.client.Fault):
+                    xmlrpc.client.ServerProxy("http://node-0").fail("remote")
+            """)
+        self.judge(CHECK_FAILED)
+        self.assertRegex(self.failures["no_exceptions"], r"AssertionError: unread(?s:.*)and 1 more")
+
     def test_the_user_may_catch_anything_but_a_refusal_is_reported(self):
         self.write("site-packages/retry.py", "import logging\ndef call(f):\n    try: f()\n    finally: logging.exception('once')")
         self.environment["PYTHONPATH"] = str(self.folder / "site-packages")

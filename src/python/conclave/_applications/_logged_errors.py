@@ -14,7 +14,7 @@ from types import FrameType
 from typing import Any, Iterator, NamedTuple
 
 from .._interpreter import _cleanup
-from .._interpreter._imports import is_installed
+from .._interpreter._imports import after_import, is_installed
 from .._interpreter._open_files import with_real_paths
 from .._interpreter._warnings import Unobserved, is_collecting, lost_exceptions, note, remark
 from .._native import PACKAGE, native
@@ -142,6 +142,19 @@ def _notice(error: object, through: str) -> None:
             current.add(error)
 
 
+def _watch_xmlrpc(module: Any) -> None:
+    """Its server logs nothing, and sends each exception as the answer. A failed assertion is no answer."""
+    dispatch = module.SimpleXMLRPCDispatcher._dispatch
+
+    def dispatch_noticed(*arguments: Any) -> Any:
+        try:
+            return dispatch(*arguments)
+        except AssertionError as error:
+            _notice(error, PACKAGE)
+            raise
+    module.SimpleXMLRPCDispatcher._dispatch = dispatch_noticed
+
+
 def install() -> None:
     """The verdict must not depend on the level of logging, so asking whether errors are logged counts too."""
     is_enabled, handle, print_exception = logging.Logger.isEnabledFor, logging.Logger.handle, traceback.print_exception
@@ -164,3 +177,4 @@ def install() -> None:
     setattr(logging.Logger, "isEnabledFor", is_enabled_for)
     setattr(logging.Logger, "handle", handle_record)
     setattr(traceback, "print_exception", print_noticed)
+    after_import("xmlrpc.server", _watch_xmlrpc)

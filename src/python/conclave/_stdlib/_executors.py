@@ -8,8 +8,9 @@ import concurrent.futures
 import functools
 from typing import Any, Callable
 
-from .._interpreter._warnings import remark
+from .._interpreter._warnings import Unobserved, lost_exceptions, remark
 from .._loop import _threads
+from .._native import native
 
 DEFAULT_WORKERS = 32  # Python's default is at most this, and depends on the machine's processors
 Job = Callable[[], object]
@@ -24,6 +25,30 @@ class _Result(concurrent.futures.Future[Any]):
 
     def __hash__(self) -> int:
         return self.number
+
+    def fail(self, error: BaseException) -> None:
+        """A failed assertion fails the run unless some code asks for it, as that of an asyncio task does."""
+        if isinstance(error, AssertionError) and native.in_run():
+            lost_exceptions.append(Unobserved(native.running_agent(), native.true_ns(), error))
+        self.set_exception(error)
+
+    def result(self, timeout: float | None = None) -> Any:
+        try:
+            self.exception(timeout)
+            return super().result()
+        finally:
+            del self  # the traceback would form a cycle with this frame
+
+    def exception(self, timeout: float | None = None) -> Any:
+        error = super().exception(timeout)
+        lost_exceptions[:] = [each for each in lost_exceptions if each.exception is not error]
+        return error
+
+    def cancel(self) -> bool:
+        """Executor.map() cancels the remaining results when one has raised an exception."""
+        if self.done() and not self.cancelled():
+            self.exception()
+        return bool(super().cancel())
 
 
 class Workers:
@@ -99,7 +124,7 @@ def _submit(pool: Any, function: Callable[..., Any], /, *arguments: Any, **optio
             try:
                 result.set_result(function(*arguments, **options))
             except (Exception, SystemExit) as error:
-                result.set_exception(error)
+                result.fail(error)
     workers.submit(job, result)
     return result
 
