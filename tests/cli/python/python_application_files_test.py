@@ -109,6 +109,16 @@ class PrivateFiles(FilesTest):
                              sorted(each["text"].split("`")[1] for each in notes if each["kind"] == kind))
             self.assertEqual(list(left), self.files(outside))
 
+    def test_a_look_at_a_file_does_not_change_it(self):
+        module = self.write("late.py", "def function(): pass")
+        self.application("""
+            import os, time
+            time.sleep(5)
+            import late
+            print(round(time.time() - os.path.getmtime(late.__file__)), late.function.__code__.co_filename)
+            """)
+        self.assertEqual({"node[0]": [f"5 {module}"]}, self.output())
+
     def test_a_traceback_names_the_real_file_and_the_results_have_the_data(self):
         self.write("project/word.txt", "given")
         script = self.write("project/main.py", "import pathlib\nassert 0, pathlib.Path(__file__).with_name('word.txt').read_text()")

@@ -13,7 +13,7 @@ from .._stdlib._determinism import START_OF_RUN
 from ._file_access import absolute, is_private
 from ._mirror import real_entry_of
 
-_TIMES = ("st_atime", "st_mtime", "st_ctime")
+_TIMES = ("st_atime", "st_mtime")  # _stdlib/_file_times.py needs the real st_ctime, and then replaces it
 
 
 def install() -> None:
@@ -62,7 +62,7 @@ def _stat(original: Callable[..., Any], follows: bool, path: Any, **options: Any
         return original(path, **options)
     values, named = original(real).__reduce__()[1]
     named |= {name: float(START_OF_RUN) for name in _TIMES} | {f"{name}_ns": int(START_OF_RUN) * 10**9 for name in _TIMES}
-    return os.stat_result((*values[:-len(_TIMES)], *[int(START_OF_RUN)] * len(_TIMES)), named)
+    return os.stat_result((*values[:-3], int(START_OF_RUN), int(START_OF_RUN), values[-1]), named)
 
 
 def _look_up(original: Callable[..., Any], path: Any, *arguments: Any, **options: Any) -> Any:
