@@ -119,13 +119,12 @@ class TrialJudge {
     TrialJudgement judged{"the scenario expects something else" + lines + finding_lines() +
                           warning_advice_line(trial_.verdict) + suite_line("reproduce", "test")};
     const bool same_verdicts = !wanted_ || (change_.text().empty() && !change_.is_unknown());
-    if (same_verdicts && excess().empty() && !has_unaccepted_warning(trial_.verdict)) judged.record = new_record();
+    if (same_verdicts && excess().empty()) judged.record = new_record();
     return judged;
   }
 
   TrialJudgement updated() const {
     if (wanted_ && change_.is_regression()) return refused("not recorded: " + change_.text());
-    if (has_unaccepted_warning(trial_.verdict)) return refused(fmt::format("not recorded: {}", kUnstated));
     if (!excess().empty()) return {"not recorded: " + excess() + figure_lines() + update_line() + run_line()};
     std::string what = change_.text();
     if (!found_.failed.empty() && (!wanted_ || change_.is_unknown()))
@@ -138,12 +137,11 @@ class TrialJudge {
       if (change_.is_regression()) return refused("a check fails, and `expect` does not say so");
     } else if (!wanted_) {
       return {fmt::format("{} does not mention it{}{}{}", (scenario_.parent_path() / kExpectedFile).string(),
-                          finding_lines(), has_unaccepted_warning(trial_.verdict) ? advice_line() : update_line(),
+                          finding_lines(), trial_.verdict.violation_of(kStrictCheck) ? advice_line() : update_line(),
                           run_line())};
     } else if (!meets(*wanted_)) {
       return {mismatch(*wanted_)};
     }
-    if (has_unaccepted_warning(trial_.verdict)) return refused(std::string(kUnstated));
     return {.change = accepted_change()};
   }
 
@@ -181,7 +179,7 @@ class TrialJudge {
                                        ? missed_expectation_lines(run)
                                        : fmt::format("\n  {}: {}", name_of(run.status), indented(run.reason, 2));
       const VerdictChange change(&found_, recorded_form(run), expect_, options_.strict);
-      if (problems.empty() && !change.is_regression() && !has_unaccepted_warning(run)) continue;
+      if (problems.empty() && !change.is_regression()) continue;
       if (failed++ == 0)
         first = fmt::format("first with seed {}{}{}{}{} --seed {}", seed, problems, failed_check_lines(run),
                             warning_advice_line(run), run_line(), seed);
@@ -193,6 +191,8 @@ class TrialJudge {
   /// Says where a passing test has shown less than it seems to.
   std::vector<std::string> warnings() const {
     std::vector<std::string> all;
+    if (has_failure_for_warnings())
+      all.push_back("an expected failure covers the warnings of this run; " + advice_line().substr(1));
     if (options_.update) {
       if (!wanted_ || is_same_run()) return all;
       for (const auto& [seeds, figures] : wanted_->figures)
@@ -215,11 +215,10 @@ class TrialJudge {
                        options_.seeds > 1 ? " of " + counted(options_.seeds, "seed") : "");
   }
 
-  /// An earlier release could record a failure of `strict`, which stands for as long as the run is the same.
-  bool has_unaccepted_warning(const RunVerdict& run) const {
-    const bool is_recorded =
-        is_same_run() && (change_.is_unknown() || wanted_->failed.contains(std::string(kStrictCheck)));
-    return options_.strict && run.violation_of(kStrictCheck) && !is_recorded;
+  /// Requires a passing test. True if a failure that is expected or recorded stands in for the run's warnings.
+  bool has_failure_for_warnings() const {
+    const bool stands_for_stated = trial_.verdict.status == RunStatus::passed && expect_ && expect_->passes == false;
+    return stands_for_stated || trial_.verdict.violation_of(kStrictCheck);
   }
 
   /// Names the figures that are worse than the tolerance allows; empty if there are none.
@@ -281,8 +280,6 @@ class TrialJudge {
   }
   std::string update_line() const { return suite_line("if this is intended", "test --update"); }
   std::string run_line() const { return command_line("reproduce", "run", scenario_, options_.strict); }
-
-  static constexpr std::string_view kUnstated = "the run has a warning that `expect` does not state";
 
   const std::filesystem::path& scenario_;
   const Trial& trial_;

@@ -24,14 +24,15 @@ VerdictChange::VerdictChange(const Expectation* recorded, const Expectation& fou
   // `--strict` adds this check, so a failing scenario has it in some runs only, and `expect` cannot name it.
   if (failed_before && !found.failed.empty()) states.erase(std::string(kStrictCheck));
   const Expect stated = expect.value_or(Expect());
-  const bool expects_failure = stated.passes == false || !std::ranges::all_of(stated.checks, &ExpectedCheck::holds);
+  const bool names_failure = !std::ranges::all_of(stated.checks, &ExpectedCheck::holds);
+  const bool expects_failure = stated.passes == false || names_failure;
+  // Under `strict`, a `verdict: fail` that names no check may have been written for a warning.
+  const bool allows_any = stated.passes == false && !failed_before && (names_failure || !strict);
   for (const auto& [name, change] : states) {
     const auto [now, before] = change;
     if (now != before) changed_[change].push_back(name);
     const bool nameable = now == CheckState::violated && name != kStrictCheck;
-    const bool allowed = nameable
-                             ? stated.names_failure_of(name) || (stated.passes == false && !failed_before && !strict)
-                             : expects_failure;
+    const bool allowed = nameable ? stated.names_failure_of(name) || allows_any : expects_failure;
     regression_ = regression_ || (now > before && !allowed);
   }
 }

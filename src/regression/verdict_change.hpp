@@ -14,8 +14,8 @@ namespace conclave {
 
 class VerdictChange {
  public:
-  /// Without a record, all checks count as having passed. Under `strict`, `verdict: fail` allows no violation that
-  /// `expect` does not name.
+  /// Without a record, all checks count as having passed. Under `strict`, `verdict: fail` allows no violation unless
+  /// `expect` names a failing check.
   VerdictChange(const Expectation* recorded, const Expectation& found, const std::optional<Expect>& expect,
                 bool strict);
 

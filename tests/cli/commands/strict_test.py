@@ -31,7 +31,7 @@ class Strict(CliTest):
 
     def test_the_advised_line_accepts_its_warning_and_no_other(self):
         line = "expect: {warnings: [idle_link_fault]}\n"
-        for command in ("run --strict", "run --strict --seeds 2", "test --strict", "test --strict --update"):
+        for command in ("run --strict", "run --strict --seeds 2", "test --strict"):
             with self.subTest(command):
                 self.assertEqual(line, self.advice(SOUND + faults(IDLE), command))
                 self.said(OK, SOUND + faults(IDLE) + line, command)
@@ -44,12 +44,18 @@ class Strict(CliTest):
         for command in ("run --strict", "test --strict"):
             self.assertEqual(own + ", warnings: [idle_link_fault]}\n", self.advice(SOUND + faults(IDLE) + own + " }", command))
 
-    def test_an_advised_failure_hides_no_other_violation_and_no_warning(self):
+    def test_an_advised_failure_hides_no_other_violation(self):
         line = self.advice(LATE + "expect: {}")
         for command in ("test", "test --strict"):
             self.said(OK, LATE + line, command)
             self.assertIn("agreement: slot", self.said(CHECK_FAILED, LATE + faults(FORK) + line, command))
-        self.said(OK, LATE + faults(IDLE) + self.advice(LATE + faults(IDLE) + line))
+
+    def test_an_expected_failure_with_warnings_passes_and_gets_a_better_line(self):
+        for text, more in ((SOUND + faults(IDLE), ""), (SOUND + faults(IDLE), ", warnings: [idle_link_fault]"),
+                           (LATE + faults(IDLE, FORK), ", checks: { agreement: fail }")):
+            said = self.said(OK, text + f"expect: {{ verdict: fail, because: x{more} }}")
+            self.assertNotIn("warning", self.said(OK, text + re.search(r"the scenario: (expect: .*)", said)[1]))
+        self.said(CHECK_FAILED, SOUND + "expect: { verdict: fail, because: x }")
 
     def test_a_failure_without_a_name_accepts_no_violation(self):
         text = LATE + "expect: { verdict: fail, because: a warning }"
@@ -66,7 +72,8 @@ class Strict(CliTest):
         self.said(OK, SOUND + faults(IDLE), "test --update")
         entry = (self.folder / "expected.txt").read_text().splitlines()[-1]
         self.write("expected.txt", "# s.yaml fails: strict\n" + entry.replace(" pass ", " fail "))
-        for stated in ("", "expect: { verdict: fail, because: x }", "expect: { warnings: [idle_link_fault] }"):
+        for stated in ("", "expect: { verdict: fail, because: x }", "expect: { warnings: [idle_link_fault] }",
+                       "expect: { verdict: fail, because: x, warnings: [idle_link_fault] }"):
             self.said(OK, SOUND + faults(IDLE) + stated)
 
     def test_a_swarm_reports_lost_work(self):
