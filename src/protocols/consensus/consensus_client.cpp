@@ -372,6 +372,12 @@ class ConsensusClient final : public Protocol {
     }
   };
 
+  /// A request of a backlog that has completed without a retry.
+  struct FirstTry {
+    Time sent_at;
+    Time completed_at;
+  };
+
   /// A question has another number than the request that may follow it, so that late answers to it mean nothing then.
   static constexpr std::uint64_t kQuestion = kUnorderedReadBit;
 
@@ -505,12 +511,29 @@ class ConsensusClient final : public Protocol {
   bool at_former_leader(const Session& session) const {
     return ask_ == Asked::leader && session.retries == 0 && session.view != view_;
   }
-  bool overtaken(const Session& session) const { return latest_completed_issue_ > session.sent_at; }
+  /// A leader that has missed a backlog serves newer requests first. That shows no loss while older ones still
+  /// complete.
+  bool overtaken(const Session& session) const {
+    const bool queue_moves = !first_tries_.empty() && first_tries_.front().sent_at <= session.sent_at;
+    return latest_completed_issue_ > session.sent_at && !(queue_moves && has_backlog() && is_large(session));
+  }
+  bool is_large(const Session& session) const {
+    return !pacing_.fits_packet(session.wanted.payload_bytes + kRequestOverheadBytes);
+  }
+
+  void update_first_tries(Time now, const Session& completed) {
+    constexpr std::uint64_t kRetriesRemembered = 2;
+    while (!first_tries_.empty() && now - first_tries_.front().completed_at > repeated(retry_, kRetriesRemembered))
+      first_tries_.pop_front();
+    if (completed.retries > 0 || choice_ || !has_backlog()) return;
+    while (!first_tries_.empty() && first_tries_.back().sent_at >= completed.sent_at) first_tries_.pop_back();
+    first_tries_.push_back({completed.sent_at, now});
+  }
 
   /// To broadcast all large requests that an outage has lost would congest a leader that answers again.
   bool leader_suffices(const View& view, const Session& session) const {
     return has_backlog() && ask_ == Asked::leader && session.retries == 0 && session.sent_at < resumed_at_ &&
-           !is_stalled(view) && !pacing_.fits_packet(session.wanted.payload_bytes + kRequestOverheadBytes);
+           !is_stalled(view) && is_large(session);
   }
   bool is_stalled(const View& view) const { return !completed_at_ || view.now - *completed_at_ >= retry_; }
 
@@ -584,6 +607,7 @@ class ConsensusClient final : public Protocol {
 
   void believe(const View& view, std::uint32_t rank, const ClientReply& reply, Outbox& out) {
     if (is_stalled(view)) resumed_at_ = view.now;
+    update_first_tries(view.now, sessions_[rank]);
     view_ = reply.view;
     completed_at_ = view.now;
     latest_completed_issue_ = std::max(latest_completed_issue_, sessions_[rank].issued_at);
@@ -627,6 +651,7 @@ class ConsensusClient final : public Protocol {
   Time untested_before_{};  ///< of the retry that brought the last result, if no request has been issued since
   std::optional<std::uint32_t> probe_;   ///< the session that retries during a stall
   std::deque<std::uint32_t> suspended_;  ///< overdue sessions without a timer
+  std::deque<FirstTry> first_tries_;     ///< recent ones, ascending in both times
   std::deque<Request> waiting_;
   std::vector<Session> sessions_;    ///< by rank
   std::vector<std::uint32_t> idle_;  ///< ranks of those without a request, the next one last
