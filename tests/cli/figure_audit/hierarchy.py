@@ -26,7 +26,7 @@ def job_units(run):
 
 def deadlines(run, units):
     """Of owners that all have a deadline."""
-    due = {each.job: each.t + each.within for each in run.events("job_due")}
+    due = {each.job: units[each.job].offered + each.within for each in run.events("job_due")}
     met = [units[job].ended for job in due if units[job].state == "completed" and units[job].ended <= due[job]]
     cancelled = {each.job for each in run.events("job_stopped") if each.reason == "cancelled" and each.t < due[each.job]}
     counted = sum(job not in cancelled and (unit.ended is not None or due[job] <= run.end) for job, unit in units.items())

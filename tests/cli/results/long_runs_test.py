@@ -49,9 +49,10 @@ class LongRuns(CliTest):
             self.assertEqual(["outcome", "over_time"], list(result)[-2:])
             return result["outcome"]["auction"]
         short, whole = outcome(), outcome("--tables")
-        self.assertEqual({"auctions": {"listed": 1000, "total": len(whole["auctions"])}}, short.pop("shortened"))
+        listed = {"auctions": 1000, "executions": 100}
+        self.assertEqual({key: {"listed": most, "total": len(whole[key])} for key, most in listed.items()}, short.pop("shortened"))
         self.assertGreaterEqual(len(whole["auctions"]), 1300)
-        self.assertEqual({**whole, "auctions": whole["auctions"][:1000]}, short)
+        self.assertEqual({**whole, **{key: whole[key][:most] for key, most in listed.items()}}, short)
 
 
 if __name__ == "__main__":
