@@ -9,9 +9,6 @@ agents:
   - group: client
     count: 1
     stack: [python_application]
-    python_application:
-      run: client.py
-      arguments: ["http://service-0:8000"]
-      expected_final_state: exited
-heal_at: 6s  # a search injects its faults until then
+    python_application: { run: client.py, arguments: ["http://service-0:8000"] }
 stop_at: 10s
+strict: true  # a client that never ends, or an exception in a handler, causes a warning
