@@ -43,8 +43,8 @@ class Notices(CliTest):
                 self.assertRegex(page, f"{name} {re.escape(version)} .{{0,40}}{re.escape(holder)} {re.escape(text)}")
 
     def test_every_library_of_the_build_is_listed(self):
-        build = (PROJECT / "CMakeLists.txt").read_text()
-        libraries = re.findall(r"find_package\(([\w-]+)", build) + re.findall(r"pkg_check_modules\(.* ([\w-]+)\)", build)
+        build = (PROJECT / "src/cmake/dependencies.cmake").read_text()
+        libraries = re.findall(r"find_package\(([\w-]+)", build) + re.findall(r"find_module\(\w+ ([\w-]+)", build)
         self.assertIn("simgrid", libraries)
         self.assertEqual([], [name for name in libraries if name not in BUILD_TOOLS and name.lower() not in NOTICES.lower()])
 

@@ -10,7 +10,8 @@ GENERIC = ("checkers", "core", "engine", "explorer", "host", "observe", "outcome
            "scenario", "sweep", "trace")
 
 # These files write scenarios, so they choose components by name as a user does.
-WRITERS = {"explorer/deviation.cpp", "explorer/shrinking/named_faults.cpp", "scenario/maelstrom_scenario.cpp"}
+WRITERS = {"explorer/act_traits.hpp", "explorer/deviation.cpp", "explorer/shrinking/named_faults.cpp",
+           "scenario/maelstrom_scenario.cpp"}
 
 # These checkers restate the published rule of a component, independently of its code. They find the rule by the name that
 # the component's own events give: an auction mechanism, or a behaviour that only withholds messages.
@@ -26,6 +27,7 @@ OTHER_MEANINGS = {
     "checkers/delivery/causal_order.cpp causal": "a choice of the option `orders`",
     "checkers/delivery/fifo_order.cpp causal": "a choice of the option `orders`",
     "checkers/delivery/key_order.cpp per_key": "a choice of the option `orders`",
+    "checkers/delivery/no_duplication.cpp duplicate": "a word of a sentence",
     "checkers/gossip/coverage.cpp truthful": "a word of a sentence",
     "checkers/maelstrom/logs.cpp duplicate": "the kind of a verdict",
     "core/disk_events.hpp power_failure": "the text of an event that the disk layer emits",
@@ -54,6 +56,7 @@ OTHER_MEANINGS = {
     "run/judge/fault_log.cpp slow": "a word of a sentence",
     "run/trials/seed_range.cpp crash": "a crash of the simulator",
     "scenario/schema/choices.hpp fifo": "a queueing discipline",
+    "scenario/import/arrival_table.cpp partition": "the title of a column",
     "scenario/import/edge_columns.cpp capacity": "the title of a column",
     "scenario/import/edge_columns.cpp delay": "the title of a column",
     "scenario/import/edge_columns.cpp loss": "the title of a column",
