@@ -78,7 +78,8 @@ class JobsTest(AllocationTest):
         for structure in ("flat", "deep", "teams", "hybrid"):
             with self.subTest(structure):
                 document = hierarchy(16, LONG_JOB, {"structure": structure}, {"deadline": "2s"}, checks=PROMPT)
-                report = self.run_document(document, "--strict")
+                report = self.run_document({**document, "expect": {"warnings": ["untested_check"]}}, "--strict")
+                self.assertEqual(["vacuous", "holds"], [check["state"] for check in report["checks"][:2]])
                 self.assertEqual({"offered": 1, "completed": 0, "failed": 0, "open": 0, "cancelled": 0, "expired": 1, "refused": 0},
                                  report["work"]["jobs"])
                 self.assertEqual(60, report["work"]["job_tasks"]["expired"])
