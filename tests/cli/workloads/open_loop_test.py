@@ -34,7 +34,8 @@ class OpenLoop(WorkloadTest):
             with self.subTest(protocol):
                 few, many = (self.report(idle_sessions(protocol, count), "--no-trace") for count in (100, 10_000))
                 self.assertEqual(default, self.recorded(option))
-                self.assertEqual((few["fingerprint"], []), (many["fingerprint"], many["notes"]))
+                self.assertEqual(few["fingerprint"], many["fingerprint"])
+                self.assertEqual(["shortened_workload"], [each["kind"] for each in many["advisories"] if each["level"] == "note"])
 
     def test_the_settings_of_etcd_get_no_warning(self):
         self.assertEqual([], self.report(idle_sessions("raft", 10_000, options=ETCD), "--no-trace")["warnings"])
