@@ -28,6 +28,7 @@
 #include "outcomes/task_executions.hpp"
 #include "outcomes/values.hpp"
 #include "words/hierarchy/cores_note.hpp"
+#include "words/hierarchy/default_scheduler.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
@@ -139,7 +140,8 @@ OrderedJson coordination_of(const Value* options, const RecordPtr& designed) {
     if (value && value->is_map() && !value->entries.empty())
       out[key] = value->entries.front().key;  // a component's name
   }
-  if (out.contains("structure")) out.emplace("scheduler", out["structure"] == "heft" ? "heft" : "adaptive");
+  if (out.contains("structure"))
+    out.emplace("scheduler", std::string(default_scheduler(out["structure"].get<std::string>())));
   if (designed && out.value("span", "") == "0") out["span"] = std::to_string(designed->as<StructureDesigned>()->span);
   return out;
 }

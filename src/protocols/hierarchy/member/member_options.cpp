@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/group_stack.hpp"
+#include "words/hierarchy/default_scheduler.hpp"
 
 namespace conclave {
 
@@ -204,12 +205,8 @@ std::vector<AgentId> electors_of(const MemberOptions& options, AgentRange group)
 
 std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const Deployment& deployment) {
   if (options.scheduler) return options.scheduler->chosen.make(deployment);
-  const auto plain = [](std::string_view name) {
-    Diagnostics none;
-    return SchedulerCatalog::configure(name, Value::map(), none);
-  };
-  static const SchedulerCatalog::Chosen heft = plain("heft"), adaptive = plain("adaptive");
-  return (options.structure == StructureKind::heft ? heft : adaptive).make(deployment);
+  Diagnostics none;
+  return SchedulerCatalog::configure(default_scheduler(name(options.structure)), Value::map(), none).make(deployment);
 }
 
 namespace {
