@@ -365,7 +365,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
   CutsView cuts_;
   BroadcastTally tally_;
   bool has_copies_in_transit_ = false;  ///< of an undecided message, so the peers still serve
-  TimesByAgent lost_at_;  ///< drops by loss, at the receiver
+  TimesByAgent lost_at_;                ///< drops by loss, at the receiver
   std::uint64_t judged_ = 0;
   std::uint64_t before_healing_ = 0;
   std::uint64_t too_late_ = 0;

@@ -1,6 +1,6 @@
-// Divides a run's events among the instances of its families (scenario/groups/instances.hpp). An observer of one part sees
-// only the events of that part's agents, and a roster that lists only its groups. It reads the run's faults like any
-// other. A family with one instance has no parts, so its observers subscribe to the run directly and pay nothing.
+// Divides a run's events among the instances of its families (scenario/groups/instances.hpp). An observer of one part
+// sees only the events of that part's agents, and a roster that lists only its groups. It reads the run's faults like
+// any other. A family with one instance has no parts, so its observers subscribe to the run directly and pay nothing.
 #pragma once
 
 #include <array>
