@@ -9,7 +9,7 @@ from support import OK, PROJECT, CliTest
 
 WEB = PROJECT / "src/report/web"
 NOTICES = (PROJECT / "THIRD_PARTY_NOTICES.md").read_text(encoding="utf-8")
-BUILD_TOOLS = {"esbuild", "typescript", "PkgConfig", "Threads"}
+BUILD_TOOLS = {"doctest", "esbuild", "typescript", "PkgConfig", "Threads"}
 
 
 def words(text):
