@@ -18,6 +18,8 @@ namespace conclave {
 
 namespace {
 
+constexpr double kBottleneckLeast = 0.8;
+
 Advisory incomplete_warning(const WorkCount& work, const std::optional<ServiceStop>& stop) {
   std::vector<std::string> parts;
   if (work.failed > 0) parts.push_back(fmt::format("{} failed", work.failed));
@@ -54,7 +56,6 @@ std::string protocol_limits(const WorkKind& kind, std::span<const Outcome* const
 
 Advisory saturation_note(const WorkLedger::Entry& entry, const ResourceUse& resource, const std::string& limits,
                          const Report& report) {
-  constexpr double kBottleneckLeast = 0.8;
   const bool busy = resource.utilisation >= kBottleneckLeast;
   const std::string bottleneck = busy ? resource.name() : limits;
   const double growth = entry.backlog.growth_per_s, percent = resource.utilisation * 100;
@@ -95,11 +96,22 @@ struct SharedFinding {
   }
 };
 
+/// Faults explain a backlog better than the load does if work was lost and no resource was busy. The warning about
+/// that work already covers the instance.
+bool is_backlog_of_faults(const Advisory& advisory, const WorkAssessment& assessment) {
+  const auto utilisation = std::ranges::find(advisory.values, "utilisation", &NamedValue::name);
+  if (utilisation == advisory.values.end() || std::get<double>(utilisation->content) >= kBottleneckLeast) return false;
+  return std::ranges::any_of(assessment.counts, [&](const WorkCount& work) {
+    return work.failed > 0 && work.open() > 0 && work.kind == text_named(advisory.values, "work");
+  });
+}
+
 std::vector<SharedFinding> shared_findings(std::span<const WorkAssessment> instances,
                                            std::vector<Advisory> WorkAssessment::*list) {
   std::vector<SharedFinding> findings;
   for (const WorkAssessment& assessment : instances)
     for (const Advisory& advisory : assessment.*list) {
+      if (is_backlog_of_faults(advisory, assessment)) continue;
       const std::string kind(text_named(advisory.values, "work"));
       auto same = std::ranges::find(findings, kind, &SharedFinding::kind);
       if (same == findings.end()) same = findings.insert(same, SharedFinding{kind, advisory});
@@ -124,8 +136,11 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
     if (kind.role != WorkRole::auxiliary) found.counts.push_back(entry.count);
     if (kind.role == WorkRole::workload) require_done(entry.count, entry.stop);
     if (entry.backlog.saturated != true) continue;
-    found.saturated.push_back(saturation_note(entry, find_busiest(), protocol_limits(kind, outcomes, end), report));
-    found.timing[entry.name]["bottleneck"] = text_named(found.saturated.back().values, "bottleneck");
+    const ResourceUse resource = find_busiest();
+    Advisory note = saturation_note(entry, resource, protocol_limits(kind, outcomes, end), report);
+    found.timing[entry.name]["bottleneck"] = text_named(note.values, "bottleneck");
+    note.values.emplace_back("utilisation", resource.utilisation);
+    found.saturated.push_back(std::move(note));
   }
   for (const Outcome* outcome : outcomes)
     for (const WorkCount& work : outcome->work(end)) {
@@ -146,7 +161,8 @@ void add_instance_findings(std::span<const WorkAssessment> instances, WorkAssess
       totals.incomplete.push_back(finding.labelled());
       continue;
     }
-    total->text += fmt::format(" (in {})", listed_names(finding.instances, SharedFinding::kNamedMost));
+    if (finding.instances.size() < instances.size())
+      total->text += fmt::format(" (in {})", listed_names(finding.instances, SharedFinding::kNamedMost));
     total->values.emplace_back("instances", finding.instances);
   }
   for (const SharedFinding& finding : shared_findings(instances, &WorkAssessment::saturated)) {

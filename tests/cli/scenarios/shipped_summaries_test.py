@@ -29,9 +29,12 @@ class ShippedSummaries(unittest.TestCase):
 
     def test_nothing_that_needs_attention_is_left_out(self):
         def check(summary, report):
-            failed = [("?" if each["kind"] == "vacuous" else "✘", each["name"])
-                      for each in report["checks"] if each["verdict"] == "fail"]
-            self.assertEqual(sorted(failed, key=lambda each: each[0] == "?"), re.findall(r"^  ([✘?]) (\w+)", summary, re.MULTILINE))
+            failed = [each for each in report["checks"] if each["verdict"] == "fail"]
+            warned = [each["values"]["check"] for each in report["advisories"]
+                      if each["kind"] in ("untested_check", "family_absent")]
+            marked = [("?" if each["kind"] == "vacuous" else "✘", each["name"]) for each in report["checks"]
+                      if each in failed or (each["state"] == "vacuous" and each["name"] in warned)]
+            self.assertEqual(sorted(marked, key=lambda each: each[0] == "?"), re.findall(r"^  ([✘?]) (\w+)", summary, re.MULTILINE))
             self.assertEqual(len(failed), len(re.findall(r"^ +required: ", summary, re.MULTILINE)))
             for label, key in (("warning", "warnings"), ("note", "notes"), ("cause", "causes")):
                 self.assertEqual(len(report[key]), len(re.findall(rf"^[ !]+{label}: ", summary, re.MULTILINE)), key)
