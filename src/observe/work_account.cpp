@@ -49,7 +49,7 @@ DurationSummary summary_of_packed(const PackedTable<Duration>& values) {
     values.each([&](std::uint64_t, Duration value) { all.push_back(value); });
     return DurationSummary(std::move(all));
   }
-  DurationSummary summary(std::vector{*values.get(0)});
+  DurationSummary summary(std::vector<Duration>{*values.get(0)});
   __extension__ __int128 sum = 0;
   values.each([&](std::uint64_t, Duration value) {
     sum += value.count();
