@@ -46,7 +46,7 @@ class OfferTrial(sustained.Trial):
                 return [row for row in csv.DictReader(table) if row["kind"] == "requests"]
 
     def findings(self, program: pathlib.Path) -> Iterator[tuple[str, Optional[str]]]:
-        expected = list(range(0, SECONDS * 10**9, round(1e9 / self.rate)))
+        expected = [number * round(1e9 / self.rate) for number in range(SECONDS * self.rate)]
         for clients in CLIENT_COUNTS:
             requests = self.requests(program, clients)
             undone = sum(row["state"] != "completed" for row in requests)

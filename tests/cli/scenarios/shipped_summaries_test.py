@@ -33,7 +33,7 @@ class ShippedSummaries(unittest.TestCase):
             warned = [each["values"]["check"] for each in report["advisories"]
                       if each["kind"] in ("untested_check", "family_absent")]
             marked = [("?" if each["kind"] == "vacuous" else "✘", each["name"]) for each in report["checks"]
-                      if each in failed or (each["state"] == "vacuous" and each["name"] in warned)]
+                      if each in failed or (each["kind"] == "vacuous" and each["name"] in warned)]
             self.assertEqual(sorted(marked, key=lambda each: each[0] == "?"), re.findall(r"^  ([✘?]) (\w+)", summary, re.MULTILINE))
             self.assertEqual(len(failed), len(re.findall(r"^ +required: ", summary, re.MULTILINE)))
             for label, key in (("warning", "warnings"), ("note", "notes"), ("cause", "causes")):
