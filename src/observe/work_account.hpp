@@ -82,6 +82,7 @@ class WorkAccount {
   WorkAccount& operator=(const WorkAccount&) = delete;
 
   const WorkKind& kind() const { return kind_; }
+  const FaultTimeline& faults() const { return *faults_; }
   /// Adds the period of another workload that offers this kind.
   void declare(std::optional<TimeWindow> period);
   /// The source's units as it lists them, for work_deadline().

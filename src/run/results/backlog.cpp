@@ -122,6 +122,11 @@ double overload_per_s(const WorkAccount& account, Time end, std::span<const Back
   return overloaded ? (whole > 0 ? whole : 2 * second_half) / (0.75 * seconds(length)) : 0;
 }
 
+/// Such a unit waits for its receiver to return, and not for capacity.
+bool awaits_dead_receiver(const WorkUnit& unit, const FaultTimeline& faults, Time end) {
+  return unit.state != WorkState::completed && faults.down(unit.peer, std::min(unit.ended, end));
+}
+
 /// Leaves out the open units that were offered before `lost_before`, unless they wait unstarted while their owner
 /// starts later ones.
 std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, TimeWindow offers, Time lost_before) {
@@ -136,7 +141,7 @@ std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, Tim
     return steps[std::min(static_cast<std::size_t>(position), kBacklogSteps - 1)];
   };
   account.each(end, [&](const WorkUnit& unit) {
-    if (unit.deferred || !offers.contains(unit.offered)) return;
+    if (unit.deferred || !offers.contains(unit.offered) || awaits_dead_receiver(unit, account.faults(), end)) return;
     const bool is_old = unit.state == WorkState::open && unit.offered < lost_before;
     if (is_old && (unit.started != kNever || !unit.taken_up || !active.contains(unit.owner))) return;
     const auto count = static_cast<double>(unit.count);

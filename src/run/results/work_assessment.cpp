@@ -96,22 +96,11 @@ struct SharedFinding {
   }
 };
 
-/// Faults explain a backlog better than the load does if work was lost and no resource was busy. The warning about
-/// that work already covers the instance.
-bool is_backlog_of_faults(const Advisory& advisory, const WorkAssessment& assessment) {
-  const auto utilisation = std::ranges::find(advisory.values, "utilisation", &NamedValue::name);
-  if (utilisation == advisory.values.end() || std::get<double>(utilisation->content) >= kBottleneckLeast) return false;
-  return std::ranges::any_of(assessment.counts, [&](const WorkCount& work) {
-    return work.failed > 0 && work.open() > 0 && work.kind == text_named(advisory.values, "work");
-  });
-}
-
 std::vector<SharedFinding> shared_findings(std::span<const WorkAssessment> instances,
                                            std::vector<Advisory> WorkAssessment::*list) {
   std::vector<SharedFinding> findings;
   for (const WorkAssessment& assessment : instances)
     for (const Advisory& advisory : assessment.*list) {
-      if (is_backlog_of_faults(advisory, assessment)) continue;
       const std::string kind(text_named(advisory.values, "work"));
       auto same = std::ranges::find(findings, kind, &SharedFinding::kind);
       if (same == findings.end()) same = findings.insert(same, SharedFinding{kind, advisory});
