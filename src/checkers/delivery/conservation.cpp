@@ -6,12 +6,14 @@
 // Each copy must be received or given up by its deadline: `within` after it was offered, the network healed, or its
 // sender or receiver was last down. A copy has no deadline if one of them stays down or its sender loses its state.
 // With `complete: true` nothing that is submitted from heal_at on may be given up or held for ever either,
-// unless its sender or receiver never returns or has lost its state. A copy that a restart has lost is not in flight.
+// unless its sender or receiver never returns or has lost its state. A copy that a restart has lost is not in flight,
+// nor is a dropped one that nothing retransmits.
 //
 // A durable sender keeps the copies that it has accepted across a restart from disk, so these keep their deadline. A
 // copy that `after_dead_letter: hold` keeps behind a dead letter has none.
 
 #include "checkers/delivery/dead_letter_gaps.hpp"
+#include "checkers/delivery/dropped_copies.hpp"
 #include "checkers/delivery_checker.hpp"
 #include "core/group_stack.hpp"
 #include "core/units.hpp"
@@ -52,13 +54,14 @@ class Conservation final : public DeliveryChecker {
         held_(facts),
         work_(facts),
         losses_(facts, *work_),
+        dropped_(facts, work_->timeline()),
         tally_(facts, work_->timeline()) {}
 
-  EventKinds interests() const override { return work_->interests(); }
+  EventKinds interests() const override { return work_->interests() | dropped_.interests(); }
 
   void observe(const Event& event) override {
     work_.observe(event);
-    if (event.kind != EventKind::emitted) return;
+    if (event.kind != EventKind::emitted) return dropped_.observe(event);
     held_.observe(event);
     if (losses_.applies()) losses_.observe(event);
     if (const auto* received = event.record->as<MessageReceived>())
@@ -225,6 +228,8 @@ class Conservation final : public DeliveryChecker {
       count_undelivered(copy, {kStartOfRun, kNever}, end, "is held for ever behind a dead letter");
     } else if (due > end && losses_.is_lost(message, to)) {
       fail_as_lost(copy, "was lost in a restart of its receiver");
+    } else if (due > end && due != kNever && roster().truthful(copy.owner) && dropped_.is_lost(message, to, end)) {
+      fail_as_lost(copy, "was dropped, and no layer retransmits it");
     } else if (tally_.add(copy, due, end) == Timeliness::overdue) {
       fail(
           fmt::format("{}, {}, was neither received nor given up by {:.6f} s", name(copy), history(copy), seconds(due)),
@@ -262,6 +267,7 @@ class Conservation final : public DeliveryChecker {
   HeldCopies held_;
   WorkView<MessageWork> work_;
   RestartLosses losses_;
+  DroppedCopies dropped_;
   DeadlineTally tally_;
   std::set<std::pair<MessageName, AgentId>> held_for_ever_;
   /// By author, life and receiver: the highest number that has arrived. Made at its first use.
