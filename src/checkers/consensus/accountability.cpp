@@ -40,8 +40,8 @@ class Accountability final : public Checker {
 
   void observe(const Event& event) override {
     if (FaultTimeline::loses_state(event)) lost_state_.insert(event.agent);
-    any_active_ =
-        any_active_ || (!event.record->as<FaultInjected>() && roster_.truthful(event.agent) && may_accuse(event.agent));
+    any_active_ = any_active_ || (!event.record->as<FaultInjected>() && roster_.truthful(event.agent) &&
+                                  may_accuse(event.agent) && !is_client(event.agent));
     const auto* accused = event.record->as<Accused>();
     if (!accused || !roster_.truthful(event.agent) || violation_) return;
     accusations_++;
@@ -89,6 +89,11 @@ class Accountability final : public Checker {
   bool may_accuse(AgentId id) const {
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, roster_.group_of(id).protocol);
     return accusations_ > 0 || !protocol || protocol->family == "consensus" || protocol->family == "any";
+  }
+
+  bool is_client(AgentId id) const {
+    const ComponentInfo* protocol = find_component(ProtocolKind::kName, roster_.group_of(id).protocol);
+    return protocol && protocol->traits.client;
   }
 
   void fail(const Event& event, const Accused& accused, const std::string& what) {

@@ -45,7 +45,10 @@ class ResultAccuracy final : public Checker {
       return {false,           fmt::format("{}, and the target is at most {}", wrong, text(wrong_most_)),
               total,           {},
               "target_missed", values};
-    return {true, fmt::format("{}; {} are accepted but wrong", correct, results_.wrong()), total, {}, "", values};
+    const std::uint64_t accepted = results_.correct() + results_.wrong();
+    return with_cases(
+        {true, fmt::format("{}; {} are accepted but wrong", correct, results_.wrong()), total, {}, "", values},
+        {.held = accepted, .undecided = total - accepted});
   }
 
   Advisories advisories() const override {
@@ -81,7 +84,7 @@ const bool accuracy_registered = CheckerCatalog::add<ResultAccuracy>(
      .family = "models",
      .summary = "enough results are correct, and few wrong ones are accepted",
      .about = "It compares the results of honest agents with the truth, which no protocol sees. The shares follow "
-              "from the accuracy that the scenario gives each model. A case is a result that an honest agent wanted.",
+              "from the accuracy that the scenario gives each model. A case is a result that an honest agent accepts.",
      .example = "- { result_accuracy: { least: 80%, wrong_most: 10% } }",
      .traits = {.checker = {.property = PropertyKind::safety, .searched = false}, .idle_when_silent = true}});
 
