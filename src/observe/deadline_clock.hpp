@@ -32,6 +32,12 @@ class DeadlineClock {
     running_since_ = std::max(running_since_, window.until);
   }
 
+  /// The same for a pause after which timers resume, so that it moves the bound by its length.
+  void suspend(TimeWindow window) {
+    if (window.from > due() || window.until <= running_since_) return;
+    running_since_ += window.until - std::max(window.from, running_since_);
+  }
+
  private:
   Time running_since_;
   Duration within_;

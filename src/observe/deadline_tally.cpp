@@ -1,7 +1,9 @@
 #include "observe/deadline_tally.hpp"
 
 #include <algorithm>
+#include <utility>
 
+#include "observe/deadline_clock.hpp"
 #include "observe/service_stop.hpp"
 
 namespace conclave {
@@ -26,6 +28,30 @@ WorkUnit unit_lasting(TimeWindow window) {
 
 }  // namespace
 
+Time DeadlineTally::deadline(const Obligation& obligation, Time now) const {
+  Time start = std::max(obligation.since, heal_at_);
+  std::vector<Downtime> downtimes;
+  for (const AgentId id : {obligation.agent, obligation.partner})
+    for (const Downtime& downtime : faults_->downtimes(id)) {
+      const Time back = downtime.window.until;
+      if (back <= start || downtime.window.from >= now) continue;
+      downtimes.push_back(downtime);
+      if (id == obligation.agent && back <= now &&
+          faults_->lost_state(id, {back, back + Duration(1)}, StateOwner::protocol))
+        start = back;
+    }
+  std::ranges::sort(downtimes, {}, [](const Downtime& each) { return std::pair(each.began, each.window.until); });
+  DeadlineClock bound(start, obligation.within);
+  for (const Downtime& downtime : downtimes) {
+    const TimeWindow whole{downtime.began, downtime.window.until};
+    if (downtime.cause == Downtime::Cause::pause && whole.until - whole.from < obligation.brief_pause)
+      bound.suspend(whole);
+    else
+      bound.interrupt(whole);
+  }
+  return bound.due();
+}
+
 Timeliness DeadlineTally::add(const WorkUnit& unit, Time due, Time end) {
   const Timeliness timeliness = timeliness_of(unit, due, end);
   if (timeliness == Timeliness::on_time) cases_.held += unit.count;
@@ -46,11 +72,25 @@ void DeadlineTally::look_for_stop(const WorkAccount::Source& units, Time end) {
   if (has_shed_) cases_.decided_at = kStartOfRun;  // the open units may be shed too, which decides nothing
   const Duration silence = end - last_completed_.until, latency = last_completed_.until - last_completed_.from;
   if (silence < std::min(latency, (end - kStartOfRun) / 100)) return;  // the run ended in the midst of service
+  cases_.unserved_since = std::min(cases_.unserved_since, unserved_since(units, end));
+}
+
+Time DeadlineTally::unserved_since(const WorkAccount::Source& units, Time end, bool fails_by_timeout) const {
   const auto has_absent_owner = [&](const WorkUnit& unit) {
     return unit.state == WorkState::open && faults_->down(unit.owner, end);
   };
-  if (const auto stop = service_stop(WorkAccount({}, *faults_, units), end, has_absent_owner))
-    cases_.unserved_since = std::min(cases_.unserved_since, stop->since);
+  const ServiceFacts facts{has_absent_owner, last_fault(end), fails_by_timeout};
+  const auto stop = service_stop(WorkAccount({}, *faults_, units), end, facts);
+  return stop ? stop->since : kNever;
+}
+
+std::optional<Time> DeadlineTally::last_fault(Time end) const {
+  std::optional<Time> last = last_cut_;
+  for (const Group& group : roster_->groups())
+    for (const AgentId id : group.agents)
+      for (const Downtime& downtime : faults_->downtimes(id))
+        if (downtime.window.contains(end)) last = std::max(last.value_or(kStartOfRun), downtime.window.from);
+  return last;
 }
 
 void BroadcastTally::add_broadcast(Time offered, Time received, std::optional<Time> pending, Time end) {

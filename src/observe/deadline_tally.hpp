@@ -20,15 +20,27 @@ enum class Timeliness : std::uint8_t {
   not_due,  ///< open, and the run ended before its deadline
 };
 
+/// A state that one or two agents must reach, such as a place in a tree or an entry in a member list.
+struct Obligation {
+  AgentId agent;
+  AgentId partner = kNobody;
+  Time since{};
+  Duration within{};
+  Duration brief_pause{};  ///< a shorter pause moves the deadline by its length, and does not restart the bound
+};
+
 class DeadlineTally {
  public:
-  /// Borrows the timeline.
-  DeadlineTally(const RunFacts& facts, const FaultTimeline& faults) : heal_at_(facts.heal_at), faults_(&faults) {}
+  /// Borrows the roster and the timeline.
+  DeadlineTally(const RunFacts& facts, const FaultTimeline& faults)
+      : roster_(&facts.roster), heal_at_(facts.heal_at), faults_(&faults) {}
 
   /// See work_deadline().
   Time deadline(const WorkUnit& unit, Duration within, AgentId partner = kNobody) const {
     return work_deadline(unit, within, heal_at_, *faults_, partner);
   }
+  /// On the same clock, which the downtimes before `now` interrupt. It begins anew if the agent has lost its state.
+  Time deadline(const Obligation& obligation, Time now) const;
 
   /// `due` is kNever for a unit without a deadline. `end` is that of the run, and matters only for an open unit.
   Timeliness add(const WorkUnit& unit, Time due, Time end);
@@ -38,12 +50,23 @@ class DeadlineTally {
 
   /// Applies service_stop() to one kind of work. It lists the units only if the added ones leave a stop possible.
   void look_for_stop(const WorkAccount::Source& units, Time end);
+  /// For a checker without deadlines: since when the system has not served; kNever if it still does.
+  Time unserved_since(const WorkAccount::Source& units, Time end, bool fails_by_timeout = false) const;
+  /// Takes a dropped message, which can show that a cut has stopped the system.
+  void note_drop(const Event& drop) {
+    if (is_cut(static_cast<DropReason>(drop.amount))) last_cut_ = drop.time;
+  }
 
   const CaseCounts& cases() const { return cases_; }
 
  private:
+  /// The later of the last cut and the last start of a downtime that lasts until `end`.
+  std::optional<Time> last_fault(Time end) const;
+
+  const Roster* roster_;
   Time heal_at_;
   const FaultTimeline* faults_;
+  std::optional<Time> last_cut_;
   CaseCounts cases_;
   bool has_shed_ = false;  ///< a unit has expired or was refused
   TimeWindow last_completed_{kStartOfRun, kStartOfRun};

@@ -43,6 +43,15 @@ bool is_shed_unit(const WorkUnit& unit) {
   return unit.state == WorkState::expired || unit.state == WorkState::refused;
 }
 
+/// Nothing shows that the system has worked on such a unit. One that its owner has lost has not timed out.
+WorkUnit with_timeout_as_expiry(WorkUnit unit, const FaultTimeline& faults) {
+  if (unit.state != WorkState::failed || faults.was_down(unit.owner, {unit.offered, unit.ended + Duration(1)}))
+    return unit;
+  unit.state = WorkState::expired;
+  unit.started = kNever;
+  return unit;
+}
+
 struct ServiceHistory {
   Time first_offer = kNever;
   Time last_completion = kStartOfRun;
@@ -90,7 +99,8 @@ struct FinalSilence {
   bool has_several() const { return requests.size() == kSeveralUnserved; }
 };
 
-bool is_unusual_silence(const FinalSilence& silence, const ServiceHistory& history, const DurationSummary& recent) {
+bool is_unusual_silence(const FinalSilence& silence, const ServiceHistory& history, const DurationSummary& recent,
+                        const ServiceFacts& facts) {
   // A retry, a large message or a slower link can cause a shorter silence, however fast the system was before.
   constexpr Duration kSilenceLeast = std::chrono::seconds(1);
   // An overloaded system sheds some units between any two completions, and so also after the last.
@@ -99,9 +109,13 @@ bool is_unusual_silence(const FinalSilence& silence, const ServiceHistory& histo
   const Duration length = silence.until - stop.since;
   if (length <= kSilenceLeast) return false;
   if (stop.open == 0 && silence.requests.size() == 1) return false;
-  if (stop.open > 0 && stop.open + stop.shed <= kShedMargin * (history.shed - stop.shed) / history.completed)
-    return false;
+  const bool is_usual_shedding = stop.open + stop.shed <= kShedMargin * (history.shed - stop.shed) / history.completed;
+  if (is_usual_shedding && (stop.open > 0 || facts.fails_by_timeout)) return false;
   const bool is_much_of_run = length > (silence.until - history.first_offer) / 4;
+  const bool follows_fault = facts.last_fault && *facts.last_fault >= history.last_served_offer;
+  if (follows_fault && length / 4 > recent.max) return true;
+  // A sound system lets requests time out during an election, or if their messages are lost.
+  if (facts.fails_by_timeout && stop.shed > 0 && !(is_much_of_run && silence.has_several())) return false;
   if (!silence.has_several()) return is_much_of_run && length / 4 > history.worst_latency;
   // In a short run, the recent latencies include those of the system's start.
   return length / 4 > recent.max || (is_much_of_run && length / 2 > recent.p50);
@@ -109,14 +123,18 @@ bool is_unusual_silence(const FinalSilence& silence, const ServiceHistory& histo
 
 }  // namespace
 
-std::optional<ServiceStop> service_stop(const WorkAccount& account, Time end,
-                                        const std::function<bool(const WorkUnit&)>& is_excused) {
+std::optional<ServiceStop> service_stop(const WorkAccount& account, Time end, const ServiceFacts& facts) {
   const auto is_unserved = [&](const WorkUnit& unit) {
-    return (is_shed_unit(unit) || unit.state == WorkState::open) && !unit.deferred && !(is_excused && is_excused(unit));
+    return (is_shed_unit(unit) || unit.state == WorkState::open) && !unit.deferred &&
+           !(facts.is_excused && facts.is_excused(unit));
+  };
+  const auto each_unit = [&](const WorkAccount::Visit& visit) {
+    if (!facts.fails_by_timeout) return account.each(end, visit);
+    account.each(end, [&](const WorkUnit& unit) { visit(with_timeout_as_expiry(unit, account.faults())); });
   };
   ServiceHistory history;
   bool has_unserved = false;
-  account.each(end, [&](const WorkUnit& unit) {
+  each_unit([&](const WorkUnit& unit) {
     history.add(unit);
     has_unserved = has_unserved || is_unserved(unit);
   });
@@ -124,14 +142,14 @@ std::optional<ServiceStop> service_stop(const WorkAccount& account, Time end,
 
   FinalSilence silence;
   RecentLatencies recent(history.completed);
-  account.each(end, [&](const WorkUnit& unit) {
+  each_unit([&](const WorkUnit& unit) {
     if (unit.state == WorkState::completed) recent.add(unit);
     if (is_unserved(unit) && !history.explains(unit)) silence.add(unit, history.last_completion, end);
   });
   if (silence.requests.empty()) return std::nullopt;
   const bool has_stopped = history.completed == 0
                                ? silence.stop.open > 0 || silence.has_several() || !silence.any_started
-                               : is_unusual_silence(silence, history, recent.take_summary());
+                               : is_unusual_silence(silence, history, recent.take_summary(), facts);
   return has_stopped ? std::optional(silence.stop) : std::nullopt;
 }
 

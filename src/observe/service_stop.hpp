@@ -16,9 +16,17 @@ struct ServiceStop {
   std::uint64_t shed = 0;  ///< units that expired or were refused after the last completion
 };
 
-/// Nothing if the system still served at `end`, or had nothing left to serve. Only a completion is service. Failed,
-/// cancelled, deferred and excused units do not wait for it. Takes one pass over the units if none waits, else two.
-std::optional<ServiceStop> service_stop(const WorkAccount& account, Time end,
-                                        const std::function<bool(const WorkUnit&)>& is_excused = {});
+/// What a checker knows beyond the units.
+struct ServiceFacts {
+  std::function<bool(const WorkUnit&)> is_excused{};
+  /// The latest fault that can have stopped the system. It explains a silence better than a large request does.
+  std::optional<Time> last_fault{};
+  /// A unit fails when its owner stops waiting, so a dead system leaves failed units instead of open ones.
+  bool fails_by_timeout = false;
+};
+
+/// Nothing if the system still served at `end`, or had nothing left to serve. Only a completion is service. Cancelled,
+/// deferred and excused units do not wait for it, nor do failed ones by default. Takes at most two passes.
+std::optional<ServiceStop> service_stop(const WorkAccount& account, Time end, const ServiceFacts& facts = {});
 
 }  // namespace conclave

@@ -76,11 +76,13 @@ class Progress final : public Checker {
   }
 
   EventKinds interests() const override {
-    return requests_->interests() | (delta_ > Duration::zero() ? EventKinds{EventKind::delivered} : EventKinds{});
+    return requests_->interests() | EventKinds{EventKind::dropped} |
+           (delta_ > Duration::zero() ? EventKinds{EventKind::delivered} : EventKinds{});
   }
 
   void observe(const Event& event) override {
     if (event.kind == EventKind::delivered) return note_delay(event);
+    if (event.kind == EventKind::dropped) return tally_.note_drop(event);
     requests_.observe(event);
     changes_.observe(event);
     if (bundled_) bundled_->observe(event);

@@ -14,13 +14,18 @@
 #include <map>
 #include <set>
 
+#include "checkers/busy_workers.hpp"
 #include "checkers/hierarchy/call_time.hpp"
 #include "checkers/job_name.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "observe/deadline_tally.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/hierarchy/job_work.hpp"
+#include "observe/work_recorder.hpp"
 #include "words/hierarchy/events.hpp"
+#include "words/hierarchy/stop_events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
@@ -68,11 +73,18 @@ class Prediction final : public Checker {
   };
 
   Prediction(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), faults_(facts), calls_(roster_, faults_), error_(options.error) {}
+      : roster_(facts.roster),
+        faults_(facts),
+        jobs_(facts),
+        tally_(facts, faults_),
+        calls_(roster_, faults_),
+        error_(options.error) {}
 
-  EventKinds interests() const override { return FaultTimeline::kInterests; }
+  EventKinds interests() const override { return FaultTimeline::kInterests | jobs_->interests(); }
 
   void observe(const Event& event) override {
+    jobs_.observe(event);
+    if (!FaultTimeline::kInterests.contains(event.kind)) return;
     const bool fault = faults_.observe(event);
     calls_.observe(event);
     if (fault) return;
@@ -80,6 +92,8 @@ class Prediction final : public Checker {
       known_.insert(said->job);
     if (!roster_.truthful(event.agent) || violation_) return;
     unforeseen_.observe(event);
+    dispatch<TaskStarted, TaskResumed>(*event.record, [&](const auto&) { workers_.begin_task(event); });
+    dispatch<TaskFinished, TaskPreempted, TaskStopped>(*event.record, [&](const auto&) { workers_.end_task(event); });
     dispatch<PerformancePredicted, TaskStarted, JobStarted, JobFinished>(
         *event.record, Overload{
                            [&](const PerformancePredicted& said) { on_predicted(event, said); },
@@ -89,16 +103,27 @@ class Prediction final : public Checker {
                        });
   }
 
-  Verdict conclude(const RunEnd&) override {
+  Verdict conclude(const RunEnd& end) override {
     if (violation_) return violation_.verdict(finished_);
     if (finished_ == 0) return {false, "no job has ended, so nothing has been measured", 0};
-    return {true,
-            fmt::format("{} jobs predicted before they began; makespan off by {:.1f} % at most", finished_,
-                        static_cast<double>(worst_) / 10),
-            finished_};
+    return {.detail = fmt::format("{} jobs predicted before they began; makespan off by {:.1f} % at most", finished_,
+                                  static_cast<double>(worst_) / 10),
+            .judged = finished_,
+            .cases = cases(end.at)};
   }
 
  private:
+  CaseCounts cases(Time end) const {
+    const auto owed = [this](Time at, const WorkAccount::Visit& visit) {
+      jobs_->account().each_listed(at, [&](const WorkUnit& job) {
+        if (roster_.truthful(job.owner)) visit(job);
+      });
+    };
+    return {.held = finished_,
+            .undecided = jobs_->account().count(end).open(),
+            .unserved_since = workers_.any(end) ? kNever : tally_.unserved_since(owed, end)};
+  }
+
   void on_predicted(const Event& event, const PerformancePredicted& said) {
     const bool first = known_.insert(said.job).second;
     if (first && begun_.contains(said.job))
@@ -146,6 +171,9 @@ class Prediction final : public Checker {
 
   const Roster& roster_;
   FaultTimeline faults_;
+  WorkView<JobWork> jobs_;
+  DeadlineTally tally_;
+  BusyWorkers workers_{faults_};
   CallTime calls_;
   const std::optional<Probability> error_;
   struct Expectation {

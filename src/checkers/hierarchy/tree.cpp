@@ -27,6 +27,7 @@
 #include "core/component.hpp"
 #include "core/estimate.hpp"
 #include "core/run_end.hpp"
+#include "observe/deadline_tally.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/hierarchy/events.hpp"
 
@@ -56,6 +57,7 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
         roster_(facts.roster),
         estimate_(facts.estimate),
         faults_(facts),
+        tally_(facts, faults_),
         heal_at_(facts.heal_at),
         orphaned_(options.orphaned),
         outside_most_(options.outside) {}
@@ -94,8 +96,7 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
     for (const auto& [agent, place] : places_) {
       if (!faults_.live(agent, end.at)) continue;
       inside += !outside_.contains(agent);
-      const bool just_back = faults_.up_since(agent, end.at) + orphaned_ > end.at && !faults_.downtimes(agent).empty();
-      if (const std::string problem = just_back ? "" : judge(agent, place, end.at); !problem.empty())
+      if (const std::string problem = judge(agent, place, end.at); !problem.empty() && !is_just_back(agent, end.at))
         return {false, problem, places_.size(), {{agent}, {}, {place.joined}}};
     }
     for (const auto& [agent, outside] : outside_)
@@ -198,6 +199,21 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
     return repairable_since_ == kNever || std::max(lost, repairable_since_) + orphaned_ > end;
   }
 
+  /// True if the member's own downtimes leave it time, counted from the last change among its superiors.
+  bool is_just_back(AgentId member, Time end) const {
+    if (faults_.downtimes(member).empty() || faults_.up_since(member, end) + orphaned_ <= end) return false;
+    Time changed = std::max(repairable_since_, in_place_since());
+    if (const auto root = places_.find(root_); root != places_.end())
+      changed = std::max(changed, root->second.joined.time);
+    auto place = places_.find(member);
+    for (std::size_t steps = 0; steps < places_.size() && place != places_.end(); steps++) {
+      const AgentId manager = place->second.manager;
+      changed = std::max({changed, place->second.joined.time, down_since(manager, end).value_or(kStartOfRun)});
+      place = places_.find(manager);
+    }
+    return tally_.deadline({.agent = member, .since = changed, .within = orphaned_}, end) > end;
+  }
+
   Duration outside_most(const Group& group) const {
     if (outside_most_) return *outside_most_;
     const Value* options = estimate_.options(group.name, group.protocol);
@@ -216,16 +232,15 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
     if (!truthful_root_ && roster_.truthful(root_)) return {};  // a Byzantine member has taken its office
     const Group& group = roster_.group_of(root_);
     if (!group.agents.contains(agent)) return {};
-    Time since = std::max(
-        {outside.left.time, outside.cut_off, repairable_since_, in_place_since(), faults_.up_since(agent, end)});
+    Time since = std::max({outside.left.time, outside.cut_off, repairable_since_, in_place_since()});
     if (since < end && agent != root_) since = std::max(since, stalled_until(root_, agent, {since, end}));
     if (since == kNever) return {};
     if (outside_.contains(root_) || faults_.down(root_, end)) {
       // A root that knows no organisation builds one only for a job.
-      if (last_job_ < since) return {};
+      if (last_job_ < std::max(since, faults_.up_since(agent, end))) return {};
       since = last_job_;
     }
-    const Time due = since + outside_most(group);
+    const Time due = tally_.deadline({.agent = agent, .since = since, .within = outside_most(group)}, end);
     if (due > end) return {};
     return fmt::format("{} is live and has had no place since {:.6f} s; it should have had one by {:.6f} s",
                        roster_.name(agent), seconds(outside.left.time), seconds(due));
@@ -288,6 +303,7 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
   const Roster& roster_;
   const NetworkEstimate& estimate_;
   FaultTimeline faults_;
+  DeadlineTally tally_;
   const Time heal_at_;
   const Duration orphaned_;
   const std::optional<Duration> outside_most_;

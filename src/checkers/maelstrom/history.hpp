@@ -74,7 +74,7 @@ class HistoryChecker : public Checker {
     }
   }
 
-  Verdict conclude(const RunEnd& end) final {
+  Verdict conclude(const RunEnd& end) override {
     for (const auto& [process, place] : open_) excuse(operations_[place], end.at);
     Verdict verdict = judge(operations_);
     if (!verdict.holds && !verdict.judged) verdict.judged = operations_.size();

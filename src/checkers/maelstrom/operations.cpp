@@ -3,6 +3,9 @@
 
 #include "checkers/maelstrom/history.hpp"
 #include "core/units.hpp"
+#include "observe/deadline_tally.hpp"
+#include "observe/maelstrom/operation_work.hpp"
+#include "observe/work_recorder.hpp"
 
 namespace conclave {
 namespace {
@@ -18,7 +21,20 @@ class Operations final : public HistoryChecker {
       return table;
     }
   };
-  Operations(const Options& options, const RunFacts& facts) : HistoryChecker(facts), available_(options.available) {}
+  Operations(const Options& options, const RunFacts& facts)
+      : HistoryChecker(facts), available_(options.available), work_(facts), tally_(facts, work_->account().faults()) {}
+
+  void observe(const Event& event) override {
+    work_.observe(event);
+    HistoryChecker::observe(event);
+  }
+
+  Verdict conclude(const RunEnd& end) override {
+    Verdict verdict = HistoryChecker::conclude(end);
+    const auto units = [this](Time at, const WorkAccount::Visit& visit) { work_->account().each_listed(at, visit); };
+    if (verdict.cases) verdict.cases->unserved_since = tally_.unserved_since(units, end.at, /*fails_by_timeout=*/true);
+    return verdict;
+  }
 
  protected:
   struct Count {
@@ -64,6 +80,8 @@ class Operations final : public HistoryChecker {
   }
 
   const Probability available_;
+  WorkView<OperationWork> work_;
+  DeadlineTally tally_;
 };
 
 const bool registered = CheckerCatalog::add<Operations>(

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "checkers/membership/membership_checker.hpp"
+#include "observe/deadline_tally.hpp"
 
 namespace conclave {
 namespace {
@@ -22,7 +23,8 @@ class FailureDetection final : public MembershipChecker {
       return table;
     }
   };
-  FailureDetection(const Options& options, const RunFacts& facts) : MembershipChecker(facts, options.within) {}
+  FailureDetection(const Options& options, const RunFacts& facts)
+      : MembershipChecker(facts, options.within), tally_(facts, timeline()) {}
 
   Verdict conclude(const RunEnd& end) override {
     advance(end.at);
@@ -41,8 +43,10 @@ class FailureDetection final : public MembershipChecker {
       detail += fmt::format("; {} ended before the deadline", failures(brief));
     report_unjudged(pending, "the run ended before the deadline", detail);
     report_unjudged(unobserved, "no live member was left", detail);
-    return with_cases({.detail = detail, .judged = detected_},
-                      {.held = detected_, .excused = crashes_seen_ - detected_ - pending, .undecided = pending});
+    CaseCounts cases{.held = detected_, .excused = crashes_seen_ - detected_ - pending, .undecided = pending};
+    for (const auto& [member, crash] : crashes_)
+      if (crash.detected && has_uninformed_observer(member, crash)) cases.held--, cases.undecided++;
+    return with_cases({.detail = detail, .judged = detected_}, cases);
   }
 
  private:
@@ -56,6 +60,8 @@ class FailureDetection final : public MembershipChecker {
     std::optional<EventPlace> first_declaration{};
     bool detected = false;              ///< at some time, all live members listed it as dead
     std::uint32_t uninformed_rank = 0;  ///< where the search for a member that does not continues
+    /// By observer: its last restart before it stopped listing the member as dead.
+    std::map<AgentId, Time> forgotten{};
   };
 
   static std::string failures(std::uint64_t count) { return fmt::format("{} failure{}", count, count == 1 ? "" : "s"); }
@@ -69,6 +75,14 @@ class FailureDetection final : public MembershipChecker {
 
   bool has_live_member(const Cluster& cluster) const {
     return std::any_of(cluster.agents.begin(), cluster.agents.end(), [this](AgentId id) { return is_live(id); });
+  }
+
+  /// Such an observer was down while the others detected the crash, and has not listed the member as dead since.
+  bool has_uninformed_observer(AgentId member, const Crash& crash) const {
+    const AgentRange group = cluster_of(member).agents;
+    return std::any_of(group.begin(), group.end(), [&](AgentId observer) {
+      return is_live(observer) && !lists_dead(observer, member) && !crash.forgotten.contains(observer);
+    });
   }
 
   /// A message to a member that is down would have been lost anyway.
@@ -128,6 +142,11 @@ class FailureDetection final : public MembershipChecker {
     crash->second.refuted_at = event.time;
   }
 
+  void on_unlisted(AgentId observer, AgentId member, Time) override {
+    if (const auto crash = crashes_.find(member); crash != crashes_.end())
+      crash->second.forgotten[observer] = recovered_at(observer);
+  }
+
   void judge_pairs_of(AgentId observer, Time now) override {
     for (const auto& [member, crash] : crashes_) judge(observer, member, now);
   }
@@ -143,27 +162,31 @@ class FailureDetection final : public MembershipChecker {
     const Crash& crash = crashes_.at(member);
     if (now <= crash.since + bound(cluster, false)) return;
     Origin origin{crash.since, "that"};
-    origin.postpone({recovered_at(observer), "the observer's restart"});
+    if (const auto forgotten = crash.forgotten.find(observer); forgotten != crash.forgotten.end())
+      origin.postpone({forgotten->second, "the observer's restart"});
     wait_for_network(origin, last_cut(observer));
     if (has_default_bound()) origin.postpone({crash.refuted_at, "a late refutation", true});
-    if (now > origin.time + bound(cluster, origin.time > crash.since)) wait_for_end_of_cut(origin, observer, now);
-    const Duration allowed = bound(cluster, origin.time > crash.since) + time_paused(observer, {origin.time, now});
-    if (now <= origin.time + allowed)
-      return origin.time > crash.since ? note_extension(observer, member, origin) : void();
+    const auto within = [&] { return bound(cluster, std::max(origin.time, recovered_at(observer)) > crash.since); };
+    const auto deadline = [&] {
+      return tally_.deadline(Obligation{observer, kNobody, origin.time, within(), cluster.options.probe_interval}, now);
+    };
+    if (now > deadline()) wait_for_end_of_cut(origin, observer, now);
+    const Time due = deadline();
+    if (recovered_at(observer) <= due) origin.postpone({recovered_at(observer), "the observer's restart"});
+    if (now <= due) return origin.time > crash.since ? note_extension(observer, member, origin) : void();
 
     Subject subject{.agents = {observer, member}, .things = {}, .events = {crash.event}};
     for (const auto& event : {crash.first_suspicion, crash.first_declaration})
       if (event) subject.events.push_back(*event);
     if (declaration) subject.events.emplace_back(*declaration);
-    NamedValues values{{"deadline_ns", origin.time + allowed}, {"within_ns", allowed}};
+    NamedValues values{{"deadline_ns", due}, {"within_ns", due - origin.time}};
     if (const auto& first = crash.first_declaration ? crash.first_declaration : crash.first_suspicion)
       values.emplace_back("first_detector", roster().name(first->agent));
-    violation_.note(
-        fmt::format("{} went down at {}, and the deadline was {}, {} after {}; {} {} {}; {}{}", roster().name(member),
-                    at(crash.since), at(origin.time + allowed), rounded(allowed), origin.cause, roster().name(observer),
-                    declaration ? "listed it as dead only at" : "still did not list it as dead at", at(now),
-                    progress(crash), cut_hint(origin, last_cut(observer))),
-        std::move(subject), declaration ? kLateWork : kUnfinishedWork, std::move(values));
+    violation_.note(fmt::format("{} went down at {}, and the deadline was {}; {} {} {}; {}{}", roster().name(member),
+                                at(crash.since), deadline_text(due, origin, within()), roster().name(observer),
+                                declaration ? "listed it as dead only at" : "still did not list it as dead at", at(now),
+                                progress(crash), cut_hint(origin, last_cut(observer))),
+                    std::move(subject), declaration ? kLateWork : kUnfinishedWork, std::move(values));
   }
 
   std::string progress(const Crash& crash) const {
@@ -175,6 +198,7 @@ class FailureDetection final : public MembershipChecker {
     return "no member had suspected it";
   }
 
+  DeadlineTally tally_;
   std::map<AgentId, Crash> crashes_;  ///< of the members that are down
   std::uint64_t crashes_seen_ = 0;
   std::uint64_t detected_ = 0;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checkers/membership/membership_checker.hpp"
+#include "observe/deadline_tally.hpp"
 
 namespace conclave {
 namespace {
@@ -38,7 +39,7 @@ class MembershipAccuracy final : public MembershipChecker {
     }
   };
   MembershipAccuracy(const Options& options, const RunFacts& facts)
-      : MembershipChecker(facts, options.within), options_(options) {}
+      : MembershipChecker(facts, options.within), options_(options), tally_(facts, timeline()) {}
 
   Verdict conclude(const RunEnd& end) override {
     advance(end.at);
@@ -54,11 +55,10 @@ class MembershipAccuracy final : public MembershipChecker {
     report_extension(detail);
     // The outcome warns of these, as open rejoins.
     if (pending > 0) detail += fmt::format("; {} still listed as dead when the run ended before the deadline", pending);
-    std::uint64_t live = 0;
-    for (const Cluster& cluster : clusters())
-      for (const AgentId member : cluster.agents) live += is_live(member);
+    std::uint64_t observed = 0;
+    for (const Cluster& cluster : clusters()) observed += observed_members(cluster);
     return with_cases({.detail = detail, .judged = members},
-                      {.held = live - pending, .excused = members - live, .undecided = pending});
+                      {.held = observed - pending, .excused = members - observed, .undecided = pending});
   }
 
  private:
@@ -76,6 +76,23 @@ class MembershipAccuracy final : public MembershipChecker {
     std::uint32_t incarnation = 0;
     AgentId accuser = kNobody;
   };
+
+  /// The live members, except for a last one that no other has observed for long enough to violate the property.
+  std::uint64_t observed_members(const Cluster& cluster) {
+    std::uint64_t live = 0;
+    Time observed_from = kStartOfRun, observed_until = kStartOfRun;
+    for (const AgentId member : cluster.agents) {
+      if (is_live(member)) {
+        live++;
+        observed_from = recovered_at(member);
+      } else if (roster().truthful(member)) {
+        observed_until = std::max(observed_until, down_since(member));
+      }
+    }
+    if (live != 1) return live;
+    const bool is_strict = options_.mode == AccuracyMode::strict;
+    return observed_until - observed_from > (is_strict ? cluster.options.probe_interval : bound(cluster, true));
+  }
 
   void on_down(const Event& event, Time since) override { judge_pairs_of(event.agent, since); }
 
@@ -137,17 +154,27 @@ class MembershipAccuracy final : public MembershipChecker {
     if (!lists_dead(observer, member)) return;
     const Declaration& declared = declarations_.at(member).by_observer[cluster.agents.rank(observer)];
     Origin origin{declared.time, "the declaration"};
-    origin.postpone({recovered_at(member), "the member's restart"});
-    origin.postpone({recovered_at(observer), "the observer's restart"});
-    const TimeWindow waited{origin.time, now};
-    const Duration allowed = bound(cluster, true) + time_paused(member, waited) + time_paused(observer, waited);
-    longest_ = std::max(longest_, now - origin.time);
-    if (now <= origin.time + allowed) return;
+    const Duration within = bound(cluster, true);
+    const auto deadline = [&] {
+      return tally_.deadline(Obligation{observer, member, origin.time, within, cluster.options.probe_interval}, now);
+    };
+    const Time recovered = std::max(recovered_at(member), recovered_at(observer));
+    longest_ = std::max(longest_, now - std::max(origin.time, recovered));
+    if (now <= origin.time + within) return;
     const Time cut = std::max(last_cut(observer), last_cut(member));
     wait_for_network(origin, cut);
     for (const AgentId end : {observer, member})
-      if (now > origin.time + allowed) wait_for_end_of_cut(origin, end, now);
-    if (now <= origin.time + allowed) return note_extension(observer, member, origin);
+      if (now > deadline()) wait_for_end_of_cut(origin, end, now);
+    const Time due = deadline();
+    if (now <= due) {
+      const TimeWindow waited{std::max(declared.time, recovered), now};
+      if (now > waited.from + within + time_paused(member, waited) + time_paused(observer, waited))
+        note_extension(observer, member, origin);
+      return;
+    }
+    if (recovered <= due)
+      origin.postpone(
+          {recovered, recovered == recovered_at(member) ? "the member's restart" : "the observer's restart"});
 
     Subject subject{.agents = {observer, member},
                     .things = {},
@@ -155,11 +182,10 @@ class MembershipAccuracy final : public MembershipChecker {
     if (const auto restart = restarts_.find(member); restart != restarts_.end())
       subject.events.push_back(restart->second);
     violation_.note(fmt::format("{} listed {} as dead from {} and still did at {}, although it was up; the deadline "
-                                "was {}, {} after {}{}",
+                                "was {}{}",
                                 roster().name(observer), roster().name(member), at(declared.time), at(now),
-                                at(origin.time + allowed), rounded(allowed), origin.cause, cut_hint(origin, cut)),
-                    std::move(subject), "stale_declaration",
-                    {{"deadline_ns", origin.time + allowed}, {"within_ns", allowed}});
+                                deadline_text(due, origin, within), cut_hint(origin, cut)),
+                    std::move(subject), "stale_declaration", {{"deadline_ns", due}, {"within_ns", due - origin.time}});
   }
 
   bool wrongly_listed(AgentId member) const {
@@ -170,6 +196,7 @@ class MembershipAccuracy final : public MembershipChecker {
   }
 
   const Options options_;
+  DeadlineTally tally_;
   Duration longest_{};                            ///< for which a live member listed a live one as dead
   std::map<AgentId, Declarations> declarations_;  ///< by the member that is listed as dead
   std::map<AgentId, FirstSuspicion> suspicions_;
@@ -184,7 +211,7 @@ const bool registered = CheckerCatalog::add<MembershipAccuracy>(
               "deadline. That counts from the latest of the declaration, the restart of either member and `heal_at`. "
               "Without `within`, a partition that cuts the messages of either also extends it, with a warning. "
               "`strict` fits runs with crashes and light loss. A long partition or a "
-              "Byzantine member can break it. A case is a member that is live at the end.",
+              "Byzantine member can break it. A case is a member that is live at the end, if another has observed it.",
      .example = "checks: [{ membership_accuracy: { mode: strict } }]",
      .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "mode: eventual"},
                 .idle_when_silent = true}});

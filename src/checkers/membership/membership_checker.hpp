@@ -90,6 +90,12 @@ class MembershipChecker : public Checker, protected MembershipModel {
     return fmt::format("; messages were cut off as late as {} (set `heal_at` to the end of the partition)", at(cut));
   }
 
+  /// Such as "40.000 s, 30 s after that". `origin` includes the restarts.
+  static std::string deadline_text(Time due, const Origin& origin, Duration full_bound) {
+    return fmt::format("{}, {} after {}{}", at(due), rounded(due - origin.time), origin.cause,
+                       due - origin.time < full_bound ? ", because earlier restarts had used up the time" : "");
+  }
+
   static std::string at(Time time) { return fmt::format("{:.3f} s", seconds(time)); }
 
   /// An observer that was down or cut off may have missed the gossip, and needs a full exchange.

@@ -48,6 +48,7 @@ class MembershipModel {
   virtual void on_unlisted(AgentId /*observer*/, AgentId /*member*/, Time) {}
 
   const Roster& roster() const { return roster_; }
+  const FaultTimeline& timeline() const { return timeline_; }
   const std::vector<Cluster>& clusters() const { return clusters_; }
   bool is_member(AgentId id) const { return index(id) < members_.size() && members_[index(id)].cluster != kNone; }
   /// Requires is_member(), as do all that follow.
@@ -55,6 +56,8 @@ class MembershipModel {
   bool is_down(AgentId id) const { return members_[index(id)].down; }
   bool is_live(AgentId id) const { return !is_down(id) && roster_.truthful(id); }
   Time up_since(AgentId id) const { return members_[index(id)].up_since; }
+  /// The start of the latest downtime.
+  Time down_since(AgentId id) const { return members_[index(id)].down_since; }
   /// The end of the latest downtime, not counting pauses that are shorter than a probe interval. These only delay.
   Time recovered_at(AgentId id) const { return members_[index(id)].recovered_at; }
   Duration time_paused(AgentId id, TimeWindow during) const {
