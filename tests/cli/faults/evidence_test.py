@@ -3,9 +3,9 @@
 import json
 import unittest
 
-import shipped
 import yaml
-from support import CHECK_FAILED, OK, PROJECT, CliTest
+from evidence_removals import REMOVALS, SYSTEMS
+from support import CHECK_FAILED, OK, CliTest
 
 HISTORIES = '''
 import asyncio
@@ -16,7 +16,7 @@ import conclave
 @conclave.protocol("user")
 class User(conclave.Agent):
     check: str = conclave.option("", "the checker whose operations it records")
-    answered: bool = conclave.option(True, "whether they succeed")
+    answered: bool = conclave.option(True, "whether the last one succeeds")
 
     async def main(self):
         history = conclave.History(self)
@@ -26,20 +26,30 @@ class User(conclave.Agent):
                  "unique_ids": [(history.generate, 1), (history.generate, 2)],
                  "transactions": [(lambda: history.transaction([("r", 1, None)]), [("r", 1, None)])],
                  "logs": [(lambda: history.send("x", 1), 0), (history.poll, {"x": [(0, 1)]})]}
-        for begin, *result in steps.get(self.check, [(lambda: history.echo(1), 1)]):
+        own = steps.get(self.check, [(lambda: history.echo(1), 1)])
+        for number, (begin, *result) in enumerate(own, 1):
             await asyncio.sleep(0.1)
             operation = begin()
-            operation.ok(*result) if self.answered else operation.unknown()
+            operation.ok(*result) if self.answered or number < len(own) else operation.unknown()
         if self.check == "transactions":
             history.transaction([("w", 1, 1)]).fail()
             with history.transaction([("w", 2, 1)]) as blind:
                 blind.ok([("w", 2, 1)])
+
+
+@conclave.protocol("reader")
+class Reader(conclave.Agent):
+    answers: str = conclave.option("", "for each read, + if it succeeds")
+
+    async def main(self):
+        history = conclave.History(self)
+        for answer in self.answers:
+            operation = history.read("x")
+            await asyncio.sleep(0.5)
+            operation.ok(None) if answer == "+" else operation.unknown()
 '''
 # A run without cases meets these upper bounds, so they depend only on their family.
 UPPER_BOUNDS = {"bounded_buffers", "programs", "reorganisations", "supervision"}
-# The checkers that no shipped scenario lists, each with a scenario and the changes that give it cases.
-UNLISTED = {"job_finality": ["hierarchy/deep.yaml"], "job_stop": ["hierarchy/deep.yaml", "agents.owner.job_owner.deadline=200ms"],
-            "model_progress": ["models/fallback.yaml"]}
 DURABLE = {"exactly_once": {"durable": True}, "disk": {"sync": "1ms"}}
 
 
@@ -83,39 +93,36 @@ class Catalogue(EvidenceTest):
         user = group("user", "user", user={"check": name, "answered": answered})
         return self.check(name, scenario(name, user, python=["histories.py"], **more))
 
-    def starved(self, checker):
-        """Requires a run in which the checker has its tick, and returns its verdict without what that depends on."""
-        name = checker["name"]
-        if name in UPPER_BOUNDS:
-            return self.check(name, scenario(name, group("replica", "raft", count=3), stop_at="1s"))
-        if checker["family"] == "maelstrom":
-            self.assertTrue(has_tick(self.history(name)))
-            return self.history(name, answered=False)
-        sound, arguments = self.sound_run(name)
-        groups = yaml.safe_load(shipped.resolved(sound).read_text(encoding="utf-8"))["agents"]
-        crashes = [{"behaviour": "crash", "agents": each["group"], "at": "0s"} for each in groups]
-        return self.check(name, sound, *arguments, "--set", f"faults={json.dumps(crashes)}")
+    def ticks(self, content, *settings):
+        checks = self.simulate(content, *(f"--set={setting}" for setting in settings))["checks"]
+        return [check["name"] for check in checks if has_tick(check)]
 
-    def sound_run(self, name):
-        if name in UNLISTED:
-            file, *changes = UNLISTED[name]
-            arguments = [f"--set={change}" for change in (f"checks=[{name}]", "expect={}", *changes)]
-            self.assertTrue(has_tick(self.check(name, PROJECT / "scenarios" / file, *arguments)))
-            return PROJECT / "scenarios" / file, arguments
-        for file in shipped.SCENARIOS:
-            if any(each["name"] == name and has_tick(each) for each in shipped.report(file)["checks"]):
-                return file, []
-        self.fail("no shipped scenario gives this checker evidence; add one, or a row of UNLISTED")
+    def history_checkers(self):
+        return {each["name"] for each in self.checkers() if each["family"] == "maelstrom"} - UPPER_BOUNDS
 
     def test_each_checker_says_what_its_case_is(self):
         self.assertEqual([], [each["name"] for each in self.checkers() if "A case is" not in each["about"]])
 
+    def test_no_checker_is_left_out(self):
+        listed = {name for removal in REMOVALS.values() for name in removal.checkers.split()}
+        self.assertEqual({each["name"] for each in self.checkers()}, listed | self.history_checkers() | UPPER_BOUNDS,
+                         "each checker needs a row in evidence_removals.py")
+
     def test_each_checker_loses_its_tick(self):
-        self.assertGreater(len(self.checkers()), 60)
-        for checker in self.checkers():
-            with self.subTest(checker["name"]):
-                check = self.starved(checker)
-                self.assertFalse(has_tick(check), check)
+        for removed, removal in REMOVALS.items():
+            with self.subTest(removed):
+                checks = removal.checkers.split() + removal.unaffected.split()
+                content = scenario(None, *map(yaml.safe_load, SYSTEMS[removal.system]), checks=checks, stop_at="5s")
+                self.assertEqual(checks, self.ticks(content, *removal.settings))
+                self.assertEqual(removal.unaffected.split(), self.ticks(content, *removal.settings, removal.change))
+
+    def test_a_history_needs_the_answer_that_its_checker_compares(self):
+        for name in sorted(self.history_checkers()):
+            with self.subTest(name):
+                self.assertEqual([True, False], [has_tick(self.history(name, answered)) for answered in (True, False)])
+
+    def test_an_upper_bound_needs_its_family(self):
+        self.assertEqual([], self.ticks(scenario(None, group("replica", "raft"), checks=sorted(UPPER_BOUNDS), stop_at="1s")))
 
     def test_an_aborted_transaction_is_an_answer(self):
         self.assertEqual(1, self.history("transactions")["cases"]["held"])
@@ -166,6 +173,56 @@ class Comparisons(EvidenceTest):
         self.assertIn("0 cases held, 5 excused", self.conclave("run", "scenario.yaml").stdout)
 
 
+class StoppedService(EvidenceTest):
+    def test_one_open_request_shows_a_stop_after_a_fault(self):
+        agents = group("replica", "pbft", count=4), group("client", "consensus_client", workload={"requests": 14, "every": "2s"})
+        for fault, state in (({"behaviour": "crash", "agents": "replica[0..1]"}, "vacuous"),
+                             ({"link": "partition", "between": ["replica", "client"]}, "vacuous"),
+                             ({"link": "slow", "by": "700ms"}, "holds")):
+            check = self.check("progress", scenario("progress", *agents, faults=[{**fault, "at": "25s"}], stop_at="28s"))
+            self.assertEqual((state, 1), (check["state"], check["cases"]["undecided"]), fault)
+
+    def test_operations_that_only_time_out_any_more(self):
+        self.write("histories.py", HISTORIES)
+        for answers, state in (("+" * 4 + "-" * 8, "vacuous"), ("+" * 30 + "-" * 6, "holds"), ("+--" * 3 + "----", "holds")):
+            content = scenario("operations", group("user", "reader", reader={"answers": answers}), python=["histories.py"])
+            self.assertEqual(state, self.check("operations", content)["state"], answers)
+
+    def test_predictions_of_a_dead_hierarchy(self):
+        long_job = group("late", "job_owner", job_owner={"job": {"tasks": 1, "work": "100Gf"}},
+                         workload={"requests": 1, "start": "5s"})
+        agents = *map(yaml.safe_load, SYSTEMS["team"]), long_job
+        for faults, state in (([], "holds"), ([{"behaviour": "crash", "agents": "member", "at": "6s"}], "vacuous")):
+            check = self.check("prediction", scenario("prediction", *agents, faults=faults, stop_at="20s"))
+            self.assertEqual((state, 1), (check["state"], check["cases"]["undecided"]))
+
+
+class RepeatedRestarts(EvidenceTest):
+    """The last member is up for 1.5 s at a time, and loses all its messages from 3 s on."""
+
+    CRASH = {"behaviour": "crash", "agents": "member[0]", "at": "4s"}
+
+    def require_deadline(self, check, groups, *faults, between):
+        churn = {"behaviour": "churn", "agents": "member[4]", "from": "2s", "state": "kept",
+                 "up": {"mean": "1.5s", "distribution": "fixed"}, "down": {"mean": "10ms", "distribution": "fixed"}}
+        loss = {"link": "loss", "probability": "100%", "between": ["member[4]", "member[0..3]"], "from": "3s"}
+        before, after = (self.simulate(scenario(check, *groups, faults=[churn, loss, *faults], stop_at=end))["checks"][0]
+                         for end in between)
+        self.assertEqual((0, "violated"), (before["cases"]["violated"], after["state"]))
+        self.assertGreater(before["cases"]["undecided"], 0)
+
+    def test_failure_detection(self):
+        self.require_deadline({"failure_detection": {"within": "20s"}}, [group("member", "swim", count=5)], self.CRASH,
+                              between=("64s", "65s"))
+
+    def test_membership_accuracy(self):
+        self.require_deadline({"membership_accuracy": {"within": "20s"}}, [group("member", "swim", count=5)],
+                              between=("60s", "90s"))
+
+    def test_tree(self):
+        self.require_deadline("tree", list(map(yaml.safe_load, SYSTEMS["team"])), self.CRASH, between=("9s", "15s"))
+
+
 class Restarts(EvidenceTest):
     def stream(self, check, producer, consumer, faults, layers=("exactly_once", "fifo"), **more):
         producer = {"traffic": {"to": "consumer"}, "workload": {"requests": 200, "every": "10ms"}, **producer}
@@ -178,6 +235,17 @@ class Restarts(EvidenceTest):
         report = self.stream("conservation", DURABLE, hasty, [churn], stop_at="5s")
         check = report["checks"][0]
         self.assertEqual(("failed", report["outcome"]["delivery"]["durable"]["lost"]), (check["kind"], check["cases"]["violated"]))
+
+    def test_a_dropped_message_is_in_flight_only_if_a_layer_can_repeat_it(self):
+        window = {"at": "505ms", "until": "705ms"}
+        for fault in ({"link": "loss", "probability": "100%"}, {"behaviour": "crash_recover", "agents": "consumer"}):
+            for layers in ([], ["at_most_once"]):
+                check = self.stream("conservation", {}, {}, [{**fault, **window}], layers, stop_at="1900050us")["checks"][0]
+                self.assertEqual({"held": 170, "violated": 20, "excused": 0, "undecided": 1}, check["cases"], (fault, layers))
+        for layer in ("exactly_once", "fifo"):
+            report = self.stream("conservation", {}, {}, [{"link": "loss", "probability": "100%", **window}], [layer],
+                                 stop_at="706ms")
+            self.assertEqual(("holds", 20), (report["checks"][0]["state"], report["checks"][0]["cases"]["undecided"]))
 
     def test_complete_excuses_only_an_end_that_is_gone_or_has_lost_its_state(self):
         impatient = {**DURABLE, "exactly_once": {"durable": True, "deadline": "500ms"}}
