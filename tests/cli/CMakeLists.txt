@@ -15,5 +15,5 @@ set_tests_properties("cli: shipped_scenarios" PROPERTIES FIXTURES_SETUP baseline
 set_tests_properties("cli: resolved_scenarios" "cli: late_crash" "cli: shipped_kinds" "cli: shipped_summaries" "cli: editions"
                      "cli: measurement_period" "cli: measurement_period, in full"
                      "cli: expectations" "cli: catalogue" "cli: resolved_scenarios, in full" "cli: late_crash, in full"
-                     "cli: editions, in full" "cli: copy_law" "cli: copy_law, in full" "cli: evidence"
+                     "cli: editions, in full" "cli: copy_law" "cli: copy_law, in full"
                      PROPERTIES FIXTURES_REQUIRED baseline)
