@@ -13,7 +13,7 @@ from typing import NamedTuple, Optional, Sequence
 from sustained_systems import Conditions, System
 
 LAWS = ("done", "stable", "recovers", "rate", "honest", "inert", "timers", "degrades", "survives", "settles", "failover", "quiet",
-        "accounted", "open", "stream", "verdict")
+        "accounted", "open", "stream", "verdict", "returns")
 Periods = Sequence[tuple[float, float]]
 # `honest` runs with this share of the worst latency as the bound. At 0.5, a checker could miss one wait in four and still fail.
 TIGHT_BOUND = 0.9
@@ -202,3 +202,23 @@ def quiet(run: Run, longer: Run, calm: Run, calm_longer: Run) -> Optional[str]:
     """Recovery traffic ends: further work costs at most 1.5 times its fault-free bytes."""
     ratio = (longer.bytes_sent - run.bytes_sent) / (calm_longer.bytes_sent - calm.bytes_sent)
     return f"later work costs {ratio:.1f} times the bytes" if ratio > 1.5 else None
+
+
+def returns(since: float, service: float, loss_timeout: float, run: Run, calm: Run) -> Optional[str]:
+    """Work that is offered after `since` completes as often and as fast as without the disturbance.
+
+    `loss_timeout` is 0 without loss. Random loss hits other units in each run, so it adds one timeout to the slower ones.
+    """
+    if failed := calm.failed_checks | run.failed_checks:
+        return "; ".join(f"{name} fails: {detail[:150]}" for name, detail in failed.items())
+    after, usual = (sorted(unit.latency for unit in each.units if unit.offered > since) for each in (run, calm))
+    share, usual_share = (sum(map(math.isfinite, each)) / max(1, len(each)) for each in (after, usual))
+    if usual_share < 0.9:
+        return f"without the disturbance, only {usual_share:.0%} of the work completes"
+    if share < usual_share - (0.1 if loss_timeout else 0.02):
+        return f"from {since:.0f} s on, {share:.0%} of the work completes instead of {usual_share:.0%}"
+    for percentile, allowance in ((50, service), (80, service + loss_timeout)):
+        found, expected = (each[len(each) * percentile // 100] for each in (after, usual))
+        if found > 1.25 * expected + allowance:
+            return f"from {since:.0f} s on, percentile {percentile} of the latency is {found:.3g} s instead of {expected:.3g} s"
+    return None
