@@ -14,6 +14,8 @@
 #include "core/component.hpp"
 #include "core/estimate.hpp"
 #include "core/fault_events.hpp"
+#include "core/group_stack.hpp"
+#include "core/join_text.hpp"
 #include "core/outcome.hpp"
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
@@ -188,9 +190,7 @@ class HierarchyOutcome final : public Outcome,
                            [&](const RoleAssigned& role) { on_assigned(event, role); },
                            [&](const RoleUnassigned& role) { on_unassigned(event, role); },
                            [&](const AssignmentCertified& certified) { on_certified(certified); },
-                           [&](const PerformancePredicted& said) {
-                             if (RecordPtr& first = jobs_[said.job].predicted; !first) first = event.record;
-                           },
+                           [&](const PerformancePredicted& said) { on_predicted(event, jobs_[said.job]); },
                            [&](const JobStarted& job) { on_started(event, job); },
                            [&](const JobFinished& job) { on_finished(event, job); },
                            [&](const JobAccepted& job) { on_accepted(event, job); },
@@ -276,10 +276,10 @@ class HierarchyOutcome final : public Outcome,
     const Job& first = jobs_.begin()->second;
     if (first.predicted && first.makespan)
       figures.add_key(fmt::format(
-          "{}makespan {} predicted{}, {} measured", jobs_.size() > 1 ? "first " : "",
+          "{}makespan {} predicted{}{}, {} measured", jobs_.size() > 1 ? "first " : "",
           rounded(first.predicted->as<PerformancePredicted>()->makespan),
           first.predicted->as<PerformancePredicted>()->other_choices ? " for the earliest finish times" : "",
-          rounded(*first.makespan)));
+          first.sold ? " without the auctions" : "", rounded(*first.makespan)));
     if (const DurationSummary latency = progress_.jobs().latency(end.at); latency.count > 0)
       figures.add(fmt::format("job latency from offer to result {} median, {} worst", rounded(latency.p50),
                               rounded(latency.max)));
@@ -308,6 +308,7 @@ class HierarchyOutcome final : public Outcome,
   struct Job {
     RecordPtr analysed;
     RecordPtr predicted;
+    bool sold = false;  ///< contractors do its tasks, which the prediction ignores
     RecordPtr accepted;
     std::optional<Time> submitted;
     std::optional<Time> began;           ///< for the first root that began it
@@ -425,6 +426,12 @@ class HierarchyOutcome final : public Outcome,
       accusations.push_back({{"agent", roster_.name(what.first)}, {"offence", what.second}, {"times", count}});
     OrderedJson& observed = out["observed_abilities"] = OrderedJson::array();
     for (const auto& [agent, record] : observed_) observed.push_back(value_of(record));
+  }
+
+  void on_predicted(const Event& event, Job& job) const {
+    if (job.predicted) return;
+    job.predicted = event.record;
+    job.sold = sells_work(estimate_, roster_.group_of(event.agent));
   }
 
   void on_started(const Event& event, const JobStarted& started) {
@@ -573,9 +580,11 @@ class HierarchyOutcome final : public Outcome,
       out["predicted"].erase("upper");
       out["predicted"]["no_upper"] = reason;
     }
+    std::vector<std::string_view> assumed;
     if (job.predicted && job.predicted->as<PerformancePredicted>()->other_choices)
-      out["predicted"]["assumes"] =
-          "each task goes to the worker that finishes it first, which this scheduler need not choose";
+      assumed.emplace_back("each task goes to the worker that finishes it first, which this scheduler need not choose");
+    if (job.sold) assumed.emplace_back("a sale takes no time, and finds a free contractor as fast as its seller");
+    if (!assumed.empty()) out["predicted"]["assumes"] = join_text(assumed, "; ");
     if (job.turnaround) out["turnaround_ns"] = job.turnaround->count();
     if (const auto latency = progress_.latency(id)) out["latency_ns"] = latency->count();
     if (job.makespan) out["measured"] = measured(job, busy);
