@@ -183,6 +183,7 @@ envelope: build ## generated scenarios at default options (SCENARIOS=10000), law
 	@/usr/bin/python3 tests/envelope/sustained.py $(BUILD)/conclave --count $(SUSTAINED) --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/degraded.py $(BUILD)/conclave --count $(DEGRADED) --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/outages.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/envelope/recovery.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/offered.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/beyond.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/replacement.py $(BUILD)/conclave --jobs $(JOBS)
