@@ -20,6 +20,13 @@ bool fills_answer(std::uint64_t bytes, const RetransmitPacing& pacing) {
   return bytes > pacing.answer_bytes() / 2;
 }
 
+bool is_large_answer(const HotStuffBlocks& answer, const RetransmitPacing& pacing) {
+  std::uint64_t bytes = 0;
+  for (const HotStuffBlockPtr& block : answer.blocks)
+    if (block && block->well_formed()) bytes += block->batch->bytes();
+  return !pacing.small(bytes) && !pacing.fits_packet(bytes);
+}
+
 }  // namespace
 
 // A short proposal waits for requests that are on their way from the clients, but not for ever: then it is fetched.
@@ -99,7 +106,10 @@ void HotStuff::on_fetch(const View& view, AgentId from, const HotStuffFetch& fet
 }
 
 void HotStuff::on_blocks(const View& view, AgentId from, const HotStuffBlocks& answer, Outbox& out) {
-  if (!fetch_ || from != fetch_->asked || answer.blocks.size() > kBlocksPerAnswer) return;
+  if (!fetch_ || answer.blocks.size() > kBlocksPerAnswer) return;
+  // On slow connections every large answer can outlast the timer, so discarding late ones would prevent all progress.
+  const bool late = from != fetch_->asked;
+  if (late && !is_large_answer(answer, pacing_)) return;
   bool helped = false;
   std::uint64_t bytes = 0;
   for (const HotStuffBlockPtr& block : answer.blocks) {
@@ -123,7 +133,11 @@ void HotStuff::on_blocks(const View& view, AgentId from, const HotStuffBlocks& a
       fetch_->received = last->height;
       helped = true;
     }
-    return helped ? ask(out) : ask_next(view, out);
+    if (!late) return helped ? ask(out) : ask_next(view, out);
+    // The timer keeps running, so a Byzantine sender cannot keep this replica from asking others.
+    const std::uint64_t above = std::max(tree_.root().height, fetch_->received);
+    if (helped) out.send(from, share(HotStuffFetch{.block = wanted, .above = above}));
+    return;
   }
   end_fetch(view, from, out);
 }
