@@ -99,7 +99,7 @@ std::string AuctionLedger::cause_of_failure(const WorkUnit& task, const Setback&
   }
   if (late_bids(task.owner, setback.auction) > 0) return "got bids only after `bid_window`" + retries;
   if (setback.busy > 0)
-    return "found no bidder with free `capacity`" + (setback.recalled ? limit("`busy_retries`") : "");
+    return "found no bidder with free `capacity`" + (setback.recalled || setback.due ? limit("`busy_retries`") : "");
   if (setback.silent > 0) return "got no answer within `bid_window`" + retries;
   if (setback.too_expensive == 0) return "had no bidder that is able to do the work";
   if (setback.too_expensive == setback.asked) return "cost every bidder more than the `reserve`";

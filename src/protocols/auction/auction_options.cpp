@@ -174,7 +174,9 @@ const ParamTable& AuctioneerOptions::params() {
                "time from the call for bids to the deadline. By default twice the time of the call and all bids plus "
                "the bidders' `thinking`, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h",
                {.least = Duration(1)})
-          .add("close_early", &Self::close_early, "end the bidding once every invited bidder has bid or declined")
+          .add("close_early", &Self::close_early,
+               "end the bidding once every invited bidder has bid or declined. By default only while a backlog of "
+               "tasks with `due` is short of time")
           .only_if("the mechanism takes one bid per bidder, unlike `bertsekas`", bids_once)
           .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")
           .add("answer_within", &Self::answer_within,

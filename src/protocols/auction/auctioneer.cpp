@@ -39,6 +39,7 @@
 #include "core/estimate.hpp"
 #include "core/offered_tokens.hpp"
 #include "protocols/auction/announcements.hpp"
+#include "protocols/auction/shortest_promise.hpp"
 #include "protocols/auction/timers.hpp"
 #include "protocols/auction/waiting_tasks.hpp"
 #include "protocols/auction/work_withdrawn.hpp"
@@ -69,7 +70,8 @@ Auctioneer::Auctioneer(const Options& options, const Deployment& deployment)
       limits_(options, deployment),
       model_tasks_(options, deployment),
       history_(options.learning()),
-      waiting_(std::make_unique<WaitingTasks>()) {}
+      waiting_(std::make_unique<WaitingTasks>()),
+      shortest_promise_(std::make_unique<ShortestPromise>(options, deployment)) {}
 
 Auctioneer::~Auctioneer() = default;
 
@@ -277,7 +279,7 @@ void Auctioneer::add_rest_of_lot(std::vector<AuctionTask>& tasks, Outbox& out) {
     const auto errand = errands_.find(task);
     return errand != errands_.end() && (task - 1) / options_.lot == (own - 1) / options_.lot &&
            !auctions_.contains(task) && !waiting_->contains(task) && errand->second.call_at == call_at &&
-           (errand->second.due || errand->second.calls == 0);
+           (errand->second.due || errand->second.calls == 0) && errand->second.excluded == errands_.at(own).excluded;
   };
   if (!joins(own)) return;
   std::uint64_t task = own;
@@ -308,7 +310,8 @@ void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, Outbox& 
     session.needs_room =
         mechanism_->confirms() && errand->second.waits_since != kNever && waits_for_workers(session.states.front());
   }
-  session.deadline = view.now + bidding_most_;
+  session.opened = view.now;
+  session.deadline = view.now + bid_window(session);
   AuctionOpened event;
   event.auction = session.number;
   event.terms = terms_;
@@ -320,7 +323,7 @@ void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, Outbox& 
   event.ends_within = true_time_at(view, latest_end(view, session) + until_due) - event.deadline;
   out.emit(std::move(event));
   call(view, session, out);
-  out.set_timer({.name = kDeadline, .id = session.number}, bidding_most_);
+  out.set_timer({.name = kDeadline, .id = session.number}, session.deadline - view.now);
   if (!mechanism_->in_rounds()) return;
   session.rounds = PriceRounds(session.tasks, terms_.epsilon, lots_.child(session.number));
   // Rounds in which the bidders still think would be quiet, and end the auction.
@@ -391,6 +394,7 @@ void Auctioneer::on_bid(const View& view, AgentId from, BidPtr bid, Outbox& out)
     for (const TaskOffer& offer : bid->offers) session->rounds.bid(from, session->position(offer.task), offer);
   if (!counts) announce_taken(bid->auction, from, out);
   if (options_.compare) testimony_.hear(from, bid, out);
+  if (!bid->offers.empty()) shortest_promise_->note_speed(from, bid->offers.front().performance.value_or(0));
   said = bid;
   counts = std::move(bid);  // whatever its round: an offer that was late may still have taken a task
   close_if_all_answered(view, *session, out);
@@ -403,10 +407,12 @@ void Auctioneer::on_declined(const View& view, AgentId from, const BidDeclined& 
   close_if_all_answered(view, session->second, out);
 }
 
-/// May end the session.
+/// Follows each answer. May end the session.
 void Auctioneer::close_if_all_answered(const View& view, Session& session, Outbox& out) {
-  if (!options_.close_early.value_or(false) || session.settled || mechanism_->in_rounds()) return;
+  if (session.settled || mechanism_->in_rounds()) return;
+  session.slowest_answer = view.now - session.opened;
   if (session.bids.size() + session.declined.size() + session.excluded.size() < asked()) return;
+  if (!options_.close_early.value_or(is_short_of_time(view.now, session))) return;
   for (const AgentRange group : bidders_)  // the sum counts a bidder twice if it has both bid and declined
     for (const AgentId bidder : group)
       if (!session.bids.contains(bidder) && !session.declined.contains(bidder) && !session.excluded.contains(bidder))
@@ -450,6 +456,7 @@ void Auctioneer::on_shown(const View& view, AgentId from, const BidShown& shown,
 
 void Auctioneer::close_bidding(const View& view, Session& session, Outbox& out) {
   session.settled = true;
+  measure_answers(view.now, session);
   if (mechanism_->in_rounds()) {
     announce(session.number, session.rounds, out);
     // A bidder keeps room from the call on, even if it never undercuts.
@@ -496,16 +503,16 @@ std::map<AgentId, Assessment> Auctioneer::assess_bidders(Session& session, Outbo
 // When that budget is used up, the task gets `recalls` further auctions. If the ranking still had bidders, the next
 // auction starts at once and leaves out those that have failed.
 
-/// Schedules another auction for the task. False if there is to be none.
+/// Schedules another auction for the task. False if there is to be none. Requires that it can still meet its `due`.
 bool Auctioneer::put_off(const View& view, Session& session, std::size_t at, const std::string& reason, Outbox& out) {
   const std::uint64_t task = session.tasks[at].number;
   const bool due = session.states[at].due.has_value();
   std::optional<Time> again = next_call_with_longer_limit(view.now, session, at);
+  if (!again) again = next_call_without_slow_bidders(view.now, session, at);
   if (!again) again = wait_for_bidders(view, session, at);
-  if (!again) again = due ? next_call_until_due(view.now, task) : next_call_after_failure(view.now, session, at);
+  if (!again) again = due ? next_call_until_due(view.now, session, at) : next_call_after_failure(view.now, session, at);
   if (!again) return false;
-  errands_.at(task).call_at = *again;
-  out.set_timer({.name = kCall, .id = task}, *again - view.now);
+  schedule_call(view.now, errands_.at(task), *again, out);
   session.states[at].closed = true;
   auctions_.erase(task);
   out.emit(TaskPutOff{.auction = session.number,
@@ -518,10 +525,9 @@ bool Auctioneer::put_off(const View& view, Session& session, std::size_t at, con
   return true;
 }
 
-std::optional<Time> Auctioneer::next_call_until_due(Time now, std::uint64_t task) const {
-  const Time again = now + options_.call_again;
-  const bool in_time = again + bidding_most_ + options_.answer_within < errands_.at(task).due;
-  return in_time ? std::optional(again) : std::nullopt;
+void Auctioneer::schedule_call(Time now, Errand& errand, Time latest, Outbox& out) const {
+  errand.call_at = errand.due ? std::min(latest, last_call(errand.task, *errand.due)) : latest;
+  out.set_timer({.name = kCall, .id = errand.task.number}, errand.call_at - now);
 }
 
 /// If every bid needs longer than a default `within`, the estimate of the bidders' speed was too high. A few slow

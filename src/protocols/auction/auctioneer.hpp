@@ -1,5 +1,6 @@
 // An auctioneer. auctioneer.cpp tells how an auction goes up to the award, and how a task is offered again.
 // auctioneer_contracts.cpp tells what follows the award, and auctioneer_waiting.cpp how a task waits for bidders.
+// auctioneer_due.cpp has the rules for tasks with `due`.
 #pragma once
 
 #include <map>
@@ -28,6 +29,7 @@ inline std::uint64_t numbering_base(bool restarted, Time start) {
   return restarted ? static_cast<std::uint64_t>(nanoseconds(start) / 1000) : 0;
 }
 
+class ShortestPromise;
 class WaitingTasks;
 
 class Auctioneer final : public Protocol {
@@ -104,12 +106,25 @@ class Auctioneer final : public Protocol {
 
   // Offering a task again.
   bool put_off(const View& view, Session& session, std::size_t at, const std::string& reason, Outbox& out);
-  std::optional<Time> next_call_until_due(Time now, std::uint64_t task) const;
   std::optional<Time> next_call_after_failure(Time now, const Session& session, std::size_t at);
   std::optional<Time> next_call_with_longer_limit(Time now, const Session& session, std::size_t at);
   bool another_call_may_help(const Session& session, std::size_t at) const;
   std::uint32_t earlier_attempts(std::uint64_t task) const;
   Duration usual_bidding() const;
+
+  // Tasks with `due`.
+  Time last_call(const AuctionTask& task, Time due) const;
+  bool cannot_meet_due(Time now, const Session& session, std::size_t at) const;
+  std::optional<Time> next_call_without_slow_bidders(Time now, const Session& session, std::size_t at);
+  std::optional<Time> next_call_until_due(Time now, const Session& session, std::size_t at) const;
+  bool is_short_of_time(Time now, const Session& session) const;
+  Duration bid_window(const Session& session) const;
+  void measure_answers(Time now, const Session& session);
+  /// A bid window that suffices for the bidders that answer at all.
+  struct MeasuredWindow {
+    Duration length{};
+    Time valid_until{};
+  };
 
   /// A task with a time of its own, or one that is offered again, until it is closed.
   struct Errand {
@@ -125,12 +140,13 @@ class Auctioneer final : public Protocol {
     std::set<AgentId> skipped{};  ///< busy bidders that are left out of its next auction only
   };
   Errand& errand_of(const AuctionTask& task);
+  void schedule_call(Time now, Errand& errand, Time latest, Outbox& out) const;
 
   // Waiting for bidders.
   bool waits_for_workers(const TaskState& state) const;
   bool bidders_were_reserved(const View& view, const Session& session) const;
   bool lacks_bidder(const Session& session, std::size_t at) const;
-  Time end_of_wait(std::optional<Time> due, Time since) const;
+  Time end_of_wait(const AuctionTask& task, std::optional<Time> due, Time since) const;
   Duration longest_turn() const;
   Time enqueue(Time now, Errand& errand, std::set<AgentId> unsuitable);
   std::optional<Time> wait_for_bidders(const View& view, const Session& session, std::size_t at);
@@ -171,6 +187,8 @@ class Auctioneer final : public Protocol {
   std::uint32_t blocked_calls_ = 0;    ///< in a row, by reservations for other auctioneers
   std::uint64_t contracts_ended_ = 0;  ///< of tasks that wait for workers
   const std::unique_ptr<WaitingTasks> waiting_;
+  const std::unique_ptr<ShortestPromise> shortest_promise_;
+  MeasuredWindow measured_window_;
 };
 
 }  // namespace conclave

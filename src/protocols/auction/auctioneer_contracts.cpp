@@ -311,13 +311,16 @@ void Auctioneer::learn(const View& view, const Session& session, std::size_t at,
 void Auctioneer::fail(const View& view, Session& session, std::size_t at, Outbox& out) {
   auto [facts, reason] = why_failed(view.now, session, at);
   TaskSetback& setback = session.states[at].setback = facts;
-  if (put_off(view, session, at, reason, out)) return;
+  const bool too_late = cannot_meet_due(view.now, session, at);
+  if (!too_late && put_off(view, session, at, reason, out)) return;
   if (const auto errand = errands_.extract(session.tasks[at].number); errand && errand.mapped().calls > 1) {
     setback.recalled = true;
     setback.due = errand.mapped().due.has_value();
     reason = fmt::format("called for {} times{}; at last {}", errand.mapped().calls,
                          setback.due ? " until it was due" : "", reason);
   }
+  if (too_late) reason = "no bidder can finish it in time: " + reason;
+  setback.due |= too_late;
   ModelTasks::abandon(session.tasks[at], reason, out);
   finish(session, at, kNobody, std::move(reason), out);
 }

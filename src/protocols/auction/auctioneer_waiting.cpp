@@ -78,8 +78,8 @@ bool Auctioneer::lacks_bidder(const Session& session, std::size_t at) const {
 }
 
 /// The time of the last call of a task that has waited since `since`.
-Time Auctioneer::end_of_wait(std::optional<Time> due, Time since) const {
-  return due ? *due - options_.answer_within - bidding_most_ - options_.call_again : since + options_.busy_wait;
+Time Auctioneer::end_of_wait(const AuctionTask& task, std::optional<Time> due, Time since) const {
+  return due ? last_call(task, *due) : since + options_.busy_wait;
 }
 
 /// The longest time from one turn to the next, if bidders are only reserved.
@@ -88,11 +88,16 @@ Duration Auctioneer::longest_turn() const {
          repeated(options_.answer_within, std::uint64_t{options_.reawards} + 1);
 }
 
-/// Returns the latest time of the task's next call.
+/// Returns the latest time of the task's next call. A task with `due` is called out of turn if only `call_again` is
+/// left for its work, and at its last call.
 Time Auctioneer::enqueue(Time now, Errand& errand, std::set<AgentId> unsuitable) {
   errand.waits_since = std::min(now, errand.waits_since);
   waiting_->add(errand.task.number, errand.task.needed().priority, std::move(unsuitable), opened_);
-  const Time end = end_of_wait(errand.due, errand.waits_since);
+  if (errand.due) {
+    const Time urgent = *errand.due - options_.answer_within - bidding_most_ - options_.call_again;
+    if (now < urgent) return urgent;
+  }
+  const Time end = end_of_wait(errand.task, errand.due, errand.waits_since);
   return now < end ? end : now + repeated(longest_turn(), waiting_->size() + reserving_.size());
 }
 
@@ -103,7 +108,7 @@ std::optional<Time> Auctioneer::wait_for_bidders(const View& view, const Session
   const auto known = errands_.find(session.tasks[at].number);
   const std::uint32_t retries = known == errands_.end() ? 0 : known->second.busy_retries;
   const Time since = known == errands_.end() ? view.now : std::min(view.now, known->second.waits_since);
-  if (view.now >= end_of_wait(state.due, since) &&
+  if (view.now >= end_of_wait(session.tasks[at], state.due, since) &&
       (state.due || retries >= options_.busy_retries || !bidders_were_reserved(view, session)))
     return std::nullopt;
   Errand& errand = errand_of(session.tasks[at]);
@@ -121,14 +126,14 @@ std::optional<Time> Auctioneer::wait_for_bidders(const View& view, const Session
 bool Auctioneer::queue_behind_others(const View& view, const std::vector<AuctionTask>& tasks, Outbox& out) {
   const auto can_queue = [&](const AuctionTask& task) {
     const Errand& errand = errands_.at(task.number);
-    return errand.calls == 0 && (!errand.due || view.now < end_of_wait(errand.due, view.now));
+    return errand.calls == 0 && (!errand.due || view.now < end_of_wait(task, errand.due, view.now));
   };
   if (!waiting_->in_use() || !std::ranges::all_of(tasks, can_queue)) return false;
   for (const AuctionTask& task : tasks) {
     Errand& errand = errands_.at(task.number);
-    errand.call_at = enqueue(view.now, errand, {});
-    out.set_timer({.name = kCall, .id = task.number}, errand.call_at - view.now);
-    out.emit(TaskQueued{.task = task.number, .called_by = true_time_at(view, errand.call_at)});
+    const Time latest = enqueue(view.now, errand, {});
+    schedule_call(view.now, errand, latest, out);
+    out.emit(TaskQueued{.task = task.number, .called_by = true_time_at(view, latest)});
   }
   if (!waiting_->turn_is_over(reserving_)) return true;
   if (const WaitingTasks::Next next = waiting_->next(); next.task == tasks.front().number)

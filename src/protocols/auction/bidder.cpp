@@ -11,7 +11,7 @@
 // the bid until the award, or until losers are told; a bidder without room declines to bid. Where the mechanism
 // confirms, bids promise nothing and room is looked for when the award comes, and also at the call if the task has been
 // waiting for bidders. An offer stands until the auction is over, for the winner may fail: but without room kept for
-// it, an award that comes late may be declined.
+// it, an award that comes late may be declined. A bid that misses the limits of its task keeps no room.
 //
 // A task of a job may need several cores, or memory. The bidder reserves these with its room, so such a task never
 // queues for them. A task of a higher priority overtakes the queued ones whose contracts leave time for that.
@@ -36,6 +36,7 @@
 #include "protocols/auction/deadlines.hpp"
 #include "protocols/auction/model_bidding.hpp"
 #include "protocols/auction/open_bids.hpp"
+#include "protocols/auction/shortest_promise.hpp"
 #include "protocols/auction/signed_auctions.hpp"
 #include "protocols/auction/strategy_driver.hpp"
 #include "protocols/auction/timers.hpp"
@@ -267,8 +268,19 @@ class Bidder final : public Protocol {
       forget(part);
       return decline(auctioneer, auction, able ? kTooExpensiveReason : "cannot do it", out);
     }
+    if (!can_win(part)) release(part.number);
     if (part.mechanism->in_rounds()) return;  // prices will be quoted
     send_bid(view, auctioneer, call, 0, part.offers, out);
+  }
+
+  /// A bid that cannot win is still sent, because it shows the auctioneer which limit is too tight.
+  static bool can_win(const OpenBid& part) {
+    const std::vector<AuctionTask>& tasks = part.call->tasks;
+    return std::ranges::any_of(part.offers, [&](const TaskOffer& offer) {
+      const AuctionTask& task = tasks[offer.task - tasks.front().number];
+      return offer.duration <= task.within && offer.quality.value_or(0) >= task.quality_least &&
+             (offer.price <= task.reserve || part.mechanism->in_rounds());
+    });
   }
 
   std::optional<DoneSo> ability_for(const View& view, AgentId auctioneer, const AuctionTask& task) const {
@@ -386,11 +398,7 @@ class Bidder final : public Protocol {
     return ability;
   }
   /// Time that a task takes a core at most.
-  Duration work_on(const AuctionTask& task) const {
-    const std::uint64_t per_core = task.operations / std::max(1U, task.needed().cores);
-    const Millionths ideal = scaled(static_cast<Millionths>(per_core), 1'000'000'000, static_cast<Millionths>(speed_));
-    return Duration(scaled(ideal, static_cast<Millionths>(options_.slack.millionths), kOne));
-  }
+  Duration work_on(const AuctionTask& task) const { return promised_work(task, speed_, options_.slack); }
   /// From the start of its contract to its end; nothing if it has promised too much for that already. What would take
   /// too long in any case is for the auctioneer to refuse. The `earliest` end leaves no time for later tasks to come
   /// first.

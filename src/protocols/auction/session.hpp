@@ -63,6 +63,8 @@ struct Session {
   std::set<AgentId> skipped;      ///< of those excluded, the ones that have just declined an award as busy
   bool needs_room = false;        ///< as in its call
   std::uint64_t ends_before = 0;  ///< contracts of this auctioneer that had ended when it was opened
+  Time opened{};
+  Duration slowest_answer{};  ///< from the call to the latest bid or refusal to bid
 
   std::size_t position(std::uint64_t task) const { return task - tasks.front().number; }
   /// By task, what was offered in sealed bids.

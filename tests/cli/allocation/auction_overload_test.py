@@ -1,0 +1,89 @@
+"""Auctions with deadlines under overload, compared with an ideal queue, and the mark on the pipeline's prediction."""
+
+import itertools
+import json
+import unittest
+
+import sizes
+from allocation_support import AllocationTest, auction, hierarchy, pipeline
+
+CHECKS = ["auction_holders", "auction_progress", "auction_bids", "auction_awards", "auction_payments"]
+MECHANISMS = ("contract_net", "confirmed_contract_net", "second_price", "bertsekas")
+
+
+def market(tasks, speeds, workload, **options):
+    return auction({"tasks": tasks, **options}, [{"speed": f"{speed}Gf"} for speed in speeds], workload) | {"checks": CHECKS}
+
+
+def completed_by_queue(arrivals, servers, work, due):
+    """A FIFO queue without overhead, which drops the tasks that would be late."""
+    free, completed = [0.0] * servers, 0
+    for at in arrivals:
+        end = max(at, free[0]) + work
+        if end <= at + due:
+            free, completed = sorted([*free[1:], end]), completed + 1
+    return completed
+
+
+def calls(report):
+    return [task for each in report["outcome"]["auction"]["auctions"] for task in each["tasks"]]
+
+
+class Overload(AllocationTest):
+    @sizes.in_both_sizes
+    def test_the_completed_work_is_within_10_percent_of_a_queue(self):
+        systems = [(8, 5, 20, 2), (4, 0.25, 1, 3), (20, 1, 4, 1.5)]
+        for mechanism, (bidders, work, due, load) in sizes.sample(itertools.product(MECHANISMS[:3], systems), 4):
+            with self.subTest(mechanism, bidders=bidders):
+                every, requests = work / bidders / load, int(25 * bidders * load)
+                document = market([{"operations": f"{work}Gf", "due": f"{due}s"}], [1] * bidders,
+                                  {"requests": requests, "every": f"{round(every * 1e9)}ns"}, mechanism=mechanism)
+                ideal = completed_by_queue([n * every for n in range(requests)], bidders, work, due)
+                done = self.run_document(document)["work"]["auctioned_tasks"]
+                self.assertTrue(0.9 * ideal <= done["completed"] <= ideal and done["open"] == 0, (ideal, done))
+
+    def test_a_silent_bidder_does_not_limit_the_rate_of_auctions(self):
+        document = market([{"operations": "500Mf", "due": "2s"}], [1] * 9, {"requests": 500, "every": "40ms"})
+        document |= {"faults": [{"behaviour": "crash", "agents": "bidder[0]", "at": "1ms"}], "checks": [*CHECKS, "auction_trust"]}
+        ideal = completed_by_queue([n * 0.04 for n in range(500)], 8, 0.5, 2)
+        self.assertGreater(self.run_document(document)["outcome"]["auction"]["done"], 0.9 * ideal)
+
+    def test_a_task_that_nobody_can_finish_ends_after_one_call(self):
+        report = self.run_document(market([{"operations": "30Gf", "due": "20s"}], [1, 1], None) | {"checks": ["auction_bids"]})
+        (task,) = calls(report)
+        self.assertIn("no bidder can finish it in time", task["why"])
+        self.assertIn("`due`", str(report["causes"]))
+
+    def test_a_bid_that_cannot_win_reserves_nothing(self):
+        for limit in {"within": "1s"}, {"quality_least": 0.99}:
+            with self.subTest(**limit):
+                document = market([{"operations": "1Gf", **limit}, {}], [1], {"requests": 2, "every": "10ms"}, busy_retries=0)
+                self.assertEqual(["failed", "done"], [task["status"] for task in calls(self.run_document(document))])
+
+    def test_a_cheap_slow_bidder_does_not_keep_a_task_from_a_fast_one(self):
+        for mechanism in MECHANISMS:
+            with self.subTest(mechanism):
+                options = {"mechanism": mechanism, "bid_window": "2s", "epsilon": 5} if mechanism == "bertsekas" else {}
+                document = auction({"tasks": [{"operations": "1Gf", "due": "9s"}], "mechanism": mechanism, **options},
+                                   [{"speed": "100Mf", "cost": 10}, {"speed": "1Gf", "cost": 40}])
+                self.assertEqual(1, self.run_document(document)["outcome"]["auction"]["done"])
+
+    def test_close_early_false_keeps_every_bid_window(self):
+        done = [self.run_document(market([{"operations": "1Mf", "due": "2s"}], [1, 1], {"requests": 40, "every": "1ms"},
+                                         **options))["outcome"]["auction"]["done"] for options in ({}, {"close_early": False})]
+        self.assertEqual(40, done[0])
+        self.assertLess(done[1], 2 / 0.1)
+
+
+class Prediction(AllocationTest):
+    def test_it_is_marked_if_tasks_are_sold(self):
+        job = {"tasks": 2, "work": "100Mf"}
+        for document, marked in (pipeline(job), True), (hierarchy(5, job), False):
+            predicted = self.run_document(document)["outcome"]["hierarchy"]["jobs"][0]["predicted"]
+            self.assertEqual(marked, "a sale takes no time" in predicted.get("assumes", ""))
+            summary = self.conclave("run", self.write("job.yaml", json.dumps(document)), "--no-trace").stdout
+            self.assertEqual(marked, "predicted without the auctions" in " ".join(summary.split()))
+
+
+if __name__ == "__main__":
+    unittest.main()
