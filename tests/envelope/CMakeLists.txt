@@ -19,6 +19,9 @@ add_test(NAME "envelope: replacement"
 # Seed 65 cuts off the last PBFT replicas, which then change views alone.
 add_test(NAME "envelope: zones"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/zones.py $<TARGET_FILE:conclave> --size 10 --first 65 --count 13 --jobs 1)
+add_test(NAME "envelope: recovery"
+         COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/recovery.py $<TARGET_FILE:conclave> --largest 10 --count 20 --jobs 1)
+add_test(NAME "envelope: collapses" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/recovery_test.py)
 add_test(NAME "envelope: offered load"
          COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/offered.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
 add_test(NAME "envelope: beyond the fault model"
@@ -35,7 +38,7 @@ add_test(NAME "envelope: idle workers after reorganisations, loans and copies"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave>
                  --seeds 5019 5058 5101 5147 5149 6113 6239)
 set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws" "envelope: sustained load"
-                     "envelope: lasting faults" "envelope: outages" "envelope: replacement" "envelope: zones"
+                     "envelope: lasting faults" "envelope: outages" "envelope: replacement" "envelope: zones" "envelope: collapses"
                      PROPERTIES ENVIRONMENT "${environment}")
 
 if(NOT CONCLAVE_SANITIZE)

@@ -33,6 +33,14 @@ class LawsTest(unittest.TestCase):
         for run in (without(12, "open"), without(15, "failed"), run_with(failed_checks={"agreement": "two values"})):
             self.assertIsNotNone(laws.done(run, RESTART))
 
+    def test_returns(self) -> None:
+        self.assertIsNone(laws.returns(30, 0.1, 0, run_with(lambda offered: max(0.5, 30 - offered)), CALM))
+        self.assertIn("percentile 50", laws.returns(30, 0.1, 0, run_with(lambda offered: 0.8), CALM))
+        self.assertIn("percentile 80", laws.returns(30, 0.1, 0, run_with(lambda offered: max(0.5, 40 - offered)), CALM))
+        self.assertIn("97% of the work", laws.returns(30, 0.1, 0, without(40, "failed"), CALM))
+        stopped = run_with(lambda offered: math.inf)
+        self.assertIn("without the disturbance", laws.returns(30, 0.1, 0, stopped, stopped))
+
     def test_timers(self) -> None:
         self.assertIsNone(laws.timers(SYSTEM, run_with(timers={"timeout": 3}), CALM))
         self.assertIn("timeout is 11 s", laws.timers(SYSTEM, run_with(timers={"resend": 1, "timeout": 11}), CALM))

@@ -78,7 +78,7 @@ class RecoveryTrial(sustained.Trial):
     def scenario(self, disturbed: bool) -> Json:
         served, given = self.served, self.given
         *others, user = served.agents
-        workload: Json = {"rate": f"{given.load / served.service / user['count']:.6f}/s", "duration": duration_of(self.duration)}
+        workload: Json = {"rate": f"{given.load / served.service:.6f}/s", "duration": duration_of(self.duration)}
         if served.payload:
             workload["payload"] = f"{served.payload}B"
         if self.poisson:
