@@ -113,6 +113,7 @@ void HierarchyMember::suspect(const View& view, AgentId agent, Outbox& out) {
   const Time silent_since = true_time_at(view, view.now - oversight_.patience(agent));
   out.emit(Suspected{.suspect = agent, .silence = true_time(view) - silent_since});
   if (team_.has(agent)) lose_report(view, agent, LossReason::silent, out);
+  if (team_.has(agent) && awaits_nobody()) in_place(view, out);
   if (agent == place_.manager()) out.set_timer({.name = kOrphan}, options_.join_within);
   if (elector(view.self) && agent == root_ && !leads_) {
     root_ = kNobody;
@@ -194,23 +195,34 @@ void HierarchyMember::remove(const View& view, AgentId gone, AgentId manager, Lo
   }
   if (reason != LossReason::silent) discipline_.dismiss(gone, view.now);
   if (reason == LossReason::silent && by_another) discipline_.note_alarm(gone, manager, view.now);
-  // Each reorganisation sends the whole tree. While the link is congested, removals are collected for a single one.
-  if (!staffing_.add_removal(gone, reason)) return;
-  send_queue_.congested(view) ? out.set_timer({.name = kRemoval}, view.backlog()) : apply_removals(view, out);
+  // A worker's tasks are reassigned already, so its removal can wait for the revision in flight. Orphans cannot wait.
+  const std::uint32_t vacated = place_of(place_.nodes(), gone);
+  const bool leaves_orphans = vacated < place_.nodes().size() && place_.nodes()[vacated].skills == 0;
+  const bool first = staffing_.add_removal(gone, reason);
+  if (!leaves_orphans && (!first || !place_.ready())) return;
+  if (!send_queue_.congested(view)) return apply_removals(view, out);
+  if (first) out.set_timer({.name = kRemoval}, view.backlog());
 }
 
 void HierarchyMember::apply_removals(const View& view, Outbox& out) {
   if (!staffing_.has_removals() || !rooted()) return;
+  std::vector<OrgNode> nodes = without_removed(out);
   known_.revision++;
+  enact(view, std::move(nodes), out);
+}
+
+/// The organisation after the pending removals. The caller must enact it, or a new design, as the next revision.
+std::vector<OrgNode> HierarchyMember::without_removed(Outbox& out) {
+  const Epoch next{known_.term, known_.revision + 1};
   std::vector<OrgNode> nodes = place_.nodes();
   for (const auto& [gone, reason] : staffing_.take_removals()) {
     const std::size_t why = std::min<std::size_t>(static_cast<std::size_t>(reason), kRemovalReasons.size() - 1);
     office_.forget(gone);
     nodes = without(std::move(nodes), gone);
-    out.emit(Reorganised{.epoch = known_, .reason = std::string(kRemovalReasons[why]), .about = gone, .forced = true});
+    out.emit(Reorganised{.epoch = next, .reason = std::string(kRemovalReasons[why]), .about = gone, .forced = true});
   }
   for (const AgentId each : std::set<AgentId>(staffing_.waiting())) nodes = with_newcomer(std::move(nodes), each);
-  enact(view, std::move(nodes), out);
+  return nodes;
 }
 
 }  // namespace conclave

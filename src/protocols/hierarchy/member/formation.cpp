@@ -9,9 +9,11 @@
 // - If a manager is overloaded, the root halves the span.
 //
 // Every change begins an epoch. The electors get a copy of the organisation, in case one of them has to take over.
+// Workers that leave or join while a revision is on its way down the tree are merged into the next one.
 
 #include <algorithm>
 
+#include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/member.hpp"
 
 namespace conclave {
@@ -102,8 +104,11 @@ void HierarchyMember::found(const View& view, Outbox& out) {
 }
 
 /// Places the members that registered since the last call. Redesigns the organisation if one of them finds no room.
+/// The same revision removes the members that have left meanwhile.
 void HierarchyMember::admit(const View& view, Outbox& out) {
-  std::vector<OrgNode> nodes = place_.nodes();
+  if (!place_.ready() && known_.revision > 1) return;  // in_place() sets the timer again
+  const bool removes = staffing_.has_removals();
+  std::vector<OrgNode> nodes = removes ? without_removed(out) : place_.nodes();
   AgentId about = kNobody;
   for (const AgentId each : staffing_.take_newcomers()) {
     const std::uint32_t before = place_of(nodes, each);
@@ -120,7 +125,12 @@ void HierarchyMember::admit(const View& view, Outbox& out) {
     }
   }
   if (!staffing_.waiting().empty() && may_change(view)) return found(view, out);
-  if (about != kNobody) reorganise(view, std::move(nodes), "somebody has come", about, out);
+  if (about != kNobody) {
+    reorganise(view, std::move(nodes), "somebody has come", about, out);
+  } else if (removes) {
+    known_.revision++;
+    enact(view, std::move(nodes), out);
+  }
   found(view, out);  // schedules the redesign if newcomers still wait
 }
 
@@ -211,14 +221,29 @@ void HierarchyMember::enact(const View& view, std::vector<OrgNode> nodes, Outbox
   }
   office_.appoint(view, known_, nodes, constitution_, out);
   teams_ = office_.in_teams();
-  HierarchyConstitution constitution;
-  constitution.epoch = known_;
-  constitution.span = office_.span(nodes);
-  constitution.teams = teams_;
-  constitution.nodes = nodes;
-  if (succession_.electors().size() > 1) out.multicast(succession_.electors(), share(std::move(constitution)));
+  if (succession_.electors().size() > 1) out.multicast(succession_.electors(), constitution(nodes, constitution_));
   constitution_ = nodes;
   take_place(view, kNobody, known_, std::move(nodes), {}, out);
+}
+
+/// The message that gives the organisation to electors which have `base`.
+RecordPtr HierarchyMember::constitution(std::vector<OrgNode> nodes, const std::vector<OrgNode>& base) const {
+  HierarchyConstitution copy;
+  copy.epoch = known_;
+  copy.span = office_.span(nodes);
+  copy.teams = teams_;
+  std::optional<HierarchyAmendment> amendment = extract_amendment(base, nodes);
+  copy.nodes = std::move(nodes);
+  return with_amendment(std::move(amendment), share(std::move(copy)));
+}
+
+void HierarchyMember::on_constitution(AgentId from, const HierarchyConstitution& copy,
+                                      const HierarchyAmendment* amendment, Outbox& out) {
+  if (from != succession_.owner(copy.epoch) || copy.epoch < root_epoch_) return;
+  std::vector<OrgNode> nodes = amendment ? apply_amendment(*amendment, constitution_, copy.nodes) : copy.nodes;
+  if (amendment && nodes.empty()) return out.send(from, share(HierarchyCopyRequest{.epoch = copy.epoch}));
+  constitution_ = std::move(nodes);
+  office_.note_design(copy.span, copy.teams);
 }
 
 }  // namespace conclave

@@ -46,6 +46,7 @@
 #include "core/group_stack.hpp"
 #include "core/work_control.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
+#include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/idle_messages.hpp"
 #include "protocols/hierarchy/owner_messages.hpp"
 #include "protocols/hierarchy/timers.hpp"
@@ -273,6 +274,8 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
                      });
   if (const auto* probe = known ? nullptr : message.body->as<HierarchyProbe>())
     return on_probe(view, from, *probe, out);
+  if (const auto* amendment = known ? nullptr : message.body->as<HierarchyAmendment>())
+    return on_amendment(view, from, *amendment, out);
   if (known || hear_moves(view, message, out) || hear_data(view, message, out)) return;
   if (elector(view.self)) hear_elector(view, message, out);
 }
@@ -288,11 +291,11 @@ void HierarchyMember::hear_elector(const View& view, const Message& message, Out
   if (const auto* answer = message.body->as<HierarchyOpenJobs>()) return on_open_jobs(view, from, *answer, out);
   if (const auto* cancel = message.body->as<HierarchyCancel>()) return on_cancel(view, from, cancel->job, out);
   if (!elector(from)) return;
-  if (const auto* constitution = message.body->as<HierarchyConstitution>()) {
-    if (from == succession_.owner(constitution->epoch) && !(constitution->epoch < root_epoch_)) {
-      constitution_ = constitution->nodes;
-      office_.note_design(constitution->span, constitution->teams);
-    }
+  if (const auto* copy = message.body->as<HierarchyConstitution>()) {
+    on_constitution(from, *copy, nullptr, out);
+  } else if (message.body->as<HierarchyCopyRequest>()) {
+    const bool is_sending = view.unacknowledged_bytes(from) > kBulkBytes || send_queue_.congested(view);
+    if (rooted() && !is_sending) out.send(from, constitution(constitution_, {}));
   } else if (const auto* closed = message.body->as<HierarchyClosed>()) {
     if (from == root_ && closed->report) office_.note_closed(closed->report);
   } else if (const auto* won = message.body->as<ElectionWon>()) {

@@ -27,6 +27,7 @@
 
 namespace conclave {
 
+struct HierarchyAmendment;
 struct HierarchyIdle;
 struct HierarchyIdleQuery;
 
@@ -70,10 +71,14 @@ class HierarchyMember final : public Protocol {
   void ease(const View& view, Duration lag, Outbox& out);
   bool may_change(const View& view) const { return staffing_.calm_left(view.now) == Duration::zero(); }
   void enact(const View& view, std::vector<OrgNode> nodes, Outbox& out);
+  RecordPtr constitution(std::vector<OrgNode> nodes, const std::vector<OrgNode>& base) const;
+  void on_constitution(AgentId from, const HierarchyConstitution& copy, const HierarchyAmendment* amendment,
+                       Outbox& out);
 
   // places.cpp
   void on_charter(const View& view, AgentId from, const HierarchyCharter& charter, Outbox& out);
   void on_cores(const View& view, AgentId from, const HierarchyCores& envelope, Outbox& out);
+  void on_amendment(const View& view, AgentId from, const HierarchyAmendment& amendment, Outbox& out);
   bool entitled(const View& view, AgentId from, const HierarchyCharter& charter) const;
   void take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                   std::vector<AgentId> peers, Outbox& out);
@@ -81,7 +86,9 @@ class HierarchyMember final : public Protocol {
   void drop_waiting_tasks();
   void take_own_tasks(const View& view, Outbox& out);
   std::set<AgentId> unchanged_since(const std::vector<std::vector<OrgNode>>& before) const;
-  void send_charter(const View& view, const std::vector<OrgNode>& branch, Outbox& out);
+  void send_charter(const View& view, const std::vector<OrgNode>& branch, const std::vector<OrgNode>& base,
+                    Outbox& out);
+  bool awaits_nobody() const;
   void on_joined(const View& view, AgentId from, const HierarchyJoined& joined, Outbox& out);
   void in_place(const View& view, Outbox& out);
   void leave_place(const View& view, std::string reason, Outbox& out);
@@ -148,6 +155,7 @@ class HierarchyMember final : public Protocol {
   void on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out);
   void remove(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out);
   void apply_removals(const View& view, Outbox& out);
+  std::vector<OrgNode> without_removed(Outbox& out);
 
   // probes.cpp
   void on_silence(const View& view, AgentId agent, Outbox& out);

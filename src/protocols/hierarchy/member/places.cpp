@@ -2,13 +2,15 @@
 //
 // 1. A manager sends each subordinate a `charter` with its place and the whole branch below it.
 // 2. The subordinate sends charters to its own subordinates.
-// 3. It answers `joined` when all of them have joined, or when `join_within` expires.
+// 3. It answers `joined` when all of them have joined or are suspected, or when `join_within` expires. A further
+//    revision does not extend that time.
 //
 // The answer lists the tasks that the branch holds, so a new manager does not have them executed twice. An unchanged
-// branch gets no new charter.
+// branch gets no new charter, and a large one gets only its changes (amendment.hpp).
 
 #include <algorithm>
 
+#include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/member.hpp"
 
 namespace conclave {
@@ -31,6 +33,35 @@ std::vector<AgentId> leaders_of(const std::vector<std::vector<OrgNode>>& branche
     if (leads_team(branch)) leaders.push_back(branch[0].holder);
   std::sort(leaders.begin(), leaders.end());
   return leaders;
+}
+
+/// The charter that `message` is or encloses, with the cores of its workers. Nothing if it is malformed.
+std::optional<HierarchyCharter> charter_in(const Record& message) {
+  if (const auto* plain = message.as<HierarchyCharter>()) return *plain;
+  const auto* envelope = message.as<HierarchyCores>();
+  const auto* enclosed = envelope && envelope->body ? envelope->body->as<HierarchyCharter>() : nullptr;
+  if (!enclosed || enclosed->nodes.size() != envelope->cores.size()) return std::nullopt;
+  HierarchyCharter charter = *enclosed;
+  for (std::size_t i = 0; i < charter.nodes.size(); i++)
+    charter.nodes[i].cores = std::clamp(envelope->cores[i], 1u, kCoresMax);
+  return charter;
+}
+
+/// The inverse of charter_in().
+RecordPtr message_of_charter(HierarchyCharter charter) {
+  if (std::ranges::all_of(charter.nodes, [](const OrgNode& node) { return node.cores == 1; }))
+    return share(std::move(charter));
+  HierarchyCores envelope;
+  for (const OrgNode& node : charter.nodes) envelope.cores.push_back(node.cores);
+  envelope.body = share(std::move(charter));
+  return share(std::move(envelope));
+}
+
+/// The earlier branch of the same subordinate. Empty if there is none, or `branch` is too small to be amended.
+std::vector<OrgNode> earlier_version(const std::vector<OrgNode>& branch, const MemberPlace::Branches& before) {
+  if (branch.size() < kAmendedNodesMin) return {};
+  const auto same = std::ranges::find_if(before, [&](const auto& each) { return each[0].holder == branch[0].holder; });
+  return same == before.end() ? std::vector<OrgNode>() : *same;
 }
 
 }  // namespace
@@ -59,12 +90,20 @@ void HierarchyMember::on_charter(const View& view, AgentId from, const Hierarchy
 }
 
 void HierarchyMember::on_cores(const View& view, AgentId from, const HierarchyCores& envelope, Outbox& out) {
-  const auto* enclosed = envelope.body ? envelope.body->as<HierarchyCharter>() : nullptr;
-  if (!enclosed || enclosed->nodes.size() != envelope.cores.size()) return;
-  HierarchyCharter charter = *enclosed;
-  for (std::size_t i = 0; i < charter.nodes.size(); i++)
-    charter.nodes[i].cores = std::clamp(envelope.cores[i], 1u, kCoresMax);
-  on_charter(view, from, charter, out);
+  if (const auto charter = charter_in(envelope)) on_charter(view, from, *charter, out);
+}
+
+/// A charter that amends another version counts as lost, so the manager sends it whole after a heartbeat.
+void HierarchyMember::on_amendment(const View& view, AgentId from, const HierarchyAmendment& amendment, Outbox& out) {
+  if (!amendment.body) return;
+  if (const auto* copy = amendment.body->as<HierarchyConstitution>(); copy && elector(view.self))
+    return on_constitution(from, *copy, &amendment, out);
+  std::optional<HierarchyCharter> charter = charter_in(*amendment.body);
+  if (!charter) return;
+  // A repeated charter changes nothing, so any version will do.
+  const bool repeated = charter->epoch == place_.epoch() && from == place_.manager();
+  charter->nodes = repeated ? place_.nodes() : apply_amendment(amendment, place_.nodes(), charter->nodes);
+  on_charter(view, from, *charter, out);
 }
 
 /// True if the sender holds an appointment for the charter's epoch, signed by the elector that owns the term.
@@ -81,6 +120,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   if (new_manager) contact_.on_new_manager(view.now);
   out.cancel_timer({.name = kOrphan});
   const bool new_root = epoch.term != place_.epoch().term;
+  const bool is_waiting = placed() && !place_.ready() && !new_manager && !new_root;
   const MemberPlace::Branches before = place_.take(manager, epoch, std::move(nodes));
   const std::set<AgentId> kept = unchanged_since(before);
   team_.reset(view, place_.nodes(), kept);
@@ -102,14 +142,18 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
                         .manager = manager,
                         .reports = static_cast<std::uint32_t>(place_.branches().size())});
   for (const auto& branch : place_.branches())
-    if (!kept.contains(branch[0].holder)) send_charter(view, branch, out);
+    if (!kept.contains(branch[0].holder)) send_charter(view, branch, earlier_version(branch, before), out);
   neighbours_changed(view, out);
   // A new root has no record of finished tasks, so send their results again.
   if (place_.new_term() && manager != kNobody)
     for (const auto& [name, done] : labour_.all_done()) send_result(manager, done, out);
   if (!team_.empty()) give_back(view, team_.take_hopeless(), out);
-  if (team_.all_joined()) return in_place(view, out);
-  out.set_timer({.name = kJoin}, options_.join_within);
+  if (awaits_nobody()) return in_place(view, out);
+  if (!is_waiting) out.set_timer({.name = kJoin}, options_.join_within);
+}
+
+bool HierarchyMember::awaits_nobody() const {
+  return team_.all_joined([&](AgentId report) { return oversight_.suspects(report); });
 }
 
 /// A manager that becomes a worker cannot do the tasks of its whole team. It drops the excess, which its own manager
@@ -155,7 +199,9 @@ std::set<AgentId> HierarchyMember::unchanged_since(const std::vector<std::vector
   return kept;
 }
 
-void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>& branch, Outbox& out) {
+/// `base` is the version of the branch that the subordinate should have, or empty.
+void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>& branch,
+                                   const std::vector<OrgNode>& base, Outbox& out) {
   chartered_[branch[0].holder] = view.now;
   HierarchyCharter charter;
   charter.epoch = charter_epoch();
@@ -166,12 +212,8 @@ void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>&
     charter.peers = leaders_of(place_.branches());
     std::erase(charter.peers, branch[0].holder);
   }
-  if (std::all_of(branch.begin(), branch.end(), [](const OrgNode& node) { return node.cores == 1; }))
-    return out.send(branch[0].holder, share(std::move(charter)));
-  HierarchyCores envelope;
-  for (const OrgNode& node : branch) envelope.cores.push_back(node.cores);
-  envelope.body = share(std::move(charter));
-  out.send(branch[0].holder, share(std::move(envelope)));
+  std::optional<HierarchyAmendment> amendment = extract_amendment(base, charter.nodes);
+  out.send(branch[0].holder, with_amendment(std::move(amendment), message_of_charter(std::move(charter))));
 }
 
 void HierarchyMember::on_joined(const View& view, AgentId from, const HierarchyJoined& joined, Outbox& out) {
@@ -182,7 +224,7 @@ void HierarchyMember::on_joined(const View& view, AgentId from, const HierarchyJ
     if (place_.new_term() && !leads_) team_.give_away_all();  // as in take_place()
     give_back(view, team_.take_hopeless(), out);
   }
-  if (!place_.ready() && team_.all_joined()) in_place(view, out);
+  if (!place_.ready() && awaits_nobody()) in_place(view, out);
   give_out(view, out);
 }
 
@@ -196,6 +238,9 @@ void HierarchyMember::in_place(const View& view, Outbox& out) {
     if (team_.members() == place_.nodes().size())
       for (const OrgNode& node : place_.nodes()) staffing_.note_placed(node.holder);
     out.emit(StructureReady{.epoch = known_, .members = team_.members()});
+    const bool has_arrivals = staffing_.has_newcomers() || !staffing_.waiting().empty();
+    if (staffing_.has_removals() || (has_arrivals && known_.revision > 1))
+      out.set_timer({.name = kRegister}, Duration());
     refill_roles(view, out);
     if (!place_.ready()) return;
     office_.begin_jobs(view, known_, place_.nodes(), team_, out);

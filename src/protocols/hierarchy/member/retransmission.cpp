@@ -48,7 +48,8 @@ void HierarchyMember::retransmit_charters(const View& view, Outbox& out) {
     if (team_.joined(report) || !oversight_.watches(report) || oversight_.suspects(report)) continue;
     const Time sent = chartered_[report];
     const bool overdue = view.now - sent >= options_.answer_within + send_queue_.recent_delay();
-    if (overdue && oversight_.last_heard(report) <= sent) send_charter(view, branch, out);
+    if (overdue && oversight_.last_heard(report) <= sent && view.unacknowledged_bytes(report) <= kBulkBytes)
+      send_charter(view, branch, {}, out);
   }
 }
 
@@ -57,10 +58,15 @@ void HierarchyMember::retransmit_to(const View& view, AgentId report, const Hier
   const Time sent =
       clocks_.perfect() ? beat.sent : heartbeats_.clock_of(report).earliest_arrival(beat.sent, view.now) - transit_;
   if (!team_.joined(report) && !send_queue_.congested(view)) {
+    if (view.unacknowledged_bytes(report) > kBulkBytes) chartered_[report] = view.now;  // TCP is still sending it
     // On a slow network, many heartbeats cross the charter on its way.
     const bool crossed = sent + oversight_.beat() / 4 < chartered_[report] + queued + transit_;
+    // A subordinate that has the charter needs only a reminder to answer.
+    const bool reminds =
+        beat.under == view.self && beat.epoch == charter_epoch() && (beat.epoch.revision > 1 || view.has_connections());
     for (const std::vector<OrgNode>& branch : place_.branches())
-      if (!crossed && branch[0].holder == report) send_charter(view, branch, out);
+      if (!crossed && branch[0].holder == report)
+        send_charter(view, branch, reminds ? branch : std::vector<OrgNode>(), out);
   }
   if (beat.under != view.self) return;
   const Time arrived_if_before = sent - std::max(oversight_.beat(), transit_ * 3 / 2) - queued;

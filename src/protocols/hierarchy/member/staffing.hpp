@@ -25,6 +25,7 @@ class Staffing {
     newcomers_.insert(member);
     return first;
   }
+  bool has_newcomers() const { return !newcomers_.empty(); }
   std::set<AgentId> take_newcomers() { return std::exchange(newcomers_, {}); }
 
   /// Members for whom there is no room.

@@ -39,11 +39,17 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
     }
     still->second.missed = std::move(old.missed);
     still->second.overdue = std::move(old.overdue);
-    for (auto& [name, late] : still->second.overdue) {
-      late.at = view.now, late.before = {};
-      still->second.had += late.takes;
-    }
+    // Time begins anew only in a branch that has changed. Otherwise frequent revisions would hide lost and late tasks.
+    const auto restart_time = [&, unchanged = kept.contains(agent)](Given& task) {
+      if (unchanged) return;
+      task.at = std::max(task.at, view.now), task.before = {};
+      still->second.had += task.takes;
+    };
+    for (auto& [name, late] : still->second.overdue) restart_time(late);
     if (kept.contains(agent)) {
+      still->second.had = old.had, still->second.over = old.over;
+      still->second.other_work_seen = old.other_work_seen;
+      still->second.recalled = std::move(old.recalled);
       still->second.joined = old.joined;
       still->second.members_joined = old.members_joined;
       still->second.inherited = std::move(old.inherited);
@@ -57,10 +63,9 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
       } else {
         workforce_.set_free(given.worker, load.due = view.now + load.backlog);
       }
-      given.at = std::max(given.at, view.now), given.before = {},
-      given.moved_before = moved_;  // time for it begins anew
+      restart_time(given);
+      if (!kept.contains(agent)) given.moved_before = moved_;
       given.plan_outdated = true;
-      still->second.had += given.takes;
       still->second.given.emplace(name, std::move(given));
     }
   }
@@ -192,6 +197,10 @@ std::map<TaskName, Team::Progress> Team::progress(Time now) const {
 
 bool Team::all_joined() const {
   return std::all_of(reports_.begin(), reports_.end(), [](const auto& each) { return each.second.joined; });
+}
+
+bool Team::all_joined(const std::function<bool(AgentId)>& except) const {
+  return std::ranges::all_of(reports_, [&](const auto& each) { return each.second.joined || except(each.first); });
 }
 
 std::uint32_t Team::members() const {

@@ -75,6 +75,7 @@ class Team {
   void note_held(AgentId report, const std::vector<TaskName>& held);
   bool joined(AgentId report) const;
   bool all_joined() const;
+  bool all_joined(const std::function<bool(AgentId)>& except) const;
   /// Of this manager and of all below it that have joined.
   std::uint32_t members() const;
 
