@@ -17,7 +17,8 @@ bool Discipline::strike(AgentId report) {
 }
 
 bool Discipline::blames_others(AgentId manager, std::size_t reports) {
-  if (++complaints_[manager] * 2 <= reports) return false;
+  const std::size_t complaints = ++complaints_[manager];
+  if (complaints == 1 || complaints * 2 <= reports) return false;
   complaints_.erase(manager);
   return true;
 }

@@ -27,7 +27,7 @@ class Discipline {
   void settle(AgentId report) { strikes_.erase(report); }
 
   /// Counts a manager's complaint about a slow subordinate. Returns true, and resets the count, once the complaints
-  /// exceed half of its `reports` subordinates.
+  /// exceed half of its `reports` subordinates. The first complaint is always believed.
   bool blames_others(AgentId manager, std::size_t reports);
   /// Like the overload above, but ignores the complaint if `accused` was reported as slow before. When it returns true,
   /// it discards all of this manager's complaints.

@@ -172,6 +172,7 @@ void HierarchyMember::tell_loss(const View& view, AgentId gone, LossReason reaso
 
 void HierarchyMember::on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out) {
   if (!team_.has(from)) return;
+  if (loss.reason != LossReason::silent) team_.note_answer(from);  // it has found the cause of its silence
   if (!rooted()) {
     if (place_.manager() != kNobody) out.send(place_.manager(), share(HierarchyLoss(loss)));
     return;

@@ -28,6 +28,10 @@ void HierarchyMember::press(const View& view, Outbox& out) {
     for (std::size_t i = 1; i < branch.size(); i++) depth[i] = depth[branch[i].parent] + 1;
     const std::uint32_t levels = *std::max_element(depth.begin(), depth.end());
     const Duration most = repeated(options_.task_timeout, levels);
+    if (const std::optional<TaskName> name = team_.check_silence(view, report, most, levels)) {
+      accuse(view, report, std::string(kKeptTooLong), *name, out);
+      continue;
+    }
     team_.take_overdue(view, report, most);
     for (const TaskName name : team_.take_offences(view, report, most, levels, place_.epoch(), out)) {
       if (!discipline_.strike(report)) continue;

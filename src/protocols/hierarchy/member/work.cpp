@@ -77,6 +77,7 @@ void HierarchyMember::on_recall(const View& view, AgentId from, const HierarchyR
 }
 
 void HierarchyMember::on_result(const View& view, AgentId from, const ResultPtr& result, Outbox& out) {
+  team_.note_answer(from);
   if (result->called_off) return on_effort(view, from, result, out);
   if (!result->completed && !result->tried && on_returned(view, from, result->name, out)) return give_out(view, out);
   const bool lent = exchange_.settle(from, result->name);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "protocols/hierarchy/team/branch_silence.hpp"
+
 namespace conclave {
 
 void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
@@ -30,7 +32,9 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
   note_branches(nodes, branch);
   for (auto& [agent, old] : before) {
     const auto still = reports_.find(agent);
+    if (silences_ && !kept.contains(agent)) (*silences_)[agent].excuse(view.now);
     if (still == reports_.end()) {
+      note_answer(agent);
       for (const auto& [name, given] : old.given) {
         given_--, moved_ += volume(*given.order);
         wait_again(given);
@@ -247,6 +251,7 @@ void Team::end_pause(std::uint64_t incident) {
 }
 
 void Team::exclude(AgentId agent) {
+  note_answer(agent);
   if (const auto known = reports_.find(agent); known != reports_.end()) known->second.joined = false;
 }
 

@@ -27,6 +27,8 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <memory>
+#include <optional>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -41,6 +43,7 @@
 
 namespace conclave {
 
+struct BranchSilences;
 struct HierarchyLoad;
 
 class Team {
@@ -121,6 +124,9 @@ class Team {
   /// Recalls the overdue tasks that no estimate can excuse any more. `levels` is the depth of the report's branch.
   std::vector<TaskName> take_offences(const View& view, AgentId report, Duration most, std::uint32_t levels,
                                       Epoch epoch, Outbox& out);
+  /// At each heartbeat: if the report has not answered for too long (branch_silence.hpp), returns one of its tasks.
+  std::optional<TaskName> check_silence(const View& view, AgentId report, Duration most, std::uint32_t levels);
+  void note_answer(AgentId report);
   /// For deadlines: a heartbeat of the report lists these tasks, ascending.
   void note_backlog(const View& view, AgentId report, const std::vector<TaskName>& held);
   /// At most `most` of the most urgent waiting tasks of these kinds, given as bits; they are gone from here.
@@ -217,7 +223,7 @@ class Team {
     bool finished = false;           ///< its result is on its way
     bool over = false;               ///< another has done it
     std::uint32_t slots = 1;         ///< cores of the worker that it reserves
-    Duration resent_for{};           ///< of a task with calls: the time before `at` in which it was sent in vain
+    Duration resent_for{};           ///< the time before `at` in which it was sent in vain
     AgentId claimant = kNobody;      ///< this manager or a peer, if it was reclaimed for their workers
     bool plan_outdated = false;      ///< the team has changed since it was given
 
@@ -399,6 +405,7 @@ class Team {
   std::map<TaskName, AgentId> brought_;                  ///< by a report when it joined, and not enqueued yet
   std::vector<std::pair<AgentId, OrderPtr>> adoptable_;  ///< of those, the ones that have been enqueued since
   Overrun overrun_;
+  std::shared_ptr<BranchSilences> silences_;    ///< null without deadlines
   std::optional<Time> calls_seen_;              ///< when a subordinate last had a task with model calls
   Duration longest_{};                          ///< that a task was expected to take, or has taken
   std::uint64_t slowest_link_ = UINT64_MAX;     ///< in the team, in bits a second

@@ -15,6 +15,7 @@
 
 #include <algorithm>
 
+#include "protocols/hierarchy/team/branch_silence.hpp"
 #include "protocols/hierarchy/team/team.hpp"
 
 namespace conclave {
@@ -161,12 +162,41 @@ std::vector<TaskName> Team::take_offences(const View& view, AgentId agent, Durat
   return names;
 }
 
+std::optional<TaskName> Team::check_silence(const View& view, AgentId agent, Duration most, std::uint32_t levels) {
+  const auto known = reports_.find(agent);
+  if (known == reports_.end()) return std::nullopt;
+  if (!silences_) silences_ = std::make_shared<BranchSilences>();
+  const Report& report = known->second;
+  BranchSilence& silence = (*silences_)[agent];
+  bool busy = false;
+  for (const GivenTasks* tasks : {&report.given, &report.overdue})
+    for (const auto& [name, given] : *tasks) {
+      if (!report.joined || given.waits || given.transfer > 0) continue;
+      silence.note_busy(view.now, name, data_around(report, given));
+      busy = true;
+    }
+  if (!busy) silence.note_idle(view.now);
+  silence.excuse(std::max(report.other_work_seen, calls_seen_.value_or(Time())));
+  const Duration allowed = std::max(most, stretched(longest_, report.speed_ratio * kTimesExpected * levels));
+  // This dismisses at once, so it allows the time of two offences. A worker's backlog is limited by its window.
+  const Duration twice = stretched(allowed, 2 * overrun_.most);
+  const bool keeps =
+      levels > 1 && silence.keeps_tasks(view.now, twice) && silence.keeps_tasks(sizes_known_until(view), twice);
+  return keeps || silence.loses_tasks(view.now, allowed, most) ? std::optional(silence.task()) : std::nullopt;
+}
+
+void Team::note_answer(AgentId agent) {
+  if (silences_) silences_->erase(agent);
+}
+
 void Team::note_backlog(const View& view, AgentId agent, const std::vector<TaskName>& held) {
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return;
   Report& report = known->second;
   std::erase_if(report.overdue, [&](const auto& each) { return !std::ranges::binary_search(held, each.first); });
   std::erase_if(report.recalled, [&](TaskName name) { return !std::ranges::binary_search(held, name); });
+  const auto is_given = [&](TaskName name) { return report.given.contains(name); };
+  if (silences_) (*silences_)[agent].note_heartbeat(view.now, held, std::ranges::any_of(held, is_given));
   const auto other_work = [&](TaskName name) {
     return !report.given.contains(name) && !report.overdue.contains(name) && !report.recalled.contains(name);
   };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/hierarchy/team/branch_silence.hpp"
 #include "protocols/hierarchy/team/team.hpp"
 
 namespace conclave {
@@ -127,8 +128,8 @@ void Team::replace_lost(const View& view, AgentId agent, const std::vector<TaskN
   for (auto& [name, given] : known->second.given) {
     while (listed != held.end() && *listed < name) ++listed;
     if ((listed != held.end() && *listed == name) || given.transfer > 0 || given.waits || given.at >= before) continue;
-    // No speculative copy rescues such a task from a subordinate that drops its results, so its deadline runs on.
-    if (details_of(given.order->task).calls) given.resent_for += view.now - given.at;
+    given.resent_for += view.now - given.at;  // the deadline runs on, because the subordinate may drop its results
+    if (silences_) (*silences_)[agent].note_retransmission(view.now);
     given.at = view.now;
     hand_over(agent, given, epoch, out);
   }
