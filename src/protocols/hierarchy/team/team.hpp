@@ -298,6 +298,22 @@ class Team {
     Duration expected{};  ///< of what it has done since its speed was last corrected
     Duration taken{};
   };
+  /// Bounds the provisional bookings with which dispatch() finds out whether a slow worker should get a task. A pass
+  /// may book kRounds tasks for each worker. Deeper passes use up credit, of which every pass earns a little.
+  class PlanningBudget {
+   public:
+    static constexpr std::int64_t kRounds = 8;
+    bool has_credit() const { return credit_ > 0; }
+    static bool is_deep(std::size_t bookings, std::size_t workers) { return bookings > std::size_t{kRounds} * workers; }
+    void end_pass(std::size_t bookings, std::size_t workers) {
+      const bool pays = has_credit() && is_deep(bookings, workers);
+      credit_ = std::min(kCreditMax, credit_ + kCreditPerPass - (pays ? static_cast<std::int64_t>(bookings) : 0));
+    }
+
+   private:
+    static constexpr std::int64_t kCreditMax = 20'000, kCreditPerPass = 4;
+    std::int64_t credit_ = kCreditMax;
+  };
   using Rank = std::tuple<std::uint32_t, std::uint64_t, std::uint64_t, TaskName>;  ///< priority, turn, urgency, name
   using GivenTasks = std::map<TaskName, Given>;
 
@@ -327,6 +343,11 @@ class Team {
   bool has_room(const Report& report, const HierarchyDelegate& order) const;
   bool anybody_has_room(const HierarchyDelegate& order);
   bool anybody_accepts(const HierarchyDelegate& order) const;
+  bool plans_further(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best,
+                     std::size_t bookings);
+  using QueueEntry = std::map<Rank, OrderPtr>::iterator;
+  QueueEntry skip_classes(QueueEntry from, const std::set<PlacementClass>& skipped);
+  void cancel_bookings(Time now, const std::vector<Workforce::Choice>& bookings);
   Workforce::Choice soonest_overtaking(const View& view, const HierarchyDelegate& order);
   static Workforce::Work work_of(const HierarchyDelegate& order);
   /// Who would have it done soonest, except for those below `but`; if asked for, of those who may be given it now.
@@ -394,7 +415,9 @@ class Team {
   std::map<AgentId, Load> loads_;
   std::set<AgentId> misjudged_;  ///< workers who are not as fast as was said: what is planned for them is void
   std::map<Rank, OrderPtr> queue_;
-  std::set<PlacementClass> classes_;           ///< of all tasks in the queue, and perhaps of some that have left it
+  /// Of all tasks in the queue, and perhaps of some that have left it. No task of a class is before the given rank.
+  std::map<PlacementClass, Rank> classes_;
+  PlanningBudget budget_;
   std::map<TaskName, std::uint64_t> pausing_;  ///< by incident: what nobody gets before that is over
   std::set<TaskName> held_;                    ///< waiting or given out, and not done
   std::set<TaskName> doubled_;                 ///< of them, those that two reports have

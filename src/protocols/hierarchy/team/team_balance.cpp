@@ -249,7 +249,8 @@ void Team::drop_plans_of_open_jobs() {
 
 void Team::wait(const OrderPtr& order) {
   queue_.emplace(rank_of(*order), unplanned_jobs_.contains(order->name.job) ? without_plan(order) : order);
-  classes_.insert(placement_class(*order));
+  Rank& first = classes_.try_emplace(placement_class(*order), rank_of(*order)).first->second;
+  first = std::min(first, rank_of(*order));
 }
 
 void Team::balance(const View& view, Epoch epoch, Outbox& out) {

@@ -201,6 +201,36 @@ Workforce::Choice Team::choose(const View& view, const HierarchyDelegate& order)
   return has_room_for(best, order) ? best : or_now(view, order, best);
 }
 
+/// Called when the task waits for `best`. False if no later task of its class should be considered in this pass.
+bool Team::plans_further(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best,
+                         std::size_t bookings) {
+  if (!anybody_has_room(order) || (bookings >= workers_ && !anybody_accepts(order))) return false;
+  if (budget_.has_credit()) return true;
+  if (PlanningBudget::is_deep(bookings, workers_)) return false;
+  if (follows_plan(order)) return true;
+  const Workforce::Choice with_room = soonest(view, order, kNobody, true);
+  return with_room.worker != kNobody && (with_room.done - best.done) / PlanningBudget::kRounds <= best.takes;
+}
+
+/// The next entry that may be of another class than those `skipped`.
+Team::QueueEntry Team::skip_classes(QueueEntry from, const std::set<PlacementClass>& skipped) {
+  std::optional<Rank> next;
+  for (const auto& [what, first] : classes_) {
+    if (skipped.contains(what)) continue;
+    if (first <= from->first) return std::next(from);
+    next = std::min(first, next.value_or(first));
+  }
+  return next ? queue_.lower_bound(*next) : std::next(from);
+}
+
+void Team::cancel_bookings(Time now, const std::vector<Workforce::Choice>& bookings) {
+  for (auto each = bookings.rbegin(); each != bookings.rend(); ++each) {
+    workforce_.release(each->worker, each->done, now, each->slots);
+    workforce_.set_free(each->worker, each->free);
+  }
+  budget_.end_pass(bookings.size(), workers_);
+}
+
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
   if (reports_.empty()) return give_away_all();
   std::vector<OrderPtr> own;
@@ -217,13 +247,17 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     return first != blocking.end() && first->second != order.name.job;
   };
   auto waiting = queue_.begin();
+  bool skipping = false;  // one jump is enough for a run of skipped tasks
   while (waiting != queue_.end() && hopeless.size() < classes_.size() &&
          (!full() || priority_of(*waiting->second) > 0)) {
     const OrderPtr order = waiting->second;
-    const PlacementClass& what = *seen.insert(placement_class(*order)).first;
+    const PlacementClass what = placement_class(*order);
+    const bool after_skip = std::exchange(skipping, false);
+    if (seen.insert(what).second) classes_[what] = waiting->first;
     if (is_blocked(*order)) hopeless.insert(what);
     if (hopeless.contains(what) || pausing_.contains(order->name)) {
-      ++waiting;
+      waiting = after_skip ? std::next(waiting) : skip_classes(waiting, hopeless);
+      skipping = true;
       continue;
     }
     const Workforce::Choice choice = choose(view, *order);
@@ -241,9 +275,7 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     const AgentId to = agent(choice.branch);
     Report& report = reports_.at(to);
     if (!has_room(report, *order)) {
-      // Stop after one booking for each worker if the only branches with room accept no tasks.
-      const bool planned_all = reserved.size() >= workers_;
-      if (!anybody_has_room(*order) || (planned_all && !anybody_accepts(*order))) hopeless.insert(what);
+      if (!plans_further(view, *order, choice, reserved.size())) hopeless.insert(what);
       if (rules_.window == 1 && details_of(order->task).cores > 1)
         blocking.try_emplace(order->task.kind, order->name.job);
       reserved.push_back(choice);
@@ -258,12 +290,9 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     waiting = queue_.erase(waiting);
     give(view, to, order, choice);
   }
-  if (waiting == queue_.end()) classes_ = std::move(seen);
+  if (waiting == queue_.end()) std::erase_if(classes_, [&](const auto& each) { return !seen.contains(each.first); });
   send_waiting(view, epoch, out);
-  for (auto each = reserved.rbegin(); each != reserved.rend(); ++each) {
-    workforce_.release(each->worker, each->done, view.now, each->slots);
-    workforce_.set_free(each->worker, each->free);
-  }
+  cancel_bookings(view.now, reserved);
   return own;
 }
 
