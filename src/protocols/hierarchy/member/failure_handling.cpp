@@ -34,6 +34,7 @@ void HierarchyMember::set_beat(const View& view, Outbox& out) {
 void HierarchyMember::beat(const View& view, Outbox& out) {
   const Duration lag = pulse_.lag(view.now, [&](AgentId report) { return team_.has(report); });
   ease(view, lag, out);
+  review_roles(view, out);
   const std::vector<AgentId> reports = team_.reports();
   if (!options_.pace || !heartbeats_.queued(view.now)) {
     heartbeats_.on_send(view);
@@ -215,6 +216,7 @@ void HierarchyMember::apply_removals(const View& view, Outbox& out) {
 /// The organisation after the pending removals. The caller must enact it, or a new design, as the next revision.
 std::vector<OrgNode> HierarchyMember::without_removed(Outbox& out) {
   const Epoch next{known_.term, known_.revision + 1};
+  staffing_.request_review();
   std::vector<OrgNode> nodes = place_.nodes();
   for (const auto& [gone, reason] : staffing_.take_removals()) {
     const std::size_t why = std::min<std::size_t>(static_cast<std::size_t>(reason), kRemovalReasons.size() - 1);

@@ -6,6 +6,7 @@
 // - If a member joins, it gets a place in a team with room. If no team has room, the root redesigns the organisation.
 // - For a new job, the root redesigns if the gain exceeds the cost of the hand-over, at most once per `calm`.
 // - If a role is vacant, the root redesigns if that fills it.
+// - After a failure, a return or a cancellation, the root divides the roles by the remaining work if that pays.
 // - If a manager is overloaded, the root halves the span.
 //
 // Every change begins an epoch. The electors get a copy of the organisation, in case one of them has to take over.
@@ -61,6 +62,7 @@ void HierarchyMember::on_job(const View& view, AgentId from, const HierarchyJobP
   const bool fresh = office_.note_job(from, with_call_times(with_kinds_of(options_.roles, job)));
   if (leads_ && (fresh || !oversight_.on())) office_.ask_owners(view, known_, out);  // or at the next heartbeat
   if (!fresh) return;
+  staffing_.note_job();
   if (!rooted()) return found(view, out);
   if (!place_.ready()) return;
   staffing_.waiting().empty() ? reconsider(view, out) : found(view, out);
@@ -111,6 +113,7 @@ void HierarchyMember::admit(const View& view, Outbox& out) {
   std::vector<OrgNode> nodes = removes ? without_removed(out) : place_.nodes();
   AgentId about = kNobody;
   for (const AgentId each : staffing_.take_newcomers()) {
+    if (staffing_.was_placed(each)) staffing_.request_review();
     const std::uint32_t before = place_of(nodes, each);
     const bool had_one = before != nodes.size();
     const std::uint32_t position = had_one ? nodes[before].position : 0;
@@ -180,15 +183,26 @@ void HierarchyMember::refill_roles(const View& view, Outbox& out) {
     return reorganise(view, place_.nodes(), "a job needs a vacant role", kNobody, out);
   const auto change =
       may_change(view) ? office_.better_roles(view.self, place_.nodes(), options_.hysteresis) : std::nullopt;
-  if (!change) return;
+  if (change) divide_roles(view, *change, out);
+}
+
+/// Called at each heartbeat, and after a cancellation.
+void HierarchyMember::review_roles(const View& view, Outbox& out) {
+  if (!staffing_.review_due() || !rooted() || !place_.ready() || !may_change(view)) return;
+  const auto change = office_.better_division(view.self, place_.nodes(), options_.hysteresis);
+  staffing_.note_review(change.has_value());
+  if (change) divide_roles(view, *change, out);
+}
+
+void HierarchyMember::divide_roles(const View& view, const RootOffice::Change& change, Outbox& out) {
   staffing_.note_change(view.now);
   known_.revision++;
   out.emit(Reorganised{.epoch = known_,
                        .reason = "another mix of roles suits the open jobs",
                        .about = kNobody,
                        .forced = false,
-                       .gain = change->gain,
-                       .price = change->price});
+                       .gain = change.gain,
+                       .price = change.price});
   enact(view, office_.found(view, known_, out), out);
 }
 

@@ -68,6 +68,8 @@ class HierarchyMember final : public Protocol {
   void reorganise(const View& view, std::vector<OrgNode> nodes, std::string reason, AgentId about, Outbox& out);
   void reconsider(const View& view, Outbox& out);
   void refill_roles(const View& view, Outbox& out);
+  void review_roles(const View& view, Outbox& out);
+  void divide_roles(const View& view, const RootOffice::Change& change, Outbox& out);
   void ease(const View& view, Duration lag, Outbox& out);
   bool may_change(const View& view) const { return staffing_.calm_left(view.now) == Duration::zero(); }
   void enact(const View& view, std::vector<OrgNode> nodes, Outbox& out);

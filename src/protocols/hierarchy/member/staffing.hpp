@@ -64,6 +64,13 @@ class Staffing {
   }
   void note_change(Time now) { changed_at_ = now; }
 
+  /// Members or jobs have gone or returned, so the division of roles may no longer fit the remaining work.
+  void request_review() { review_due_ = true; }
+  bool review_due() const { return review_due_; }
+  /// If the roles were `divided` for the remaining work, the next job makes another review due.
+  void note_review(bool divided) { review_due_ = false, divided_ = divided_ || divided; }
+  void note_job() { review_due_ = std::exchange(divided_, false) || review_due_; }
+
   /// Drops all pending changes, because the member is no longer the root.
   void resign() {
     newcomers_.clear();
@@ -74,6 +81,8 @@ class Staffing {
  private:
   Duration calm_;
   bool registered_ = false;
+  bool review_due_ = false;
+  bool divided_ = false;
   std::optional<Time> changed_at_;
   std::set<AgentId> newcomers_;
   std::set<AgentId> waiting_;

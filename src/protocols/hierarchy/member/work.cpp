@@ -183,6 +183,8 @@ void HierarchyMember::on_cancel(const View& view, AgentId from, std::uint64_t jo
   labour_.drop(view, own, out);
   office_.end_without_result(known_, from, job, false, out);
   close_jobs(view, out);
+  staffing_.request_review();
+  review_roles(view, out);
   if (placed()) give_out(view, out);
 }
 

@@ -146,13 +146,23 @@ bool RootOffice::needs_no_worker(TaskName name) const {
   return parked_.contains(name) || (ledger->second.settled(name.task) && !repeated_.contains(name));
 }
 
-/// Of the open jobs, as bits.
+/// Whether a task may still be executed. `ledger` is null if its job has not begun. A result that stays at its worker
+/// can be lost, and is then computed again.
+bool RootOffice::needs_role(const TaskLedger* ledger, std::uint32_t task) const {
+  if (!ledger || !ledger->settled(task)) return true;
+  return travels_directly(ledger->job().tasks[task].bytes, facts_.direct_data) && !ledger->successors_of(task).empty();
+}
+
+/// Of the remaining tasks, as bits.
 std::uint32_t RootOffice::needed_kinds() const {
   std::uint32_t kinds = 0;
-  for (const auto& [id, offer] : jobs_)
+  for (const auto& [id, offer] : jobs_) {
+    const TaskLedger* ledger = ledgers_.contains(id) ? &ledgers_.at(id) : nullptr;
+    std::uint32_t number = 0;
     for (const auto* tasks : {&offer.job->tasks, &offer.job->later})
       for (const JobTask& task : *tasks)
-        if (task.kind < rules_.roles.size()) kinds |= 1u << task.kind;
+        if (needs_role(ledger, number++) && task.kind < rules_.roles.size()) kinds |= 1u << task.kind;
+  }
   return kinds;
 }
 
@@ -164,18 +174,25 @@ std::uint32_t RootOffice::kinds_left_to_root(const std::vector<OrgNode>& nodes, 
   return kinds;
 }
 
-/// Roles are designed for the mix of skills in whole jobs, so this includes the tasks that they will create.
-std::vector<JobTask> RootOffice::all_tasks() const {
+/// The work for which roles are designed, as one graph. It includes the tasks that jobs will create. Between jobs it is
+/// the latest job.
+std::vector<JobTask> RootOffice::remaining_tasks() const {
   if (!latest_job_) return {JobTask{.kind = kNoSkill}};
   std::vector<JobTask> all;
-  const auto add = [&](const HierarchyJob& job) {
-    const auto first = static_cast<std::uint32_t>(all.size());
-    for (const auto* tasks : {&job.tasks, &job.later})
-      for (const JobTask& task : *tasks)
-        for (std::uint32_t& before : all.emplace_back(task).after) before += first;
+  const auto add = [&](const HierarchyJob& job, const TaskLedger* ledger) {
+    std::vector<std::uint32_t> indices(job.tasks.size() + job.later.size(), kNoTask);  // in `all`
+    for (std::uint32_t number = 0; number < indices.size(); number++) {
+      if (!needs_role(ledger, number)) continue;
+      indices[number] = static_cast<std::uint32_t>(all.size());
+      JobTask& task =
+          all.emplace_back(number < job.tasks.size() ? job.tasks[number] : job.later[number - job.tasks.size()]);
+      if (ledger && ledger->settled(number)) task.flops = 0;
+      for (std::uint32_t& before : task.after) before = before < number ? indices[before] : kNoTask;
+      if (std::erase(task.after, kNoTask) > 0) task.takes.clear();
+    }
   };
-  if (jobs_.empty()) add(*latest_job_);
-  for (const auto& [id, offer] : jobs_) add(*offer.job);
+  for (const auto& [id, offer] : jobs_) add(*offer.job, ledgers_.contains(id) ? &ledgers_.at(id) : nullptr);
+  if (all.empty()) add(*latest_job_, nullptr);
   return all;
 }
 
@@ -197,7 +214,7 @@ PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, co
 
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
 JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
-  const std::vector<JobTask> tasks = all_tasks();
+  const std::vector<JobTask> tasks = remaining_tasks();
   const auto plan_as = [&](StructureKind structure) {
     PlanningRules rules = rules_;
     rules.structure = structure;
@@ -395,7 +412,7 @@ std::optional<RootOffice::Change> RootOffice::better_design(const View& view, co
 std::optional<RootOffice::Change> RootOffice::better_roles(AgentId root, const std::vector<OrgNode>& nodes,
                                                            Probability margin) const {
   if (rules_.roles.size() < 2 || jobs_.size() < 2 || ledgers_.size() >= jobs_.size()) return std::nullopt;
-  const std::vector<JobTask> tasks = all_tasks();
+  const std::vector<JobTask> tasks = remaining_tasks();
   const auto times_of = [&](std::vector<OrgNode> design) {
     rate(design);
     return role_times(tasks, design, rules_.roles.size());
@@ -408,6 +425,23 @@ std::optional<RootOffice::Change> RootOffice::better_roles(AgentId root, const s
   const auto least = Duration(static_cast<std::int64_t>(static_cast<double>(as_is.busiest.count()) * margin.value()));
   return (limits_throughput_ || change.gain >= anew) && change.gain > change.price + least ? std::optional(change)
                                                                                            : std::nullopt;
+}
+
+std::optional<RootOffice::Change> RootOffice::better_division(AgentId root, const std::vector<OrgNode>& nodes,
+                                                              Probability margin) const {
+  if (rules_.roles.size() < 2 || jobs_.empty()) return std::nullopt;
+  const std::vector<JobTask> tasks = remaining_tasks();
+  const RoleTimes as_is = role_times(tasks, nodes, rules_.roles.size());
+  const Duration price = price_of(nodes.size());
+  const Duration longest = work_time(std::ranges::max_element(tasks, {}, &JobTask::flops)->flops,
+                                     std::ranges::max_element(nodes, {}, &OrgNode::speed)->speed);
+  const auto part = Duration(static_cast<std::int64_t>(static_cast<double>(as_is.busiest.count()) * margin.value()));
+  const Duration least = price + std::max(longest, part);
+  if (as_is.busiest - as_is.even <= least) return std::nullopt;  // without the cost of a design
+  JobPlan plan = choose_plan(root, {});
+  rate(plan.nodes);
+  const Duration gain = as_is.busiest - role_times(tasks, plan.nodes, rules_.roles.size()).busiest;
+  return gain > least ? std::optional(Change{gain, price}) : std::nullopt;
 }
 
 void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std::uint32_t ability) {

@@ -90,6 +90,8 @@ class RootOffice {
   std::optional<Change> better_design(const View& view, const std::vector<OrgNode>& nodes, Probability margin) const;
   /// The same for a job that joins open ones, if new roles would at least halve the time of the busiest role.
   std::optional<Change> better_roles(AgentId root, const std::vector<OrgNode>& nodes, Probability margin) const;
+  /// The same for the open jobs after a disturbance, if the gain also exceeds the time of their longest task.
+  std::optional<Change> better_division(AgentId root, const std::vector<OrgNode>& nodes, Probability margin) const;
   /// Most that may report to one: as designed, by itself or by the root before it.
   std::uint32_t span(const std::vector<OrgNode>& nodes) const { return std::max(span_, widest(nodes)); }
   /// Whether leaders of teams exchange work.
@@ -144,7 +146,8 @@ class RootOffice {
   };
   void begin_job(const View& view, Epoch epoch, Offer& offer, const std::vector<OrgNode>& nodes, Team& team,
                  Outbox& out);
-  std::vector<JobTask> all_tasks() const;
+  std::vector<JobTask> remaining_tasks() const;
+  bool needs_role(const TaskLedger* ledger, std::uint32_t task) const;
   JobPlan choose_plan(AgentId root, Epoch epoch) const;
   PerformancePredicted expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
                               const std::vector<AgentId>& plan = {}, const std::vector<Duration>& urgencies = {},
