@@ -119,6 +119,7 @@ std::vector<ResultKeys> hierarchy_result_keys() {
       {"coordination{NAME$}", "the settings that decide how the members coordinate, with derived values"},
       {"designs places_taken places_shared_ns stale_refused reorganisations hand_over{messages bytes downtime_ns}",
        "changes of the structure"},
+      {"role_changes", "times that a worker took another role under `switch_roles`"},
       {"suspicions elections leaders_elected accusations[]{agent offence times}", "failure detection and elections"},
       {"fallbacks_executed results_lost escalations tasks_exchanged", "recovery and exchange of tasks"},
       {"waste{accusations false_accusations repeated_executions repeated_ns unplaced_members fallbacks job makespan_ns "

@@ -2,6 +2,7 @@
 // has, or the same role twice, or two that `exclusive` names; nobody both manages and works; no role has more holders
 // than are wanted of it, and none fewer than it must have unless that has been said. What agents have is what they have
 // declared. The roles that a Byzantine root gives are judged when a truthful member takes its place with them.
+// role_change_audit.hpp has the rules for the roles that workers take on their own.
 
 #include <fmt/format.h>
 
@@ -10,6 +11,7 @@
 #include <optional>
 #include <set>
 
+#include "checkers/hierarchy/role_change_audit.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -29,10 +31,16 @@ class Capacity final : public Checker {
     }
   };
 
-  Capacity(const Options& options, const RunFacts& facts) : roster_(facts.roster), exclusive_(options.exclusive) {}
+  Capacity(const Options& options, const RunFacts& facts)
+      : roster_(facts.roster), exclusive_(options.exclusive), changes_(facts) {}
+
+  EventKinds interests() const override { return {EventKind::emitted, EventKind::restarted}; }
 
   void observe(const Event& event) override {
     if (violation_) return;
+    if (roster_.truthful(event.agent))
+      if (const std::string problem = changes_.observe(event); !problem.empty()) return fail(event, problem);
+    if (event.kind != EventKind::emitted) return;
     if (const auto* profile = event.record->as<ProfileDeclared>())
       profiles_[event.agent] = {profile->capacity, profile->roles_max};
     if (!roster_.truthful(event.agent)) {
@@ -40,6 +48,7 @@ class Capacity final : public Checker {
         offered_[given->holder][given->epoch].insert_or_assign(given->role, *given);
       return;
     }
+    if (const auto* change = event.record->as<RoleChanged>()) on_changed(event, *change);
     if (const auto* joined = event.record->as<MemberJoined>()) on_joined(event, *joined);
     if (const auto* certified = event.record->as<AssignmentCertified>()) on_certified(event, *certified);
     dispatch<RoleAssigned, RoleUnassigned>(*event.record, [&](const auto& record) { roles_.insert(record.role); });
@@ -116,6 +125,16 @@ class Capacity final : public Checker {
       fail(event, problem);
   }
 
+  void on_changed(const Event& event, const RoleChanged& change) {
+    given_++;
+    several_ += !change.kept.empty();
+    roles_.insert(change.role);
+    std::set<std::string> held(change.kept.begin(), change.kept.end());
+    held.insert(change.role);
+    if (exclude_each_other(held))
+      fail(event, fmt::format("takes the role `{}` beside one that excludes it", change.role));
+  }
+
   void on_joined(const Event& event, const MemberJoined& joined) {
     const auto offers = offered_.find(event.agent);
     if (offers == offered_.end()) return;
@@ -157,6 +176,7 @@ class Capacity final : public Checker {
 
   const Roster& roster_;
   const std::vector<std::vector<std::string>> exclusive_;
+  RoleChangeAudit changes_;
   std::map<AgentId, Limits> profiles_;
   Hierarchy hierarchy_;
   /// The roles from Byzantine agents that their holders have not taken, by holder, epoch and name.
@@ -171,7 +191,7 @@ const bool registered =
     CheckerCatalog::add<Capacity>({.name = "capacity",
                                    .family = "hierarchy",
                                    .summary = "no member holds more roles or resources than it declared",
-                                   .about = "A case is a role that is given to a member.",
+                                   .about = "A case is a role that is given to a member, or that it switches to.",
                                    .traits = {.checker = {.property = PropertyKind::safety},
                                               .idle_when_silent = true,
                                               .instance = {.part = JudgedPart::group}}});

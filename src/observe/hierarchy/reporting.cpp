@@ -27,6 +27,7 @@ const bool registered = add_phrases({
     {"reorganised", "changes its organisation: {reason}"},
     {"result_lost", "has lost the result of task {task}, which is executed again"},
     {"role_assigned", "gives the role {role} to {@holder}"},
+    {"role_changed", "takes the role {role} for task {task}"},
     {"structure_designed", "designs a structure of {members} members: {structure}"},
     {"structure_ready", "has heard from all {members} members"},
     {"suspected", "suspects {@suspect} after {~silence} of silence"},

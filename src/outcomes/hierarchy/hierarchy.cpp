@@ -30,6 +30,7 @@
 #include "words/hierarchy/cores_note.hpp"
 #include "words/hierarchy/default_scheduler.hpp"
 #include "words/hierarchy/events.hpp"
+#include "words/hierarchy/role_events.hpp"
 
 namespace conclave {
 namespace {
@@ -180,7 +181,7 @@ class HierarchyOutcome final : public Outcome,
     if (roster_.truthful(event.agent)) job_changes_.observe(*event.record);
     dispatch<ProfileDeclared, TaskAnalysed, StructureDesigned, RoleAssigned, RoleUnassigned, AssignmentCertified,
              PerformancePredicted, JobStarted, JobFinished, JobAccepted, TaskStarted, TaskFinished, TaskSettled,
-             FallbackExecuted, MemberJoined, StaleRefused>(
+             FallbackExecuted, MemberJoined, StaleRefused, RoleChanged>(
         *event.record, Overload{
                            [&](const ProfileDeclared&) { members_[event.agent] = event.record; },
                            [&](const TaskAnalysed& job) { jobs_[job.job].analysed = event.record; },
@@ -200,6 +201,7 @@ class HierarchyOutcome final : public Outcome,
                            [&](const FallbackExecuted&) { fallbacks_++; },
                            [&](const MemberJoined& joined) { on_joined(event, joined); },
                            [&](const StaleRefused&) { stale_++; },
+                           [&](const RoleChanged&) { role_changes_++; },
                        });
   }
 
@@ -240,6 +242,7 @@ class HierarchyOutcome final : public Outcome,
     out["fallbacks_executed"] = fallbacks_;
     out["results_lost"] = progress_.results_lost();
     out["designs"] = designs_;
+    out["role_changes"] = role_changes_;
     job_changes_.add_to(out);
     out["places_taken"] = joins_;
     out["places_shared_ns"] = places_.shared(end.at).count();
@@ -286,6 +289,7 @@ class HierarchyOutcome final : public Outcome,
     if (design && !design->quicker.empty()) figures.add("a faster structure is " + design->quicker);
     if (const std::string changes = counted(changes_, "reorganisation"); changes_ > 0)
       figures.add(fmt::format("{} took {}", changes, rounded(down_)), changes);
+    if (role_changes_ > 0) figures.add_key(counted(role_changes_, "role change"));
     waste_.add_figures(figures, designed_ ? unplaced().size() : 0, executions_.totals(end));
     return figures;
   }
@@ -738,6 +742,7 @@ class HierarchyOutcome final : public Outcome,
   std::uint64_t fallbacks_ = 0;
   std::uint64_t designs_ = 0;
   std::uint64_t joins_ = 0;
+  std::uint64_t role_changes_ = 0;
   std::uint64_t stale_ = 0;
 };
 

@@ -130,11 +130,14 @@ struct OrgNode {
   std::uint32_t cores = 1;    ///< tasks that it runs at once, each at `speed`
   std::uint32_t machine = 0;  ///< see Machine::number
   std::optional<std::uint64_t> memory{};  ///< of a worker that has a limit, in bytes
+  /// Of a worker that may switch roles: those that the root has assigned. `skills` then has all that it may take.
+  std::optional<std::uint32_t> assigned{};
   static void fields(auto& self, auto& field) {
     field("position", self.position);
     field("holder", self.holder);
     field("parent", self.parent);
     field("skills", self.skills);
+    optional_part(field, "assigned", self.assigned);
     field("ability", self.ability);
     field("appointment", self.appointment);
     field("speed", self.speed);

@@ -35,6 +35,7 @@ PHRASES = {
         "<deadlines.met> of <deadlines.jobs> deadlines met",
         "makespan <_first.predicted.makespan> predicted[a-z ]*, <_first.measured.makespan_ns> measured",
         "· makespan <_ratio> times its lower bound of <_bound>", "makespans at most <_ratio> times their lower bounds",
+        "<role_changes> role changes?",
         "<reorganisations> reorganisations?", r"<waste.accusations> accusations?(?: \(<waste.false_accusations> false\))?",
         r"<waste.repeated_executions> repeated executions?(?: \(<_repeated_ns>\))?",
         r"<_stopped> executions? for stopped jobs \(<_stopped_ns>\)", "<_unplaced> members? without a place",

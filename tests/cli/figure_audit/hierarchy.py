@@ -167,6 +167,7 @@ def figures(run):
     units, started = job_units(run), list(executions(run))
     found = {"jobs": list(jobs(run)),
              "reorganisations": len({(run.peers(each.by), str(each.epoch)) for each in run.events("reorganised")}),
+             "role_changes": len(run.events("role_changed")),
              "waste": {"repeated_executions": len(started) - len(first(started, "job", "task")),
                        "accusations": len(run.events("member_accused")), "fallbacks": len(run.events("fallback_executed")),
                        "false_accusations": sum(each.accused not in run.byzantine for each in run.events("member_accused"))}}

@@ -14,7 +14,7 @@ std::uint64_t hash_of_node(const std::vector<OrgNode>& nodes, const OrgNode& nod
   std::uint64_t hash = 0;
   const auto add = [&](auto... words) { ((hash = mix(hash + words + 1)), ...); };
   add(node.position, index(node.holder), node.skills, node.ability, node.speed, node.link, node.cores,
-      node.memory.value_or(UINT64_MAX));
+      node.memory.value_or(UINT64_MAX), node.assigned.value_or(0));
   if (node.parent < nodes.size()) add(nodes[node.parent].position);
   if (node.appointment) add(node.appointment->epoch.term, node.appointment->epoch.revision);
   for (const std::uint32_t pace : node.paces) add(pace);

@@ -6,6 +6,7 @@
 #include "core/assert.hpp"
 #include "core/clock.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
+#include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "words/auction/messages.hpp"
 #include "words/execution_note.hpp"
@@ -72,10 +73,27 @@ void Labour::vacate(const TaskDetails& details) {
   running_ -= details.cores, memory_used_ -= details.memory;
 }
 
+void Labour::switch_among(std::vector<RoleSection> roles) {
+  roles_ = std::make_shared<WorkerRoles>(std::move(roles), truth_);
+}
+
+void Labour::take_roles(const OrgNode& place) {
+  if (roles_) roles_->take_place(place);
+}
+
+/// False if the task must wait until the running tasks of another role have ended.
+bool Labour::take_role_for(const Item& item, Outbox& out) {
+  if (!roles_ || !roles_->lacks_role_for(*item.order)) return true;
+  std::uint32_t busy = 0;
+  for (const Item& other : queue_)
+    if (other.computation != 0) busy |= role_bit(*other.order);
+  return roles_->change_for(*item.order, busy, out);
+}
+
 void Labour::fill_cores(const View& view, Outbox& out) {
   for (auto item = queue_.begin(); item != queue_.end() && running_ < cores_; ++item) {
     if (!ready(*item)) continue;
-    if (!has_room(item->details())) return;
+    if (!has_room(item->details()) || !take_role_for(*item, out)) return;
     begin(view, *item, out);
   }
 }

@@ -13,6 +13,7 @@
 
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -25,6 +26,7 @@
 namespace conclave {
 
 class ModelCaller;
+class WorkerRoles;
 
 /// A task takes at most so many times as long as it would an able agent.
 inline constexpr std::uint64_t kSlowdownMax = 100;
@@ -42,6 +44,10 @@ class Labour {
         caller_(caller),
         model_(std::move(model)),
         sells_(sells) {}
+
+  /// From now on it changes its role for a task if its place permits that.
+  void switch_among(std::vector<RoleSection> roles);
+  void take_roles(const OrgNode& place);
 
   /// Queues a task, which must fit its cores and its memory. False if it has it already, or has done it.
   bool take(const View& view, AgentId manager, const OrderPtr& order, Outbox& out);
@@ -108,6 +114,7 @@ class Labour {
   ResultPtr conclude(const View& view, const std::deque<Item>::iterator& item, const std::optional<CallsResult>& calls,
                      Outbox& out);
   void say_finished(const HierarchyDelegate& order, const HierarchyResult& result, Duration took, Outbox& out) const;
+  bool take_role_for(const Item& item, Outbox& out);
   void fill_cores(const View& view, Outbox& out);
   void begin(const View& view, Item& item, Outbox& out);
   void compute(Item& item, Outbox& out);
@@ -120,6 +127,7 @@ class Labour {
   ModelCaller* caller_;
   std::string model_;
   bool sells_;
+  std::shared_ptr<WorkerRoles> roles_;  ///< null unless it may switch roles
   AgentId self_ = kNobody;
   std::deque<Item> queue_;     ///< by priority, then by arrival
   std::uint32_t running_ = 0;  ///< cores in use

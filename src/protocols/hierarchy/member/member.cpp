@@ -107,6 +107,7 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
       root_(succession_.electors().front()),
       staffing_(options.calm) {
   office_.limit_jobs(options.job_limit);
+  if (options.switch_roles) labour_.switch_among(options.roles);
 }
 
 HierarchyMember::~HierarchyMember() = default;

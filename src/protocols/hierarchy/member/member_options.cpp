@@ -43,6 +43,8 @@ void add_plan(Params<MemberOptions>& table) {
            "for tasks whose role no agent can take: any worker does them, the lowest manager does them, or they are "
            "reported as failed")
       .add("roles", &O::roles, "worker roles, one for each kind of task; by default one role for all tasks")
+      .add("switch_roles", &O::switch_roles,
+           "an idle worker takes any of the `roles` that it is able to hold and for which tasks wait")
       .add("profiles", &O::profiles, "abilities and capacities of agents; sampled for agents that are not listed")
       .add("ability_low", &O::ability_low, "minimum of sampled abilities", {.most = kAbilityMost})
       .add("lead_needs", &O::lead_needs, "leadership ability at which a manager works at full speed",
@@ -168,7 +170,8 @@ PlanningRules planning_of(const MemberOptions& options) {
           .lead_least = options.lead_least,
           .resources = options.resources,
           .costs = {options.latency, options.message_cost, options.heartbeat},
-          .all_cores = options.all_cores};
+          .all_cores = options.all_cores,
+          .switch_roles = options.switch_roles && options.roles.size() > 1};
 }
 
 std::vector<std::uint32_t> needs_of(const MemberOptions& options) {

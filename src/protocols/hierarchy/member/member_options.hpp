@@ -84,6 +84,7 @@ struct MemberOptions {
   std::uint32_t delegation_tokens = 0;
   std::optional<JobOrder> job_order{};
   std::optional<std::uint32_t> job_limit{};
+  bool switch_roles = false;
   static const ParamTable& params();
 };
 

@@ -137,6 +137,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
     for (const OrderPtr& order : labour_.shed(std::size_t{options_.window} * labour_.cores())) team_.enqueue(order);
   if (new_manager && manager != kNobody) drop_waiting_tasks();
   labour_.renew(manager, epoch);
+  labour_.take_roles(place_.nodes()[0]);
   out.emit(MemberJoined{.epoch = epoch,
                         .position = place_.nodes()[0].position,
                         .manager = manager,

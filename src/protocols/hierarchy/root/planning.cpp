@@ -270,7 +270,7 @@ class Planner {
   /// in one that the job does not need if some of its tasks are for anybody. False if there is no such agent.
   bool widen_for_the_idle(std::vector<Wanted>& wanted, const Attempt& attempt) const {
     std::vector<bool> busy(attempt.agents.size());
-    bool for_anybody = unskilled_, widened = false;
+    bool for_anybody = unskilled_ || rules_.switch_roles, widened = false;
     for (std::size_t role = 0; role < wanted.size(); role++) {
       const std::vector<std::uint32_t>& holders = attempt.solution.assignment.holders[role];
       for (const std::uint32_t i : holders) busy[i] = true;
@@ -490,6 +490,7 @@ class Planner {
                     : held > 0            ? "shared by its holders"
                     : passes(role, root_) ? kRootFallback
                                           : name(rules_.fallback);
+    if (rules_.switch_roles && role.mask != 0 && held == 0 && able > 0) left.fallback = "workers switch to it";
     say(std::move(left));
   }
 

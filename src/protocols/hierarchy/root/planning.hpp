@@ -48,6 +48,7 @@ struct PlanningRules {
   ManagerCosts costs;
   bool all_cores = false;
   bool jobs_overlap = false;  ///< so a design must not trade throughput for the makespan of one job
+  bool switch_roles = false;  ///< see role_switching.hpp
 };
 
 /// The `fallback` of a role that the root is able to take, and no worker holds.

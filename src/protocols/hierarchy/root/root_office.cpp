@@ -6,6 +6,7 @@
 
 #include "core/clock.hpp"
 #include "protocols/hierarchy/job_script.hpp"
+#include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/hierarchy/root/bounds.hpp"
 #include "protocols/hierarchy/root/owner_check.hpp"
 #include "protocols/hierarchy/root/role_balance.hpp"
@@ -267,7 +268,7 @@ void RootOffice::appoint(const View& view, Epoch epoch, std::vector<OrgNode>& no
   done_.clear(), timetable_->drop_schedules();
   done_since_ = view.now;
   for (OrgNode& node : nodes) {
-    incumbency_.skills[node.holder] = node.skills;
+    incumbency_.skills[node.holder] = assigned_roles(node);
     const auto known = held.find(node.position);
     const bool same = known != held.end() && known->second == std::pair(node.holder, node.skills != 0);
     if (!planned && !same) say_role(epoch, node, out);
@@ -340,7 +341,7 @@ void RootOffice::say_role(Epoch epoch, const OrgNode& node, Outbox& out) const {
     return say(node.position == 0 ? "root" : "manager", kLead, rules_.lead_needs,
                std::vector<std::uint32_t>(rules_.resources));
   for (std::uint32_t kind = 0; kind < rules_.roles.size(); kind++)
-    if (node.skills >> kind & 1) {
+    if (assigned_roles(node) >> kind & 1) {
       std::vector<std::uint32_t> demand = rules_.roles[kind].demand;
       demand.resize(rules_.resources);
       say(rules_.roles[kind].skill, kind + 1, rules_.roles[kind].needs, std::move(demand));
@@ -351,7 +352,8 @@ std::uint32_t RootOffice::skills_for(AgentId agent, std::uint32_t full) const {
   const Profile& profile = profiles_.at(agent);
   std::vector<std::uint32_t> left = profile.capacity;
   std::uint32_t skills = 0, roles = 0;
-  const std::uint32_t needed = needed_ == 0 ? ~0u : needed_;  // between jobs anything may be wanted next
+  // Between jobs anything may be wanted next, and with `switch_roles` a later job does not lead to a new design.
+  const std::uint32_t needed = needed_ == 0 || rules_.switch_roles ? ~0u : needed_;
   // What nobody works at comes first, then what it did before, so that the designed mix of roles returns with it.
   const auto before = incumbency_.skills.find(agent);
   for (const std::uint32_t preferred : {uncovered_, before == incumbency_.skills.end() ? 0 : before->second, ~0u})
@@ -369,6 +371,7 @@ std::uint32_t RootOffice::skills_for(AgentId agent, std::uint32_t full) const {
 }
 
 void RootOffice::rate(std::vector<OrgNode>& nodes) const {
+  if (rules_.switch_roles) permit_roles(nodes, profiles_, rules_.roles);
   std::map<std::uint32_t, std::uint64_t> sharing;  // by machine: those who work
   for (const OrgNode& node : nodes)
     if (node.skills != 0) sharing[profiles_.at(node.holder).machine.number]++;
@@ -411,6 +414,7 @@ std::optional<RootOffice::Change> RootOffice::better_design(const View& view, co
 
 std::optional<RootOffice::Change> RootOffice::better_roles(AgentId root, const std::vector<OrgNode>& nodes,
                                                            Probability margin) const {
+  if (rules_.switch_roles) return std::nullopt;
   if (rules_.roles.size() < 2 || jobs_.size() < 2 || ledgers_.size() >= jobs_.size()) return std::nullopt;
   const std::vector<JobTask> tasks = remaining_tasks();
   const auto times_of = [&](std::vector<OrgNode> design) {
@@ -429,7 +433,7 @@ std::optional<RootOffice::Change> RootOffice::better_roles(AgentId root, const s
 
 std::optional<RootOffice::Change> RootOffice::better_division(AgentId root, const std::vector<OrgNode>& nodes,
                                                               Probability margin) const {
-  if (rules_.roles.size() < 2 || jobs_.empty()) return std::nullopt;
+  if (rules_.switch_roles || rules_.roles.size() < 2 || jobs_.empty()) return std::nullopt;
   const std::vector<JobTask> tasks = remaining_tasks();
   const RoleTimes as_is = role_times(tasks, nodes, rules_.roles.size());
   const Duration price = price_of(nodes.size());
@@ -447,7 +451,7 @@ std::optional<RootOffice::Change> RootOffice::better_division(AgentId root, cons
 void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std::uint32_t ability) {
   // Whoever stands in the organisation and has not told this elector what it can do, can do what it does.
   for (const OrgNode& node : nodes) {
-    incumbency_.skills[node.holder] = node.skills;
+    incumbency_.skills[node.holder] = assigned_roles(node);
     if (profiles_.contains(node.holder)) continue;
     Profile profile;
     profile.abilities.assign(rules_.roles.size() + 1, 0);
@@ -688,18 +692,21 @@ void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, 
 std::vector<std::uint32_t> RootOffice::holders_by_role(const std::vector<OrgNode>& nodes) const {
   std::vector<std::uint32_t> holders(rules_.roles.size());
   for (const OrgNode& node : nodes)
-    for (std::size_t kind = 0; kind < holders.size(); kind++) holders[kind] += node.skills >> kind & 1;
+    for (std::size_t kind = 0; kind < holders.size(); kind++) holders[kind] += assigned_roles(node) >> kind & 1;
   return holders;
 }
 
 /// Among the roles in `needed`: the number without a holder, and the holders that are missing to reach `fewest`.
 std::pair<std::uint32_t, std::uint32_t> RootOffice::vacancies(std::vector<OrgNode> nodes, std::uint32_t needed) const {
   put_to_work(nodes);
+  if (rules_.switch_roles) permit_roles(nodes, profiles_, rules_.roles);
+  std::uint32_t covered = 0;
+  for (const OrgNode& node : nodes) covered |= node.skills;
   const std::vector<std::uint32_t> holders = holders_by_role(nodes);
   std::pair<std::uint32_t, std::uint32_t> vacant;
   for (std::size_t kind = 0; kind < holders.size(); kind++) {
     if (!(needed >> kind & 1)) continue;
-    vacant.first += holders[kind] == 0;
+    vacant.first += (covered >> kind & 1) == 0;
     vacant.second += std::max(holders[kind], rules_.roles[kind].fewest) - holders[kind];
   }
   return vacant;

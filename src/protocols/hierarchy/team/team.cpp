@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/hierarchy/team/branch_silence.hpp"
 
 namespace conclave {
@@ -79,6 +80,8 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
 void Team::note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch) {
   std::map<AgentId, std::pair<double, double>> speeds;  // by report: the lowest and the highest
   slowest_link_ = UINT64_MAX;
+  const bool switches = std::ranges::any_of(nodes, [](const OrgNode& node) { return node.assigned.has_value(); });
+  expected_roles_ = switches ? std::make_shared<ExpectedRoles>(nodes, expected_roles_.get()) : nullptr;
   for (std::size_t i = 1; i < nodes.size(); i++) {
     const OrgNode& node = nodes[i];
     if (node.link > 0) slowest_link_ = std::min(slowest_link_, node.link);

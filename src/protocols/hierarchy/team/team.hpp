@@ -18,6 +18,7 @@
 //
 //   team.cpp             who is in the team, and the queue of waiting tasks
 //   team_dispatch.cpp    who gets which task
+//   team_roles.cpp       workers that may switch roles
 //   team_transfers.cpp   when orders and their data leave
 //   team_balance.cpp     tasks that move to idle workers
 //   team_results.cpp     results and recalls
@@ -43,6 +44,7 @@
 
 namespace conclave {
 
+class ExpectedRoles;
 struct BranchSilences;
 struct HierarchyLoad;
 
@@ -347,6 +349,8 @@ class Team {
                      std::size_t bookings);
   using QueueEntry = std::map<Rank, OrderPtr>::iterator;
   QueueEntry skip_classes(QueueEntry from, const std::set<PlacementClass>& skipped);
+  Workforce::Choice or_holder(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best);
+  bool give_in_role(const View& view, QueueEntry next, AgentId worker);
   void cancel_bookings(Time now, const std::vector<Workforce::Choice>& bookings);
   Workforce::Choice soonest_overtaking(const View& view, const HierarchyDelegate& order);
   static Workforce::Work work_of(const HierarchyDelegate& order);
@@ -411,6 +415,7 @@ class Team {
   std::uint64_t link_taken_ = 0;  ///< by what is under way, in bits a second
   std::map<AgentId, Report> reports_;
   Workforce workforce_;
+  std::shared_ptr<ExpectedRoles> expected_roles_;  ///< null unless a worker may switch roles
   AgentId last_with_room_ = kNobody;  ///< the report that anybody_has_room() asks first
   std::map<AgentId, Load> loads_;
   std::set<AgentId> misjudged_;  ///< workers who are not as fast as was said: what is planned for them is void

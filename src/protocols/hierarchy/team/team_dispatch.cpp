@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/user_error.hpp"
+#include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/hierarchy/team/team.hpp"
 
 namespace conclave {
@@ -28,7 +29,8 @@ Team::PlacementClass Team::placement_class(const HierarchyDelegate& order) {
 
 bool Team::has_room(const Report& report, const HierarchyDelegate& order) const {
   const std::uint32_t kind = order.task.kind;
-  const bool any_worker = order.kind != OrderKind::by_role || kind == kNoSkill;
+  const bool any_worker = order.kind != OrderKind::by_role || kind == kNoSkill ||
+                          (expected_roles_ && count_at(report.by_kind, kind) == report.workers);
   std::uint64_t given = any_worker ? report.given_cores : count_at(report.given_by_kind, kind);
   if (priority_of(order) > 0) {
     given = 0;
@@ -198,7 +200,7 @@ Workforce::Choice Team::choose(const View& view, const HierarchyDelegate& order)
   if (priority_of(order) > lowest_priority_ && rules_.window < kTasksMax && !follows_plan(order))
     if (const Workforce::Choice chosen = soonest_overtaking(view, order); chosen.worker != kNobody) return chosen;
   const Workforce::Choice best = or_idle(view, order, soonest(view, order, kNobody, false));
-  return has_room_for(best, order) ? best : or_now(view, order, best);
+  return or_holder(view, order, has_room_for(best, order) ? best : or_now(view, order, best));
 }
 
 /// Called when the task waits for `best`. False if no later task of its class should be considered in this pass.
@@ -287,6 +289,7 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
       keep(waiting);
       continue;
     }
+    if (give_in_role(view, waiting, choice.worker)) continue;
     waiting = queue_.erase(waiting);
     give(view, to, order, choice);
   }
@@ -343,6 +346,7 @@ void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Wo
   given_++, to_move_ += volume(*order);
   leaving_.add(agent, order, missing_bytes(*order, agent, true));
   if (choice.worker == kNobody) return;
+  if (expected_roles_) expected_roles_->note_task(choice.worker, role_bit(*order), choice.done);
   Load& load = loads_[choice.worker];
   // A task that overtakes others ends early, and delays them.
   const Time busy =

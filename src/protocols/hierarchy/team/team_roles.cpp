@@ -1,0 +1,78 @@
+// Keeps workers in their roles when they may switch (role_switching.hpp). Before a task makes a worker change its role,
+// the manager looks for a holder that does it about as soon, and then for a waiting task of the worker's own role.
+
+#include <algorithm>
+#include <cstddef>
+
+#include "protocols/hierarchy/role_switching.hpp"
+#include "protocols/hierarchy/team/team.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A worker keeps its role while one of this many most urgent tasks needs it. The tasks of a role with too few holders
+/// collect at the head of the queue until they fill this range, so it is the hysteresis of a change.
+constexpr std::size_t kRoleLookahead = 64;
+
+}  // namespace
+
+/// Replaces `best` by a holder of the task's role if that loses little time.
+Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best) {
+  const std::uint32_t role = expected_roles_ ? role_bit(order) : 0;
+  if (role == 0 || best.worker == kNobody || follows_plan(order) || expected_roles_->holds(best.worker, role))
+    return best;
+  const Workforce::Work work = work_of(order);
+  const auto is_idle = [&](const Workforce::Choice& choice) {
+    return loads_[choice.worker].tasks < workforce_.cores(choice.worker) &&
+           free_cores(reports_.at(agent(choice.branch)), order) > 0;
+  };
+  // A worker with several cores must end its tasks before it can change, so `best` may be later than it seems.
+  const bool drains = workforce_.cores(best.worker) > 1 && loads_[best.worker].tasks > 0;
+  const bool at_once = !drains && free_cores(reports_.at(agent(best.branch)), order) > 0;
+  Workforce::Choice holder{.done = kFarFuture};
+  Workforce::Choice other = drains ? holder : best;
+  for (const auto& [worker, expected] : expected_roles_->workers()) {
+    const bool holds = (expected.held & role) != 0;
+    if ((!holds && !drains) || !workforce_.can(worker, work)) continue;
+    const Report& report = reports_.at(agent(workforce_.kind(worker).branch));
+    if (!report.accepts(order.name) || (!drains && !has_room(report, order))) continue;
+    Time start = arrival_time(view, missing_bytes(order, report.agent));
+    if (!holds && loads_[worker].tasks > 0) start = std::max(start, expected.busy_until);
+    const Workforce::Choice choice = workforce_.of(worker, work, start);
+    if (!at_once || is_idle(choice)) Workforce::keep_better(holds ? holder : other, choice);
+    if (holder.done <= best.done) return holder;
+  }
+  if (holder.worker == kNobody || other.worker == kNobody) return other.worker == kNobody ? best : other;
+  // While tasks queue, no worker is about to be idle, so a holder that is as fast may start later.
+  const Duration slack = other.takes / 8;
+  const bool may_queue = !at_once && queue_.size() > 1 && holder.takes <= other.takes + slack;
+  return holder.done <= other.done + (may_queue && !drains ? other.takes : slack) ? holder : other;
+}
+
+/// If the task at `next` would make this worker change its role, gives it a later task of its own role instead. Returns
+/// true if it has. A task whose role has no holder is never passed over, so it cannot starve.
+bool Team::give_in_role(const View& view, QueueEntry next, AgentId worker) {
+  const HierarchyDelegate& passed = *next->second;
+  const std::uint32_t role = expected_roles_ ? role_bit(passed) : 0;
+  if (role == 0 || rules_.scheduler || follows_plan(passed) || details_of(passed.task).restricted()) return false;
+  if (expected_roles_->holds(worker, role) || !expected_roles_->has_holder(role)) return false;
+  const Report& report = reports_.at(agent(workforce_.kind(worker).branch));
+  for (std::size_t ahead = 1; ++next != queue_.end() && ahead < kRoleLookahead; ahead++) {
+    const OrderPtr order = next->second;
+    if (priority_of(*order) < priority_of(passed)) break;
+    if (!expected_roles_->holds(worker, role_bit(*order)) || follows_plan(*order)) continue;
+    if (details_of(order->task).restricted() || pausing_.contains(order->name)) continue;
+    if (!report.accepts(order->name) || !has_room(report, *order)) continue;
+    const Workforce::Choice choice =
+        workforce_.of(worker, work_of(*order), arrival_time(view, missing_bytes(*order, report.agent)));
+    const Workforce::Choice best = soonest(view, *order, kNobody, false);
+    if (choice.takes > best.takes && !Workforce::hardly_later(choice, best, view.now)) return false;
+    queue_.erase(next);
+    give(view, report.agent, order, choice);
+    return true;
+  }
+  return false;
+}
+
+}  // namespace conclave
