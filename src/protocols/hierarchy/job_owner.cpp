@@ -194,6 +194,7 @@ class JobOwner final : public Protocol {
     HierarchyJob job =
         script_job(id, recorded ? *recorded : section_, draws_.child(number), roster_, model_.get(), request);
     job.weight = weight_;
+    if (deadline_) job.deadline = offers_.counts_from(number, true_time(view)) + *deadline_;
     out.emit(JobSubmitted{.job = job.job, .tasks = job.tasks.size()});
     if (has_calls(job)) out.emit(ResultWanted{.task = task_key(rank_, number)});
     open_[id] = share(std::move(job));

@@ -41,6 +41,7 @@ struct HierarchyJob : RecordOf<HierarchyJob> {
   /// so it is not among the fields and costs no bytes. Each has details.
   std::vector<JobTask> later{};
   std::optional<std::uint64_t> weight{};  ///< of its owner's fair share, in millionths
+  std::optional<Time> deadline{};         ///< in true time, for schedulers; like `later`, it is not among the fields
   static void fields(auto& self, auto& field) {
     optional_part(field, "weight", self.weight);
     field("job", self.job);

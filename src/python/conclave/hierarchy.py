@@ -46,6 +46,12 @@ class Problem(NamedTuple):
     latency: float
     bits_per_second: int
 
+    @property
+    def deadline(self) -> float | None:
+        """The time by which the job should end, comparable with `self.now` in plan(). None if its owner has no `deadline`."""
+        time: float | None = native.job_deadline()
+        return time
+
     def qualified(self, task: Task, worker: Worker) -> bool:
         """True if the worker has the role, the cores, the memory and the entry in `times` that the task needs."""
         return bool(native.task_qualified(task.number, worker.number))

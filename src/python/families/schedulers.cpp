@@ -68,7 +68,7 @@ class HostedScheduler final : public Scheduler {
   JobSchedule plan(const SchedulingProblem& problem) override {
     JobSchedule schedule;
     planned_problem = &problem;
-    const bool returned = call(std::nullopt, [&](const Object& self) {
+    const bool returned = call(problem.now, [&](const Object& self) {
       const Object& entry = instance_.entry().described;
       const auto parts = entry["plan"](self, problem_to_python(entry, problem)).as<std::vector<Object>>();
       schedule = {parts.at(0).as<std::vector<std::uint64_t>>(), parts.at(1).as<std::vector<AgentId>>()};
@@ -99,7 +99,7 @@ class HostedScheduler final : public Scheduler {
 
  private:
   template <class Work>
-  bool call(std::optional<Time> now, const Work& work) {
+  bool call(Time now, const Work& work) {
     Context context{.random = &random_, .roster = &roster_, .self = self_, .now = now};
     return instance_.run(context, work);
   }
@@ -117,6 +117,7 @@ const bool registered =
                   [](Arguments given) { return of_task_and_worker(&SchedulingProblem::qualified, given); }) &&
     add_native<2>("task_duration",
                   [](Arguments given) { return of_task_and_worker(&SchedulingProblem::duration, given); }) &&
+    add_native<0>("job_deadline", [](Arguments) { return current_problem().deadline; }) &&
     add_native<1>("task_needs", [](Arguments given) { return needs_of_task(given); }) &&
     add_native<1>("worker_memory", [](Arguments given) { return memory_of_worker(given); }) &&
     add_native<1>("worker_backlog", [](Arguments given) { return backlog_of_worker(given); }) &&

@@ -63,6 +63,9 @@ struct SchedulingProblem {
   Bandwidth bandwidth{1'000'000'000};
   bool direct_data = false;     ///< large results go from worker to worker instead of through the root
   std::uint64_t open_jobs = 0;  ///< other jobs that have begun and not ended
+  Time now{};                   ///< the true time at which the job begins
+  /// The true time by which the job should end, if its owner has a `deadline`.
+  std::optional<Time> deadline{};
 
   /// True if the worker has the role, the cores, the memory and the entry in the table of times that the task needs.
   bool qualified(std::size_t task, std::size_t worker) const;

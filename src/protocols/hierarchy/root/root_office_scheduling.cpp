@@ -141,6 +141,8 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
   const HierarchyJob& job = *offer.job;
   SchedulingProblem problem = scheduling_problem(job.tasks, nodes, facts_);
   problem.job = job.job;
+  problem.now = true_time(view);
+  problem.deadline = job.deadline;
   problem.open_jobs = ledgers_.size();
   if (!ledgers_.empty()) {
     const std::uint32_t priority = lowest_priority(job);
