@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "core/assert.hpp"
+#include "core/parallel_note.hpp"
 #include "engine/network/wire.hpp"
 
 namespace conclave {
@@ -218,6 +219,11 @@ void ExactExecutor::begin_errand(Time at, Errand&& errand) {
   std::visit(Overload{[&](StartCompute& request) { request.ticket = slot; },
                       [&](StartFlow& request) { request.ticket = slot; }, [](auto&) {}},
              errand.request);
+  if (auto* compute = std::get_if<StartCompute>(&errand.request)) {
+    const auto* parallel = errand.body ? errand.body->as<ParallelNote>() : nullptr;
+    compute->threads = parallel ? parallel->threads : 1;
+    if (parallel) errand.body = RecordPtr(parallel->note);
+  }
   const auto* flow = std::get_if<StartFlow>(&errand.request);
   const bool local = flow && flow->from == flow->to;
   if (flow && simulation_.mobility) apply_distance(*simulation_.mobility, now_, errand);

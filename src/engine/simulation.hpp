@@ -44,6 +44,7 @@ struct StartCompute {
   Ticket ticket;
   std::uint32_t host;
   std::uint64_t flops;
+  std::uint32_t threads = 1;  ///< that share the flops
 };
 struct StartFlow {
   Ticket ticket;

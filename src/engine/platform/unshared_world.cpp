@@ -34,7 +34,8 @@ class UnsharedWorld {
   };
 
   void carry_out(const StartCompute& wanted) {
-    const double speed = simulation_.core_speeds[wanted.host], ns = static_cast<double>(wanted.flops) / speed * 1e9;
+    const double speed = simulation_.core_speeds[wanted.host] * wanted.threads;
+    const double ns = static_cast<double>(wanted.flops) / speed * 1e9;
     begin(wanted.ticket,
           ns < static_cast<double>(kLongestDuration.count()) ? Duration(std::llround(ns)) : kLongestDuration, speed);
   }

@@ -94,6 +94,7 @@ class World {
     std::vector<sg::Link*> route{};
     std::uint64_t left_at_failure = UINT64_MAX;  ///< SimGrid does not tell it afterwards
     std::uint32_t host = 0;                      ///< of a computation
+    int threads = 1;                             ///< likewise
   };
 
   /// True if the activity has ended at this instant, and SimGrid has not reported that yet.
@@ -120,7 +121,7 @@ class World {
     Live live = std::move(live_.extract(ticket).mapped());
     tickets_.erase(live.activity.get());
     links_.give_back(live.links);
-    if (live.computes) meter_.change_load(live.host, -1, simgrid_time());
+    if (live.computes) meter_.change_load(live.host, -live.threads, simgrid_time());
     return *ended_.emplace_back(std::move(live.activity));
   }
 
@@ -136,9 +137,11 @@ class World {
     sg::Host* host = hosts_[wanted.host];
     if (!host->is_on()) return executor_.finished(wanted.ticket, executor_.now(), false, wanted.flops);
     const sg::ExecPtr exec = sg::Exec::init();
-    exec->set_flops_amount(static_cast<double>(wanted.flops))->set_host(host);
-    remember(wanted.ticket, {.activity = exec, .computes = true, .host = wanted.host});
-    meter_.change_load(wanted.host, 1, simgrid_time());
+    const auto threads = static_cast<int>(wanted.threads);
+    exec->set_flops_amount(static_cast<double>(wanted.flops) / threads)->set_host(host);  // for each thread
+    if (threads > 1) exec->set_thread_count(threads);
+    remember(wanted.ticket, {.activity = exec, .computes = true, .host = wanted.host, .threads = threads});
+    meter_.change_load(wanted.host, threads, simgrid_time());
     exec->start();
   }
 
