@@ -5,6 +5,7 @@
 
 #include "core/assert.hpp"
 #include "core/clock.hpp"
+#include "core/parallel_note.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/models/caller/model_caller.hpp"
@@ -140,15 +141,22 @@ void Labour::compute(Item& item, Outbox& out) {
   constexpr std::uint64_t kPiecesMost = 16;  // of a task, each of which takes a second or more
   const TaskDetails& details = item.details();
   const std::uint64_t whole = flops_of(*item.order), second = truth_.machine.speed * details.cores;
-  std::uint64_t piece = second == 0 ? item.left : std::min(item.left, std::max(second, whole / kPiecesMost + 1));
+  const bool single = single_computation_ && details.cores > 1 && second > 0;
+  std::uint64_t piece =
+      second == 0 || single ? item.left : std::min(item.left, std::max(second, whole / kPiecesMost + 1));
   const double slice = seconds(std::max(details.time_slice, kTimeSliceMin)) * static_cast<double>(second);
   if (details.time_slice > Duration() && second > 0)
     piece = std::min(item.left, static_cast<std::uint64_t>(std::clamp(slice, 1.0, 1e19)));
   item.left -= piece;
   item.computation = computations_ + 1;
   item.parts = item.parts_left =
-      second == 0 ? 1 : static_cast<std::uint32_t>(std::clamp<std::uint64_t>(piece, 1, details.cores));
+      second == 0 || single ? 1 : static_cast<std::uint32_t>(std::clamp<std::uint64_t>(piece, 1, details.cores));
   annotate(item, false, out);
+  if (single) {
+    const RecordPtr execution = share(ExecutionNote{.started = item.started, .cores = details.cores});
+    out.emit(WorkControl{.action = WorkControl::Action::annotate,
+                         .note = share(ParallelNote{.threads = details.cores, .note = execution})});
+  }
   if (sells_)
     out.emit(WorkWanted{.input_bytes = bytes_taken(item.order->task),
                         .result_bytes = item.order->task.bytes,

@@ -48,6 +48,8 @@ class Labour {
   /// From now on it changes its role for a task if its place permits that.
   void switch_among(std::vector<RoleSection> roles);
   void take_roles(const OrgNode& place);
+  /// From now on a task with several cores is one computation, or one for each time slice.
+  void use_single_computations() { single_computation_ = true; }
 
   /// Queues a task, which must fit its cores and its memory. False if it has it already, or has done it.
   bool take(const View& view, AgentId manager, const OrderPtr& order, Outbox& out);
@@ -127,6 +129,7 @@ class Labour {
   ModelCaller* caller_;
   std::string model_;
   bool sells_;
+  bool single_computation_ = false;
   std::shared_ptr<WorkerRoles> roles_;  ///< null unless it may switch roles
   AgentId self_ = kNobody;
   std::deque<Item> queue_;     ///< by priority, then by arrival

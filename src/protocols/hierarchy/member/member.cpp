@@ -108,6 +108,7 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
       staffing_(options.calm) {
   office_.limit_jobs(options.job_limit);
   if (options.switch_roles) labour_.switch_among(options.roles);
+  if (options.single_computation) labour_.use_single_computations();
 }
 
 HierarchyMember::~HierarchyMember() = default;

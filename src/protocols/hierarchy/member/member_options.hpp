@@ -85,6 +85,7 @@ struct MemberOptions {
   std::optional<JobOrder> job_order{};
   std::optional<std::uint32_t> job_limit{};
   bool switch_roles = false;
+  bool single_computation = false;
   static const ParamTable& params();
 };
 
