@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 #include <set>
+#include <span>
 
 #include "protocols/hierarchy/team/workforce.hpp"
 
@@ -13,7 +14,7 @@ namespace {
 class Heft {
  public:
   Heft(const SchedulingProblem& problem, bool insertion)
-      : problem_(problem), insertion_(insertion), placed_(problem.tasks.size()) {
+      : problem_(problem), insertion_(insertion), placed_(problem.tasks.size()), by_end_(problem.workers.size()) {
     std::size_t usable = 0;  // cores, by all tasks together
     for (const SchedulingTask& task : problem.tasks) usable += task.memory > 0 ? kCoresMax : task.cores;
     for (std::size_t worker = 0; worker < problem.workers.size(); worker++) {
@@ -63,29 +64,39 @@ class Heft {
       if (start + takes < done) best = &core, begins = start, done = start + takes;
     }
     best->busy.emplace(begins, done);
+    by_end_[best->worker].clear();
     placed_[task] = {best->worker, begins, done};
+  }
+
+  static Duration end_of(const Core* core) { return core->busy.empty() ? Duration() : core->busy.rbegin()->second; }
+
+  /// The worker's cores, by the end of their last tasks.
+  const std::vector<Core*>& cores_by_end(std::size_t worker) {
+    std::vector<Core*>& own = by_end_[worker];
+    if (!own.empty()) return own;
+    auto core = std::ranges::lower_bound(cores_, worker, {}, &Core::worker);
+    for (; core != cores_.end() && core->worker == worker; ++core) own.push_back(&*core);
+    if (!std::ranges::is_sorted(own, {}, end_of)) std::ranges::stable_sort(own, {}, end_of);
+    return own;
   }
 
   /// A task with several cores or with memory reserves its slots after all that they have already.
   void place_wide(std::uint32_t task) {
     TaskDetails needs;
     needs.cores = problem_.tasks[task].cores, needs.memory = problem_.tasks[task].memory;
-    const auto end_of = [](const Core* core) { return core->busy.empty() ? Duration() : core->busy.rbegin()->second; };
-    std::vector<Core*> best;
+    std::span<Core* const> best;
     Duration begins{}, done = kLongestDuration;
-    for (auto core = cores_.begin(); core != cores_.end();) {
-      const std::size_t worker = core->worker;
-      std::vector<Core*> own;
-      for (; core != cores_.end() && core->worker == worker; ++core) own.push_back(&*core);
+    for (std::size_t worker = 0; worker < problem_.workers.size(); worker++) {
       if (!problem_.qualified(task, worker)) continue;
-      std::ranges::stable_sort(own, {}, end_of);
-      own.resize(std::min<std::size_t>(own.size(),
-                                       needs.slots(problem_.workers[worker].cores, problem_.workers[worker].memory)));
+      const std::vector<Core*>& all = cores_by_end(worker);
+      const std::size_t slots = needs.slots(problem_.workers[worker].cores, problem_.workers[worker].memory);
+      const std::span<Core* const> own(all.data(), std::min(all.size(), slots));
       const Duration start = std::max(ready(task, worker), end_of(own.back())), takes = problem_.duration(task, worker);
       if (best.empty() || start + takes < done) best = own, begins = start, done = start + takes;
     }
     for (Core* core : best) core->busy.emplace(begins, done);
     placed_[task] = {best.front()->worker, begins, done};
+    by_end_[placed_[task].worker].clear();
   }
 
   /// When all that a task needs can be with a worker.
@@ -115,6 +126,8 @@ class Heft {
   const bool insertion_;
   std::vector<Core> cores_;
   std::vector<Place> placed_;  ///< by task
+  /// By worker: the result of cores_by_end(), or empty after a change.
+  std::vector<std::vector<Core*>> by_end_;
 };
 
 void add_details(SchedulingTask& task, const TaskDetails& details, const std::vector<SchedulingWorker>& workers) {

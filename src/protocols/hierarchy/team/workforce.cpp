@@ -167,7 +167,7 @@ std::uint32_t Workforce::cores(AgentId id) const {
 Time Workforce::book(AgentId id, Time done, std::uint32_t slots) {
   const std::uint32_t known = find(id);
   Worker& worker = workers_.at(known);
-  for (std::uint32_t slot = 0; worker.cores > 1 && slot < slots; slot++) worker.ends.insert(done);
+  for (std::uint32_t slot = 0; worker.cores > 1 && slot < slots; slot++) worker.ends.insert(worker.ends.end(), done);
   move_free(known, worker.cores > 1 ? first_free(worker, worker.free) : done);
   return worker.free;
 }
