@@ -12,6 +12,7 @@
 #include "observe/served_work.hpp"
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/events.hpp"
+#include "words/hierarchy/role_events.hpp"
 #include "words/hierarchy/stop_events.hpp"
 
 namespace conclave {
@@ -43,6 +44,7 @@ void HierarchyWaste::observe(const Event& event) {
     open_.erase(stopped->job);
     bounded_.erase(stopped->job);
   }
+  if (event.record->as<RoleChanged>()) void_bounds("a worker changed its role during the job");
   const auto on_bounded = [&](const MakespanBounded& bound) {
     const auto job = jobs_.find(bound.job);
     if (job != jobs_.end() && !job->second.lower && !has_layer(event.agent, kAuctionedWork))

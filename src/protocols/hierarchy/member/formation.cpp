@@ -190,11 +190,11 @@ void HierarchyMember::refill_roles(const View& view, Outbox& out) {
 void HierarchyMember::review_roles(const View& view, Outbox& out) {
   if (!staffing_.review_due() || !rooted() || !place_.ready() || !may_change(view)) return;
   const auto change = office_.better_division(view.self, place_.nodes(), options_.hysteresis);
-  staffing_.note_review(change.has_value());
-  if (change) divide_roles(view, *change, out);
+  change ? divide_roles(view, *change, out) : staffing_.note_review(false);
 }
 
 void HierarchyMember::divide_roles(const View& view, const RootOffice::Change& change, Outbox& out) {
+  staffing_.note_review(true);
   staffing_.note_change(view.now);
   known_.revision++;
   out.emit(Reorganised{.epoch = known_,

@@ -67,7 +67,7 @@ class Staffing {
   /// Members or jobs have gone or returned, so the division of roles may no longer fit the remaining work.
   void request_review() { review_due_ = true; }
   bool review_due() const { return review_due_; }
-  /// If the roles were `divided` for the remaining work, the next job makes another review due.
+  /// If the roles were `divided` for the remaining work, the next job that begins or ends makes another review due.
   void note_review(bool divided) { review_due_ = false, divided_ = divided_ || divided; }
   void note_job() { review_due_ = std::exchange(divided_, false) || review_due_; }
 

@@ -193,6 +193,7 @@ bool HierarchyMember::close_jobs(const View& view, Outbox& out) {
   const std::vector<ReportPtr> finished = office_.take_finished();
   for (const ReportPtr& report : finished) {
     office_.note_closed(report);
+    staffing_.note_job();
     team_.forget(view, report->job);
     HierarchyClosed closed;
     closed.epoch = known_;

@@ -14,6 +14,8 @@ namespace {
 /// A worker keeps its role while one of this many most urgent tasks needs it. The tasks of a role with too few holders
 /// collect at the head of the queue until they fill this range, so it is the hysteresis of a change.
 constexpr std::size_t kRoleLookahead = 64;
+/// A queue up to this length is unlikely to have a task for each role, so its tasks wait for a holder without room.
+constexpr std::size_t kShortQueueMax = 8;
 
 }  // namespace
 
@@ -30,13 +32,14 @@ Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& ord
   // A worker with several cores must end its tasks before it can change, so `best` may be later than it seems.
   const bool drains = workforce_.cores(best.worker) > 1 && loads_[best.worker].tasks > 0;
   const bool at_once = !drains && free_cores(reports_.at(agent(best.branch)), order) > 0;
+  const bool may_wait = drains || (!at_once && queue_.size() <= kShortQueueMax);
   Workforce::Choice holder{.done = kFarFuture};
   Workforce::Choice other = drains ? holder : best;
   for (const auto& [worker, expected] : expected_roles_->workers()) {
     const bool holds = (expected.held & role) != 0;
     if ((!holds && !drains) || !workforce_.can(worker, work)) continue;
     const Report& report = reports_.at(agent(workforce_.kind(worker).branch));
-    if (!report.accepts(order.name) || (!drains && !has_room(report, order))) continue;
+    if (!report.accepts(order.name) || (!may_wait && !has_room(report, order))) continue;
     Time start = arrival_time(view, missing_bytes(order, report.agent));
     if (!holds && loads_[worker].tasks > 0) start = std::max(start, expected.busy_until);
     const Workforce::Choice choice = workforce_.of(worker, work, start);
@@ -44,10 +47,11 @@ Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& ord
     if (holder.done <= best.done) return holder;
   }
   if (holder.worker == kNobody || other.worker == kNobody) return other.worker == kNobody ? best : other;
-  // While tasks queue, no worker is about to be idle, so a holder that is as fast may start later.
   const Duration slack = other.takes / 8;
-  const bool may_queue = !at_once && queue_.size() > 1 && holder.takes <= other.takes + slack;
-  return holder.done <= other.done + (may_queue && !drains ? other.takes : slack) ? holder : other;
+  if (holder.done <= other.done + slack) return holder;
+  if (at_once || drains || holder.takes > other.takes + slack) return other;
+  // The other worker is not idle yet. A task that stays in the queue can still go to it when it is.
+  return !has_room_for(holder, order) || holder.done <= other.done + other.takes ? holder : other;
 }
 
 /// If the task at `next` would make this worker change its role, gives it a later task of its own role instead. Returns
