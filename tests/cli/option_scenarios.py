@@ -346,6 +346,7 @@ OF_COMPONENT = {
                          hierarchy(member={"profiles": [{"first": 0, "abilities": [80, 80]}], "machine": {"cores": 2}}),
                          hierarchy([crash("member[4]", "200ms")], {"detector": "phi"}),
                          hierarchy(job={"tasks": 12, "work": "400Mf"}),
+                         hierarchy(member={"all_cores": True, "machine": {"cores": 2}}, job={"cores": 2}),
                          hierarchy([crash("member[0]", "200ms")], {"election": "ring", "electors": 6}),
                          hierarchy(member={"profiles": [{"first": 4}]}, job={"memory": "1kB"}), CALLING[0], DELEGATED_CALLS],
     "job_owner": [hierarchy([LOSS]), hierarchy(job={"graph": GRAPH}), hierarchy(member=ROLES),
