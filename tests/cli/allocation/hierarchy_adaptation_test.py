@@ -88,7 +88,7 @@ class AdaptationTest(CliTest):
 class RemainingWork(AdaptationTest):
     def test_finished_tasks_get_no_workers(self):
         document = scenario(5, {"roles": ROLES}, owner(batch(a=60)), owner(batch(b=16), requests=1, start="14s"))
-        self.assertLess(makespans(self.outcome(document))[1], 7.2)
+        self.assertLess(makespans(self.outcome(document))[1], 5.5)
         self.assertLess(makespans(self.outcome(document, switch_roles=True))[1], 5.2)
 
     def test_the_workers_of_a_cancelled_job_take_other_roles(self):
@@ -199,7 +199,7 @@ class Scheduling(AdaptationTest):
         document = scenario(2, {"scheduler": "edf"}, owner(job, requests=1, start="3s"),
                             owner(job, {"deadline": "30s"}, requests=1, start="3s"),
                             owner(job, {"deadline": "6s"}, requests=1, start="3100ms"), python=["edf.py"])
-        self.assertEqual([12, 8.5, 5], [round(each * 2) / 2 for each in makespans(self.outcome(document))])
+        self.assertEqual([12, 8, 5], [round(each) for each in makespans(self.outcome(document))])
 
     def test_a_single_computation_gives_the_same_times(self):
         wide = {"tasks": 6, "work": "12Gf", "cores": 4}

@@ -231,6 +231,7 @@ void HierarchyMember::ease(const View& view, Duration lag, Outbox& out) {
 void HierarchyMember::enact(const View& view, std::vector<OrgNode> nodes, Outbox& out) {
   if (office_.can_refill(view.self, nodes)) {
     nodes = office_.found(view, known_, out);
+    if (!team_.held().empty()) staffing_.note_review(true);
     staffing_.clear_waiting();
   }
   office_.appoint(view, known_, nodes, constitution_, out);

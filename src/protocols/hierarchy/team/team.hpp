@@ -416,7 +416,7 @@ class Team {
   std::map<AgentId, Report> reports_;
   Workforce workforce_;
   std::shared_ptr<ExpectedRoles> expected_roles_;  ///< null unless a worker may switch roles
-  AgentId last_with_room_ = kNobody;  ///< the report that anybody_has_room() asks first
+  AgentId last_with_room_ = kNobody;               ///< the report that anybody_has_room() asks first
   std::map<AgentId, Load> loads_;
   std::set<AgentId> misjudged_;  ///< workers who are not as fast as was said: what is planned for them is void
   std::map<Rank, OrderPtr> queue_;

@@ -32,7 +32,8 @@ Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& ord
   // A worker with several cores must end its tasks before it can change, so `best` may be later than it seems.
   const bool drains = workforce_.cores(best.worker) > 1 && loads_[best.worker].tasks > 0;
   const bool at_once = !drains && free_cores(reports_.at(agent(best.branch)), order) > 0;
-  const bool may_wait = drains || (!at_once && queue_.size() <= kShortQueueMax);
+  const bool has_backlog = !at_once && 2 * (given_ + queue_.size()) > 3 * workers_;
+  const bool may_wait = drains || (has_backlog && queue_.size() <= kShortQueueMax);
   Workforce::Choice holder{.done = kFarFuture};
   Workforce::Choice other = drains ? holder : best;
   for (const auto& [worker, expected] : expected_roles_->workers()) {
@@ -49,8 +50,8 @@ Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& ord
   if (holder.worker == kNobody || other.worker == kNobody) return other.worker == kNobody ? best : other;
   const Duration slack = other.takes / 8;
   if (holder.done <= other.done + slack) return holder;
-  if (at_once || drains || holder.takes > other.takes + slack) return other;
-  // The other worker is not idle yet. A task that stays in the queue can still go to it when it is.
+  if (!has_backlog || drains || holder.takes > other.takes + slack) return other;
+  // The other worker will get another task. If not, a task that stays in the queue can still go to it.
   return !has_room_for(holder, order) || holder.done <= other.done + other.takes ? holder : other;
 }
 
