@@ -6,12 +6,15 @@
 // - If a member joins, it gets a place in a team with room. If no team has room, the root redesigns the organisation.
 // - For a new job, the root redesigns if the gain exceeds the cost of the hand-over, at most once per `calm`.
 // - If a role is vacant, the root redesigns if that fills it.
+// - After a failure, a return or a cancellation, the root divides the roles by the remaining work if that pays.
 // - If a manager is overloaded, the root halves the span.
 //
 // Every change begins an epoch. The electors get a copy of the organisation, in case one of them has to take over.
+// Workers that leave or join while a revision is on its way down the tree are merged into the next one.
 
 #include <algorithm>
 
+#include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/member.hpp"
 
 namespace conclave {
@@ -59,6 +62,7 @@ void HierarchyMember::on_job(const View& view, AgentId from, const HierarchyJobP
   const bool fresh = office_.note_job(from, with_call_times(with_kinds_of(options_.roles, job)));
   if (leads_ && (fresh || !oversight_.on())) office_.ask_owners(view, known_, out);  // or at the next heartbeat
   if (!fresh) return;
+  staffing_.note_job();
   if (!rooted()) return found(view, out);
   if (!place_.ready()) return;
   staffing_.waiting().empty() ? reconsider(view, out) : found(view, out);
@@ -102,10 +106,14 @@ void HierarchyMember::found(const View& view, Outbox& out) {
 }
 
 /// Places the members that registered since the last call. Redesigns the organisation if one of them finds no room.
+/// The same revision removes the members that have left meanwhile.
 void HierarchyMember::admit(const View& view, Outbox& out) {
-  std::vector<OrgNode> nodes = place_.nodes();
+  if (!place_.ready() && known_.revision > 1) return;  // in_place() sets the timer again
+  const bool removes = staffing_.has_removals();
+  std::vector<OrgNode> nodes = removes ? without_removed(out) : place_.nodes();
   AgentId about = kNobody;
   for (const AgentId each : staffing_.take_newcomers()) {
+    if (staffing_.was_placed(each)) staffing_.request_review();
     const std::uint32_t before = place_of(nodes, each);
     const bool had_one = before != nodes.size();
     const std::uint32_t position = had_one ? nodes[before].position : 0;
@@ -120,7 +128,12 @@ void HierarchyMember::admit(const View& view, Outbox& out) {
     }
   }
   if (!staffing_.waiting().empty() && may_change(view)) return found(view, out);
-  if (about != kNobody) reorganise(view, std::move(nodes), "somebody has come", about, out);
+  if (about != kNobody) {
+    reorganise(view, std::move(nodes), "somebody has come", about, out);
+  } else if (removes) {
+    known_.revision++;
+    enact(view, std::move(nodes), out);
+  }
   found(view, out);  // schedules the redesign if newcomers still wait
 }
 
@@ -170,15 +183,26 @@ void HierarchyMember::refill_roles(const View& view, Outbox& out) {
     return reorganise(view, place_.nodes(), "a job needs a vacant role", kNobody, out);
   const auto change =
       may_change(view) ? office_.better_roles(view.self, place_.nodes(), options_.hysteresis) : std::nullopt;
-  if (!change) return;
+  if (change) divide_roles(view, *change, out);
+}
+
+/// Called at each heartbeat, and after a cancellation.
+void HierarchyMember::review_roles(const View& view, Outbox& out) {
+  if (!staffing_.review_due() || !rooted() || !place_.ready() || !may_change(view)) return;
+  const auto change = office_.better_division(view.self, place_.nodes(), options_.hysteresis);
+  change ? divide_roles(view, *change, out) : staffing_.note_review(false);
+}
+
+void HierarchyMember::divide_roles(const View& view, const RootOffice::Change& change, Outbox& out) {
+  staffing_.note_review(true);
   staffing_.note_change(view.now);
   known_.revision++;
   out.emit(Reorganised{.epoch = known_,
                        .reason = "another mix of roles suits the open jobs",
                        .about = kNobody,
                        .forced = false,
-                       .gain = change->gain,
-                       .price = change->price});
+                       .gain = change.gain,
+                       .price = change.price});
   enact(view, office_.found(view, known_, out), out);
 }
 
@@ -207,18 +231,34 @@ void HierarchyMember::ease(const View& view, Duration lag, Outbox& out) {
 void HierarchyMember::enact(const View& view, std::vector<OrgNode> nodes, Outbox& out) {
   if (office_.can_refill(view.self, nodes)) {
     nodes = office_.found(view, known_, out);
+    if (!team_.held().empty()) staffing_.note_review(true);
     staffing_.clear_waiting();
   }
   office_.appoint(view, known_, nodes, constitution_, out);
   teams_ = office_.in_teams();
-  HierarchyConstitution constitution;
-  constitution.epoch = known_;
-  constitution.span = office_.span(nodes);
-  constitution.teams = teams_;
-  constitution.nodes = nodes;
-  if (succession_.electors().size() > 1) out.multicast(succession_.electors(), share(std::move(constitution)));
+  if (succession_.electors().size() > 1) out.multicast(succession_.electors(), constitution(nodes, constitution_));
   constitution_ = nodes;
   take_place(view, kNobody, known_, std::move(nodes), {}, out);
+}
+
+/// The message that gives the organisation to electors which have `base`.
+RecordPtr HierarchyMember::constitution(std::vector<OrgNode> nodes, const std::vector<OrgNode>& base) const {
+  HierarchyConstitution copy;
+  copy.epoch = known_;
+  copy.span = office_.span(nodes);
+  copy.teams = teams_;
+  std::optional<HierarchyAmendment> amendment = extract_amendment(base, nodes);
+  copy.nodes = std::move(nodes);
+  return with_amendment(std::move(amendment), share(std::move(copy)));
+}
+
+void HierarchyMember::on_constitution(AgentId from, const HierarchyConstitution& copy,
+                                      const HierarchyAmendment* amendment, Outbox& out) {
+  if (from != succession_.owner(copy.epoch) || copy.epoch < root_epoch_) return;
+  std::vector<OrgNode> nodes = amendment ? apply_amendment(*amendment, constitution_, copy.nodes) : copy.nodes;
+  if (amendment && nodes.empty()) return out.send(from, share(HierarchyCopyRequest{.epoch = copy.epoch}));
+  constitution_ = std::move(nodes);
+  office_.note_design(copy.span, copy.teams);
 }
 
 }  // namespace conclave

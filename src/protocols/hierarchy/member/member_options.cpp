@@ -29,6 +29,8 @@ void add_plan(Params<MemberOptions>& table) {
       .add("data", &O::data,
            "results above 4KiB go through the root, or directly to the worker that needs them, at no cost on one host")
       .add("all_cores", &O::all_cores, "a worker runs one task on each core of its host, instead of one at a time")
+      .add("single_computation", &O::single_computation,
+           "simulate a task with several `cores` as one computation instead of up to 16 for each core, which is faster")
       .add("memory", &O::memory, "memory that each member has for the tasks that it runs at once; unlimited by default")
       .add("speculate", &O::speculate,
            "give a late task to a second worker as well; false by default with a `caller`, and inside the layer "
@@ -43,6 +45,8 @@ void add_plan(Params<MemberOptions>& table) {
            "for tasks whose role no agent can take: any worker does them, the lowest manager does them, or they are "
            "reported as failed")
       .add("roles", &O::roles, "worker roles, one for each kind of task; by default one role for all tasks")
+      .add("switch_roles", &O::switch_roles,
+           "an idle worker takes any of the `roles` that it is able to hold and for which tasks wait")
       .add("profiles", &O::profiles, "abilities and capacities of agents; sampled for agents that are not listed")
       .add("ability_low", &O::ability_low, "minimum of sampled abilities", {.most = kAbilityMost})
       .add("lead_needs", &O::lead_needs, "leadership ability at which a manager works at full speed",
@@ -168,7 +172,8 @@ PlanningRules planning_of(const MemberOptions& options) {
           .lead_least = options.lead_least,
           .resources = options.resources,
           .costs = {options.latency, options.message_cost, options.heartbeat},
-          .all_cores = options.all_cores};
+          .all_cores = options.all_cores,
+          .switch_roles = options.switch_roles && options.roles.size() > 1};
 }
 
 std::vector<std::uint32_t> needs_of(const MemberOptions& options) {

@@ -84,6 +84,8 @@ struct MemberOptions {
   std::uint32_t delegation_tokens = 0;
   std::optional<JobOrder> job_order{};
   std::optional<std::uint32_t> job_limit{};
+  bool switch_roles = false;
+  bool single_computation = false;
   static const ParamTable& params();
 };
 

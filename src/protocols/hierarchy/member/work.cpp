@@ -77,6 +77,7 @@ void HierarchyMember::on_recall(const View& view, AgentId from, const HierarchyR
 }
 
 void HierarchyMember::on_result(const View& view, AgentId from, const ResultPtr& result, Outbox& out) {
+  team_.note_answer(from);
   if (result->called_off) return on_effort(view, from, result, out);
   if (!result->completed && !result->tried && on_returned(view, from, result->name, out)) return give_out(view, out);
   const bool lent = exchange_.settle(from, result->name);
@@ -182,6 +183,8 @@ void HierarchyMember::on_cancel(const View& view, AgentId from, std::uint64_t jo
   labour_.drop(view, own, out);
   office_.end_without_result(known_, from, job, false, out);
   close_jobs(view, out);
+  staffing_.request_review();
+  review_roles(view, out);
   if (placed()) give_out(view, out);
 }
 
@@ -190,6 +193,7 @@ bool HierarchyMember::close_jobs(const View& view, Outbox& out) {
   const std::vector<ReportPtr> finished = office_.take_finished();
   for (const ReportPtr& report : finished) {
     office_.note_closed(report);
+    staffing_.note_job();
     team_.forget(view, report->job);
     HierarchyClosed closed;
     closed.epoch = known_;

@@ -6,6 +6,7 @@
 
 #include "core/clock.hpp"
 #include "protocols/hierarchy/job_script.hpp"
+#include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/hierarchy/root/bounds.hpp"
 #include "protocols/hierarchy/root/owner_check.hpp"
 #include "protocols/hierarchy/root/role_balance.hpp"
@@ -146,13 +147,23 @@ bool RootOffice::needs_no_worker(TaskName name) const {
   return parked_.contains(name) || (ledger->second.settled(name.task) && !repeated_.contains(name));
 }
 
-/// Of the open jobs, as bits.
+/// Whether a task may still be executed. `ledger` is null if its job has not begun. A result that stays at its worker
+/// can be lost, and is then computed again.
+bool RootOffice::needs_role(const TaskLedger* ledger, std::uint32_t task) const {
+  if (!ledger || !ledger->settled(task)) return true;
+  return travels_directly(ledger->job().tasks[task].bytes, facts_.direct_data) && !ledger->successors_of(task).empty();
+}
+
+/// Of the remaining tasks, as bits.
 std::uint32_t RootOffice::needed_kinds() const {
   std::uint32_t kinds = 0;
-  for (const auto& [id, offer] : jobs_)
+  for (const auto& [id, offer] : jobs_) {
+    const TaskLedger* ledger = ledgers_.contains(id) ? &ledgers_.at(id) : nullptr;
+    std::uint32_t number = 0;
     for (const auto* tasks : {&offer.job->tasks, &offer.job->later})
       for (const JobTask& task : *tasks)
-        if (task.kind < rules_.roles.size()) kinds |= 1u << task.kind;
+        if (needs_role(ledger, number++) && task.kind < rules_.roles.size()) kinds |= 1u << task.kind;
+  }
   return kinds;
 }
 
@@ -164,18 +175,25 @@ std::uint32_t RootOffice::kinds_left_to_root(const std::vector<OrgNode>& nodes, 
   return kinds;
 }
 
-/// Roles are designed for the mix of skills in whole jobs, so this includes the tasks that they will create.
-std::vector<JobTask> RootOffice::all_tasks() const {
+/// The work for which roles are designed, as one graph. It includes the tasks that jobs will create. Between jobs it is
+/// the latest job.
+std::vector<JobTask> RootOffice::remaining_tasks() const {
   if (!latest_job_) return {JobTask{.kind = kNoSkill}};
   std::vector<JobTask> all;
-  const auto add = [&](const HierarchyJob& job) {
-    const auto first = static_cast<std::uint32_t>(all.size());
-    for (const auto* tasks : {&job.tasks, &job.later})
-      for (const JobTask& task : *tasks)
-        for (std::uint32_t& before : all.emplace_back(task).after) before += first;
+  const auto add = [&](const HierarchyJob& job, const TaskLedger* ledger) {
+    std::vector<std::uint32_t> indices(job.tasks.size() + job.later.size(), kNoTask);  // in `all`
+    for (std::uint32_t number = 0; number < indices.size(); number++) {
+      if (!needs_role(ledger, number)) continue;
+      indices[number] = static_cast<std::uint32_t>(all.size());
+      JobTask& task =
+          all.emplace_back(number < job.tasks.size() ? job.tasks[number] : job.later[number - job.tasks.size()]);
+      if (ledger && ledger->settled(number)) task.flops = 0;
+      for (std::uint32_t& before : task.after) before = before < number ? indices[before] : kNoTask;
+      if (std::erase(task.after, kNoTask) > 0) task.takes.clear();
+    }
   };
-  if (jobs_.empty()) add(*latest_job_);
-  for (const auto& [id, offer] : jobs_) add(*offer.job);
+  for (const auto& [id, offer] : jobs_) add(*offer.job, ledgers_.contains(id) ? &ledgers_.at(id) : nullptr);
+  if (all.empty()) add(*latest_job_, nullptr);
   return all;
 }
 
@@ -197,7 +215,7 @@ PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, co
 
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
 JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
-  const std::vector<JobTask> tasks = all_tasks();
+  const std::vector<JobTask> tasks = remaining_tasks();
   const auto plan_as = [&](StructureKind structure) {
     PlanningRules rules = rules_;
     rules.structure = structure;
@@ -250,7 +268,7 @@ void RootOffice::appoint(const View& view, Epoch epoch, std::vector<OrgNode>& no
   done_.clear(), timetable_->drop_schedules();
   done_since_ = view.now;
   for (OrgNode& node : nodes) {
-    incumbency_.skills[node.holder] = node.skills;
+    incumbency_.skills[node.holder] = assigned_roles(node);
     const auto known = held.find(node.position);
     const bool same = known != held.end() && known->second == std::pair(node.holder, node.skills != 0);
     if (!planned && !same) say_role(epoch, node, out);
@@ -323,7 +341,7 @@ void RootOffice::say_role(Epoch epoch, const OrgNode& node, Outbox& out) const {
     return say(node.position == 0 ? "root" : "manager", kLead, rules_.lead_needs,
                std::vector<std::uint32_t>(rules_.resources));
   for (std::uint32_t kind = 0; kind < rules_.roles.size(); kind++)
-    if (node.skills >> kind & 1) {
+    if (assigned_roles(node) >> kind & 1) {
       std::vector<std::uint32_t> demand = rules_.roles[kind].demand;
       demand.resize(rules_.resources);
       say(rules_.roles[kind].skill, kind + 1, rules_.roles[kind].needs, std::move(demand));
@@ -334,7 +352,8 @@ std::uint32_t RootOffice::skills_for(AgentId agent, std::uint32_t full) const {
   const Profile& profile = profiles_.at(agent);
   std::vector<std::uint32_t> left = profile.capacity;
   std::uint32_t skills = 0, roles = 0;
-  const std::uint32_t needed = needed_ == 0 ? ~0u : needed_;  // between jobs anything may be wanted next
+  // Between jobs anything may be wanted next, and with `switch_roles` a later job does not lead to a new design.
+  const std::uint32_t needed = needed_ == 0 || rules_.switch_roles ? ~0u : needed_;
   // What nobody works at comes first, then what it did before, so that the designed mix of roles returns with it.
   const auto before = incumbency_.skills.find(agent);
   for (const std::uint32_t preferred : {uncovered_, before == incumbency_.skills.end() ? 0 : before->second, ~0u})
@@ -352,6 +371,7 @@ std::uint32_t RootOffice::skills_for(AgentId agent, std::uint32_t full) const {
 }
 
 void RootOffice::rate(std::vector<OrgNode>& nodes) const {
+  if (rules_.switch_roles) permit_roles(nodes, profiles_, rules_.roles);
   std::map<std::uint32_t, std::uint64_t> sharing;  // by machine: those who work
   for (const OrgNode& node : nodes)
     if (node.skills != 0) sharing[profiles_.at(node.holder).machine.number]++;
@@ -394,8 +414,9 @@ std::optional<RootOffice::Change> RootOffice::better_design(const View& view, co
 
 std::optional<RootOffice::Change> RootOffice::better_roles(AgentId root, const std::vector<OrgNode>& nodes,
                                                            Probability margin) const {
+  if (rules_.switch_roles) return std::nullopt;
   if (rules_.roles.size() < 2 || jobs_.size() < 2 || ledgers_.size() >= jobs_.size()) return std::nullopt;
-  const std::vector<JobTask> tasks = all_tasks();
+  const std::vector<JobTask> tasks = remaining_tasks();
   const auto times_of = [&](std::vector<OrgNode> design) {
     rate(design);
     return role_times(tasks, design, rules_.roles.size());
@@ -410,10 +431,27 @@ std::optional<RootOffice::Change> RootOffice::better_roles(AgentId root, const s
                                                                                            : std::nullopt;
 }
 
+std::optional<RootOffice::Change> RootOffice::better_division(AgentId root, const std::vector<OrgNode>& nodes,
+                                                              Probability margin) const {
+  if (rules_.switch_roles || rules_.roles.size() < 2 || jobs_.empty()) return std::nullopt;
+  const std::vector<JobTask> tasks = remaining_tasks();
+  const RoleTimes as_is = role_times(tasks, nodes, rules_.roles.size());
+  const Duration price = price_of(nodes.size());
+  const Duration longest = work_time(std::ranges::max_element(tasks, {}, &JobTask::flops)->flops,
+                                     std::ranges::max_element(nodes, {}, &OrgNode::speed)->speed);
+  const auto part = Duration(static_cast<std::int64_t>(static_cast<double>(as_is.busiest.count()) * margin.value()));
+  const Duration least = price + std::max(longest, part);
+  if (as_is.busiest - as_is.even <= least) return std::nullopt;  // without the cost of a design
+  JobPlan plan = choose_plan(root, {});
+  rate(plan.nodes);
+  const Duration gain = as_is.busiest - role_times(tasks, plan.nodes, rules_.roles.size()).busiest;
+  return gain > least ? std::optional(Change{gain, price}) : std::nullopt;
+}
+
 void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std::uint32_t ability) {
   // Whoever stands in the organisation and has not told this elector what it can do, can do what it does.
   for (const OrgNode& node : nodes) {
-    incumbency_.skills[node.holder] = node.skills;
+    incumbency_.skills[node.holder] = assigned_roles(node);
     if (profiles_.contains(node.holder)) continue;
     Profile profile;
     profile.abilities.assign(rules_.roles.size() + 1, 0);
@@ -654,18 +692,21 @@ void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, 
 std::vector<std::uint32_t> RootOffice::holders_by_role(const std::vector<OrgNode>& nodes) const {
   std::vector<std::uint32_t> holders(rules_.roles.size());
   for (const OrgNode& node : nodes)
-    for (std::size_t kind = 0; kind < holders.size(); kind++) holders[kind] += node.skills >> kind & 1;
+    for (std::size_t kind = 0; kind < holders.size(); kind++) holders[kind] += assigned_roles(node) >> kind & 1;
   return holders;
 }
 
 /// Among the roles in `needed`: the number without a holder, and the holders that are missing to reach `fewest`.
 std::pair<std::uint32_t, std::uint32_t> RootOffice::vacancies(std::vector<OrgNode> nodes, std::uint32_t needed) const {
   put_to_work(nodes);
+  if (rules_.switch_roles) permit_roles(nodes, profiles_, rules_.roles);
+  std::uint32_t covered = 0;
+  for (const OrgNode& node : nodes) covered |= node.skills;
   const std::vector<std::uint32_t> holders = holders_by_role(nodes);
   std::pair<std::uint32_t, std::uint32_t> vacant;
   for (std::size_t kind = 0; kind < holders.size(); kind++) {
     if (!(needed >> kind & 1)) continue;
-    vacant.first += holders[kind] == 0;
+    vacant.first += (covered >> kind & 1) == 0;
     vacant.second += std::max(holders[kind], rules_.roles[kind].fewest) - holders[kind];
   }
   return vacant;

@@ -141,6 +141,8 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
   const HierarchyJob& job = *offer.job;
   SchedulingProblem problem = scheduling_problem(job.tasks, nodes, facts_);
   problem.job = job.job;
+  problem.now = true_time(view);
+  problem.deadline = job.deadline;
   problem.open_jobs = ledgers_.size();
   if (!ledgers_.empty()) {
     const std::uint32_t priority = lowest_priority(job);
@@ -152,6 +154,8 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
   JobSchedule plan;
   if (!problem.workers.empty()) plan = scheduler_ ? scheduler_->plan(problem) : tentative_heft(problem, kPlannedMost);
   check_schedule(plan, problem, view.roster);
+  // A static schedule ignores who holds which role, so workers would change theirs for most tasks.
+  if (rules_.switch_roles && plan.only_if_faster) plan.workers.clear(), plan.starts.clear();
   const bool has_priorities = !plan.priorities.empty();
   if (!has_priorities)
     for (const Duration rank : upward_ranks(problem, facts_.speed.flops))

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <bit>
 
+#include "protocols/hierarchy/role_switching.hpp"
+#include "protocols/hierarchy/team/branch_silence.hpp"
+
 namespace conclave {
 
 void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
@@ -30,7 +33,9 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
   note_branches(nodes, branch);
   for (auto& [agent, old] : before) {
     const auto still = reports_.find(agent);
+    if (silences_ && !kept.contains(agent)) (*silences_)[agent].excuse(view.now);
     if (still == reports_.end()) {
+      note_answer(agent);
       for (const auto& [name, given] : old.given) {
         given_--, moved_ += volume(*given.order);
         wait_again(given);
@@ -39,11 +44,17 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
     }
     still->second.missed = std::move(old.missed);
     still->second.overdue = std::move(old.overdue);
-    for (auto& [name, late] : still->second.overdue) {
-      late.at = view.now, late.before = {};
-      still->second.had += late.takes;
-    }
+    // Time begins anew only in a branch that has changed. Otherwise frequent revisions would hide lost and late tasks.
+    const auto restart_time = [&, unchanged = kept.contains(agent)](Given& task) {
+      if (unchanged) return;
+      task.at = std::max(task.at, view.now), task.before = {};
+      still->second.had += task.takes;
+    };
+    for (auto& [name, late] : still->second.overdue) restart_time(late);
     if (kept.contains(agent)) {
+      still->second.had = old.had, still->second.over = old.over;
+      still->second.other_work_seen = old.other_work_seen;
+      still->second.recalled = std::move(old.recalled);
       still->second.joined = old.joined;
       still->second.members_joined = old.members_joined;
       still->second.inherited = std::move(old.inherited);
@@ -57,10 +68,9 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
       } else {
         workforce_.set_free(given.worker, load.due = view.now + load.backlog);
       }
-      given.at = std::max(given.at, view.now), given.before = {},
-      given.moved_before = moved_;  // time for it begins anew
+      restart_time(given);
+      if (!kept.contains(agent)) given.moved_before = moved_;
       given.plan_outdated = true;
-      still->second.had += given.takes;
       still->second.given.emplace(name, std::move(given));
     }
   }
@@ -70,6 +80,8 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
 void Team::note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch) {
   std::map<AgentId, std::pair<double, double>> speeds;  // by report: the lowest and the highest
   slowest_link_ = UINT64_MAX;
+  const bool switches = std::ranges::any_of(nodes, [](const OrgNode& node) { return node.assigned.has_value(); });
+  expected_roles_ = switches ? std::make_shared<ExpectedRoles>(nodes, expected_roles_.get()) : nullptr;
   for (std::size_t i = 1; i < nodes.size(); i++) {
     const OrgNode& node = nodes[i];
     if (node.link > 0) slowest_link_ = std::min(slowest_link_, node.link);
@@ -194,6 +206,10 @@ bool Team::all_joined() const {
   return std::all_of(reports_.begin(), reports_.end(), [](const auto& each) { return each.second.joined; });
 }
 
+bool Team::all_joined(const std::function<bool(AgentId)>& except) const {
+  return std::ranges::all_of(reports_, [&](const auto& each) { return each.second.joined || except(each.first); });
+}
+
 std::uint32_t Team::members() const {
   std::uint32_t total = 1;
   for (const auto& [agent, report] : reports_) total += report.members_joined;
@@ -238,6 +254,7 @@ void Team::end_pause(std::uint64_t incident) {
 }
 
 void Team::exclude(AgentId agent) {
+  note_answer(agent);
   if (const auto known = reports_.find(agent); known != reports_.end()) known->second.joined = false;
 }
 

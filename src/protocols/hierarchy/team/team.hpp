@@ -18,6 +18,7 @@
 //
 //   team.cpp             who is in the team, and the queue of waiting tasks
 //   team_dispatch.cpp    who gets which task
+//   team_roles.cpp       workers that may switch roles
 //   team_transfers.cpp   when orders and their data leave
 //   team_balance.cpp     tasks that move to idle workers
 //   team_results.cpp     results and recalls
@@ -27,6 +28,8 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <memory>
+#include <optional>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -41,6 +44,8 @@
 
 namespace conclave {
 
+class ExpectedRoles;
+struct BranchSilences;
 struct HierarchyLoad;
 
 class Team {
@@ -75,6 +80,7 @@ class Team {
   void note_held(AgentId report, const std::vector<TaskName>& held);
   bool joined(AgentId report) const;
   bool all_joined() const;
+  bool all_joined(const std::function<bool(AgentId)>& except) const;
   /// Of this manager and of all below it that have joined.
   std::uint32_t members() const;
 
@@ -120,6 +126,9 @@ class Team {
   /// Recalls the overdue tasks that no estimate can excuse any more. `levels` is the depth of the report's branch.
   std::vector<TaskName> take_offences(const View& view, AgentId report, Duration most, std::uint32_t levels,
                                       Epoch epoch, Outbox& out);
+  /// At each heartbeat: if the report has not answered for too long (branch_silence.hpp), returns one of its tasks.
+  std::optional<TaskName> check_silence(const View& view, AgentId report, Duration most, std::uint32_t levels);
+  void note_answer(AgentId report);
   /// For deadlines: a heartbeat of the report lists these tasks, ascending.
   void note_backlog(const View& view, AgentId report, const std::vector<TaskName>& held);
   /// At most `most` of the most urgent waiting tasks of these kinds, given as bits; they are gone from here.
@@ -216,7 +225,7 @@ class Team {
     bool finished = false;           ///< its result is on its way
     bool over = false;               ///< another has done it
     std::uint32_t slots = 1;         ///< cores of the worker that it reserves
-    Duration resent_for{};           ///< of a task with calls: the time before `at` in which it was sent in vain
+    Duration resent_for{};           ///< the time before `at` in which it was sent in vain
     AgentId claimant = kNobody;      ///< this manager or a peer, if it was reclaimed for their workers
     bool plan_outdated = false;      ///< the team has changed since it was given
 
@@ -291,6 +300,22 @@ class Team {
     Duration expected{};  ///< of what it has done since its speed was last corrected
     Duration taken{};
   };
+  /// Bounds the provisional bookings with which dispatch() finds out whether a slow worker should get a task. A pass
+  /// may book kRounds tasks for each worker. Deeper passes use up credit, of which every pass earns a little.
+  class PlanningBudget {
+   public:
+    static constexpr std::int64_t kRounds = 8;
+    bool has_credit() const { return credit_ > 0; }
+    static bool is_deep(std::size_t bookings, std::size_t workers) { return bookings > std::size_t{kRounds} * workers; }
+    void end_pass(std::size_t bookings, std::size_t workers) {
+      const bool pays = has_credit() && is_deep(bookings, workers);
+      credit_ = std::min(kCreditMax, credit_ + kCreditPerPass - (pays ? static_cast<std::int64_t>(bookings) : 0));
+    }
+
+   private:
+    static constexpr std::int64_t kCreditMax = 20'000, kCreditPerPass = 4;
+    std::int64_t credit_ = kCreditMax;
+  };
   using Rank = std::tuple<std::uint32_t, std::uint64_t, std::uint64_t, TaskName>;  ///< priority, turn, urgency, name
   using GivenTasks = std::map<TaskName, Given>;
 
@@ -320,6 +345,13 @@ class Team {
   bool has_room(const Report& report, const HierarchyDelegate& order) const;
   bool anybody_has_room(const HierarchyDelegate& order);
   bool anybody_accepts(const HierarchyDelegate& order) const;
+  bool plans_further(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best,
+                     std::size_t bookings);
+  using QueueEntry = std::map<Rank, OrderPtr>::iterator;
+  QueueEntry skip_classes(QueueEntry from, const std::set<PlacementClass>& skipped);
+  Workforce::Choice or_holder(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best);
+  bool give_in_role(const View& view, QueueEntry next, AgentId worker);
+  void cancel_bookings(Time now, const std::vector<Workforce::Choice>& bookings);
   Workforce::Choice soonest_overtaking(const View& view, const HierarchyDelegate& order);
   static Workforce::Work work_of(const HierarchyDelegate& order);
   /// Who would have it done soonest, except for those below `but`; if asked for, of those who may be given it now.
@@ -383,11 +415,14 @@ class Team {
   std::uint64_t link_taken_ = 0;  ///< by what is under way, in bits a second
   std::map<AgentId, Report> reports_;
   Workforce workforce_;
-  AgentId last_with_room_ = kNobody;  ///< the report that anybody_has_room() asks first
+  std::shared_ptr<ExpectedRoles> expected_roles_;  ///< null unless a worker may switch roles
+  AgentId last_with_room_ = kNobody;               ///< the report that anybody_has_room() asks first
   std::map<AgentId, Load> loads_;
   std::set<AgentId> misjudged_;  ///< workers who are not as fast as was said: what is planned for them is void
   std::map<Rank, OrderPtr> queue_;
-  std::set<PlacementClass> classes_;           ///< of all tasks in the queue, and perhaps of some that have left it
+  /// Of all tasks in the queue, and perhaps of some that have left it. No task of a class is before the given rank.
+  std::map<PlacementClass, Rank> classes_;
+  PlanningBudget budget_;
   std::map<TaskName, std::uint64_t> pausing_;  ///< by incident: what nobody gets before that is over
   std::set<TaskName> held_;                    ///< waiting or given out, and not done
   std::set<TaskName> doubled_;                 ///< of them, those that two reports have
@@ -398,6 +433,7 @@ class Team {
   std::map<TaskName, AgentId> brought_;                  ///< by a report when it joined, and not enqueued yet
   std::vector<std::pair<AgentId, OrderPtr>> adoptable_;  ///< of those, the ones that have been enqueued since
   Overrun overrun_;
+  std::shared_ptr<BranchSilences> silences_;    ///< null without deadlines
   std::optional<Time> calls_seen_;              ///< when a subordinate last had a task with model calls
   Duration longest_{};                          ///< that a task was expected to take, or has taken
   std::uint64_t slowest_link_ = UINT64_MAX;     ///< in the team, in bits a second

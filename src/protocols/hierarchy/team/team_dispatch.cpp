@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/user_error.hpp"
+#include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/hierarchy/team/team.hpp"
 
 namespace conclave {
@@ -28,7 +29,8 @@ Team::PlacementClass Team::placement_class(const HierarchyDelegate& order) {
 
 bool Team::has_room(const Report& report, const HierarchyDelegate& order) const {
   const std::uint32_t kind = order.task.kind;
-  const bool any_worker = order.kind != OrderKind::by_role || kind == kNoSkill;
+  const bool any_worker = order.kind != OrderKind::by_role || kind == kNoSkill ||
+                          (expected_roles_ && count_at(report.by_kind, kind) == report.workers);
   std::uint64_t given = any_worker ? report.given_cores : count_at(report.given_by_kind, kind);
   if (priority_of(order) > 0) {
     given = 0;
@@ -198,7 +200,37 @@ Workforce::Choice Team::choose(const View& view, const HierarchyDelegate& order)
   if (priority_of(order) > lowest_priority_ && rules_.window < kTasksMax && !follows_plan(order))
     if (const Workforce::Choice chosen = soonest_overtaking(view, order); chosen.worker != kNobody) return chosen;
   const Workforce::Choice best = or_idle(view, order, soonest(view, order, kNobody, false));
-  return has_room_for(best, order) ? best : or_now(view, order, best);
+  return or_holder(view, order, has_room_for(best, order) ? best : or_now(view, order, best));
+}
+
+/// Called when the task waits for `best`. False if no later task of its class should be considered in this pass.
+bool Team::plans_further(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best,
+                         std::size_t bookings) {
+  if (!anybody_has_room(order) || (bookings >= workers_ && !anybody_accepts(order))) return false;
+  if (budget_.has_credit()) return true;
+  if (PlanningBudget::is_deep(bookings, workers_)) return false;
+  if (follows_plan(order)) return true;
+  const Workforce::Choice with_room = soonest(view, order, kNobody, true);
+  return with_room.worker != kNobody && (with_room.done - best.done) / PlanningBudget::kRounds <= best.takes;
+}
+
+/// The next entry that may be of another class than those `skipped`.
+Team::QueueEntry Team::skip_classes(QueueEntry from, const std::set<PlacementClass>& skipped) {
+  std::optional<Rank> next;
+  for (const auto& [what, first] : classes_) {
+    if (skipped.contains(what)) continue;
+    if (first <= from->first) return std::next(from);
+    next = std::min(first, next.value_or(first));
+  }
+  return next ? queue_.lower_bound(*next) : std::next(from);
+}
+
+void Team::cancel_bookings(Time now, const std::vector<Workforce::Choice>& bookings) {
+  for (auto each = bookings.rbegin(); each != bookings.rend(); ++each) {
+    workforce_.release(each->worker, each->done, now, each->slots);
+    workforce_.set_free(each->worker, each->free);
+  }
+  budget_.end_pass(bookings.size(), workers_);
 }
 
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
@@ -217,13 +249,17 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     return first != blocking.end() && first->second != order.name.job;
   };
   auto waiting = queue_.begin();
+  bool skipping = false;  // one jump is enough for a run of skipped tasks
   while (waiting != queue_.end() && hopeless.size() < classes_.size() &&
          (!full() || priority_of(*waiting->second) > 0)) {
     const OrderPtr order = waiting->second;
-    const PlacementClass& what = *seen.insert(placement_class(*order)).first;
+    const PlacementClass what = placement_class(*order);
+    const bool after_skip = std::exchange(skipping, false);
+    if (seen.insert(what).second) classes_[what] = waiting->first;
     if (is_blocked(*order)) hopeless.insert(what);
     if (hopeless.contains(what) || pausing_.contains(order->name)) {
-      ++waiting;
+      waiting = after_skip ? std::next(waiting) : skip_classes(waiting, hopeless);
+      skipping = true;
       continue;
     }
     const Workforce::Choice choice = choose(view, *order);
@@ -241,9 +277,7 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
     const AgentId to = agent(choice.branch);
     Report& report = reports_.at(to);
     if (!has_room(report, *order)) {
-      // Stop after one booking for each worker if the only branches with room accept no tasks.
-      const bool planned_all = reserved.size() >= workers_;
-      if (!anybody_has_room(*order) || (planned_all && !anybody_accepts(*order))) hopeless.insert(what);
+      if (!plans_further(view, *order, choice, reserved.size())) hopeless.insert(what);
       if (rules_.window == 1 && details_of(order->task).cores > 1)
         blocking.try_emplace(order->task.kind, order->name.job);
       reserved.push_back(choice);
@@ -255,15 +289,13 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
       keep(waiting);
       continue;
     }
+    if (give_in_role(view, waiting, choice.worker)) continue;
     waiting = queue_.erase(waiting);
     give(view, to, order, choice);
   }
-  if (waiting == queue_.end()) classes_ = std::move(seen);
+  if (waiting == queue_.end()) std::erase_if(classes_, [&](const auto& each) { return !seen.contains(each.first); });
   send_waiting(view, epoch, out);
-  for (auto each = reserved.rbegin(); each != reserved.rend(); ++each) {
-    workforce_.release(each->worker, each->done, view.now, each->slots);
-    workforce_.set_free(each->worker, each->free);
-  }
+  cancel_bookings(view.now, reserved);
   return own;
 }
 
@@ -314,6 +346,7 @@ void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Wo
   given_++, to_move_ += volume(*order);
   leaving_.add(agent, order, missing_bytes(*order, agent, true));
   if (choice.worker == kNobody) return;
+  if (expected_roles_) expected_roles_->note_task(choice.worker, role_bit(*order), choice.done);
   Load& load = loads_[choice.worker];
   // A task that overtakes others ends early, and delays them.
   const Time busy =
