@@ -211,7 +211,9 @@ class Conservation final : public DeliveryChecker {
     Time due = is_prompt ? copy.offered + within_ : deadline(work_->resumed_unit_of(message, to, mark));
     if (due == kNever && mark.is_open() && has_left_for_good(copy))
       due = deadline({.peer = to, .offered = copy.offered});
-    if (mark.received) {
+    if (mark.received && losses_.is_lost(message, to)) {
+      fail_as_lost(copy, "was lost in a restart of its receiver, whose handler had not returned");
+    } else if (mark.received) {
       totals.received++;
       // One that was given up in time may still arrive at any time.
       tally_.add(copy, mark.given_up && copy.ended > due ? kNever : due, end);
