@@ -42,6 +42,11 @@ void Disk::emit_held(RecordPtr event) {
   out_.put(Emit{std::move(event)});
 }
 
+void Disk::emit_with_writes(RecordPtr event) {
+  if (state_) return out_.emit(disk_request(DiskRequest::Operation::emit_with_writes, std::move(event)));
+  out_.put(Emit{std::move(event)});
+}
+
 bool Disk::sync(WorkKey key) {
   if (!state_) return false;
   DiskRequest request = disk_request(DiskRequest::Operation::sync);

@@ -78,6 +78,9 @@ class Disk {
   void send_unheld(Recipients to, RecordPtr body);
   /// Emits an event in order with the messages that a barrier holds. Without a disk it is a plain emit.
   void emit_held(RecordPtr event);
+  /// Emits an event that is lost with the writes of this step, if a stop ends the step early. Without a disk it is a
+  /// plain emit.
+  void emit_with_writes(RecordPtr event);
 
   /// Starts a sync and holds nothing. WorkFinished{key, true} follows in a later step, when every earlier write is
   /// durable. Syncs finish in order, and those that wait at the same time share one flush (group commit). Without a

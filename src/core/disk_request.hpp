@@ -14,7 +14,7 @@ namespace conclave {
 
 struct DiskRequest : RecordOf<DiskRequest> {
   static constexpr std::string_view kName = "disk_request";
-  enum class Operation : std::uint8_t { write, compact, barrier, sync, send_unheld, emit_held };
+  enum class Operation : std::uint8_t { write, compact, barrier, sync, send_unheld, emit_held, emit_with_writes };
 
   Operation operation = Operation::sync;
   RecordPtr record;                 ///< to write or emit; for send_unheld, the body of the Send that follows

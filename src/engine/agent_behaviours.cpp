@@ -13,7 +13,8 @@ namespace conclave {
 AgentBehaviours::AgentBehaviours(Simulation& simulation)
     : by_agent_(simulation.scenario.roster.size()),
       choices_(simulation.scenario.groups.size()),
-      resets_streams_(!simulation.link_faults.resets().empty()) {
+      resets_streams_(!simulation.link_faults.resets().empty()),
+      has_host_outages_(!simulation.outages.hosts.empty()) {
   for (const BehaviourFault& fault : simulation.scenario.faults) {
     const LayerGate* gate = fault.leader_only ? &choose_leader(fault, simulation) : nullptr;
     faults_.push_back({fault.behaviour, fault.entry, gate});
@@ -42,7 +43,8 @@ AgentBehaviours::Planned AgentBehaviours::plan(const Deployment& deployment, std
     std::optional<StopPlan> stop = stop_plan_of(fault->behaviour, deployment);
     stop ? process->add_stop(std::move(*stop), fault->entry, fault->gate) : layers.push_back(&fault->behaviour);
   }
-  if (layers.size() == faults.size() && !resets_streams_) process = nullptr;
+  const bool can_lose_writes = group.disk && has_host_outages_;  // those of a step that an outage interrupts
+  if (layers.size() == faults.size() && !resets_streams_ && !can_lose_writes) process = nullptr;
   MakeLayer disk;
   if (group.disk) disk = disk_layer(group.disk, rebooted_, process);
   if (process && process->needs_restart_layer()) disk = restart_layer(process);

@@ -42,6 +42,7 @@ class AgentBehaviours {
   std::deque<Fault> faults_;
   HostRebooted rebooted_;
   const bool resets_streams_;
+  const bool has_host_outages_;
 };
 
 }  // namespace conclave

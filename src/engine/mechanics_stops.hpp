@@ -5,7 +5,7 @@
 //   paused   The agent is busy until the pause ends, so inputs wait in its inbox. Its step and computations wait too.
 //
 // A step that would last beyond the next alarm runs only up to that alarm, and its effects are kept. So a process
-// occupies a core only while it is up, and no effect has to be taken back.
+// occupies a core only while it is up, and only the writes to its disk have to be taken back.
 #pragma once
 
 #include <algorithm>
@@ -61,9 +61,9 @@ void Mechanics<Derived>::continue_step(Agent& agent, Time begun, Duration left) 
     process.step = AgentProcess::Step{std::exchange(out_, {}), begun, left - (done - begins)};
     return;
   }
-  if (out_.empty()) return;
+  const bool has_effects = !out_.empty();
   process.finish_step(begun, done, out_);
-  execute(agent, done);
+  if (has_effects) execute(agent, done);
   process.next_alarm() <= now_ ? on_alarm(agent) : schedule_alarm(agent);
 }
 
@@ -156,6 +156,7 @@ template <class Derived>
 
 template <class Derived>
 void Mechanics<Derived>::lose_host(Agent& agent) {
+  agent.process->retract_writes();
   abandon_step(agent);
   agent.process->switch_host_off(simulation_.outages.of_host(agent.host)[agent.outage].until);
   agent.process->applied = Process::State::down;

@@ -11,6 +11,7 @@
 #include "core/disk_events.hpp"
 #include "core/disk_request.hpp"
 #include "core/fault_events.hpp"
+#include "core/file_host.hpp"
 #include "core/work_control.hpp"
 #include "host/disk_log.hpp"
 #include "host/disk_section.hpp"
@@ -65,7 +66,7 @@ class AwaitedInputs {
   bool has_ended_one_ = false;
 };
 
-class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
+class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
  public:
   DiskLayer(std::shared_ptr<const DiskSection> section, HostRebooted rebooted, std::shared_ptr<Process> owner,
             const Deployment& deployment)
@@ -151,6 +152,26 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
   std::span<const RecordPtr> recovered() const override { return recovered_; }
   std::uint64_t restarts() const override { return restarts_; }
   std::size_t records() const override { return log_.size(); }
+  bool counts_writes() const override { return owner_ && owner_->counts_writes(); }
+  Change count_change() const override {
+    file_changes_++;
+    return {file_changes_, owner_ && owner_->note_file_change(file_changes_)};
+  }
+
+  void keep_step() override {
+    written_before_step_.reset();
+    step_events_.clear();
+  }
+
+  std::vector<RecordPtr> retract_step() override {
+    if (const auto kept = std::exchange(written_before_step_, std::nullopt)) log_.retract(*kept);
+    return std::exchange(step_events_, {});
+  }
+
+  void emit_with_writes(const RecordPtr& event, Outbox& out) {
+    if (owner_) step_events_.push_back(event);
+    out.put(Emit{event});
+  }
 
   void run(const View& view, const Input& input, Outbox& out) {
     View inner = view;
@@ -165,6 +186,7 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
       case Operation::write: return note_write(request.record->type->name, log_.append(request.record), out);
       case Operation::compact: return note_write("snapshot", log_.replace(request.snapshot), out);
       case Operation::emit_held: return hold(Emit{request.record}, out);
+      case Operation::emit_with_writes: return emit_with_writes(request.record, out);
       case Operation::send_unheld: process_.unheld = request.record; return;
       case Operation::barrier: process_.barrier = log_.written(); break;
       case Operation::sync:
@@ -175,8 +197,9 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
     if (log_.written() > covered && !process_.requested) process_.requested = view.now;
   }
 
-  void note_write(std::string_view what, std::uint64_t bytes, Outbox& out) const {
-    out.emit(DiskWritten{.write = log_.written(), .what = std::string(what), .bytes = bytes});
+  void note_write(std::string_view what, std::uint64_t bytes, Outbox& out) {
+    if (!written_before_step_) written_before_step_ = log_.written() - 1;
+    emit_with_writes(share(DiskWritten{.write = log_.written(), .what = std::string(what), .bytes = bytes}), out);
   }
 
   void hold(const Effect& effect, Outbox& out) {
@@ -219,8 +242,9 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
     return takes;
   }
 
-  void start_flush(const Flush& flush, Outbox& out) const {
-    out.emit(DiskSyncStarted{.through = flush.through});
+  void start_flush(const Flush& flush, Outbox& out) {
+    const RecordPtr started = share(DiskSyncStarted{.through = flush.through});
+    written_before_step_ ? emit_with_writes(started, out) : out.put(Emit{started});
     if (flush.blocked_since) return out.emit(DiskBlocked{.through = flush.through});
     out.set_timer(timer(kFlushed), flush.takes);
   }
@@ -360,6 +384,9 @@ class DiskLayer final : public Layer, private DiskView, private ProcessDisk {
   std::uint64_t restarts_ = 0;
   std::uint64_t flushes_ = 0;
   std::uint64_t failures_ = 0;
+  mutable std::uint64_t file_changes_ = 0;
+  std::optional<std::uint64_t> written_before_step_;  ///< set once the step in progress has written
+  std::vector<RecordPtr> step_events_;                ///< that are lost with its writes
 };
 
 struct DiskLayerMaker {

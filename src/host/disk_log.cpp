@@ -50,6 +50,12 @@ void DiskLog::lose_power(std::uint64_t keeps) {
   size_ = durable_.size();
 }
 
+void DiskLog::retract(std::uint64_t after) {
+  for (; !unsynced_.empty() && written() > after; unsynced_.pop_back()) unsynced_bytes_ -= unsynced_.back().bytes;
+  size_ = durable_.size();
+  for (const Write& write : unsynced_) size_ = write.record ? size_ + 1 : write.snapshot.size();
+}
+
 std::vector<RecordPtr> DiskLog::read() const {
   std::vector<RecordPtr> records = durable_;
   for (const Write& write : unsynced_) write.apply_to(records);

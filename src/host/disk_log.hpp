@@ -20,6 +20,8 @@ class DiskLog {
   void sync(std::uint64_t through);
   /// Makes the first `keeps` unsynced writes durable and drops the others. Their numbers are not used again.
   void lose_power(std::uint64_t keeps);
+  /// Drops the unsynced writes after the one with this number, as if they had never been made.
+  void retract(std::uint64_t after);
 
   /// The number of the last write.
   std::uint64_t written() const { return synced_ + unsynced_.size(); }

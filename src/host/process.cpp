@@ -1,6 +1,7 @@
 #include "host/process.hpp"
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -193,6 +194,7 @@ void Process::bring_down(const Entry& stop, Outbox& out) {
   must_boot_ = true;
   if (loss_of(plan.state) > loss_of(restart_state_)) restart_state_ = plan.state;
   if (plan.kind == Kind::crash) return;
+  retract_writes();
   for (ProcessDisk* disk : disks_) disk->interrupt(plan, out);
 }
 
@@ -235,15 +237,37 @@ bool Process::watch(Entry& stop, const Effect& effect, Time begun, Time done) {
   const auto* written = emitted_as<DiskWritten>(effect);
   const std::optional<Duration> wait = stop.after.fires(effect);
   if (!cuts && !wait && !(written && written->write == plan.after_write)) return false;
-  const Time from = std::max(done, begun + wait.value_or(Duration::zero()));
-  stop.period = period_from({from, plan.lasts ? from + *plan.lasts : kNever}, from);
-  stop.awaits_trigger = false;
-  stop.begins_unseen = !wait;
+  trigger(stop, std::max(done, begun + wait.value_or(Duration::zero())), !wait);
   return cuts;
 }
 
+void Process::trigger(Entry& stop, Time from, bool is_unseen) {
+  stop.period = period_from({from, stop.plan.lasts ? from + *stop.plan.lasts : kNever}, from);
+  stop.awaits_trigger = false;
+  stop.begins_unseen = is_unseen;
+}
+
+bool Process::counts_writes() const {
+  return std::ranges::any_of(stops_, [](const Entry& stop) { return stop.plan.after_write.has_value(); });
+}
+
+bool Process::note_file_change(std::uint64_t write) {
+  bool stops = false;
+  for (Entry& stop : stops_)
+    if (stop.awaits_trigger && stop.plan.after_write == write) stops = stop.file_changed = true;
+  return stops;
+}
+
+void Process::retract_writes() {
+  for (ProcessDisk* disk : disks_)
+    for (RecordPtr& event : disk->retract_step()) retracted_events_.push_back(std::move(event));
+}
+
 void Process::finish_step(Time begun, Time done, Outbox& effects) {
+  for (ProcessDisk* disk : disks_) disk->keep_step();
   if (!has_triggers_) return;
+  for (Entry& stop : stops_)
+    if (std::exchange(stop.file_changed, false)) trigger(stop, done, true);
   std::optional<std::size_t> cut;
   for (std::size_t i = 0; i < effects.effects().size(); i++) {
     const Effect& effect = effects.effects()[i];
@@ -257,6 +281,12 @@ void Process::finish_step(Time begun, Time done, Outbox& effects) {
 
 void Process::abandon_step(Time begun, Time now, Outbox& effects) {
   cut_off(effects, 0);
+  const std::set<RecordPtr> retracted(retracted_events_.begin(), retracted_events_.end());
+  retracted_events_.clear();
+  Outbox kept;
+  for (const Effect& effect : effects.effects())
+    if (!retracted.contains(std::get<Emit>(effect).event)) kept.put(effect);
+  effects = std::move(kept);
   finish_step(begun, now, effects);
 }
 

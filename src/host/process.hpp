@@ -29,6 +29,10 @@ class ProcessDisk {
  public:
   /// The process has been killed, or the power has failed.
   virtual void interrupt(const StopPlan& stop, Outbox& out) = 0;
+  /// The writes so far belong to steps that have ended.
+  virtual void keep_step() = 0;
+  /// Undoes the writes since then, and returns the events that are lost with them.
+  virtual std::vector<RecordPtr> retract_step() = 0;
 
  protected:
   ProcessDisk() = default;
@@ -77,12 +81,20 @@ class Process {
   /// Shows the triggers the effects of a step that ends at `done`. Removes those that a crash before a message cuts
   /// off. Afterwards an alarm may be due at `done`.
   void finish_step(Time begun, Time done, Outbox& effects);
-  /// Removes all effects of a step but its events, which describe state that a restart may keep.
+  /// Undoes the writes of the step in progress, if there is one, because the memory that goes with them is lost.
+  void retract_writes();
+  /// Removes all effects of a step but its events, which describe state that a restart may keep. The events of
+  /// retracted writes are removed too.
   void abandon_step(Time begun, Time now, Outbox& effects);
+  /// The step in progress has made this change to the agent's own files. Returns true if that triggers a stop, which
+  /// begins when the step ends.
+  bool note_file_change(std::uint64_t write);
 
   // The state.
 
   State state() const;
+  /// Whether a stop has `after_write`.
+  bool counts_writes() const;
   bool has_pause() const { return paused_until_.has_value(); }
   /// Requires has_pause().
   Time paused_until() const { return *paused_until_; }
@@ -115,6 +127,7 @@ class Process {
     bool has_begun = false;
     bool holds = false;          ///< it has begun, and its gate has let it apply
     bool begins_unseen = false;  ///< its beginning is part of a step or of the start, so it has no timer event
+    bool file_changed = false;   ///< the step in progress has made the change of its `after_write`
     std::uint64_t messages_met = 0;
 
     Time due() const { return has_begun ? period.until : period.from; }
@@ -129,6 +142,7 @@ class Process {
   void restart_if_free(Outbox& out);
   /// Returns true if the stop begins before this effect.
   static bool watch(Entry& stop, const Effect& effect, Time begun, Time done);
+  static void trigger(Entry& stop, Time from, bool is_unseen);
   void cut_off(Outbox& effects, std::size_t first);
   bool is_killed() const;
   void update();
@@ -160,7 +174,8 @@ class Process {
   };
   std::optional<Crash> crash_;
   bool streams_closed_ = false;
-  std::vector<Send> unsent_;  ///< by the last step
+  std::vector<Send> unsent_;                 ///< by the last step
+  std::vector<RecordPtr> retracted_events_;  ///< of the step in progress
 };
 
 /// The plan whose protocols show their streams to the process.

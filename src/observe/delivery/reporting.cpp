@@ -11,6 +11,8 @@ const bool registered = add_phrases({
     {"buffer_level", "holds {level} messages in {buffer}"},
     {"dead_lettered", "dead-letters a {message} for {@to}: {reason}"},
     {"gap_skipped", "skips messages {first} to {last} of {@from}: {reason}"},
+    {"handler_returned", "finishes a handler that has waited"},
+    {"handler_started", "waits in its handler of a message from {@from}"},
     {"message_accepted", "has its message {number} to {@to} on disk"},
     {"message_at_risk", "takes message {message.number} of {@message.author}, which a restart can now lose"},
     {"message_received", "delivers message {message.number} of {@message.author}"},

@@ -4,10 +4,12 @@
 #include <cstdint>
 #include <map>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "core/fault_events.hpp"
 #include "observe/delivery/message_work.hpp"
+#include "words/delivery/handler_events.hpp"
 #include "words/delivery/policies.hpp"
 #include "words/delivery/policy_events.hpp"
 
@@ -18,7 +20,9 @@ class RestartLosses {
   /// Borrows the work.
   RestartLosses(const RunFacts& facts, const MessageWork& work) : work_(&work) {
     for (const Group& group : facts.roster.whole().groups()) {
-      durable_.insert(durable_.end(), group.agents.count, DeliveryPolicy::of(facts.estimate, group).durable);
+      const DeliveryPolicy policy = DeliveryPolicy::of(facts.estimate, group);
+      durable_.insert(durable_.end(), group.agents.count, policy.durable);
+      records_first_.insert(records_first_.end(), group.agents.count, policy.record == RecordAt::before_step);
       applies_ = applies_ || (group.agents.count > 0 && durable_.back());
     }
   }
@@ -43,6 +47,10 @@ class RestartLosses {
       forget({event.agent, settled->life, settled->number}, settled->to);
     } else if (fault_effect(event) == FaultEffect::restarted_from_disk) {
       interrupted_[event.agent].merge(at_risk_[event.agent]);
+      for (const auto& [handler, message] : std::exchange(handled_[event.agent], {}))
+        interrupted_[event.agent].insert(message);
+    } else if (records_first_[index(event.agent)]) {
+      observe_handler(record, event.agent);
     }
   }
 
@@ -74,6 +82,13 @@ class RestartLosses {
     interrupted_[receiver].erase(message);
   }
 
+  /// A message that was recorded before its step is at risk until its handler returns.
+  void observe_handler(const Record& record, AgentId receiver) {
+    if (const auto* started = record.as<HandlerStarted>(); started && started->delivery)
+      handled_[receiver].emplace(started->handler, started->delivery->as<MessageReceived>()->message);
+    if (const auto* returned = record.as<HandlerReturned>()) handled_[receiver].erase(returned->handler);
+  }
+
   bool is_repeated_after_restart(const Event& event) const {
     const std::optional<MessageWork::Copy>& copy = work_->before();
     if (!durable_[index(event.agent)] || !copy || !copy->received) return false;
@@ -84,10 +99,13 @@ class RestartLosses {
   }
 
   const MessageWork* work_;
-  std::vector<bool> durable_;  ///< by agent
+  std::vector<bool> durable_;        ///< by agent
+  std::vector<bool> records_first_;  ///< likewise
   bool applies_ = false;
   std::map<AgentId, std::set<MessageName>> at_risk_;      ///< in the present process of each receiver
   std::map<AgentId, std::set<MessageName>> interrupted_;  ///< at risk in an earlier one
+  /// By receiver and number: the messages of the handlers that wait.
+  std::map<AgentId, std::map<std::uint64_t, MessageName>> handled_;
   std::uint64_t accepted_ = 0;
   std::uint64_t repeated_ = 0;
 };

@@ -144,7 +144,7 @@ class DurableDeliveryTest(DeliveryTest):
                     each["handling"] = "1ms"
                 pause = {"behaviour": "pause", "agents": group, "from": "11ms", "until": "30ms"}
                 result = self.simulate(scenario, faults=[stop(group, at, behaviour), pause])["outcome"]["delivery"]
-                accepted = 1 if (at, behaviour) == ("1500us", "power_failure") else 2
+                accepted = 1 if at == "1500us" else 2
                 self.assertEqual((accepted, accepted, 0),
                                  (result["durable"]["accepted"], result["delivered"], result["duplicates"]), (at, behaviour))
 

@@ -1,8 +1,11 @@
 #include "protocols/delivery/reliable/journal.hpp"
 
+#include <algorithm>
 #include <limits>
+#include <set>
 
 #include "core/assert.hpp"
+#include "words/delivery/handler_events.hpp"
 #include "words/delivery/messages.hpp"
 #include "words/delivery/policy_events.hpp"
 
@@ -12,6 +15,31 @@ namespace {
 /// The log is compacted when it has this many records more than a snapshot has messages and sets. So it is bounded by
 /// the backlog, and each record pays a constant share of the snapshots.
 constexpr std::size_t kSpareRecords = 64;
+
+bool is_of_handler(const Effect& effect) {
+  return emitted_as<HandlerStarted>(effect) || emitted_as<HandlerReturned>(effect);
+}
+
+/// Removes the events of the handlers that start and return within the step, and gives the others their delivery.
+std::vector<Effect> with_waiting_handlers(std::span<const Effect> effects) {
+  std::set<std::uint64_t> returning;
+  for (const Effect& effect : effects)
+    if (const auto* returned = emitted_as<HandlerReturned>(effect)) returning.insert(returned->handler);
+  std::vector<Effect> kept;
+  RecordPtr delivery;
+  for (const Effect& effect : effects) {
+    if (emitted_as<MessageReceived>(effect)) delivery = std::get<Emit>(effect).event;
+    const auto* returned = emitted_as<HandlerReturned>(effect);
+    if (const auto* started = emitted_as<HandlerStarted>(effect)) {
+      HandlerStarted named = *started;
+      named.delivery = std::exchange(delivery, nullptr);
+      if (returning.erase(named.handler) == 0) kept.emplace_back(Emit{share(std::move(named))});
+    } else if (!returned || returning.contains(returned->handler)) {
+      kept.push_back(effect);
+    }
+  }
+  return kept;
+}
 
 }  // namespace
 
@@ -40,6 +68,20 @@ void DeliveryJournal::apply(const DeliveryTransaction& transaction) {
   for (const StoredCopy& copy : transaction.settled) outbox_.erase({copy.peer, copy.sequence});
   for (const StoredCopy& copy : transaction.held) inbox_.insert_or_assign({copy.peer, copy.sequence}, copy);
   for (const StoredCopy& copy : transaction.released) inbox_.erase({copy.peer, copy.sequence});
+  for (const RecordPtr& stored : transaction.events) apply_event(stored);
+}
+
+void DeliveryJournal::apply_event(const RecordPtr& stored) {
+  const Record& event = *stored->as<StoredEvent>()->event;
+  if (const auto* started = event.as<HandlerStarted>()) handlers_.emplace(started->handler, stored);
+  if (const auto* returned = event.as<HandlerReturned>()) handlers_.erase(returned->handler);
+}
+
+std::vector<RecordPtr> DeliveryJournal::unfinished_handlers() const {
+  std::vector<RecordPtr> all;
+  all.reserve(handlers_.size());
+  for (const auto& [number, stored] : handlers_) all.push_back(stored->as<StoredEvent>()->event);
+  return all;
 }
 
 void DeliveryJournal::apply(const StoredRange& range) {
@@ -68,7 +110,13 @@ std::vector<StoredRange> DeliveryJournal::ranges() const {
 /// True for an event that states something which a power failure before the sync would undo.
 bool DeliveryJournal::is_transactional(const Effect& effect) const {
   if (emitted_as<MessageReceived>(effect)) return policy_.record == RecordAt::with_step;
+  if (is_of_handler(effect)) return policy_.record != RecordAt::before_step;
   return emitted_as<MessageAccepted>(effect) || emitted_as<MessageSettled>(effect) || emitted_as<DeadLettered>(effect);
+}
+
+/// A message that was recorded before its step is lost unless that step ends.
+bool DeliveryJournal::needs_finished_step(const Effect& effect) const {
+  return policy_.record == RecordAt::before_step && (emitted_as<MessageReceived>(effect) || is_of_handler(effect));
 }
 
 /// An envelope is sent only after its message is durable. But its floor tells the receiver that earlier messages were
@@ -80,8 +128,11 @@ bool DeliveryJournal::may_overtake_sync(const Record& message) const {
 }
 
 void DeliveryJournal::commit(const View& view, const Outbox& step, WorkKey key, Outbox& out) {
+  std::span<const Effect> effects = step.effects();
+  std::vector<Effect> filtered;
+  if (std::ranges::any_of(effects, is_of_handler)) effects = filtered = with_waiting_handlers(effects);
   bool gives_up = false;
-  for (const Effect& effect : step.effects()) {
+  for (const Effect& effect : effects) {
     if (!is_transactional(effect)) continue;
     StoredEvent stored;
     stored.event = std::get<Emit>(effect).event;
@@ -94,10 +145,12 @@ void DeliveryJournal::commit(const View& view, const Outbox& step, WorkKey key, 
   Disk disk(view, out);
   write(disk, key, gives_up);
   out.spend(step.spent());
-  for (const Effect& effect : step.effects()) {
+  for (const Effect& effect : effects) {
     const auto* send = std::get_if<Send>(&effect);
     if (send && may_overtake_sync(*send->body))
       disk.send_unheld(send->to, send->body);
+    else if (needs_finished_step(effect))
+      disk.emit_with_writes(std::get<Emit>(effect).event);
     else if (!is_transactional(effect))
       out.put(effect);
   }
@@ -124,12 +177,15 @@ void DeliveryJournal::write(Disk& disk, WorkKey key, bool gives_up) {
 }
 
 void DeliveryJournal::compact_if_long(Disk& disk) {
-  if (disk.records() <= outbox_.size() + inbox_.size() + sets_.size() + unsynced_.size() + kSpareRecords) return;
+  const std::size_t entries = outbox_.size() + inbox_.size() + sets_.size() + handlers_.size() + unsynced_.size();
+  if (disk.records() <= entries + kSpareRecords) return;
   DeliveryTransaction snapshot;
   snapshot.epoch = epoch_;
   snapshot.ranges = ranges();
   for (const auto& [place, copy] : outbox_) snapshot.accepted.push_back(copy);
   for (const auto& [place, copy] : inbox_) snapshot.held.push_back(copy);
+  for (const auto& [number, stored] : handlers_)
+    if (stored->as<StoredEvent>()->traced) snapshot.events.push_back(stored);  // the others follow
   for (const Unsynced& waiting : unsynced_)
     snapshot.events.insert(snapshot.events.end(), waiting.events.begin(), waiting.events.end());
   disk.compact({share(std::move(snapshot))});

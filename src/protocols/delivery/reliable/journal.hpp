@@ -92,6 +92,8 @@ class DeliveryJournal {
   const StoredCopies& outbox() const { return outbox_; }
   const StoredCopies& inbox() const { return inbox_; }
   std::vector<StoredRange> ranges() const;
+  /// The HandlerStarted of each handler that has not returned, oldest first.
+  std::vector<RecordPtr> unfinished_handlers() const;
 
   /// The transaction of the current step, and what waits for it.
   DeliveryTransaction& changes() { return changes_; }
@@ -116,7 +118,9 @@ class DeliveryJournal {
 
   void apply(const DeliveryTransaction& transaction);
   void apply(const StoredRange& range);
+  void apply_event(const RecordPtr& stored);
   bool is_transactional(const Effect& effect) const;
+  bool needs_finished_step(const Effect& effect) const;
   bool may_overtake_sync(const Record& message) const;
   void write(Disk& disk, WorkKey key, bool gives_up);
   void compact_if_long(Disk& disk);
@@ -126,6 +130,7 @@ class DeliveryJournal {
   StoredCopies outbox_;
   StoredCopies inbox_;
   std::map<std::tuple<StoredSet, AgentId, std::uint32_t>, Numbers> sets_;  ///< by kind, peer and lane
+  std::map<std::uint64_t, RecordPtr> handlers_;  ///< by number: the StoredEvent of each that has not returned
   DeliveryTransaction changes_;
   Continuation after_sync_;
   std::vector<RecordPtr> recovered_events_;  ///< that the trace does not show yet

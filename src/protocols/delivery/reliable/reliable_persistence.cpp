@@ -14,6 +14,7 @@
 #include "protocols/delivery/reliable/dead_letters.hpp"
 #include "protocols/delivery/reliable/journal.hpp"
 #include "protocols/delivery/reliable/reliable_layer.hpp"
+#include "words/delivery/handler_events.hpp"
 #include "words/delivery/policy_events.hpp"
 
 namespace conclave {
@@ -138,6 +139,11 @@ void ReliableLayer::recover(const View& view, std::span<const RecordPtr> records
     greet_order(view, out);
   }
   forward(view, Start{}, out);
+  for (const RecordPtr& started : journal_->unfinished_handlers()) {
+    const RecordPtr& delivery = started->as<HandlerStarted>()->delivery;
+    if (delivery && policy.record == RecordAt::after_step) out.put(Emit{delivery});
+    forward(view, Message{view.self, started}, out);
+  }
   for (const auto& [place, copy] : journal_->inbox()) hand_over(view, place, copy.body, out);
   // The ordering layer may have lost declarations that it had not sent yet, so it declares all gaps again.
   for (const StoredRange& range : ranges)
