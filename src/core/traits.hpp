@@ -116,6 +116,7 @@ enum class BenignFault : std::uint8_t {
   isolation,  ///< drops messages as a partition does
   storage,    ///< delays the syncs of its disk
   clock,      ///< changes its clocks by the options `rate` and `by`
+  segments,   ///< divides what it writes to streams, as any network may
 };
 
 /// Of a behaviour or a link rule.

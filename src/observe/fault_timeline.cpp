@@ -68,7 +68,7 @@ void FaultTimeline::note_impairment(const Event& event) {
   if (!latest || !noticed_.emplace(event.agent, *latest).second) return;
   const BenignFault kind = benign_fault(behaviour);
   if (kind != BenignFault::undeclared && kind != BenignFault::pause && kind != BenignFault::restart &&
-      kind != BenignFault::stop)
+      kind != BenignFault::stop && kind != BenignFault::segments)
     impairments_[event.agent].push_back({kind, planned[*latest].window, event.time});
 }
 

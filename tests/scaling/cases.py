@@ -148,7 +148,7 @@ add_behaviours("consensus", "consensus/tendermint", "replica", {"silent_views": 
 add_behaviours("any", "consensus/pbft", "replica", {
     "corrupt_bytes": {}, "crash_recover": {"at": "300ms", "until": "600ms", "state": "lost"},
     "churn": {"up": "300ms", "down": "100ms", "until": "900ms"},
-    "delay": {"by": "20ms", "spread": "20ms"}, "silent": {}, "slow": {"by": "200us"},
+    "delay": {"by": "20ms", "spread": "20ms"}, "silent": {}, "slow": {"by": "200us"}, "small_segments": {},
     "equivocate": {}, "forge_signature": {}, "omit": {"sends": "30%", "receives": "30%"}, "replay": {"probability": "30%"},
     "second_self": {"misses": [{"agents": ["replica[2]"]}], "tells": [{"agents": ["replica[3]"]}]},
     "isolate": {"from": "300ms", "until": "600ms"},

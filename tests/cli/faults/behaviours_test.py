@@ -41,8 +41,8 @@ NO_OCCASION = {
     ("late_votes", "bracha"): NO_VIEWS,
     ("silent_views", "bracha"): NO_VIEWS,
 }
-# It betrays what other protocols have agreed on: scenarios/pipeline.
-ELSEWHERE = {"renege"}
+# The first betrays what other protocols have agreed on (scenarios/pipeline), and the second needs the streams of Python.
+ELSEWHERE = {"renege", "small_segments"}
 # These need a protocol that stores its state, which Bracha's broadcast does not.
 OF_DISKS = {"disk_slow", "disk_stall", "power_failure", "process_kill"}
 
