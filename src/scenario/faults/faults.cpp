@@ -185,7 +185,7 @@ bool may_overlap(const BehaviourCatalog::Chosen& behaviour) {
   const BenignFault kind = benign_fault(behaviour.name);
   const Value* after = behaviour.options.find("after");
   return kind == BenignFault::clock || kind == BenignFault::isolation || controls_disk(behaviour) ||
-         (kind != BenignFault::undeclared && after && after->is_map());
+         kind == BenignFault::segments || (kind != BenignFault::undeclared && after && after->is_map());
 }
 
 /// A behaviour sees a broadcast as one message, so it cannot count the messages of a link.
@@ -277,7 +277,7 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
 bool stays_honest(const BehaviourCatalog::Chosen& behaviour, AgentId id, const Scenario& scenario) {
   const Group& group = scenario.roster.group_of(id);
   const BenignFault kind = benign_fault(behaviour.name);
-  if (kind == BenignFault::clock || kind == BenignFault::isolation) return true;
+  if (kind == BenignFault::clock || kind == BenignFault::isolation || kind == BenignFault::segments) return true;
   const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
   const bool has_disk = std::ranges::any_of(
       scenario.groups, [&](const GroupSection& each) { return each.name == group.name && each.disk; });
