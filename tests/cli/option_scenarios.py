@@ -541,6 +541,8 @@ NOT_SHOWN = {
     "hierarchy_member.speed": "every member declares its own speed, which a note says",
     "reorganisations.calm": "it needs two voluntary reorganisations, which only large groups make",
     "job_owner.job_model": "it names a class in Python",
+    **{f"small_segments.{option}": "it needs streams, so python_write_stops_test.py shows it"
+       for option in ("from", "until", "bytes")},
     "job_owner.job.types.name": "`creates` refers to it, so it cannot change alone",
     "raft.f": "it is only checked against `count`, and bounds a search, which a note says",
     "wrong_answer.wraps": "it is for a layer that calls models, and no built-in layer does",
