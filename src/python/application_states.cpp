@@ -31,16 +31,28 @@ bool has_declared_applications_outcome = false;
 
 enum class ProcessState : std::uint8_t { exited, running, failed, down };
 constexpr std::array kProcessStateNames{"exited", "running", "failed", "down"};
+constexpr std::string_view kExitedOrListening = "exited_or_listening";
 
 /// The latest process of an agent, at the end of the run.
 struct FinalProcess {
   AgentId agent = kNobody;
   ProcessState state = ProcessState::running;
-  std::string expected;  ///< the name of a state; empty without a declaration
+  std::string expected;  ///< the name of a state, or kExitedOrListening; empty without a declaration
   bool listens = false;
   std::string stack;
 
   const char* state_name() const { return kProcessStateNames.at(static_cast<std::size_t>(state)); }
+  bool is_as_expected() const {
+    if (expected != kExitedOrListening) return expected == state_name();
+    return state == ProcessState::exited || (state == ProcessState::running && listens);
+  }
+  /// Continues the sentence about an unexpected state.
+  std::string explanation() const {
+    if (state != ProcessState::running) return {};
+    if (expected != kExitedOrListening) return "; it waits " + stack;
+    return fmt::format(
+        "; it listens on no port and waits {}; `expected_final_state: running` allows a worker that never ends", stack);
+  }
 };
 
 /// In the order of the agents. Requires that the run has ended.
@@ -80,7 +92,7 @@ class ApplicationStateCheck final : public Checker {
     const std::size_t judged = processes.size();
     if (judged == 0)
       return {.detail = "no agent with an `expected_final_state` is up at the end", .judged = 0, .cases = cases};
-    cases.held = std::erase_if(processes, [](const FinalProcess& each) { return each.expected == each.state_name(); });
+    cases.held = std::erase_if(processes, [](const FinalProcess& each) { return each.is_as_expected(); });
     cases.violated = processes.size();
     if (processes.empty())
       return {.detail = counted(judged, "application") + " ended as declared", .judged = judged, .cases = cases};
@@ -88,15 +100,14 @@ class ApplicationStateCheck final : public Checker {
     const std::string found = first.state == ProcessState::running
                                   ? fmt::format("is still running at {}", rounded(end.at - kStartOfRun))
                                   : fmt::format("has {}", first.state_name());
-    return {
-        .holds = false,
-        .detail = fmt::format("{} {}, but its `expected_final_state` is `{}`{}", facts_.roster.name(first.agent), found,
-                              first.expected, first.state == ProcessState::running ? "; it waits " + first.stack : ""),
-        .judged = judged,
-        .subject = {.agents = {first.agent}},
-        .kind = "unexpected_state",
-        .values = {{"count", processes.size()}, {"state", std::string_view(first.state_name())}},
-        .cases = cases};
+    return {.holds = false,
+            .detail = fmt::format("{} {}, but its `expected_final_state` is `{}`{}", facts_.roster.name(first.agent),
+                                  found, first.expected, first.explanation()),
+            .judged = judged,
+            .subject = {.agents = {first.agent}},
+            .kind = "unexpected_state",
+            .values = {{"count", processes.size()}, {"state", std::string_view(first.state_name())}},
+            .cases = cases};
   }
 
  private:

@@ -8,9 +8,12 @@
 #include "python/families/model_calls.hpp"
 #include "python/instance.hpp"
 #include "python/loop/event_loop.hpp"
+#include "python/native.hpp"
 #include "python/native_effects.hpp"
 #include "python/progress_guard.hpp"
 #include "python/step_scope.hpp"
+#include "words/delivery/handler_events.hpp"
+#include "words/delivery/policies.hpp"
 
 namespace conclave::python {
 
@@ -19,7 +22,8 @@ namespace {
 class HostedProtocol final : public Protocol, public HostSockets {
  public:
   HostedProtocol(ConfigurationPtr configuration, const Deployment& deployment)
-      : instance_(std::move(configuration), deployment.self, deployment.group.agents) {
+      : instance_(std::move(configuration), deployment.self, deployment.group.agents),
+        is_durable_(DeliveryPolicy::of(deployment.estimate, deployment.group).durable) {
     if (const auto& options = instance_.configuration().options.models)
       model_calls_ = std::make_unique<ModelCalls>(*options, deployment);
     if (const auto& options = instance_.configuration().options.client)
@@ -130,6 +134,25 @@ class HostedProtocol final : public Protocol, public HostSockets {
     instance_.reset();
   }
 
+  /// Tells the durable layer when the handler starts and returns. Returns false for a message that it does not store.
+  bool handle_durably(const Object& self, const Message& message, Context& context) {
+    const auto* repeated = message.from == context.self ? message.body->as<HandlerStarted>() : nullptr;
+    if (message.from == context.self && !repeated) return false;
+    const auto now_ns = static_cast<std::uint64_t>(nanoseconds(true_time(*context.view)));
+    const HandlerStarted started =
+        repeated ? *repeated
+                 : HandlerStarted{
+                       .handler = std::max(now_ns, last_handler_ + 1), .from = message.from, .body = message.body};
+    const Object& handler = instance_.entry().handler(*started.body->type);
+    if (!handler) return false;
+    last_handler_ = started.handler;
+    if (!repeated) context.out->emit(started);
+    count_input(instance_.configuration().component, started.body->type->name);
+    context.input = {to_python(started.body), started.body};
+    runtime("call_durably")(started.handler, repeated != nullptr, handler, self, started.from, context.input.object);
+    return true;
+  }
+
   /// Returns the handler's result, or null if there is no handler.
   Object dispatch(const Object& self, const Input& input, Context& context) {
     const Entry& entry = instance_.entry();
@@ -142,6 +165,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
     match(
         input,
         [&](const Message& message) {
+          if (is_durable_ && loop_ && handle_durably(self, message, context)) return;
           count_input(component, message.body->type->name);
           const Object& handler = entry.handler(*message.body->type);
           if (!handler) return;
@@ -163,6 +187,8 @@ class HostedProtocol final : public Protocol, public HostSockets {
   }
 
   Instance instance_;
+  const bool is_durable_;  ///< a layer around it is
+  std::uint64_t last_handler_ = 0;
   const bool is_application_ = instance_.configuration().component.has_flag("application");
   Object loop_object_;  ///< None if the agent has no event loop; null before the first input
   EventLoop* loop_ = nullptr;
@@ -173,7 +199,10 @@ class HostedProtocol final : public Protocol, public HostSockets {
   OpenQuestions questions_;
 };
 
-const bool registered = add_binding<ProtocolKind, HostedProtocol>();
+const bool registered =
+    add_binding<ProtocolKind, HostedProtocol>() && add_native<1>("handler_returned", [](Arguments given) {
+      current_step().out->emit(HandlerReturned{.handler = as<std::uint64_t>(given[0])});
+    });
 
 }  // namespace
 

@@ -10,6 +10,7 @@
 #include "core/overlay.hpp"
 #include "core/stake.hpp"
 #include "core/user_error.hpp"
+#include "python/clock_readings.hpp"
 #include "python/context.hpp"
 #include "python/library.hpp"
 #include "python/native.hpp"
@@ -48,9 +49,20 @@ const View* current_view() {
   return context ? context->view : nullptr;
 }
 
+/// It includes the time that a busy wait has taken in this step.
 Time read_clock(Time (*clock)(const View&)) {
   const View* view = current_view();
-  return view ? clock(*view) : current_time();
+  return view ? clock(*view) + (current_time() - view->now) : current_time();
+}
+
+Time monotonic_reading() {
+  note_clock_reading();
+  return current_time();
+}
+
+Time wall_reading() {
+  note_clock_reading();
+  return read_clock(&wall_time);
 }
 
 std::vector<RecordPtr> recovered_records() {
@@ -160,10 +172,10 @@ Object read_field(Py record, const std::string& name) {
 }
 
 const bool registered =
-    add_native<0>("now", [](Arguments) { return current_time(); }) &&
-    add_native<0>("now_ns", [](Arguments) { return nanoseconds(current_time()); }) &&
-    add_native<0>("wall", [](Arguments) { return read_clock(&wall_time); }) &&
-    add_native<0>("wall_ns", [](Arguments) { return nanoseconds(read_clock(&wall_time)); }) &&
+    add_native<0>("now", [](Arguments) { return monotonic_reading(); }) &&
+    add_native<0>("now_ns", [](Arguments) { return nanoseconds(monotonic_reading()); }) &&
+    add_native<0>("wall", [](Arguments) { return wall_reading(); }) &&
+    add_native<0>("wall_ns", [](Arguments) { return nanoseconds(wall_reading()); }) &&
     add_native<0>("true_ns", [](Arguments) { return nanoseconds(read_clock(&true_time)); }) &&
     add_native<0>("recovered", [](Arguments) { return recovered_records(); }) &&
     add_native<1>("neighbours", [](Arguments given) { return neighbours_of(existing_agent(given[0])); }) &&

@@ -11,6 +11,7 @@
 
 #include "core/disk_events.hpp"
 #include "core/fault_events.hpp"
+#include "core/file_changes.hpp"
 #include "core/units.hpp"
 #include "report/phrases.hpp"
 #include "trace/line_fields.hpp"
@@ -40,6 +41,21 @@ struct Occurrences {
   std::set<std::string> messages{};
   std::uint64_t longest_delay_ns = 0;
 };
+
+/// Says between which two changes of its files an agent has crashed. Empty unless its last event was such a change.
+std::string place_of_crash(const CausalTrace& trace, std::size_t crash) {
+  std::string before;
+  for (std::size_t i = crash; i-- > 0 && trace.rows()[i].time_ns == trace.rows()[crash].time_ns;) {
+    const CausalTraceRow& row = trace.rows()[i];
+    if (row.agent != trace.rows()[crash].agent) continue;
+    if (row.kind != EventKind::emitted) break;
+    const auto field = [&](std::string_view key) { return LineFields::find_text(trace.text(row), key); };
+    const std::string change = fmt::format("{} ({} {})", field("line"), field("operation"), field("file"));
+    if (trace.subject(row) == FileChanged::kName) return fmt::format(" after {}{}", change, before);
+    if (trace.subject(row) == FileChangePrevented::kName) before = " and before " + change;
+  }
+  return {};
+}
 
 std::optional<AnomalyKind> anomaly_of(const CausalTrace& trace, const CausalTraceRow& row) {
   const std::string& subject = trace.subject(row);
@@ -93,7 +109,9 @@ ExplanationStep step_of(const CausalTrace& trace, const AnomalyKind& kind, const
           kind.message.empty() || kind.message.ends_with("_envelope") || kind.message == "node_message"
               ? ""
               : " (" + spoken(kind.message) + ")";
-      return {row, fmt::format("{}: {}{}{}", who, shown_fault(kind.what), about, times), kind.behaviour};
+      const bool is_one_crash = found.count == 1 && effect_of(kind.what) == FaultEffect::crashed;
+      const std::string place = is_one_crash ? place_of_crash(trace, row) : "";
+      return {row, fmt::format("{}: {}{}{}{}", who, shown_fault(kind.what), place, about, times), kind.behaviour};
     }
     case Anomaly::host_off: return {row, fmt::format("{}: host down", who), "host off"};
     case Anomaly::timed_out: return {row, fmt::format("{} timed out: {}{}", who, kind.what, times), {}};

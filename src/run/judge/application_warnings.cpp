@@ -1,8 +1,12 @@
 #include "run/judge/application_warnings.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "core/assert.hpp"
+#include "core/fault_traits.hpp"
+#include "host/stop.hpp"
 #include "observe/fault_timeline.hpp"
 #include "run/results/report.hpp"
 #include "scenario/python/python_checks.hpp"
@@ -42,6 +46,7 @@ bool fault_explains_error(const Advisory& note, const FaultTimeline& faults, con
     if (acts(Time(outage.at), Time(outage.until.value_or(scenario.stop_at)))) return true;
   const auto& names = value_of_note<std::vector<std::string>>(note, "agents");
   for (const BehaviourFault& fault : scenario.faults) {
+    if (benign_fault(fault.behaviour.name) == BenignFault::segments) continue;
     for (const AgentId id : fault.agents) {
       if (!names.empty() && std::ranges::count(names, scenario.roster.name(id)) == 0) continue;
       if (acts(fault.behaviour.window.from, fault.behaviour.window.until)) return true;
@@ -50,6 +55,32 @@ bool fault_explains_error(const Advisory& note, const FaultTimeline& faults, con
     }
   }
   return false;
+}
+
+bool has_lost_power(AgentId id, const FaultTimeline& faults, const Scenario& scenario) {
+  return std::ranges::any_of(faults.downtimes(id), [&](const Downtime& downtime) {
+    const auto cuts_power = [&](const BehaviourFault& fault) {
+      return restart_state(fault.behaviour) == RestartState::disk && !only_kills(fault.behaviour.name) &&
+             fault.behaviour.window.overlaps(downtime.window) && std::ranges::count(fault.agents, id) > 0;
+    };
+    return downtime.cause == Downtime::Cause::host_off || std::ranges::any_of(scenario.faults, cuts_power);
+  });
+}
+
+void note_unsynced_files(const FaultTimeline& faults, Report& report) {
+  for (const Group& group : report.scenario.roster.groups()) {
+    if (!traits_of(ProtocolKind::kName, group.protocol).own_files) continue;
+    for (const AgentId id : group.agents) {
+      if (!has_lost_power(id, faults, report.scenario)) continue;
+      report.notes.push_back({"unsynced_files_kept",
+                              fmt::format("the power of {} has failed, but its files kept every write: the loss of "
+                                          "unsynced writes is not simulated for applications, so this run cannot find "
+                                          "a missing fsync",
+                                          report.scenario.roster.name(id)),
+                              {{"group", group.name}}});
+      break;
+    }
+  }
 }
 
 }  // namespace
@@ -65,6 +96,7 @@ void promote_application_notes(const FaultTimeline& faults, Report& report) {
     if (is_warning(note))
       report.warnings.push_back(note.kind == kLoggedConnectionError ? Advisory("logged_exception", note.text) : note);
   std::erase_if(report.notes, is_warning);
+  note_unsynced_files(faults, report);
 }
 
 }  // namespace conclave

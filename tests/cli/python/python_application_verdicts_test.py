@@ -72,6 +72,12 @@ class FinalStates(VerdictTest):
             self.judge(CHECK_FAILED)
             self.assertRegex(self.failures["application_states"], text)
 
+    def test_only_a_server_may_still_run_if_it_must_exit_or_listen(self):
+        state = "expected_final_state: exited_or_listening"
+        self.scenario(group("a", "ends.py", state), group("b", "serves.py", state), group("c", "waits.py", state))
+        self.judge(CHECK_FAILED)
+        self.assertRegex(self.failures["application_states"], r"^c\[0\] is still running.*waits.py:3.*: running` allows")
+
     def test_an_unfinished_client_warns_unless_something_has_worked(self):
         self.write("own.py", "import conclave\n@conclave.protocol('own')\nclass Own(conclave.Agent):\n    async def main(self): 0")
         checked = "python: [own.py]\nchecks: [main_returns: { group: b }]"

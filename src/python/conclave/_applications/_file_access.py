@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 
 from .._interpreter import _open_files
 from .._interpreter._warnings import remark
+from ._file_changes import FileChanges
 from ._mirror import Mirror, real_entry_of
 
 REPORTS_MAX = 10  # in one execution
@@ -40,6 +41,8 @@ _CHANGES = {
     "os.removexattr": [_Change(_ATTRIBUTES, follows=True)],
 }
 _WRITE = _Change("opened `{}` for writing", existing=None, follows=True)
+_OPERATIONS = {"os.remove": "remove", "os.rmdir": "remove", "os.rename": "rename", "os.truncate": "truncate", "os.mkdir": "create",
+               "os.symlink": "create", "os.link": "create"}  # the events after which a stop can fall
 _LISTINGS = ("os.listdir", "os.scandir", "os.chdir")
 EVENTS = frozenset({"open", "sqlite3.connect", "ctypes.dlopen", *_LISTINGS, *_CHANGES})
 
@@ -63,15 +66,26 @@ def is_private(path: str) -> bool:
     return path.startswith(_open_files.private_folder)
 
 
-def _holds_no_data(path: str) -> bool:
+def holds_no_data(path: str) -> bool:
     return (path.startswith(("/dev/", "/proc/")) and not path.startswith("/dev/shm/")) or "/__pycache__/" in path + os.sep
+
+
+def _can_succeed(change: _Change, path: str) -> bool:
+    return change.existing in (None, os.path.lexists(path)) and os.path.isdir(os.path.dirname(path))
+
+
+def _operation_of_open(path: str, flags: int) -> str | None:
+    if not os.path.lexists(path):
+        return "create" if flags & os.O_CREAT and os.path.isdir(os.path.dirname(path)) else None
+    empties = flags & os.O_TRUNC and not flags & os.O_EXCL and os.path.isfile(path) and os.path.getsize(path)
+    return "truncate" if empties else None
 
 
 class FileAccess:
     """That of one process."""
 
-    def __init__(self, mirror: Mirror, refuses: bool) -> None:
-        self.mirror, self._refuses = mirror, refuses
+    def __init__(self, mirror: Mirror, refuses: bool, changes: FileChanges | None) -> None:
+        self.mirror, self._refuses, self.changes = mirror, refuses, changes
 
     def audit(self, event: str, arguments: tuple[Any, ...]) -> None:
         """Takes one of EVENTS. Raises OSError."""
@@ -81,6 +95,8 @@ class FileAccess:
                          for each in _CHANGES[event]]
                 if event == "os.rename" and not is_private(paths[1]):
                     self.mirror.copy_file(paths[0])  # a stub could replace its own real file
+                if self.changes and all(map(_can_succeed, _CHANGES[event], paths)):
+                    self._count(_OPERATIONS.get(event), paths[-1])
             elif event in _LISTINGS:
                 if is_private(path := absolute(os.curdir if arguments[0] is None else arguments[0])):
                     self.mirror.fill(self.mirror.resolve(path))
@@ -97,18 +113,29 @@ class FileAccess:
             if flags & os.O_NOFOLLOW:
                 self.mirror.copy_file(resolved)
         if flags & (os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC):
-            self._prepare_change(path, _WRITE)
+            resolved = self._prepare_change(path, _WRITE)
+            if self.changes and (operation := _operation_of_open(resolved, flags)):
+                self._count(operation, resolved)
+
+    def _count(self, operation: str | None, path: str) -> None:
+        """A change of attributes has no operation. It is not counted, but a stop prevents it."""
+        if self.changes and not holds_no_data(path):
+            self.changes.prepare(operation or "change", path)
+            if operation:
+                self.changes.count(operation, path, is_done=False)
 
     def _prepare_database(self, given: object) -> None:
         name, writes = _open_files.database_file(given)
-        self._prepare_open(path := absolute(name), os.O_RDWR if writes else os.O_RDONLY)
+        self._prepare_open(path := absolute(name), os.O_RDWR | os.O_CREAT if writes else os.O_RDONLY)
+        if self.changes and path:
+            self.changes.database_files.update(self.mirror.resolve(path) + suffix for suffix in ("", *_SQLITE_SUFFIXES))
         if is_private(path) and not real_entry_of(resolved := self.mirror.resolve(path)):
             for suffix in _SQLITE_SUFFIXES:
                 self.mirror.copy_file(self.mirror.resolve(resolved + suffix))
 
     def _prepare_change(self, path: str, change: _Change) -> str:
         """Returns the resolved path."""
-        if not path or (not is_private(path) and _holds_no_data(os.path.normpath(path))):
+        if not path or (not is_private(path) and holds_no_data(os.path.normpath(path))):
             return ""
         path = self.mirror.resolve(path, change.follows)
         if is_private(path):
@@ -117,7 +144,7 @@ class FileAccess:
                 self.mirror.fill(path)
             if change.follows:
                 self.mirror.copy_file(path)
-        elif not _holds_no_data(path) and change.existing in (None, os.path.lexists(path)):
+        elif not holds_no_data(path) and change.existing in (None, os.path.lexists(path)):
             self._report(path, change.words.format(path))
         return path
 

@@ -16,10 +16,13 @@ class Lines:
 
     def __init__(self, name: str) -> None:
         self.last: collections.deque[str] = collections.deque(maxlen=LAST_LINES)
+        self.is_muted = False
         self._name, self._unfinished = name, b""
         self._is_shown = native.gives_advice() and native.is_first_process()
 
     def write(self, data: bytes) -> None:
+        if self.is_muted:
+            return
         *lines, self._unfinished = (self._unfinished + data).split(b"\n")
         for line in lines:
             self.last.append(line.decode(errors="replace"))

@@ -25,9 +25,10 @@ from .._interpreter._warnings import refused, remark
 from .._native import native
 from .._stdlib._file_times import FileTimes
 from .._stdlib._seeding import ImportScope
-from . import _dependents, _final_state, _logged_errors, _output
+from . import _dependents, _final_state, _logged_errors, _output, _write_calls
 from ._agent_folder import AgentFolder
 from ._file_access import FileAccess
+from ._file_changes import FileChanges
 from ._sources import Loader, Sources, is_known, original_module
 from ._test_runners import PYTEST_OPTIONS
 
@@ -47,7 +48,10 @@ class Process:
         self.logger_settings: dict[tuple[logging.Logger, str], Any] = {}
         self.fresh = {*fresh, *_dependents.with_dependents(sources.installed_program)}
         self._loop, self._folder, self._files, self._program = loop, folder, files, sources.installed_program
-        self._access = FileAccess(files.mirror, refuses_changes)
+        self._changes = FileChanges(loop, folder, self.lines) if native.reports_file_changes() else None
+        if self._changes:
+            _write_calls.install()
+        self._access = FileAccess(files.mirror, refuses_changes, self._changes)
         self._expected_state = expected_state
         self._state_when_killed: _final_state.FinalProcess | None = None
         self._working_folder = files.variables["PWD"]
@@ -97,6 +101,8 @@ class Process:
     def leave(self) -> None:
         global current
         current = None
+        if self._changes:
+            self._changes.end_step()
         with contextlib.suppress(FileNotFoundError):
             self._working_folder = os.getcwd()
         if len(sys.modules) != self._module_count:

@@ -151,6 +151,8 @@ class Agent(Participant):
                 raise
         if inbox.origins:
             _origins.take_message(inbox.origins.popleft())
+        if inbox.completions and (completion := inbox.completions.pop(id(inbox.messages[0]), None)):
+            completion.report()
         return inbox.messages.popleft()
 
     def reply(self, asker: int, question: object, answer: object) -> None:

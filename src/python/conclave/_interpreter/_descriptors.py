@@ -5,7 +5,8 @@ import functools
 import gc
 import importlib
 import os
-from typing import Any, Iterable, NamedTuple
+import stat
+from typing import Any, Container, Iterable, NamedTuple
 
 from .._native import native
 
@@ -130,6 +131,21 @@ class Diversion:
         remaining = _diverted(self._ended)
         for descriptor in remaining - {file.fileno() for file in files_on(remaining)}:  # those of os.open() and os.pipe()
             os.close(descriptor)
+
+
+def cut_off(agent: int, folder: str, spared: Container[str]) -> dict[int, str]:
+    """Makes an application's writable descriptors and mappings lose what is written. Returns the former file of each descriptor."""
+    own, files = descriptors_of(agent), {}
+    for descriptor in map(int, os.listdir("/proc/self/fd")):
+        target = _target(descriptor)
+        is_own = os.path.isabs(target) and (descriptor in own or target.startswith(folder + os.sep))
+        if is_own and target not in spared and os.lstat(f"/proc/self/fd/{descriptor}").st_mode & stat.S_IWUSR:
+            files[descriptor] = target
+            os.dup2(_null(), descriptor, inheritable=False)
+            if descriptor in own:
+                _opened[descriptor] = _Opened(agent, os.devnull)
+    _detach_mappings(folder)
+    return files
 
 
 def _diverted(descriptors: Iterable[int]) -> set[int]:

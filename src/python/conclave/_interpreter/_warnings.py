@@ -3,7 +3,7 @@
 import gc
 import sys
 import warnings
-from typing import Any, NamedTuple
+from typing import Any, Callable, NamedTuple
 
 from .._native import native
 
@@ -87,6 +87,18 @@ def note(kind: str, text: str) -> None:
 def remark(kind: str, text: str) -> None:
     """It becomes a note of the run, which `--strict` accepts."""
     _remarks[text] = kind
+
+
+def checkpoint() -> Callable[[], None]:
+    """Returns a function that forgets all that has been reported since this call."""
+    exceptions, noted, remarks = len(lost_exceptions), dict(_noted), dict(_remarks)
+
+    def restore() -> None:
+        del lost_exceptions[exceptions:]
+        for current, saved in ((_noted, noted), (_remarks, remarks)):
+            current.clear()
+            current.update(saved)
+    return restore
 
 
 def run_notes() -> list[list[str]]:

@@ -1,13 +1,12 @@
 """The event loop of an agent whose code may block. It runs that code on simulated threads, in the usual order."""
 
 import contextvars
-import types
 from typing import Any, Callable
 
 from .._interpreter._warnings import remark
 from .._native import PACKAGE
 from .._net._origins import begun_task, received
-from . import _threads
+from . import _completions, _threads
 from ._event_loop import AgentLoop
 
 _OWN_MODULES = f"{PACKAGE}."
@@ -26,13 +25,13 @@ class BlockingLoop(AgentLoop):
         """A plain handler has a thread to itself, so the agent takes other inputs while it waits."""
         thread = self._idle_threads.pop() if self._idle_threads else _threads.Thread(self)
         variables: dict[contextvars.ContextVar[Any], object] = {}
+        completion = _completions.take()
 
         def call() -> None:
             if sees_loop:
                 _threads.show_loop(self)
             try:
-                if isinstance(result := handler(*arguments), types.CoroutineType):
-                    self.start_handler(result)
+                _completions.finish(self, handler(*arguments), completion)
             except Exception as error:
                 self.fail(error)
             variables.update(contextvars.copy_context())
@@ -44,6 +43,8 @@ class BlockingLoop(AgentLoop):
 
     def _run_or_hold(self, handle: Any) -> None:
         """A coroutine that blocks holds up the loop, as in Python. This package stands for the kernel, and goes on."""
+        if self.is_stopped:
+            return
         callback = handle._callback
         if getattr(callback, "__self__", None) is self or str(getattr(callback, "__module__", "")).startswith(_OWN_MODULES):
             handle._run()

@@ -1,7 +1,7 @@
 """Recognises a loop that waits until the clock has passed a deadline.
 
 A real wait ends a little late, but a simulated one ends exactly at its deadline. Such a loop then repeats its call with a timeout
-of 0, for ever. Only that pattern lets time pass, so the times of all other code stay exact.
+of 0, for ever. Time passes only for that pattern and for those of _busy_waits.py, so the times of all other code stay exact.
 """
 
 import functools
@@ -17,10 +17,13 @@ _STANDARD_LIBRARY = os.path.dirname(os.__file__) + os.sep
 _EVENT_LOOP = os.path.join(_STANDARD_LIBRARY, "asyncio", "base_events.py")
 
 
+def is_standard(file: str) -> bool:
+    return file.startswith(_STANDARD_LIBRARY) and "-packages/" not in file
+
+
 @functools.cache
 def _implements_waits(file: str) -> bool:
-    is_standard = file.startswith(_STANDARD_LIBRARY) and "-packages/" not in file
-    return file.startswith(PACKAGE_FOLDER + os.sep) or (is_standard and file != _EVENT_LOOP)
+    return file.startswith(PACKAGE_FOLDER + os.sep) or (is_standard(file) and file != _EVENT_LOOP)
 
 
 def _calling_line() -> tuple[str, int] | None:

@@ -16,6 +16,7 @@ from .._interpreter._warnings import Unobserved, is_collecting, lost_exceptions,
 from .._native import native
 from .._stdlib._executors import Workers, workers_of
 from .._stdlib._http_clients import Destination
+from . import _busy_waits
 from ._futures import _Future, _Task, fail_watched, resolve
 from ._inbox import Inbox
 
@@ -39,6 +40,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     slow_callback_duration = 0.1
     may_block = is_application = False
     has_exited = False  # the application; the loop then only closes its connections
+    is_stopped = False  # the application, within a step; nothing that its code still does may have an effect
     threads_made = 0
     open_tasks: Container[int] = ()  # of a ModelAgent: the keys of those that it has begun and not ended
     _default_executor: object = None
@@ -304,6 +306,9 @@ async def sleep(delay: float, result: Any = None) -> Any:
     """Completes after `delay` seconds of simulated time. It equals asyncio's own function, but needs no handle."""
     loop = native.running_loop()
     if not isinstance(loop, AgentLoop) or not delay > 0:
+        if delay <= 0 and (waits := _busy_waits.owing()):
+            with waits.paying() as seconds:
+                return await sleep(seconds, result)
         return await asyncio.tasks.sleep(delay, result)
     number, future = loop.begin_sleep(delay)
     try:

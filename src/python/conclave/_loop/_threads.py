@@ -149,6 +149,9 @@ class Thread:
         outer, current, hidden = current, self, hide_loop()
         try:
             switch(*arguments)
+        except BaseException:
+            if outer or not self.loop.is_stopped:
+                raise
         finally:
             current = outer
             show_loop(*hidden)

@@ -7,6 +7,7 @@ answer shows to be missing. The probe queues behind the data, so a slow link cau
 import asyncio
 import collections
 import errno
+import itertools
 import os
 from typing import TYPE_CHECKING, Any, Protocol
 
@@ -108,6 +109,8 @@ class Connection:
         As on Linux, unread data or a linger time of 0 makes a reset follow the written bytes. With `may_wait`, those include the
         bytes that the window has no room for yet.
         """
+        if self._network.loop.is_stopped:
+            return
         self._closed, self._ends_with_reset = True, self._must_reset()
         self._keepalive.stop()
         self._discard_unread()
@@ -121,7 +124,7 @@ class Connection:
         return any(self._unread) or self._user.holds_unread_data() or self._options.has_zero_linger()
 
     def abort(self) -> None:
-        if not self.ended:
+        if not (self.ended or self._network.loop.is_stopped):
             self._send(StreamReset(self.stream ^ 1))
             self._end(orderly=False)
 
@@ -130,6 +133,11 @@ class Connection:
     @property
     def is_open(self) -> bool:
         return self._opening is None
+
+    def send_written(self) -> None:
+        """The process is about to stop within its step. The host already has the bytes that it has written."""
+        if self._flush_scheduled:
+            self._flush()
 
     def release(self, lost_offsets: list[int], has_held_data: bool) -> None:
         """The host closes it for a killed process, whose last step has lost the segments at these offsets.
@@ -215,7 +223,9 @@ class Connection:
             return
         while self._unsent and self._sent < self._limit:
             size = min(SEGMENT_BYTES_MAX, self._limit - self._sent)
-            self._send_segment(bytes(self._unsent[:size]))
+            data = bytes(self._unsent[:size])
+            for start, end in itertools.pairwise((0, *native.segment_cuts(self.peer, len(data)), len(data))):
+                self._send_segment(data[start:end])
             del self._unsent[:size]
         if self._ends_with_reset and not self._unsent:
             self.abort()

@@ -15,6 +15,7 @@ from .._loop import _threads
 from .._native import native
 from ._audit_listeners import listen
 from ._differences import note_difference
+from ._sqlite_commits import Commits, commits_of
 from ._sqlite_files import audit_opened_file
 from ._sqlite_locks import BUSY, pragma_in, query, would_wait
 
@@ -45,6 +46,9 @@ def _when_unlocked(connection: Any, sql: str, call: Callable[..., Any], *argumen
     if _cleanup.is_crashing():
         raise sqlite3.OperationalError("the agent has crashed")
     _check_thread(connection)
+    if (commits := connection._conclave_commits) and isinstance(sql, str):
+        is_script = call.__name__ == "executescript"
+        call, arguments = commits.execute, (connection, sql, functools.partial(call, *arguments), is_script)
     waited, timeout, pragma = 0.0, connection._conclave_pragmas.get("busy_timeout", 0) / 1000, pragma_in(sql)
     for attempt in itertools.count():
         try:
@@ -106,12 +110,22 @@ class _Rows:
             yield row
 
 
+def _committing(connection: Any, sql: str, rows: Any) -> Iterator[Any]:
+    """Outside a transaction, each row of executemany() is a commit."""
+    for row in rows:
+        connection._conclave_commits.before(connection, sql)
+        yield row
+        connection._conclave_commits.after(connection, sql)
+
+
 class _Cursor(_Base):  # type: ignore[misc]
     def execute(self, sql: str, parameters: Any = (), /) -> Any:
         audit_opened_file(self.connection, sql, parameters)
         return _when_unlocked(self.connection, sql, super().execute, sql, parameters)
 
     def executemany(self, sql: str, rows: Any, /) -> Any:
+        if self.connection._conclave_commits:
+            rows = _committing(self.connection, sql, rows)
         return _when_unlocked(self.connection, sql, super().executemany, sql, _Rows(rows))
 
     def executescript(self, script: str, /) -> Any:
@@ -129,6 +143,7 @@ class _Connection(_Base):  # type: ignore[misc]
     _conclave_pragmas: dict[str, int] = {}  # the program's values of _FIXED_PRAGMAS
     _conclave_thread: int | None = None  # the only one that may use it
     _conclave_has_functions = False  # of the program
+    _conclave_commits: Commits | None = None
 
     def cursor(self, factory: Any = sqlite3.Cursor) -> Any:
         _check_thread(self)
@@ -154,6 +169,13 @@ class _Connection(_Base):  # type: ignore[misc]
     def rollback(self) -> None:
         _check_thread(self)
         super().rollback()
+        if self._conclave_commits:
+            self._conclave_commits.is_dirty = False
+
+    def backup(self, target: Any, **options: Any) -> None:
+        copy = functools.partial(super().backup, target, **options)
+        commits = getattr(target, "_conclave_commits", None)
+        commits.replace_all(copy) if commits else copy()
 
     def close(self) -> None:
         _check_thread(self)
@@ -186,6 +208,7 @@ def _connect(database: Any, *arguments: Any, **options: Any) -> Any:
     _replace_functions(connection)
     if isinstance(connection, _Connection):
         _connections[connection] = native.running_agent()
+        connection._conclave_commits = commits_of(database)
         is_application = getattr(_threads.agent_loop(), "is_application", False)
         for name in _FIXED_PRAGMAS:
             if is_application or name != "synchronous":

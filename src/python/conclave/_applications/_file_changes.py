@@ -1,0 +1,80 @@
+"""Counts the changes that a process makes to its files, and stops it after the one that a fault selects (core/file_changes.hpp).
+
+From then on the process has no effects. Its thread still runs until it waits or attempts another change, so that the explanation
+can name the change that the stop has prevented.
+"""
+
+import os
+import sys
+import traceback
+from typing import Any, Callable
+
+from .._interpreter import _cleanup, _descriptors, _open_files, _warnings
+from .._loop import _threads
+from .._loop._deadlines import is_standard
+from .._native import PACKAGE_FOLDER, native
+from ._logged_errors import is_of_user
+from ._output import Lines
+
+
+class Stopped(SystemExit):
+    """Unwinds the thread at once, because it may hold a lock of a library that all agents share."""
+
+
+class FileChanges:
+    """Those of one process. Call prepare() before each change, and count() when nothing can keep it from happening."""
+
+    def __init__(self, loop: Any, folder: str, lines: Lines) -> None:
+        self.database_files: set[str] = set()
+        self.cut_files: dict[int, str] = {}  # by descriptor, after the stop
+        self._loop, self._folder, self._lines = loop, folder, lines
+        self._refusals = 0
+        self._forget_reports: Callable[[], None] | None = None
+
+    def prepare(self, operation: str, path: str) -> None:
+        """Raises Stopped after the stop."""
+        if not self._loop.is_stopped or not _is_in_step():
+            return
+        self._refusals += 1
+        if self._refusals == 1:
+            native.file_change_prevented(operation, _name_of(path), _source_line())
+        elif self._refusals > _threads.EXITS_MAX and _threads.can_wait():  # a retry loop catches everything
+            _threads.Wait("a write").block(None)
+        raise Stopped
+
+    def count(self, operation: str, path: str, is_done: bool = True) -> None:
+        if self._loop.is_closed() or not _is_in_step():
+            return
+        if native.file_changed(operation, _name_of(path), _source_line()):
+            self._stop(self.database_files if is_done else {path, *self.database_files})
+
+    def end_step(self) -> None:
+        if self._forget_reports:
+            self._forget_reports()
+            self._forget_reports = None
+
+    def _stop(self, spared_files: set[str]) -> None:
+        for connection in list(self._loop.network.connections.values()):
+            connection.send_written()
+        self._loop.is_stopped = self._lines.is_muted = True
+        self._loop._close()
+        self._forget_reports = _warnings.checkpoint()
+        with _open_files.copying():
+            self.cut_files = _descriptors.cut_off(self._loop.agent, self._folder, spared_files)
+
+
+def _is_in_step() -> bool:
+    """Garbage collections and the imports of shared modules do not repeat in each execution."""
+    return bool(native.in_run() and not (_cleanup.current or _warnings.is_collecting()))
+
+
+def _name_of(path: str) -> str:
+    return os.path.basename(path).encode(errors="backslashreplace").decode()
+
+
+def _source_line() -> str:
+    """The innermost one of the user, or else of an installed package, or else of the standard library."""
+    frames = [(frame, line) for frame, line in traceback.walk_stack(sys._getframe())
+              if not frame.f_code.co_filename.startswith((PACKAGE_FOLDER + os.sep, "<"))]
+    frames.sort(key=lambda each: (not is_of_user(each[0]), is_standard(each[0].f_code.co_filename)))
+    return "".join(f"{_name_of(frame.f_code.co_filename)}:{line}" for frame, line in frames[:1]) or "exit"

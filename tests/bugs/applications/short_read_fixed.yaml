@@ -1,0 +1,14 @@
+# The client reads up to the end of the line.
+edition: 2
+seed: 1
+platform: { star: { hosts: 2 } }
+agents:
+  - group: server
+    count: 1
+    stack: [python_application]
+    python_application: { run: shop_server.py, arguments: [fixed] }
+  - group: client
+    count: 1
+    stack: [python_application]
+    python_application: { run: "shop_clients:short_read", arguments: [fixed], expected_final_state: exited }
+stop_at: 30s
