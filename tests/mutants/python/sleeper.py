@@ -1,0 +1,5 @@
+"""Exits after one second."""
+
+import time
+
+time.sleep(1)
