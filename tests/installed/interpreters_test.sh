@@ -41,6 +41,8 @@ for version in "$@"; do
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_versions_test.py" Versions
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_stand_ins_test.py" Programs
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_blocking_test.py" Threads
+    "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_write_stops_test.py" -k kill -k nothing
+    "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_busy_waits_test.py"
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_debugging_test.py" -k dict
     [ "$version" = "$last" ] || exit 0
     "$CONCLAVE_PYTHON" "$project/tests/cli/python/python_gateway_test.py" Libraries.test_a_task_of_two_calls_on_one_connection

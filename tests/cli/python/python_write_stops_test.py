@@ -123,11 +123,13 @@ print(open("a").read()) if time.monotonic() else asyncio.run(main())
         for name, fault, explanation in (
                 ("two_commits", kill(4, "server"), "shop_server.py:17 (commit shop.db) and before shop_server.py:19 (commit"),
                 ("rewritten_file", kill(3, "server"), "shop_server.py:28 (truncate names.txt) and before shop_server.py:29 (write"),
-                ("short_read", {"behaviour": "small_segments", "agents": "server"}, "sent a write in several segments")):
+                ("short_read", {"behaviour": "small_segments", "agents": "server"}, "a reply is incomplete")):
             for suffix, code in (("_fixed", OK), ("", CHECK_FAILED)):
                 self.write("run.yaml", (self.folder / f"{name}{suffix}.yaml").read_text() + faults(fault))
-                done = self.expect(code, self.conclave("run", "run.yaml", "--strict"))
+                done = self.expect(code, self.conclave("run", "run.yaml", "--strict", "--trace", "--out", name + suffix))
             self.assertIn(explanation, unwrapped(done.stdout))
+        self.expect(OK, self.conclave("report", "two_commits", "-o", "why.svg"))
+        self.assertRegex((self.folder / "why.svg").read_text(), "(?s)shop_server.py:17.*shop_server.py:19")
 
 
 if __name__ == "__main__":

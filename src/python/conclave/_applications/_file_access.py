@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 
 from .._interpreter import _open_files
 from .._interpreter._warnings import remark
+from .._stdlib._file_times import is_stamping
 from ._file_changes import FileChanges
 from ._mirror import Mirror, real_entry_of
 
@@ -119,7 +120,7 @@ class FileAccess:
 
     def _count(self, operation: str | None, path: str) -> None:
         """A change of attributes has no operation. It is not counted, but a stop prevents it."""
-        if self.changes and not holds_no_data(path):
+        if self.changes and not (holds_no_data(path) or is_stamping()):
             self.changes.prepare(operation or "change", path)
             if operation:
                 self.changes.count(operation, path, is_done=False)

@@ -7,7 +7,7 @@ can name the change that the stop has prevented.
 import os
 import sys
 import traceback
-from typing import Any, Callable
+from typing import Any, Callable, NamedTuple
 
 from .._interpreter import _cleanup, _descriptors, _open_files, _warnings
 from .._loop import _threads
@@ -21,6 +21,12 @@ class Stopped(SystemExit):
     """Unwinds the thread at once, because it may hold a lock of a library that all agents share."""
 
 
+class _Change(NamedTuple):
+    operation: str
+    file: str
+    line: str
+
+
 class FileChanges:
     """Those of one process. Call prepare() before each change, and count() when nothing can keep it from happening."""
 
@@ -28,7 +34,9 @@ class FileChanges:
         self.database_files: set[str] = set()
         self.cut_files: dict[int, str] = {}  # by descriptor, after the stop
         self._loop, self._folder, self._lines = loop, folder, lines
+        self._name: str = native.name(loop.agent)
         self._refusals = 0
+        self._around_stop: list[_Change] = []  # the last change, and the one that was prevented
         self._forget_reports: Callable[[], None] | None = None
 
     def prepare(self, operation: str, path: str) -> None:
@@ -37,7 +45,8 @@ class FileChanges:
             return
         self._refusals += 1
         if self._refusals == 1:
-            native.file_change_prevented(operation, _name_of(path), _source_line())
+            self._around_stop.append(_describe(operation, path))
+            native.file_change_prevented(*self._around_stop[-1])
         elif self._refusals > _threads.EXITS_MAX and _threads.can_wait():  # a retry loop catches everything
             _threads.Wait("a write").block(None)
         raise Stopped
@@ -45,13 +54,19 @@ class FileChanges:
     def count(self, operation: str, path: str, is_done: bool = True) -> None:
         if self._loop.is_closed() or not _is_in_step():
             return
-        if native.file_changed(operation, _name_of(path), _source_line()):
+        change = _describe(operation, path)
+        if native.file_changed(*change):
+            self._around_stop.append(change)
             self._stop(self.database_files if is_done else {path, *self.database_files})
 
     def end_step(self) -> None:
-        if self._forget_reports:
-            self._forget_reports()
-            self._forget_reports = None
+        if not self._forget_reports:
+            return
+        self._forget_reports()
+        self._forget_reports = None
+        if native.gives_advice() and native.is_first_process():  # a search stops at every change
+            places = " and before ".join(f"{each.line} ({each.operation} {each.file})" for each in self._around_stop)
+            _warnings.remark("stopped_after_write", f"{self._name} was stopped after {places}")
 
     def _stop(self, spared_files: set[str]) -> None:
         for connection in list(self._loop.network.connections.values()):
@@ -66,6 +81,10 @@ class FileChanges:
 def _is_in_step() -> bool:
     """Garbage collections and the imports of shared modules do not repeat in each execution."""
     return bool(native.in_run() and not (_cleanup.current or _warnings.is_collecting()))
+
+
+def _describe(operation: str, path: str) -> _Change:
+    return _Change(operation, _name_of(path), _source_line())
 
 
 def _name_of(path: str) -> str:

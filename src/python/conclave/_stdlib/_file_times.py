@@ -24,6 +24,11 @@ _REAL_WITHIN_NS = 24 * 3600 * 10**9
 _current: "FileTimes | None" = None
 
 
+def is_stamping() -> bool:
+    """Within the step of an application: whether this module is setting the time of a file."""
+    return _current is None
+
+
 def _is_real(time_ns: int, status: os.stat_result) -> bool:
     return abs(status.st_ctime_ns - time_ns) < _REAL_WITHIN_NS
 
