@@ -18,6 +18,7 @@ from . import _threads
 from ._deadlines import OVERRUN_SECONDS, REPEATS_MAX, is_standard
 
 READINGS_PER_DELAY = 50  # of a loop that may also end for another reason
+AWAITING_READINGS_PER_DELAY = 10  # the same with `await`, which is slower under Python too
 EXAMINED_READINGS, SKIPPED_READINGS = 100, 10_000  # in turn, while none decides a loop
 OTHER_READINGS_MAX = 10_000_000  # in one step; each further one takes OVERRUN_SECONDS
 _CLOCK_FUNCTIONS = ("_wall_clock", "<lambda>", "__call__", "now", "time")  # of this package and asyncio: they pass a reading on
@@ -39,7 +40,8 @@ class BusyWaits:
             return self._note_miss()
         self._misses = 0
         self._readings[loop] += 1
-        delays, rest = divmod(self._readings[loop] - REPEATS_MAX, 1 if loop.only_waits else READINGS_PER_DELAY)
+        stride = AWAITING_READINGS_PER_DELAY if loop.awaits else READINGS_PER_DELAY
+        delays, rest = divmod(self._readings[loop] - REPEATS_MAX, 1 if loop.only_waits else stride)
         if delays > 0 and rest == 0:
             self._pass(delays * OVERRUN_SECONDS, f"the loop at {loop.file}:{loop.line}", loop.awaits)
         return 0
