@@ -32,6 +32,7 @@
 #include "engine/network/wire.hpp"
 #include "engine/pool.hpp"
 #include "engine/simulation.hpp"
+#include "engine/step_beacon.hpp"
 #include "engine/tcp/transport.hpp"
 
 namespace conclave {
@@ -579,6 +580,8 @@ template <class Derived>
 
 template <class Derived>
 [[gnu::always_inline]] inline Duration Mechanics<Derived>::run_protocol(Agent& agent, const Input& input) {
+  if (StepBeacon::current) [[unlikely]]
+    StepBeacon::current->note_step(agent.id, now_);
   out_.clear();
   agent.protocol->step(view_of(agent), input, out_);
   return agent.handling - std::exchange(waived_handling_, {}) + agent.crypto.take_spent() + out_.spent();
