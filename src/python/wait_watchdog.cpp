@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "process/stack_signal.hpp"
 #include "python/context.hpp"
 #include "python/native.hpp"
 
@@ -24,7 +25,7 @@ constexpr int kInterruptionsMax = 4;
 constexpr std::int64_t kIdleCpuMicroseconds = 10'000;
 constexpr int kExitUnsupportedWait = 2;
 
-enum WatchSignal : std::uint8_t { kTickSignal = 4, kInterruptSignal, kStackSignal };
+enum WatchSignal : std::uint8_t { kTickSignal = 4, kInterruptSignal };
 int signal_number(WatchSignal which) {
   return SIGRTMIN + which;
 }
@@ -66,7 +67,7 @@ void install_tick_handler(bool interrupts) {
   print(
       " waits in compiled code, which is outside the simulation and cannot be interrupted: use a library whose "
       "sockets, threads and locks are Python's\n");
-  std::raise(signal_number(kStackSignal));
+  std::raise(interpreter_stack_signal());
   ::_exit(kExitUnsupportedWait);
 }
 
@@ -95,7 +96,7 @@ void note_interruption(bool failed) {
 
 const bool registered =
     add_native<0>("wait_signals",
-                  [](Arguments) { return std::pair(signal_number(kInterruptSignal), signal_number(kStackSignal)); }) &&
+                  [](Arguments) { return std::pair(signal_number(kInterruptSignal), interpreter_stack_signal()); }) &&
     add_native<1>("note_interruption", [](Arguments given) { note_interruption(as<bool>(given[0])); });
 
 }  // namespace

@@ -7,7 +7,7 @@ from types import FrameType
 from typing import Any, Callable, NoReturn
 
 from .._native import native
-from . import _cleanup, _descriptors, _open_files, _outside
+from . import _cleanup, _descriptors, _endless_reads, _open_files, _outside
 from ._imports import after_import, finder, is_importing
 from ._warnings import refused
 
@@ -42,6 +42,7 @@ def install() -> None:
     signal.signal(signal.SIGVTALRM, _Watchdog().tick)
     signal.siginterrupt(signal.SIGVTALRM, False)
     _ignore_signal_handlers()
+    _endless_reads.install()
 
 
 def start_watchdog() -> None:

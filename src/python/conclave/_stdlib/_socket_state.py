@@ -7,6 +7,7 @@ import select
 import socket
 from typing import Any
 
+from .._interpreter._endless_reads import ReadsAtEnd
 from .._loop._threads import Signal
 from .._net._connection import os_error
 from .._net._socket_options import SocketOptions
@@ -30,6 +31,7 @@ class SocketState(asyncio.Protocol):
         self.transport: Any = None
         self.server: Server | None = None
         self.received = bytearray()
+        self.reads_at_end = ReadsAtEnd()
         self.arrivals: collections.deque[Any] = collections.deque()  # datagrams with their senders, or new connections
         self.error: OSError | None = None  # that the next operation reports
         self.connecting = self.at_end = self.write_ended = self.closed = self._writing_paused = False

@@ -251,6 +251,7 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
         if not state.received:
             if not isinstance(state.error, BrokenPipeError):  # the stream had ended before its reset
                 state.raise_error()
+            state.reads_at_end.note()
             return b"", None
         data = state.take(size, peek)
         wants_all = flags & socket.MSG_WAITALL and self._blocks(flags) and not peek
