@@ -6,12 +6,16 @@
 //
 // In the outgoing messages, `alters` changes one field and signs again, and `withholds` drops selected copies.
 //
+// With `first_side` and `second_side`, each of those agents deals with one instance only. Several such Byzantine agents
+// then talk instance to instance, so that each side sees a consistent group.
+//
 // This makes a Byzantine agent from honest code. It can hide a certificate in one view and reveal it in the next, or
 // propose different requests to different replicas, and the twin's messages are well formed and correctly signed.
 // Unlike `twins`, it chooses the instance separately for each message and receiver.
 
 #include <algorithm>
 
+#include "behaviours/collusion.hpp"
 #include "behaviours/field_names.hpp"
 #include "behaviours/named_agents.hpp"
 #include "behaviours/two_instances.hpp"
@@ -101,6 +105,8 @@ class SecondSelf final : public TwoInstances {
     std::vector<Part> tells;
     std::vector<Alteration> alters;
     std::vector<Part> withholds;
+    std::vector<std::string> first_side;
+    std::vector<std::string> second_side;
     static const ParamTable& params() {
       static const auto table =
           window_params<Options>()
@@ -109,7 +115,11 @@ class SecondSelf final : public TwoInstances {
               .add("misses", &Options::misses, "messages that the second instance does not receive")
               .add("tells", &Options::tells, "messages that come from the second instance instead of the first")
               .add("alters", &Options::alters, "messages in which one field is altered")
-              .add("withholds", &Options::withholds, "messages that neither instance sends");
+              .add("withholds", &Options::withholds, "messages that neither instance sends")
+              .add("first_side", &Options::first_side, "agents that exchange messages with the first instance only")
+              .add("second_side", &Options::second_side,
+                   "agents that exchange messages with the second instance only; with this option, each instance "
+                   "talks to the same instance of every `second_self` that is on neither side");
       return table;
     }
   };
@@ -119,9 +129,13 @@ class SecondSelf final : public TwoInstances {
         tells_(scopes(options.tells, deployment.roster)),
         alterations_(options.alters),
         altered_(scopes({options.alters.begin(), options.alters.end()}, deployment.roster)),
-        withheld_(scopes(options.withholds, deployment.roster)) {}
+        withheld_(scopes(options.withholds, deployment.roster)),
+        first_side_(named_agents(options.first_side, deployment.roster)),
+        second_side_(named_agents(options.second_side, deployment.roster)),
+        roster_(deployment.roster) {}
 
   static void check(const Options& options, const Deployment& deployment, const Value& written, Diagnostics& found) {
+    check_sides(options, deployment.roster, written, found);
     if (options.alters.size() > kAlterationsMax)
       found.error(written.at,
                   fmt::format("`alters` has {} entries, {} at most", options.alters.size(), kAlterationsMax));
@@ -161,6 +175,29 @@ class SecondSelf final : public TwoInstances {
     }
   };
 
+  static void check_sides(const Options& options, const Roster& roster, const Value& written, Diagnostics& found) {
+    if (!written.is_map()) return;
+    const std::vector<AgentId> first = named_agents(options.first_side, roster, &found, written.find("first_side"));
+    for (const AgentId id : named_agents(options.second_side, roster, &found, written.find("second_side")))
+      if (std::ranges::count(first, id) > 0)
+        found.error(written.find("second_side")->at, fmt::format("`{}` is on both sides", roster.name(id)),
+                    "expected it in either `first_side` or `second_side`");
+  }
+
+  /// The only instance that deals with this agent, if it is on a side.
+  std::optional<Instance> side_of(const View& view, AgentId other) const {
+    if (std::ranges::count(first_side_, other) > 0 && acts(view)) return Instance::first;
+    if (std::ranges::count(second_side_, other) > 0 && acts(view)) return Instance::second;
+    return std::nullopt;
+  }
+  bool has_twin(AgentId id) const {
+    return std::ranges::count(roster_.planned_faults(id), "second_self", &PlannedFault::behaviour) > 0;
+  }
+  /// The agent is also its own accomplice, so that an instance does not hear the other's messages to itself.
+  bool is_accomplice(const View& view, AgentId other) const {
+    return !second_side_.empty() && acts(view) && !side_of(view, other) && has_twin(other);
+  }
+
   static std::vector<Scope> scopes(const std::vector<Part>& parts, const Roster& roster) {
     std::vector<Scope> all;
     all.reserve(parts.size());
@@ -173,8 +210,18 @@ class SecondSelf final : public TwoInstances {
     return any && acts(view);
   }
 
+  void on_input(const View& view, const Input& input, Outbox& out) override {
+    const auto* message = std::get_if<Message>(&input);
+    const auto* wrapped = message ? message->body->as<Collusion>() : nullptr;
+    if (!wrapped || !wrapped->body || !has_started() || !has_twin(message->from))
+      return TwoInstances::on_input(view, input, out);
+    const Message inner{message->from, wrapped->body};
+    wrapped->face == 0 ? give_first(view, inner, out) : give_second(view, inner, out);
+  }
+
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
-    if (alterations_.empty() && withheld_.empty()) return TwoInstances::on_effect(view, wanted, out);
+    if (alterations_.empty() && withheld_.empty() && second_side_.empty())
+      return TwoInstances::on_effect(view, wanted, out);
     Outbox spoken;
     TwoInstances::on_effect(view, wanted, spoken);
     for (const Effect& effect : spoken.effects()) alter(view, effect, out);
@@ -185,21 +232,27 @@ class SecondSelf final : public TwoInstances {
     const std::optional<Outgoing> message = outgoing(view, effect);
     const auto* send = std::get_if<Send>(&effect);
     if (!message || !send) return out.put(effect);
-    std::map<std::uint64_t, std::vector<AgentId>> told;  // receivers, by the mask of their alterations
+    // The receivers, by the mask of their alterations and by whether they are accomplices.
+    std::map<std::pair<std::uint64_t, bool>, std::vector<AgentId>> told;
     std::vector<AgentId> left_out;
     each_receiver(view, effect, [&](AgentId to) {
       if (covered(view, withheld_, to, *message->body)) return left_out.push_back(to);
+      const bool colludes = is_accomplice(view, to);
+      // The twin of an accomplice must hear what its side hears.
+      const AgentId hearer = colludes && stepping() == Instance::second ? second_side_.front() : to;
       std::uint64_t chosen = 0;
       for (std::size_t i = 0; i < alterations_.size() && acts(view); i++)
-        if (altered_[i].covers(to, *message->body)) chosen |= std::uint64_t{1} << i;
-      told[chosen].push_back(to);
+        if (altered_[i].covers(hearer, *message->body)) chosen |= std::uint64_t{1} << i;
+      told[{chosen, colludes}].push_back(to);
     });
     if (!left_out.empty()) inject(out, "withheld", message->body->type->name, left_out.front(), left_out.size());
-    for (auto& [chosen, agents] : told) {
+    for (auto& [treatment, agents] : told) {
+      const auto [chosen, colludes] = treatment;
       RecordPtr body = message->body;
       for (std::size_t i = 0; i < alterations_.size(); i++)
         if (chosen >> i & 1u) body = version(view, body, alterations_[i]);
       if (body != message->body) inject(out, "altered", body->type->name, agents.front(), agents.size());
+      if (colludes) body = share(Collusion{.face = static_cast<std::uint8_t>(stepping()), .body = body});
       if (told.size() == 1 && left_out.empty() && body == message->body) {
         out.put(effect);
       } else {
@@ -338,10 +391,12 @@ class SecondSelf final : public TwoInstances {
   }
 
   bool hears(const View& view, Instance instance, const Message& message) override {
+    if (side_of(view, message.from).value_or(instance) != instance) return false;
     return instance == Instance::first || !covered(view, misses_, message.from, *message.body);
   }
   bool speaks(const View& view, Instance instance, AgentId to, const Record& message) override {
-    return covered(view, tells_, to, message) == (instance == Instance::second);
+    if (const std::optional<Instance> side = side_of(view, to)) return side == instance;
+    return is_accomplice(view, to) || covered(view, tells_, to, message) == (instance == Instance::second);
   }
 
   std::vector<Scope> misses_;
@@ -349,6 +404,9 @@ class SecondSelf final : public TwoInstances {
   const std::vector<Alteration> alterations_;
   std::vector<Scope> altered_;  ///< by alteration: the messages that it applies to
   std::vector<Scope> withheld_;
+  const std::vector<AgentId> first_side_;
+  const std::vector<AgentId> second_side_;
+  const Roster& roster_;
   std::map<std::uint32_t, RecordPtr> earlier_;  ///< by tag: the latest outgoing record of that kind
 };
 

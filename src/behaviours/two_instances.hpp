@@ -66,7 +66,11 @@ class TwoInstances : public Behaviour {
                wanted);
   }
 
- private:
+  /// The instance whose effects on_effect() is getting.
+  Instance stepping() const { return stepping_; }
+  /// give_second() requires it.
+  bool has_started() const { return second_ != nullptr; }
+
   void give_first(const View& view, const Input& input, Outbox& out) {
     stepping_ = Instance::first;
     forward(view, input, out);
@@ -78,6 +82,7 @@ class TwoInstances : public Behaviour {
     forward(*second_, without_disk, input, out);
   }
 
+ private:
   void speak(const View& view, const Effect& wanted, const Send& send, Outbox& out) {
     std::vector<AgentId> heard;
     each_receiver(view, wanted, [&](AgentId to) {

@@ -22,22 +22,12 @@
 #include <optional>
 #include <set>
 
+#include "behaviours/collusion.hpp"
 #include "core/behaviour.hpp"
 #include "core/fault_events.hpp"
 
 namespace conclave {
 namespace {
-
-/// A message between accomplices, from one face to the same face of the other.
-struct Collusion : RecordOf<Collusion> {
-  static constexpr std::string_view kName = "collusion";
-  std::uint8_t face = 0;
-  RecordPtr body;
-  static void fields(auto& self, auto& field) {
-    field("face", self.face);
-    field("body", self.body);
-  }
-};
 
 class TwoFaced final : public Behaviour {
  public:
