@@ -514,6 +514,8 @@ VALUES = {
     "leave_out.to": [["n[0]"]],
     "alters.field": ["view"],
     "agents": [["replica[2]"]],
+    "first_side": [["replica[3]"]],
+    "second_side": [["replica[3]"]],
     "isolate.peers": [["replica[3]"], ["client"]],
     "withhold.to": [["replica[1]"]],
     "except": [["replica[3]"]],
