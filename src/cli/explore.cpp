@@ -287,6 +287,10 @@ int execute(ExploreCommand& command) {
   } catch (const InvalidScenario& error) {
     fmt::print(stderr, "{}", error.what());
     return kExitUsage;
+  } catch (const EndlessExecution& error) {
+    progress.clear();
+    fmt::print(stderr, "conclave: error: {}\n", error.what());
+    return interrupt_asked ? kExitInterrupted : kExitInternal;
   }
   progress.clear();
   if (!report) return kExitInterrupted;
@@ -306,6 +310,10 @@ void add_explore(const Command& app) {
   explore.option("--schedules", command->schedules, "maximum number of schedules to execute (default: 1000000)")
       .between(1, std::uint64_t{1} << 40);
   explore.option("--seconds", command->seconds, "stop after N seconds; use --schedules for a reproducible search")
+      .between(1, std::uint64_t{1} << 30);
+  explore
+      .option("--step-seconds", command->step_seconds,
+              "report a step as endless after N seconds of CPU time (default: 20)")
       .between(1, std::uint64_t{1} << 30);
   explore.option("--requests", command->requests, "maximum number of concurrent requests per client (default: 2)")
       .between(1, 1000);

@@ -2,6 +2,7 @@
 // A new act needs an enumerator, a row of the table, its options in deviation.cpp, and a generator that chooses it.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <optional>
@@ -36,12 +37,16 @@ enum class DeviationAct : std::uint8_t {
   kill,     ///< its process is killed, which closes its streams; it restarts from its disk, or without state
   reset,    ///< its connections are reset at `at`
   amnesia,  ///< a `restart` in which the agent keeps only its disk, if it has one
+  split,    ///< the Byzantine agent shows its twin to `others`, and its first instance to `opposite`
+  kill_at_write,  ///< a `kill` directly after its `nth` change to its files, which is expected at `at`
+  segment,        ///< the writes of `others` to their streams arrive in several segments
 };
 
 /// What an act affects. This decides which fields of a Deviation it uses, and how a scenario writes it.
 enum class ActScope : std::uint8_t {
   link,        ///< selected messages from `agent` to `others`
   connection,  ///< the streams of `agent`, at the instant `at`
+  stream,      ///< all streams of `others`
   stop,        ///< the process of `agent`, from `at` for the time `by`
   disk,        ///< the agents `others`, which must have disks, from `at` for the time `by`
   byzantine,   ///< the behaviour of `agent`
@@ -85,6 +90,9 @@ inline constexpr auto kActTraits = std::to_array<ActTraits>({
     {DeviationAct::kill, ActScope::stop, SearchedFault::process_kills, "process_kill", ActTraits::kNeedsStreams},
     {DeviationAct::reset, ActScope::connection, SearchedFault::connection_resets, "reset", ActTraits::kNeedsStreams},
     {DeviationAct::amnesia, ActScope::stop, SearchedFault::lost_state, "crash_recover"},
+    {DeviationAct::split, ActScope::byzantine, SearchedFault::byzantine, "second_side"},
+    {DeviationAct::kill_at_write, ActScope::stop, SearchedFault::kills_at_writes, "process_kill"},
+    {DeviationAct::segment, ActScope::stream, SearchedFault::short_reads, "small_segments", ActTraits::kNeedsStreams},
 });
 
 static_assert(
@@ -94,5 +102,11 @@ static_assert(
       return true;
     }(),
     "the rows must be in the order of the enumerators");
+static_assert(std::ranges::all_of(kActTraits,
+                                  [](const ActTraits& row) {
+                                    return row.fault ? index(*row.fault) < kSearchedFaults.size()
+                                                     : row.scope == ActScope::seed;
+                                  }),
+              "each fault needs a named kind, under which a search reports it as tried or not");
 
 }  // namespace conclave

@@ -316,9 +316,11 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
   };
   for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
     exclude({static_cast<SearchedFault>(i)}, options.leaves_out(static_cast<SearchedFault>(i)), "--without");
+  exclude({kills_at_writes}, options.leaves_out(process_kills), "--without");
   const bool timely = adversary.links == LinkAssumption::timely;
   exclude({disk_faults}, agents_with_disks(scenario) == 0, "no group has a `disk`");
-  exclude({losses, duplicates, partitions, one_way_partitions, restarts, disk_faults, process_kills, connection_resets},
+  exclude({losses, duplicates, partitions, one_way_partitions, restarts, disk_faults, process_kills, connection_resets,
+           kills_at_writes},
           adversary.links != LinkAssumption::lossy, timely ? "timely links" : "reliable links");
   AgentSet with_clock = 0;
   for (const GroupSection& group : scenario.groups)
@@ -399,8 +401,18 @@ std::optional<std::string> needs_timely_gossip(const Scenario& scenario) {
 
 void Adversary::set_streams(AgentSet agents) {
   with_streams = agents;
-  for (const SearchedFault fault : {SearchedFault::process_kills, SearchedFault::connection_resets})
-    if (agents == 0) excluded[index(fault)] = "no agent uses streams";
+  for (const ActTraits& act : kActTraits) {
+    if (!act.fault || (act.flags & ActTraits::kNeedsStreams) == 0) continue;
+    if (agents == 0) excluded[index(*act.fault)] = "no agent uses streams";
+    if (act.scope == ActScope::stream && (agents & restartable) == 0 && allows(*act.fault))
+      excluded[index(*act.fault)] = "every such agent has a behaviour";
+  }
+}
+
+void Adversary::set_writers(AgentSet agents) {
+  std::string& reason = excluded[index(SearchedFault::kills_at_writes)];
+  if (agents == 0) reason = "no application changes a file before `heal_at`";
+  if ((agents & restartable) == 0 && reason.empty()) reason = "every such agent has a behaviour";
 }
 
 bool Adversary::is_candidate(AgentId id) const {
@@ -518,7 +530,8 @@ void Adversary::confine(Schedule& schedule, Duration hop) const {
       if (colludes) colluders |= only(deviation.agent);
       chosen = with;
     }
-    if (deviation.needs_streams() && (deviation.at >= heal_at || (with_streams & only(deviation.agent)) == 0)) continue;
+    const AgentSet subjects = deviation.agent == kNobody ? deviation.others : only(deviation.agent);
+    if (deviation.needs_streams() && (deviation.at >= heal_at || (with_streams & subjects) == 0)) continue;
     if (deviation.timed() && !confine_timed_fault(deviation, kept)) continue;
     if (deviation.of_link() && !confine_link_fault(deviation, hop)) continue;
     if (deviation.of_link() && link_time && !fit_link_fault(deviation, heal_at, *link_time)) continue;

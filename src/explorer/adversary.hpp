@@ -91,8 +91,10 @@ struct Adversary {
   /// The same faults, aimed at each instance in turn and within its own bounds. The first is aimed at `group`.
   std::vector<Adversary> by_instance() const;
   bool allows(SearchedFault fault) const { return excluded[index(fault)].empty(); }
-  /// Sets `with_streams`. Without any, kills and resets are not searched.
+  /// Sets `with_streams`. Without any, the acts that need streams are not searched.
   void set_streams(AgentSet agents);
+  /// Takes the applications that change their files. Without any, kills at writes are not searched.
+  void set_writers(AgentSet agents);
   bool is_candidate(AgentId id) const;
   /// True if these agents may all be Byzantine in one schedule. Requires that they are candidates.
   bool admits(AgentSet agents) const;

@@ -63,6 +63,11 @@ Value timed_fault(const Deviation& deviation, const Scenario& scenario) {
   Value entry = Value::map();
   entry.set("behaviour", Value::scalar(std::string(deviation.traits().written_as)));
   entry.set("agents", selection_of(deviation.of_disk() ? deviation.others : only(deviation.agent), roster));
+  if (deviation.act == Deviation::Act::kill_at_write) {
+    entry.set("after_write", Value::scalar(std::to_string(deviation.nth.number)));
+    entry.set("lasts", Value::scalar(text(deviation.by)));
+    return entry;
+  }
   entry.set(deviation.act == Deviation::Act::pause ? "from" : "at", Value::scalar(text(deviation.at - kStartOfRun)));
   if (deviation.act == Deviation::Act::crash) return entry;
   entry.set("until", Value::scalar(text(deviation.at + deviation.by - kStartOfRun)));
@@ -79,6 +84,13 @@ Value connection_reset(const Deviation& deviation, const Roster& roster) {
   entry.set("link", Value::scalar(std::string(link_rule_of(deviation).first)));
   entry.set("agents", selection_of(only(deviation.agent), roster));
   entry.set("at", Value::scalar(text(deviation.at - kStartOfRun)));
+  return entry;
+}
+
+Value stream_fault(const Deviation& deviation, const Roster& roster) {
+  Value entry = Value::map();
+  entry.set("behaviour", Value::scalar(std::string(deviation.traits().written_as)));
+  entry.set("agents", selection_of(deviation.others, roster));
   return entry;
 }
 
@@ -120,6 +132,11 @@ void add_to_twin(const Deviation& deviation, const Roster& roster, bool layered,
     if (layered) twin.set("wraps", Value::scalar("protocol"));
   }
   const std::string_view key = deviation.traits().written_as;
+  if (deviation.act == Deviation::Act::split) {
+    twin.set("first_side", names(deviation.opposite, roster));
+    twin.set(std::string(key), names(deviation.others, roster));
+    return;
+  }
   if (!twin.find(key)) twin.set(std::string(key), Value::list());
   twin.find(key)->items.push_back(part(deviation, roster));
 }
@@ -157,6 +174,7 @@ Value selection_of(AgentSet agents, const Roster& roster) {
 }
 
 AgentSet far_side(const Deviation& partition, const Roster& roster) {
+  if (partition.opposite != 0) return partition.opposite;
   if (partition.agent == kNobody) return everybody(roster) & ~partition.others;
   if ((partition.others & only(partition.agent)) == 0) return only(partition.agent);
   return set_of(roster.group_of(partition.agent).agents) & ~partition.others;
@@ -210,6 +228,7 @@ Value as_faults(const Schedule& schedule, const Scenario& scenario, bool layered
     switch (deviation.traits().scope) {
       case ActScope::link: faults.items.push_back(link_fault(deviation, roster)); break;
       case ActScope::connection: faults.items.push_back(connection_reset(deviation, roster)); break;
+      case ActScope::stream: faults.items.push_back(stream_fault(deviation, roster)); break;
       case ActScope::stop:
       case ActScope::disk: faults.items.push_back(timed_fault(deviation, scenario)); break;
       case ActScope::clock: add_clock_errors(deviation, scenario, faults); break;

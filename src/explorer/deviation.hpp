@@ -78,6 +78,7 @@ struct Deviation {
   std::string_view says{};     ///< of `alter`: one of kFalseWords
   Time until = kNever;         ///< of a link fault; `heal_at` ends it at the latest
   std::uint8_t percent = 100;  ///< of the selected messages, at random
+  AgentSet opposite = 0;       ///< of `split` and `part`: the side that faces `others`
 
   const ActTraits& traits() const { return kActTraits.at(static_cast<std::size_t>(act)); }
   bool loses() const { return (traits().flags & ActTraits::kLoses) != 0; }
@@ -100,8 +101,9 @@ AgentSet everybody(const Roster& roster);
 /// `replica[1..3]` and the like; a list if it takes several.
 Value selection_of(AgentSet agents, const Roster& roster);
 
-/// The agents that a `part` separates from its `others`. Without an `agent` these are all the rest. If the agent is
-/// one of the `others`, they are the rest of its group, and otherwise it alone.
+/// The agents that a `part` separates from its `others`: its `opposite`, if it has one. Otherwise, without an
+/// `agent` these are all the rest. If the agent is one of the `others`, they are the rest of its group, and otherwise
+/// it alone.
 AgentSet far_side(const Deviation& partition, const Roster& roster);
 
 /// The kind under which a search counts the deviation. A change of the seed has none.

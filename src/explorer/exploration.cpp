@@ -123,11 +123,12 @@ class Exploration {
   Exploration(const ExplorationOptions& request, const ExplorationMonitor& monitor)
       : request_(with_strict_checks(request)), control_(monitor, request.seconds) {}
 
-  std::optional<ExplorationResult> run() const {
+  std::optional<ExplorationResult> run() {
     SearchScenarioOptions loading{request_.set, request_.requests, request_.faults.links == LinkAssumption::lossy};
     const SearchScenario first = load_for_search(request_.file, loading);
     check_outputs(request_, first.concurrent.quick, inputs_);
     const Adversary planned = adversary_of(first.concurrent.quick, request_.faults, 0);
+    control_.limit_steps(request_.step_seconds, first.written.roster);
     hear_interrupts();
     const std::optional<WrittenRun> written = check_as_written(first.written);
     if (!written) return std::nullopt;
@@ -165,6 +166,7 @@ class Exploration {
       adversary.excluded[index(SearchedFault::long_outages)] = outages.excluded;
     adversary.relays = survey->relays;
     adversary.set_streams(survey->with_streams);
+    adversary.set_writers(survey->with_writes);
     if (survey->suspects_after && !loading.lossy && adversary.may_lengthen())
       adversary.link_faults_most = *survey->suspects_after / kSuspicionMargin;
     return search_and_shrink({searched, adversary, control_}, *written, *survey, outages.events);
@@ -178,7 +180,7 @@ class Exploration {
   } catch (const std::runtime_error& error) {
     Value document = own_document(request_.file, request_.set);
     move_document(document, scenario, inputs_, request_.out);
-    report_crash(error.what(), document);
+    report_crash(error.what(), is_endless(error), document);
   }
 
   std::optional<TimerSurvey> measure_timers(const SearchVariant& variant, const std::string& group) const try {
@@ -190,7 +192,7 @@ class Exploration {
     Value document = document_of(variant, deaf, stop_at);
     // Losses end at `heal_at`, and those of the survey never do.
     if (crash.cut_off != 0 && crash.at >= Time(variant.quick.heal_at)) remove_key(document, "heal_at");
-    report_crash(crash.what(), document);
+    report_crash(crash.what(), crash.endless, document);
   }
 
   std::optional<Survey> observe(const SearchVariant& variant, const WrittenRun& written) const try {
@@ -198,7 +200,7 @@ class Exploration {
   } catch (const UserError&) {
     throw;
   } catch (const std::runtime_error& error) {
-    report_crash(error.what(), document_of(variant, {}, variant.quick.stop_at));
+    report_crash(error.what(), is_endless(error), document_of(variant, {}, variant.quick.stop_at));
   }
 
   std::optional<ExplorationResult> shrink_as_written(const SearchScenario& searched, const Adversary& adversary,
@@ -242,11 +244,10 @@ class Exploration {
         .has_views = survey.has_views, .seed = request_.seed, .jobs = request_.jobs, .outage_events = outage_events};
     options.method =
         static_cast<SearchMethod>(std::ranges::find(kSearchMethods, request_.method) - kSearchMethods.begin());
-    const SearchedFault needed =
-        options.method == SearchMethod::crashes ? SearchedFault::permanent_crashes : SearchedFault::long_outages;
-    if (has_lasting_faults(options.method) && !adversary.allows(needed))
+    if (const std::optional<SearchedFault> needed = fault_needed_by(options.method);
+        needed && !adversary.allows(*needed))
       throw UserError(
-          fmt::format("--method {} has nothing to try: {}", request_.method, adversary.excluded[index(needed)]));
+          fmt::format("--method {} has nothing to try: {}", request_.method, adversary.excluded[index(*needed)]));
     if (request_.schedules > 0) options.schedules = request_.schedules;
     const SearchName name = name_of_search(request_, scenario, adversary);
     const std::optional<SearchState> known = saved_state(request_, name, scenario.roster.size());
@@ -267,8 +268,8 @@ class Exploration {
       const std::string when = fmt::format("after {} schedules", outcome.state.schedules);
       if (!crash->schedule) throw std::runtime_error(fmt::format("an execution crashed {}: {}", when, crash->cause));
       const SearchVariant& variant = searched.of(crash->workload);
-      report_crash(crash->cause, document_of(variant, *crash->schedule, variant.extended_stop, adversary.layered),
-                   when);
+      report_crash(crash->cause, crash->endless,
+                   document_of(variant, *crash->schedule, variant.extended_stop, adversary.layered), when);
     }
     ExplorationResult result{adversary, outcome.state, searched.relaxed, searched.changed, control.elapsed_s()};
     if (outcome.found) {
@@ -311,17 +312,19 @@ class Exploration {
     write_counterexample(file, fmt::format("Found by `conclave explore {}`.", shell_word(request_.file)), document);
   }
 
-  /// Writes the scenario of an execution that crashed, and throws std::runtime_error.
-  [[noreturn]] void report_crash(const std::string& cause, const Value& document,
+  /// Writes the scenario of an execution that crashed or did not end, and throws std::runtime_error.
+  [[noreturn]] void report_crash(const std::string& cause, bool endless, const Value& document,
                                  const std::string& when = "before the search") const {
     write(request_.out, document);
-    throw std::runtime_error(fmt::format("an execution crashed {}: {}\n      = reproduce: {} run {}", when, cause,
-                                         program_name(), shell_word(request_.out)));
+    const std::string rest =
+        fmt::format("{}: {}\n      = reproduce: {} run {}", when, cause, program_name(), shell_word(request_.out));
+    if (endless) throw EndlessExecution("an execution does not end, " + rest);
+    throw std::runtime_error("an execution crashed " + rest);
   }
 
   InputRecord inputs_;  ///< first, because it must record the first loading of the scenario
   const ExplorationOptions request_;
-  const SearchControl control_;
+  SearchControl control_;
 };
 
 }  // namespace

@@ -15,14 +15,16 @@
 namespace conclave {
 
 /// In the order of SearchMethod.
-inline const std::vector<std::string> kSearchMethods{"all",   "single", "varied", "by_view", "twins",
-                                                     "timed", "random", "walk",   "crashes", "outages"};
+inline const std::vector<std::string> kSearchMethods{"all",    "single", "varied",  "by_view", "twins",
+                                                     "timed",  "random", "walk",    "crashes", "outages",
+                                                     "splits", "writes", "segments"};
 
 struct ExplorationOptions {
   std::string file;
-  std::uint64_t schedules = 0;  ///< 0 for the default of SearchOptions
-  std::uint64_t seconds = 0;    ///< of wall-clock time; 0 for no limit
-  std::uint64_t requests = 2;   ///< per client in the concurrent workload, at most
+  std::uint64_t schedules = 0;      ///< 0 for the default of SearchOptions
+  std::uint64_t seconds = 0;        ///< of wall-clock time; 0 for no limit
+  std::uint64_t step_seconds = 20;  ///< of CPU time, after which a step counts as endless
+  std::uint64_t requests = 2;       ///< per client in the concurrent workload, at most
   AdversaryOptions faults;
   std::uint64_t seed = 1;
   unsigned jobs = 1;
@@ -60,7 +62,7 @@ struct ExplorationResult {
 /// The file for Finding::good.
 std::string good_file(const std::string& out);
 
-/// Returns nothing if an interrupt came before the search. Throws UserError.
+/// Returns nothing if an interrupt came before the search. Throws UserError and EndlessExecution.
 std::optional<ExplorationResult> explore(const ExplorationOptions& options, const ExplorationMonitor& monitor);
 
 }  // namespace conclave

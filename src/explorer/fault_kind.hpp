@@ -24,12 +24,14 @@ enum class SearchedFault : std::uint8_t {
   long_outages,   ///< see LongDuration
   process_kills,  ///< of agents with streams
   connection_resets,
-  lost_state,  ///< restarts without memory
+  lost_state,       ///< restarts without memory
+  kills_at_writes,  ///< between two changes that an application makes to its files
+  short_reads,      ///< streams arrive in small segments
 };
-inline constexpr std::array<std::string_view, 16> kSearchedFaults{
-    "losses",       "delays",        "duplicates",        "partitions",    "one_way_partitions", "restarts",
-    "pauses",       "disk_faults",   "byzantine",         "late_requests", "clock_faults",       "permanent_crashes",
-    "long_outages", "process_kills", "connection_resets", "lost_state"};
+inline constexpr auto kSearchedFaults = std::to_array<std::string_view>(
+    {"losses", "delays", "duplicates", "partitions", "one_way_partitions", "restarts", "pauses", "disk_faults",
+     "byzantine", "late_requests", "clock_faults", "permanent_crashes", "long_outages", "process_kills",
+     "connection_resets", "lost_state", "kills_at_writes", "short_reads"});
 
 /// Indexed by SearchedFault.
 template <class T>

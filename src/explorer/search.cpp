@@ -1,6 +1,7 @@
 #include "explorer/search.hpp"
 
 #include <algorithm>
+#include <map>
 #include <span>
 #include <utility>
 
@@ -19,8 +20,6 @@ constexpr std::uint64_t kParentsMax = 20;
 /// If the budget ends within a generation, its jobs get this many schedules in turn, for each instance.
 constexpr std::uint64_t kTurn = 6;
 
-/// An execution that takes this long is stuck.
-constexpr double kStuckSeconds = 300;
 /// How long jobs have to return their results when the search stops.
 constexpr double kJobGraceSeconds = 1;
 
@@ -45,6 +44,17 @@ constexpr std::ptrdiff_t kCrashJobPosition = 3, kOutageJobPosition = 8;
 constexpr std::uint64_t kOutageJobEvents = 1u << 15, kOutageEvents = 1u << 12;
 /// Once in this many generations, a single execution may use the whole event budget of its job.
 constexpr std::uint64_t kPatientEvery = 3;
+
+/// Each generation has a further job for each directed method that applies. Its size does not grow, because these
+/// methods have few distinct schedules.
+struct DirectedJob {
+  SearchMethod method;
+  std::ptrdiff_t position;  ///< among the jobs that are planned before it
+  std::uint64_t schedules;
+};
+constexpr std::array<DirectedJob, 3> kDirectedJobs{
+    {{SearchMethod::splits, 5, 48}, {SearchMethod::writes, 1, 48}, {SearchMethod::segments, 1, 2}}};
+constexpr std::size_t kJobsMax = kJobs + kWalkRoundsMax * kWalkJobs + kLastingJobs + kDirectedJobs.size();
 
 /// Which of each 8 jobs try single deviations, while any remain.
 constexpr std::array kSingleJobs{true, false, false, true, false, false, true, false};
@@ -122,11 +132,12 @@ class Search {
     std::vector<SearchJobResult> results = execute_jobs(jobs);
     // The state is saved without an incomplete generation, so that it does not depend on when the search stopped.
     // If no generation completed, that would lose all progress.
-    if (ran_generation_ && std::ranges::any_of(results, &SearchJobResult::stopped)) cut_short();
+    // A resumed search must also meet a crash again.
+    if (result_.crash || (ran_generation_ && std::ranges::any_of(results, &SearchJobResult::stopped))) cut_short();
     ran_generation_ = true;
     state_.generation++;
     for (const SearchJob& job : jobs)
-      for (const std::size_t parent : job.parents) state_.entries[parent].chosen += !has_lasting_faults(job.method);
+      for (const std::size_t parent : job.parents) state_.entries[parent].chosen += feeds_corpus(job.method);
     for (std::size_t i = 0; i < results.size() && !result_.found; i++) merge_result(jobs[i], std::move(results[i]));
   }
 
@@ -138,6 +149,7 @@ class Search {
     const bool early = state_.generation < kEarlyGenerations || !state_.all_single;
     const std::span<const SearchMethod> methods =
         portfolio(early, options_.has_views, context_.adversary.byzantine > 0);
+    if (is_directed(chosen)) return {directed_job(chosen, parents * kChildren, draws)};
     std::vector<SearchJob> jobs;
     std::uint64_t next_single = state_.next_single;
     std::size_t others = 0;
@@ -167,18 +179,39 @@ class Search {
       }
       jobs.push_back(std::move(job));
     }
-    if (chosen != SearchMethod::all) return jobs;
+    if (chosen == SearchMethod::all) add_further_jobs(jobs, parents, draws);
+    return jobs;
+  }
+
+  /// Adds the jobs of walks, of lasting faults and of the directed methods.
+  void add_further_jobs(std::vector<SearchJob>& jobs, std::uint64_t parents, const Stream& draws) const {
     const std::size_t rounds = state_.generation < kEarlyGenerations
                                    ? 0
                                    : std::min(context_.adversary.byzantine > 0 ? kWalkRoundsMax : 1,
                                               1 + state_.generation / kGenerationsPerWalkRound);
     for (std::size_t i = 0; i < rounds * kWalkJobs; i++) jobs.push_back(walk_job(i, parents, draws.child(kJobs + i)));
-    for (const auto& [method, fault] : {std::pair(SearchMethod::crashes, SearchedFault::permanent_crashes),
-                                        std::pair(SearchMethod::outages, SearchedFault::long_outages)})
-      if (context_.adversary.allows(fault))
+    for (const SearchMethod method : {SearchMethod::crashes, SearchMethod::outages})
+      if (can_use(method))
         jobs.insert(jobs.begin() + (method == SearchMethod::crashes ? kCrashJobPosition : kOutageJobPosition),
                     lasting_job(method, state_.generation, parents, draws.child(jobs.size())));
-    return jobs;
+    for (const auto& [method, position, schedules] : kDirectedJobs)
+      if (can_use(method))
+        jobs.insert(jobs.begin() + position,
+                    directed_job(method, schedules * state_.instances, draws.child(jobs.size())));
+  }
+
+  bool can_use(SearchMethod method) const {
+    const std::optional<SearchedFault> needed = fault_needed_by(method);
+    return !needed || context_.adversary.allows(*needed);
+  }
+
+  /// Splits begin from the empty schedule. The other two methods do so in every other generation.
+  SearchJob directed_job(SearchMethod method, std::uint64_t schedules, const Stream& draws) const {
+    SearchJob job{.method = method, .schedules = schedules, .draws = draws};
+    Random random(draws.child(~std::uint64_t{0}));
+    if (method != SearchMethod::splits && state_.generation % 2 == 1)
+      job.parents = corpus_.choose_by_feature(job.workload, (schedules + kChildren - 1) / kChildren, random);
+    return job;
   }
 
   /// Plans a job of permanent crashes or long outages. Odd turns use the paced workload, if there is one. In every
@@ -228,7 +261,8 @@ class Search {
   }
 
   /// Runs in the process of the job.
-  std::string result_of(const SearchJob& job, RunningSchedule& running) const {
+  std::string result_of(const SearchJob& job, RunningSchedule& running, const StepWatch& watch) const {
+    watch.attach();
     hear_interrupts();
     return to_transferred(run_search_job(job, context_, state_, corpus_, running));
   }
@@ -239,38 +273,38 @@ class Search {
     std::size_t jobs = planned.size();
     std::vector<SearchJobResult> results(jobs);
     for (SearchJobResult& result : results) result.stopped = true;
-    std::vector<std::string> crashes(jobs);
-    const SharedMemory<std::array<RunningSchedule, kJobs + kWalkRoundsMax * kWalkJobs + kLastingJobs>> running;
+    const SharedMemory<std::array<RunningSchedule, kJobsMax>> running;
+    std::map<std::size_t, StepWatch> watches;  // of the running jobs whose results are still needed
     Workers workers(options_.jobs, kNoTimeLimit);
     std::optional<double> stopped_s;
-    // The latest count of schedules, and when it changed.
-    std::pair<std::uint64_t, double> progress(control_.schedules(), control_.elapsed_s());
+    const auto is_in_step = [](auto& entry) { return !entry.second.has_moved_on(); };
     for (std::size_t next = 0; !stopped_s || control_.elapsed_s() < *stopped_s + kJobGraceSeconds;) {
-      if (!stopped_s && control_.should_stop()) {
+      // Abandoning a job within a step could hide an endless one.
+      if (!stopped_s && control_.should_stop() && std::ranges::count_if(watches, is_in_step) == 0) {
         stopped_s = control_.elapsed_s();
         workers.interrupt();
       }
-      for (; next < jobs && !stopped_s && !workers.full(); next++)
-        workers.start(next, [&] { return result_of(planned[next], (*running)[next]); });
-      if (workers.idle()) break;
+      for (; next < jobs && !control_.should_stop() && !workers.full(); next++)
+        workers.start(next, [&, &watch = watches[next]] { return result_of(planned[next], (*running)[next], watch); });
+      if (watches.empty()) break;
       for (const JobResult& ended : workers.wait()) {
-        std::string crash = crash_of(ended);
-        if (crash.empty()) results[ended.tag] = from_transferred<SearchJobResult>(ended.output);
-        if (!stopped_s) crashes[ended.tag] = std::move(crash);
-        if (results[ended.tag].failing || !crashes[ended.tag].empty()) jobs = std::min(jobs, ended.tag + 1);
+        const std::size_t job = ended.tag;
+        if (job >= jobs) continue;
+        const auto endless = watches.extract(job).mapped().report(context_.scenario.written.roster);
+        const std::string crash = endless.value_or(crash_of(ended));
+        if (crash.empty()) results[job] = from_transferred<SearchJobResult>(ended.output);
+        if (crash.empty() ? !results[job].failing : stopped_s && !endless) continue;
+        jobs = job + 1;
+        result_.crash.reset();
+        if (crash.empty()) continue;
+        result_.crash = {crash, (*running)[job].get(), planned[job].workload, endless.has_value()};
+        results[job].executions = (*running)[job].begun();
       }
+      watches.erase(watches.lower_bound(jobs), watches.end());
+      for (auto& [job, watch] : watches) watch.check(control_.elapsed_s(), control_.step_limit_s());
       control_.show_progress(control_.schedules());
-      if (progress.first != control_.schedules()) progress = {control_.schedules(), control_.elapsed_s()};
-      if (control_.elapsed_s() - progress.second > kStuckSeconds) {
-        result_.crash = {"an execution does not end"};
-        return {};
-      }
     }
     results.resize(jobs);
-    if (const std::size_t last = jobs - 1; !crashes[last].empty()) {
-      result_.crash = {crashes[last], (*running)[last].get(), planned[last].workload};
-      results[last].executions = (*running)[last].begun();
-    }
     return results;
   }
 
@@ -282,7 +316,11 @@ class Search {
       if (job.first_single == state_.next_single) state_.next_single += seen.executions;
       state_.all_single = state_.next_single >= singles_;
     }
-    for (std::size_t i = 0; i < kSituations; i++) state_.situations[i] += seen.situations[i];
+    if (options_.method == SearchMethod::all && is_directed(job.method)) {
+      state_.directed += seen.executions;
+    } else {
+      for (std::size_t i = 0; i < kSituations; i++) state_.situations[i] += seen.situations[i];
+    }
     for (std::size_t i = 0; i < seen.tried.size(); i++) state_.tried[i] += seen.tried[i];
     state_.longest_outage = std::max(state_.longest_outage, seen.longest_outage);
     result_.cut += seen.cut;
@@ -290,7 +328,7 @@ class Search {
     for (const SeenAdvisory& advisory : seen.advisories.all) result_.advisories.merge(advisory);
     result_.examined.insert(seen.examined.begin(), seen.examined.end());
     result_.found = std::move(seen.failing);
-    if (options_.method == SearchMethod::all && has_lasting_faults(job.method)) return;
+    if (options_.method == SearchMethod::all && !feeds_corpus(job.method)) return;
     for (const auto& [feature, hits] : seen.hits) state_.hits[feature] += hits;
     for (SearchState::Entry& entry : seen.novel) corpus_.offer(std::move(entry), keeps_kinds(job.method));
   }

@@ -35,6 +35,7 @@ struct SearchCrash {
   std::string cause;
   std::optional<Schedule> schedule{};  ///< the schedule that it was executing
   SearchWorkload workload = SearchWorkload::concurrent;
+  bool endless = false;  ///< a StepWatch has ended it
 };
 
 struct SearchResult {
@@ -46,8 +47,8 @@ struct SearchResult {
   SeenAdvisories advisories;  ///< of the executions of this call
 };
 
-/// Runs the search. Returns within about a second after `context.control` asks it to stop. Requires that this process
-/// has no SimGrid engine.
+/// Runs the search. When `context.control` asks it to stop, it returns about a second after the running steps have
+/// ended. Requires a limit of steps there, and that this process has no SimGrid engine.
 SearchResult search(const SearchContext& context, const SearchOptions& options);
 
 }  // namespace conclave

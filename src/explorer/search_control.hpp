@@ -9,6 +9,7 @@
 #include <string>
 
 #include "core/time.hpp"
+#include "explorer/execution/step_watch.hpp"
 #include "explorer/shared_memory.hpp"
 #include "process/jobs.hpp"
 #include "process/transfer.hpp"
@@ -28,6 +29,10 @@ class SearchControl {
   /// A limit of 0 is none. Borrows the monitor.
   SearchControl(const ExplorationMonitor& monitor, std::uint64_t limit_s);
 
+  /// From now on, a child is ended once one step has used this much CPU time. The roster names its agents.
+  void limit_steps(std::uint64_t cpu_s, const Roster& roster);
+  double step_limit_s() const { return step_limit_s_; }
+
   double elapsed_s() const { return monitor_.elapsed_s(); }
   /// True from `grace_s` after the time limit or an interrupt on.
   bool should_stop(double grace_s = 0) const;
@@ -38,7 +43,8 @@ class SearchControl {
   std::atomic<std::uint64_t>& schedules() const { return *schedules_; }
 
   /// Returns the job's result from a child process. Kills that if it outlasts should_stop() or `time_limit`, and then
-  /// returns nothing. Throws std::runtime_error if it crashes or throws.
+  /// returns nothing. Throws std::runtime_error if it crashes or throws. After limit_steps(), should_stop() lets a
+  /// running step finish, and one that does not gives EndlessExecution.
   template <class Job, class Result = std::invoke_result_t<Job>>
   std::optional<Result> in_child(const Job& job, double grace_s, Duration time_limit = kNoTimeLimit) const {
     const std::optional<std::string> bytes = output_of([&] { return to_transferred(job()); }, grace_s, time_limit);
@@ -57,6 +63,8 @@ class SearchControl {
 
   const ExplorationMonitor& monitor_;
   const double limit_s_;
+  double step_limit_s_ = 0;  ///< 0 for none
+  Roster roster_;
   SharedMemory<std::atomic<std::uint64_t>> schedules_;
   SharedMemory<std::atomic<double>> interrupted_s_;  ///< 0 until a process has noticed an interrupt
 };

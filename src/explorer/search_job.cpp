@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "core/file_changes.hpp"
+#include "explorer/generation/application_faults.hpp"
 #include "explorer/generation/generators.hpp"
 #include "explorer/generation/lasting_faults.hpp"
 #include "explorer/generation/sampler.hpp"
@@ -46,6 +48,7 @@ class JobRun {
       switch (job_.method) {
         case SearchMethod::single: try_singles(); break;
         case SearchMethod::walk: try_walks(); break;
+        case SearchMethod::writes: try_listed_kills(); [[fallthrough]];
         default: try_children();
       }
     } catch (const ExecutionStopped&) {
@@ -80,8 +83,26 @@ class JobRun {
     return targets_[target_draws_.below(targets_.size())];
   }
 
+  Execution run_parent(const Schedule& parent) {
+    running_.set_parent(parent);
+    std::optional<AllFileChanges> reported;
+    if (job_.method == SearchMethod::writes) reported.emplace();
+    Execution execution = runner_.run_with_timers(parent);
+    running_.reset();
+    return execution;
+  }
+
+  /// Continues the list of kills in the fault-free execution, which comes before any random ones.
+  void try_listed_kills() {
+    const std::vector<Deviation> all = single_kills_at_writes(run_parent({}), adversary_, runner_.hop());
+    for (std::uint64_t i = state_.tried[index(SearchedFault::kills_at_writes)]; i < all.size() && !done(); i++) {
+      Generated single{{all[i]}, {}};
+      try_out(single);
+    }
+  }
+
   void try_singles() {
-    const Execution baseline = runner_.run_with_timers({});
+    const Execution baseline = run_parent({});
     const std::vector<Deviation> all = singles_in_turn(baseline, variant_.quick.roster, targets_, runner_.hop());
     result_.singles = all.size();
     if (job_.schedules == 0) return note({}, baseline.failure ? runner_.run({}) : baseline, {});
@@ -95,7 +116,7 @@ class JobRun {
     const Schedule empty;
     for (std::size_t i = 0; !done(); i++) {
       const Schedule& parent = job_.parents.empty() ? empty : state_.entries[job_.parents[i]].schedule;
-      const Execution execution = runner_.run_with_timers(parent);
+      const Execution execution = run_parent(parent);
       Random random(job_.draws.child(i));
       for (std::size_t child = 0; (child < kChildren || job_.parents.empty()) && !done(); child++) {
         const Adversary& target = choose_target(parent);
@@ -116,6 +137,9 @@ class JobRun {
       case SearchMethod::by_view: return Mix::by_view;
       case SearchMethod::crashes: return Mix::crashes;
       case SearchMethod::outages: return Mix::outages;
+      case SearchMethod::splits: return Mix::splits;
+      case SearchMethod::writes: return Mix::writes;
+      case SearchMethod::segments: return Mix::segments;
       case SearchMethod::twins: return Mix::twins;
       case SearchMethod::random: return Mix::random;
       case SearchMethod::timed: return target.byzantine > 0 ? Mix::timed_byzantine : Mix::timed;
@@ -125,7 +149,7 @@ class JobRun {
 
   /// Each instance has its own walks, and they take turns.
   void try_walks() {
-    const Execution baseline = runner_.run_with_timers({});
+    const Execution baseline = run_parent({});
     std::vector<Walks> walks;
     walks.reserve(targets_.size());
     for (std::size_t i = 0; i < targets_.size(); i++)

@@ -31,6 +31,9 @@ enum class SearchMethod {
   walk,
   crashes,
   outages,
+  splits,
+  writes,
+  segments,
   varied_or_by_view
 };
 
@@ -75,9 +78,13 @@ class RunningSchedule {
  public:
   /// Requires at most kDeviationsMax deviations.
   void set(const Schedule& schedule) {
+    set_parent(schedule);
+    begun_++;
+  }
+  /// The same for a schedule that is executed only to derive others, and is not counted.
+  void set_parent(const Schedule& schedule) {
     std::ranges::copy(schedule, deviations_.begin());
     size_ = schedule.size();
-    begun_++;
   }
   void reset() { size_.reset(); }
   /// The number of schedules that the job has begun.
@@ -108,6 +115,27 @@ SearchJobResult run_search_job(const SearchJob& job, const SearchContext& contex
 /// have few live agents or be slow.
 constexpr bool has_lasting_faults(SearchMethod method) {
   return method == SearchMethod::crashes || method == SearchMethod::outages;
+}
+
+/// True for the methods that aim at one kind of bug. They have no effect on the schedules of the other methods.
+constexpr bool is_directed(SearchMethod method) {
+  return method == SearchMethod::splits || method == SearchMethod::writes || method == SearchMethod::segments;
+}
+
+constexpr bool feeds_corpus(SearchMethod method) {
+  return !has_lasting_faults(method) && !is_directed(method);
+}
+
+/// The kind of fault without which the method has nothing to try, if there is one.
+constexpr std::optional<SearchedFault> fault_needed_by(SearchMethod method) {
+  switch (method) {
+    case SearchMethod::crashes: return SearchedFault::permanent_crashes;
+    case SearchMethod::outages: return SearchedFault::long_outages;
+    case SearchMethod::splits: return SearchedFault::byzantine;
+    case SearchMethod::writes: return SearchedFault::kills_at_writes;
+    case SearchMethod::segments: return SearchedFault::short_reads;
+    default: return std::nullopt;
+  }
 }
 
 /// True if a new coverage hash is enough to add a schedule of this method to the corpus. Methods that place faults by

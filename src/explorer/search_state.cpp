@@ -14,7 +14,7 @@ namespace {
 
 using StateJson = nlohmann::json;
 
-constexpr int kStateFormat = 5;
+constexpr int kStateFormat = 6;
 
 StateJson written(const Deviation& deviation) {
   return {static_cast<int>(deviation.act),
@@ -30,7 +30,8 @@ StateJson written(const Deviation& deviation) {
           std::string(deviation.field.text()),
           std::string(deviation.says),
           deviation.until.time_since_epoch().count(),
-          deviation.percent};
+          deviation.percent,
+          deviation.opposite};
 }
 
 /// The same words with a life as long as the program's: a schedule borrows them.
@@ -59,6 +60,7 @@ Deviation read_deviation(const StateJson& json) {
     deviation.until = Time(Duration(json.at(12).get<Duration::rep>()));
     deviation.percent = json.at(13);
   }
+  if (json.size() > 14) deviation.opposite = json.at(14);  // from format 6 on
   if (static_cast<std::size_t>(deviation.act) >= kActTraits.size() || deviation.percent > 100)
     throw std::runtime_error("unknown deviation");
   return deviation;
@@ -102,6 +104,7 @@ std::string write_state(const SearchState& state, const SearchName& search) {
                              {"instances", state.instances},
                              {"schedules", state.schedules},
                              {"single", state.single},
+                             {"directed", state.directed},
                              {"next_single", state.next_single},
                              {"all_single", state.all_single},
                              {"tried", state.tried},
@@ -137,6 +140,7 @@ SavedSearch read_state(const std::string& text, const SearchName& search, std::u
     json.at("hits").get_to(state.hits);
   }
   state.instances = json.value("instances", std::uint64_t{1});
+  state.directed = json.value("directed", std::uint64_t{0});
   state.longest_outage = Duration(json.value("longest_outage_ns", Duration::rep{0}));
   for (const StateJson& entry : json.value("reached", StateJson::array()))
     state.reached.merge({entry.at(0).get<std::string>(), entry.at(1).get<std::uint64_t>(),

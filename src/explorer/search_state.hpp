@@ -39,6 +39,7 @@ struct SearchState {
   Duration longest_outage{};                            ///< the longest outage whose execution was checked to its end
   ReachedTally reached{};
   std::uint64_t instances = 1;  ///< the number of attacked instances, on which the list of single deviations depends
+  std::uint64_t directed = 0;   ///< schedules of the directed methods, which `situations` and `hits` leave out
 };
 
 /// Identifies the search that a saved state belongs to.
@@ -57,7 +58,7 @@ struct SavedSearch {
 };
 
 std::string write_state(const SearchState& state, const SearchName& search);
-/// Reads formats 1 to 4. Format 1 had another list of single deviations, so the search tries the present one from its
+/// Reads formats 1 to 6. Format 1 had another list of single deviations, so the search tries the present one from its
 /// start. Throws std::runtime_error if the text is not a state, or belongs to another search. Each version resolves a
 /// scenario with its own options, and derives its own fault model. So a state of another version is only checked
 /// against the seed and the number of agents.

@@ -5,6 +5,7 @@
 
 #include "core/fault_traits.hpp"
 #include "explorer/deviation.hpp"
+#include "explorer/execution/step_watch.hpp"
 #include "explorer/execution/timer_probe.hpp"
 #include "observe/fault_recorder.hpp"
 #include "run/judge/advisers.hpp"
@@ -103,9 +104,12 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
   std::uint64_t polls = 0;
   bool stopped = false;
   options.poll = [&](Time) {
+    polls++;
+    if (StepWatch::check_standstill()) return false;
     stopped = stop();
-    return stopped || ++polls * kEventsPerPoll > events_most_;
+    return stopped || polls * kEventsPerPoll > events_most_;
   };
+  StepWatch::begin_execution();
   RunEnd end = run_.rehearse(variant_, options);
   if (stopped) throw ExecutionStopped();
   Judgement judgement;

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/fault_events.hpp"
+#include "core/file_changes.hpp"
 #include "core/hash.hpp"
 #include "core/own_statement.hpp"
 #include "run/judge/checker_set.hpp"
@@ -50,6 +51,9 @@ class CoverageObserver final : public Observer {
   void observe(const Event& event) override {
     if (moments_.empty() || moments_.back() != event.time) moments_.push_back(event.time);
     if (event.kind == EventKind::sent) return hear(event);
+    if (const auto* changed = event.record->as<FileChanged>())
+      return write_points_.push_back(
+          {event.time, event.agent, changed->write, hash64(changed->operation + changed->line)});
     crash_points_.note_emitted(event);
     count_kind(emitted_, event.record->type);
     Log& log = log_of(event.agent);
@@ -76,6 +80,7 @@ class CoverageObserver final : public Observer {
   void conclude(Execution& execution) {
     execution.injection_points = std::move(injection_points_);
     execution.crash_points = crash_points_.take();
+    execution.write_points = std::move(write_points_);
     execution.situations = situations_;
     execution.moments = std::move(moments_);
     if (execution.reached.empty()) {  // no source counts the calls of this protocol's code
@@ -208,6 +213,7 @@ class CoverageObserver final : public Observer {
   const std::span<const std::uint32_t> instances_;
   const AgentSet layered_;  ///< agents whose stacks have layers
   CrashPoints crash_points_;
+  std::vector<WritePoint> write_points_;
   KindCounts sent_, emitted_;
   std::vector<InjectionPoint> injection_points_;
   std::vector<const RecordType*> plain_kinds_;  ///< all messages of such a kind have the same leaves

@@ -32,6 +32,14 @@ struct InjectionPoint {
   RecordPtr sample{};                     ///< the first of them, or an early one with more fields to alter
 };
 
+/// A change that an application has made to its files, after which it can be killed.
+struct WritePoint {
+  Time at{};
+  AgentId agent{};
+  std::uint64_t write = 0;  ///< see FileChanged
+  std::uint64_t site = 0;   ///< a hash of the operation and its source line
+};
+
 /// The innermost record of a message that declares a role, or the innermost one if none does.
 const Record& protocol_message(const Record& message);
 
@@ -69,6 +77,7 @@ struct Counterexample {
 struct Execution : Judgement {
   std::vector<InjectionPoint> injection_points;  ///< in order of first occurrence
   std::vector<CrashPoint> crash_points;          ///< in order of occurrence; empty without disks
+  std::vector<WritePoint> write_points;          ///< in order of occurrence; complete only under AllFileChanges
   std::uint8_t situations = 0;                   ///< a bit for each CoverageGoal that was reached
   bool came_to(CoverageGoal situation) const { return situations >> static_cast<unsigned>(situation) & 1u; }
   /// How close the execution came to disagreement, from 0 to kFitnessMax.

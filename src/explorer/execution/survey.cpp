@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/estimate.hpp"
+#include "core/file_changes.hpp"
 #include "core/join_text.hpp"
 #include "core/member_plan.hpp"
 #include "explorer/shrinking/named_faults.hpp"
@@ -72,8 +73,11 @@ Survey observe_baseline(const SearchVariant& searched) {
   const Scenario& scenario = searched.quick;
   const Run run(scenario);
   SurveyObserver observer(scenario.roster);
+  const AllFileChanges reported;
   const Execution baseline = ScheduleRunner(searched, run, false).observe(observer);
   Survey survey = observer.survey;
+  for (const WritePoint& point : baseline.write_points)
+    if (point.at < Time(scenario.heal_at)) survey.with_writes |= only(point.agent);
   for (const AgentId id : AgentRange{agent(0), scenario.roster.size()})
     if (observer.down_after(id, Time(scenario.heal_at))) survey.hosts_down |= only(id);
   for (const GroupSection& group : scenario.groups) {
@@ -143,7 +147,8 @@ std::optional<Survey> survey_scenario(const SearchVariant& scenario, const Writt
   if (interrupt_asked) return std::nullopt;
   if (!answer) throw UserError(file + ": one execution takes longer than --seconds allows for the whole search");
   Survey survey = *answer;
-  if (!survey.sends) throw UserError(file + ": no agent sends a message, so there is nothing to explore");
+  if (!survey.sends && survey.with_writes == 0)
+    throw UserError(file + ": no agent sends a message, so there is nothing to explore");
   survey.warnings = written.warnings;
   if (survey.fails) return survey;  // the search reports that
   if (survey.vacuous.size() == scenario.quick.checks.size())
@@ -162,17 +167,15 @@ std::optional<Survey> survey_scenario(const SearchVariant& scenario, const Writt
 std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversary& adversary,
                                                                   const SearchState& state) {
   std::vector<std::pair<std::string, std::string>> all;
-  const auto could_apply = [&](std::size_t kind) {
-    return adversary.with_streams != 0 ||
-           (kind != index(SearchedFault::process_kills) && kind != index(SearchedFault::connection_resets));
-  };
   for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
-    if (state.tried[i] == 0 && could_apply(i))
+    if (state.tried[i] == 0)
       all.emplace_back(kSearchedFaults[i], adversary.excluded[i].empty() ? "too few schedules" : adversary.excluded[i]);
   // These come first, because they find many bugs and need an option.
   for (const SearchedFault first : {SearchedFault::permanent_crashes, SearchedFault::lost_state})
     std::stable_partition(all.begin(), all.end(),
                           [first](const auto& each) { return each.first == kSearchedFaults[index(first)]; });
+  if (adversary.allows(SearchedFault::kills_at_writes))
+    all.emplace_back("lost_writes", "the files of applications keep unsynced writes");
   all.emplace_back("corrupted_messages", "only from `faults` or `swarm`");
   return all;
 }

@@ -36,11 +36,12 @@ struct Survey {
   std::vector<std::uint32_t> vacuous;  ///< checks that examined nothing, by index
   std::vector<std::string> warnings;   ///< those of the WrittenRun
   AgentSet with_streams = 0;           ///< agents that send packets of streams
+  AgentSet with_writes = 0;            ///< applications that change their files before `heal_at`
   RelayGraph relays{};
   std::optional<Duration> suspects_after;  ///< the shortest value of an option that this trait names
   auto members() {
     return std::tie(sends, relays, suspects_after, fails, declares_meaning, has_views, rotates_views, hosts_down,
-                    vacuous, warnings, with_streams);
+                    vacuous, warnings, with_streams, with_writes);
   }
 };
 

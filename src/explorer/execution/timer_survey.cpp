@@ -121,7 +121,7 @@ std::optional<TimerSurvey> survey_timers(const SearchVariant& searched, const st
   try {
     return control.in_child([&] { return measure_timers(searched, group, *progress); }, kTimerSurveyGraceSeconds);
   } catch (const std::runtime_error& error) {
-    throw SurveyCrash(error.what(), (*progress).cut_off, (*progress).at);
+    throw SurveyCrash(error, (*progress).cut_off, (*progress).at);
   }
 }
 

@@ -23,9 +23,11 @@ struct TimerSurvey {
 
 /// An execution of the survey ended the process. what() is the cause.
 struct SurveyCrash : std::runtime_error {
-  SurveyCrash(const std::string& cause, AgentSet deaf, Time latest) : runtime_error(cause), cut_off(deaf), at(latest) {}
+  SurveyCrash(const std::runtime_error& cause, AgentSet deaf, Time latest)
+      : runtime_error(cause), cut_off(deaf), at(latest), endless(is_endless(cause)) {}
   AgentSet cut_off;  ///< the agents that received nothing in it
   Time at;           ///< of its last input
+  bool endless;
 };
 
 /// Executes the scenario without faults, with all messages lost, and with the first agent of `group` deaf. Returns

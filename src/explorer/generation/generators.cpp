@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "explorer/generation/application_faults.hpp"
+#include "explorer/generation/consistent_splits.hpp"
 #include "explorer/generation/forgeries.hpp"
 #include "explorer/generation/hidden_steps.hpp"
 #include "explorer/generation/lasting_faults.hpp"
@@ -53,6 +55,9 @@ const std::vector<Generator>& generator_table() {
       {"clock_skew", with_clock_skew, {{clocks, 100}}},
       {"permanent_crash", with_permanent_crash, {{crashes, 100}}},
       {"long_outage", draw_long_outage, {{outages, 100}}},
+      {"consistent_split", draw_consistent_split, {{splits, 100}}},
+      {"kill_at_write", with_kill_at_write, {{writes, 100}}},
+      {"segmentation", with_segmentation, {{segments, 100}}},
   };
   return table;
 }

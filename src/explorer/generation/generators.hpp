@@ -39,6 +39,9 @@ enum class Mix : std::uint8_t {
   clocks,
   crashes,
   outages,
+  splits,
+  writes,
+  segments,
 };
 
 struct Generated {

@@ -21,8 +21,7 @@ AgentSet Sampler::some(AgentSet among) {
   return one | (random_.next() & among);
 }
 
-AgentSet Sampler::most_byzantine(const Adversary& adversary) {
-  AgentSet chosen = 0;
+AgentSet Sampler::most_byzantine(const Adversary& adversary, AgentSet chosen) {
   while (adversary.admits_more(chosen))
     if (const AgentSet more = chosen | only(any(adversary.candidates)); adversary.admits(more)) chosen = more;
   return chosen;

@@ -27,8 +27,8 @@ class Sampler {
   AgentId member_of(AgentSet among);
   /// Mostly one agent, all but one or all, because quorums differ by one agent. Otherwise any subset that is not empty.
   AgentSet some(AgentSet among);
-  /// As many Byzantine agents as the fault model admits.
-  AgentSet most_byzantine(const Adversary& adversary);
+  /// As many Byzantine agents as the fault model admits, including those that are `chosen` already.
+  AgentSet most_byzantine(const Adversary& adversary, AgentSet chosen = 0);
 
  protected:
   Random& random_;

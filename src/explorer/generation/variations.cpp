@@ -33,17 +33,6 @@ constexpr std::int64_t kDelays[] = {3, 6, 20};
 
 /// Those that suit a field of any type.
 constexpr auto kPlainFalseWords = std::span(kFalseWords).first<3>();
-/// Those of them that need no earlier message.
-constexpr auto kConstantFalseWords = kPlainFalseWords.first<2>();
-
-/// Fields of a kind of message, and of the statements that travel in it.
-std::vector<std::string_view> fields_of(const InjectionPoint& injection_point) {
-  std::vector<std::string_view> names = field_names(*injection_point.kind);
-  if (!injection_point.statement) return names;
-  for (const std::string_view name : field_names(*injection_point.statement))
-    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
-  return names;
-}
 
 /// Losses and delays for each choice of receivers, and duplicates for all.
 void add_single_fates(const InjectionPoint& point, const Execution& execution, const Roster& roster, Duration hop,
@@ -230,6 +219,14 @@ class MessageFaults : public Sampler {
 };
 
 }  // namespace
+
+std::vector<std::string_view> fields_of(const InjectionPoint& injection_point) {
+  std::vector<std::string_view> names = field_names(*injection_point.kind);
+  if (!injection_point.statement) return names;
+  for (const std::string_view name : field_names(*injection_point.statement))
+    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+  return names;
+}
 
 std::vector<Deviation> single_deviations(const Execution& execution, const Roster& roster, const Adversary& adversary,
                                          Duration hop) {

@@ -2,11 +2,19 @@
 #pragma once
 
 #include <optional>
+#include <span>
+#include <string_view>
 #include <vector>
 
 #include "explorer/generation/generators.hpp"
 
 namespace conclave {
+
+/// The lies that suit a field of any type and need no earlier message.
+inline constexpr auto kConstantFalseWords = std::span(kFalseWords).first<2>();
+
+/// Fields of a kind of message, and of the statements that travel in it.
+std::vector<std::string_view> fields_of(const InjectionPoint& injection_point);
 
 /// Every deviation of the fault model that is worth trying alone. The messages of each injection point are lost, or
 /// late, for one receiver, for all but one or for all, or they are duplicated. Each field of a Byzantine agent's

@@ -67,7 +67,7 @@ void Walks::advance(const Schedule& schedule, Execution execution) {
 }
 
 bool Walks::is_rare(std::uint64_t executions) const {
-  return executions * kRareOneIn < state_.schedules;
+  return executions * kRareOneIn + state_.directed < state_.schedules;
 }
 
 /// Single deviations forge only the messages of the fault-free execution, and random forgeries seldom meet a rare one.

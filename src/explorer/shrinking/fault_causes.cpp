@@ -11,6 +11,7 @@
 #include "core/disk_events.hpp"
 #include "core/fault_events.hpp"
 #include "core/fault_traits.hpp"
+#include "core/file_changes.hpp"
 #include "core/join_text.hpp"
 #include "core/utf8.hpp"
 #include "core/wording.hpp"
@@ -42,7 +43,8 @@ void add_distinct(std::vector<std::string>& items, std::string item) {
 }
 
 bool is_disk_event(const Record& record) {
-  return record.as<DiskWritten>() || record.as<DiskSyncStarted>() || record.as<DiskSynced>();
+  return record.as<DiskWritten>() || record.as<DiskSyncStarted>() || record.as<DiskSynced>() ||
+         record.as<FileChanged>() || record.as<FileChangePrevented>();
 }
 
 /// Empty if only the behaviour's name says what it does.
@@ -230,6 +232,24 @@ class FaultExplainer {
                        agents_text(receivers, roster_), when, one ? "is" : "are", befalls);
   }
 
+  /// ", after the commit of `shop.db` at shop.py:14 and before the ...", if the fault follows a change to a file.
+  std::string between_writes(const Value& fault, const std::set<std::uint32_t>& agents) const {
+    const Value* write = fault.find("after_write");
+    const auto words = [](const auto& change) {
+      return fmt::format("`{}` of {} at {}", change.operation, change.file, change.line);
+    };
+    std::string place;
+    for (const Event& event : log_->events()) {
+      if (!write || event.kind != EventKind::emitted || !agents.contains(index(event.agent))) continue;
+      const auto* changed = event.record->as<FileChanged>();
+      if (changed && !place.empty()) break;
+      if (changed && std::to_string(changed->write) == write->text) place = ", after " + words(*changed);
+      if (const auto* next = event.record->as<FileChangePrevented>(); next && !place.empty())
+        return place + " and before " + words(*next);
+    }
+    return place;
+  }
+
   std::string of_behaviour(std::size_t entry, Time begins) const {
     const Value& fault = failing_.faults[entry];
     const std::string& name = fault.find("behaviour")->text;
@@ -242,6 +262,7 @@ class FaultExplainer {
     if (!pinned_error(fault)) text += fmt::format(" at {}", rounded(begins - kStartOfRun));
     if (const auto trigger = trigger_of(fault, *log_, roster_))
       text += ", after it " + action(log_->events()[*trigger]);
+    text += between_writes(fault, agents);
     const std::optional<Time> end = end_of_fault(fault, begins);
     const ComponentInfo* protocol =
         agents.empty() ? nullptr

@@ -8,6 +8,7 @@
 
 #include "core/behaviour.hpp"
 #include "core/fault_events.hpp"
+#include "core/file_changes.hpp"
 #include "explorer/execution/schedule_runner.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/groups/selection.hpp"
@@ -133,6 +134,8 @@ std::optional<std::size_t> last_output(const ExecutionLog& log, AgentId id, Time
   for (std::size_t i = 0; i < events.size(); i++) {
     if (!is_output_of(events[i], id) || events[i].record->as<FaultInjected>() || is_stream_packet(*events[i].record))
       continue;
+    // These two are reported only beside another fault, which shrinking may remove.
+    if (events[i].record->as<FileChanged>() || events[i].record->as<FileChangePrevented>()) continue;
     if (events[log.step_of(i)].time >= at) break;
     if (!last || log.step_of(*last) != log.step_of(i) || events[*last].kind != EventKind::sent) last = i;
   }
@@ -359,6 +362,12 @@ Time first_effect(const FaultList& faults, std::size_t entry, const ExecutionLog
   if (const auto trigger = trigger_of(fault, log, roster))
     return events[log.step_of(*trigger)].time + duration_at(*fault.find("after"), "wait").value_or(Duration{});
   const std::vector<AgentId> agents = agents_of_fault(fault, roster);
+  const Value* write = fault.find("after_write");
+  for (const Event& event : events) {
+    const auto* changed = write && event.kind == EventKind::emitted ? event.record->as<FileChanged>() : nullptr;
+    if (changed && std::to_string(changed->write) == write->text && std::ranges::count(agents, event.agent) > 0)
+      return event.time;
+  }
   for (const Event& event : events) {
     const auto* injected = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;
     if (injected && injected->behaviour == behaviour->text && event.time >= from &&

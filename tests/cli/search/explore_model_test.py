@@ -91,7 +91,8 @@ checks: [belief]
         report = self.explore(SMALL, "--schedules", 200, "--without", "pauses", "--set", "network.transport=tcp")
         self.assertEqual(("--without", "TCP discards them", "no group has a `disk`"),
                          tuple(report["not_tried"][kind] for kind in ("pauses", "duplicates", "disk_faults")))
-        self.assertEqual({"pauses", "duplicates", "disk_faults", "clock_faults", "process_kills", "connection_resets"},
+        self.assertEqual({"pauses", "duplicates", "disk_faults", "clock_faults", "process_kills", "connection_resets",
+                          "kills_at_writes", "short_reads"},
                          {kind for kind, count in report["tried"].items() if count == 0} - {"long_outages", "lost_state"})
         printed = self.expect(OK, self.conclave("explore", "s.yaml", "--schedules", 2, "--reliable")).stdout
         self.assertRegex(printed, r"not tried: .*duplicates.* \(reliable links\)")

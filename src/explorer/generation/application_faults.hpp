@@ -1,0 +1,21 @@
+// Faults at the system calls of ordinary programs: a kill between two changes to files, and a short read of a stream.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "explorer/generation/generators.hpp"
+
+namespace conclave {
+
+/// A short kill after each write of the execution. Each pair of consecutive source lines has its turn before any has a
+/// second one, so a loop of many writes hides no other code.
+std::vector<Deviation> single_kills_at_writes(const Execution& execution, const Adversary& adversary, Duration hop);
+
+/// Adds a kill of any length after a write of the parent, which may belong to a retry or a recovery.
+std::optional<Schedule> with_kill_at_write(const GeneratorInput& input);
+
+/// Lets all agents send their streams in small segments.
+std::optional<Schedule> with_segmentation(const GeneratorInput& input);
+
+}  // namespace conclave

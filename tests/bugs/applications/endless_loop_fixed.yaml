@@ -1,0 +1,8 @@
+edition: 2
+seed: 1
+platform: { star: { hosts: 2 } }
+agents:
+  - { group: server, count: 1, stack: [python_application], python_application: { run: "endless_loop:server" } }
+  - { group: client, count: 1, stack: [python_application], python_application: { run: "endless_loop:client_fixed" } }
+stop_at: 30s
+checks: [{ main_returns: { group: client } }]

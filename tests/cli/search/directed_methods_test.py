@@ -1,0 +1,82 @@
+"""A short search finds a quorum that is too small, a kill between two writes, and code without framing."""
+
+import itertools
+import json
+import unittest
+
+from python_support import PythonTest
+from sizes import count, in_both_sizes, only_in_full
+from support import CHECK_FAILED, OK, PROJECT, USAGE
+
+BUGS = PROJECT / "tests/bugs"
+VOTE = BUGS / "services/vote.yaml"
+REMOTE = ("--set=agents.node.vote.remote=true", "--set=agents.voter.stack=[remote_voter]")
+
+
+class SearchTest(PythonTest):
+    def explore(self, file, schedules, *options, code=OK):
+        result = self.conclave("explore", file, "--json", "--jobs=1", f"--schedules={schedules}", *options)
+        return json.loads(self.expect(code, result).stdout)
+
+
+class Splits(SearchTest):
+    @in_both_sizes
+    def test_a_vote_fails_exactly_if_two_quorums_can_share_only_byzantine_voters(self):
+        """The two quorums at the bound. `make bugs` tries every quorum."""
+        sizes = count([(5, 1)], itertools.product(range(4, 11), (1, 2)))
+        for (n, f), form in zip(sizes, itertools.cycle([REMOTE, (), ()])):
+            for quorum, schedules, code in (((n + f) // 2, 600, CHECK_FAILED), ((n + f) // 2 + 1, count(40, 150), OK)):
+                with self.subTest(n=n, f=f, quorum=quorum):
+                    self.explore(VOTE, schedules, f"--byzantine={f}", f"--set=agents.voter.count={n}",
+                                 f"--set=agents.node.vote.quorum={quorum}", *form, code=code)
+
+    def test_an_accomplice_votes_for_both_proposals_of_a_byzantine_leader(self):
+        options = ("--method=splits", "--set=agents.validator.count=8")
+        found = self.explore(BUGS / "public/istanbul_quorum.yaml", 48, *options, code=CHECK_FAILED)["found"]
+        self.assertEqual(("agreement", "consistent_split", True), (found["check"], found["generator"], found["confirmed"]))
+        self.assertEqual(2, sum("second_side" in fault for fault in found["faults"]))
+        self.explore(BUGS / "public/istanbul_quorum_fixed.yaml", 48, *options)
+
+    @only_in_full
+    def test_delays_separate_the_sides_if_nothing_may_be_lost(self):
+        for option in ("--reliable", "--without=partitions"):
+            report = self.explore(VOTE, 24, "--method=splits", "--byzantine=1", "--set=agents.node.vote.bug=majority", option,
+                                  code=CHECK_FAILED)
+            self.assertEqual(0, report["tried"]["partitions"])
+
+    def test_they_need_a_byzantine_agent_and_distinct_sides(self):
+        self.assertIn("--byzantine is 0", self.expect(USAGE, self.conclave("explore", VOTE, "--method=splits")).stderr)
+        fault = "{behaviour: second_self, agents: 'voter[0]', first_side: ['node[0]'], second_side: ['node[0]']}"
+        self.assertIn("on both sides", self.expect(USAGE, self.conclave("run", VOTE, f"--set=faults=[{fault}]")).stderr)
+
+
+class Applications(SearchTest):
+    def test_a_kill_falls_between_two_commits_and_names_their_lines(self):
+        found = self.explore(BUGS / "public/applied_index.yaml", 14, code=CHECK_FAILED)["found"]
+        self.assertEqual((1, True), (len(found["faults"]), found["confirmed"]))
+        self.assertIn("after_write", found["faults"][0])
+        self.assertRegex(found["causes"][0], r"after `commit` .*applied_index.py:17 and before `commit` .*applied_index.py:19")
+        self.assertGreater(self.explore(BUGS / "public/applied_index_fixed.yaml", 14)["tried"]["kills_at_writes"], 0)
+
+    def test_streams_are_cut_also_on_reliable_links(self):
+        found = self.explore(BUGS / "public/packet_header.yaml", 10, "--reliable", code=CHECK_FAILED)["found"]
+        self.assertEqual(("segmentation", True), (found["generator"], found["confirmed"]))
+        self.explore(BUGS / "public/packet_header.yaml", 10, "--reliable", "--without=short_reads")
+
+    @only_in_full
+    def test_each_bug_of_the_benchmark_is_found_and_its_correction_passes(self):
+        for name in ("two_commits", "rewritten_file", "short_read", "endless_loop"):
+            with self.subTest(name):
+                self.assertTrue(self.explore(BUGS / f"applications/{name}.yaml", 200, code=CHECK_FAILED)["found"]["confirmed"])
+                self.explore(BUGS / f"applications/{name}_fixed.yaml", 100)
+
+    def test_every_kind_of_fault_is_tried_or_named_with_a_reason(self):
+        for file, reason in ((VOTE, "no application"), (BUGS / "public/applied_index.yaml", "--without")):
+            report = self.explore(file, 14, "--without=process_kills")
+            self.assertIn(reason, report["not_tried"]["kills_at_writes"])
+            for kind, schedules in report["tried"].items():
+                self.assertEqual(schedules == 0, kind in report["not_tried"], kind)
+
+
+if __name__ == "__main__":
+    unittest.main()
