@@ -3,13 +3,15 @@
     python3 analysis/search_times.py --build build --write docs/validation/bug-tables.md
 
 Each part is printed as a table in Markdown, and `--write` also stores those for which the page has a place. Times are CPU times
-and include shrinking and the confirming run. The exit code is 1 if a repaired protocol raises an alarm, or the unmutated
-program fails a mutant's counterexample.
+and include shrinking and the confirming run. The exit code is 1 if a repaired protocol raises an alarm, the unmutated
+program fails a mutant's counterexample, or a quorum contradicts the theory.
 """
 
 import argparse
 import dataclasses
+import itertools
 import json
+import os
 import pathlib
 import re
 import resource
@@ -23,9 +25,11 @@ from typing import Any, TypeVar
 
 PROJECT = pathlib.Path(__file__).resolve().parent.parent
 BUGS = PROJECT / "tests/bugs"
-PARTS = ("published", "compiled", "python", "services", "mutants", "repaired", "robustness", "generators")
+PARTS = ("published", "compiled", "python", "services", "applications", "public", "quorums", "mutants", "repaired", "robustness",
+         "finders", "generators")
 SAFETY_CHECKS = ("agreement", "belief", "certificates", "durability", "integrity", "total_order", "validity")
 SLOW_FACTOR = 100
+QUORUM_SCHEDULES = 600
 # The bugs that a few thousand schedules find, for the parts `robustness` and `generators`.
 NOT_QUICK = "FaB|hBFT|stale_acknowledgement|stale_accepted|promise_not_raised|Raft, Python"
 # Those that the part `generators` adds, for the attacks that need walks or twins.
@@ -60,6 +64,7 @@ SERVICES = {
     "election": "old_vote heartbeat_clears_vote",
     "outbox": "dual_write",
     "status_feed": "sequence_reset --lost-state=node",
+    "vote": "majority --byzantine=1",
 }
 
 
@@ -210,6 +215,23 @@ def services(build: pathlib.Path, repaired: bool) -> Iterator[Case]:
                        BUGS / f"services/{name}.yaml", (f"agents.node.{name}.bug={bug}",), options=options)
 
 
+def programs(build: pathlib.Path, folder: str, repaired: bool) -> Iterator[Case]:
+    """Each NAME.yaml of the folder has a bug, which NAME_fixed.yaml corrects."""
+    for fixed in sorted((BUGS / folder).glob("*_fixed.yaml")):
+        name = fixed.stem.removesuffix("_fixed")
+        yield Case(f"`{name}`", build / "conclave", fixed if repaired else fixed.with_stem(name))
+
+
+def vote(build: pathlib.Path, remote: bool, n: int, f: int, quorum: int) -> Case:
+    form = ("agents.node.vote.remote=true", "agents.voter.stack=[remote_voter]") if remote else ()
+    return Case(f"n={n} q={quorum}", build / "conclave", BUGS / "services/vote.yaml",
+                (f"agents.voter.count={n}", f"agents.node.vote.quorum={quorum}", *form), options=(f"--byzantine={f}",))
+
+
+def search_vote(case: Case) -> Result:
+    return explore(case, 1, [f"--schedules={QUORUM_SCHEDULES}"])
+
+
 def mutants(build: pathlib.Path) -> Iterator[Case]:
     """The mutants of consensus that violate safety, each in the scenario of its card without the faults."""
     for card in sorted((PROJECT / "tests/mutants/consensus").glob("*.cmake")):
@@ -248,6 +270,7 @@ class Benchmark:
     def __init__(self, options: argparse.Namespace) -> None:
         self.options, self.alarms = options, 0
         self.bounds = [f"--seconds={options.seconds}", f"--schedules={options.schedules}", f"--method={options.method}"]
+        self.bounds += [f"--without-generator={name}" for name in options.without_generator]
 
     def chosen(self, cases: Iterator[Case]) -> list[Case]:
         return [case for case in cases if re.search(self.options.only, case.title)]
@@ -294,7 +317,30 @@ class Benchmark:
         yield from table(titles, self.each(self.row, cases))
 
     def services(self) -> Iterator[str]:
-        rows = self.each(self.row, self.chosen(services(self.options.build, repaired=False)))
+        return self.without_swarm(services(self.options.build, repaired=False))
+
+    def applications(self) -> Iterator[str]:
+        return self.without_swarm(programs(self.options.build, "applications", repaired=False))
+
+    def public(self) -> Iterator[str]:
+        return self.without_swarm(programs(self.options.build, "public", repaired=False))
+
+    def quorum_row(self, remote: bool, f: int) -> list[str]:
+        unsafe = {vote(self.options.build, remote, n, f, q): 2 * q - n <= f for n in range(4, 11) for q in range(1, n + 1)}
+        cases = self.chosen(iter(unsafe))
+        results = dict(zip(cases, self.each(search_vote, cases)))
+        found = [result.executions for result in results.values() if result.found]
+        wrong = [case.title for case in cases if results[case].found != unsafe[case]]
+        self.alarms += len(wrong)
+        return ["remote objects" if remote else "messages", str(f), str(len(cases)), str(len(found)), str(max(found, default=0)),
+                "; ".join(wrong) or "none"]
+
+    def quorums(self) -> Iterator[str]:
+        rows = itertools.starmap(self.quorum_row, itertools.product((False, True), (1, 2)))
+        return table(["form", "f", "votes", "failed", "most schedules", "against the theory"], rows)
+
+    def without_swarm(self, cases: Iterator[Case]) -> Iterator[str]:
+        rows = self.each(self.row, self.chosen(cases))
         yield from table(["bug", "schedules", "found by", "faults", "longest time"], (row[:-1] for row in rows))
 
     def mutants(self) -> Iterator[str]:
@@ -311,6 +357,8 @@ class Benchmark:
         build = self.options.build
         cases = self.chosen(published(build, "repaired")) + self.chosen(planted(build, repaired=True))
         cases += self.chosen(services(build, repaired=True))
+        for folder in ("applications", "public"):
+            cases += self.chosen(programs(build, folder, repaired=True))
         rows = list(self.each(self.repaired_row, cases))
         self.alarms += sum(int(row[-1]) for row in rows)
         yield from table(["repaired protocol", "schedules", "alarms"], iter(rows))
@@ -326,6 +374,23 @@ class Benchmark:
     def robustness(self) -> Iterator[str]:
         titles = ["bug", "faults", "another seed", "1% more latency", "an unrelated message"]
         yield from table(titles, self.each(self.robustness_row, self.quick()))
+
+    def finder_row(self, case: Case) -> list[str]:
+        """The second search lacks the generator that found the bug, and gets 4 times the schedules of the first."""
+        most = 5000 if case.control else 15_000
+        first = explore(case, 1, [f"--schedules={most}"])
+        if not first.generator:
+            return [case.title, summary([first]), "–", "–"]
+        limit = min(most, max(2000, 4 * first.executions))
+        second = explore(case, 1, [f"--schedules={limit}", f"--without-generator={first.generator}"])
+        return [case.title, summary([first]), f"`{first.generator}`", summary([second])]
+
+    def finders(self) -> Iterator[str]:
+        build = self.options.build
+        cases = self.chosen(published(build, "original")) + self.chosen(planted(build, repaired=False))
+        cases = [case for case in cases if not re.search("FaB|stale_acknowledgement|Python", case.title)]
+        cases += [case for case in self.chosen(mutants(build)) if re.search(QUICK_MUTANTS, case.title)]
+        return table(["bug", "schedules", "found by", "schedules without it"], self.each(self.finder_row, cases))
 
     def without_each_generator(self, case: Case) -> dict[str | None, Result]:
         """The search with all generators has the key None. It is the only one if no generator found the bug."""
@@ -383,10 +448,12 @@ def main() -> int:
     parser.add_argument("--schedules", type=int, default=1_000_000, help="limit of each search")
     parser.add_argument("--jobs", type=int, default=1, help="rows that are measured at once, each on one core")
     parser.add_argument("--method", default="all", help="as for `conclave explore`")
+    parser.add_argument("--without-generator", nargs="+", default=[], metavar="NAME", help="as for `conclave explore`")
     parser.add_argument("--swarm", type=int, default=5000, metavar="SEEDS", help="limit of `swarm`; 0 leaves it out")
     parser.add_argument("--no-slow", dest="slow", action="store_false", help="leave out the searches with longer timers")
     parser.add_argument("--write", type=pathlib.Path, metavar="PAGE", help="replace the marked tables of this page")
     options = parser.parse_args()
+    os.environ.setdefault("CONCLAVE_PYTHON", sys.executable)
     benchmark = Benchmark(options)
     for part in options.parts:
         text = benchmark.measure(part)
