@@ -123,13 +123,6 @@ class ViewByView : Sampler {
     return std::move(schedule_);
   }
 
-  std::optional<Schedule> stall_in(const Schedule& schedule) {
-    if (slotted_.empty() || schedule.size() >= kDeviationsMax) return std::nullopt;
-    schedule_ = schedule;
-    stall(any(slotted(&InjectionPoint::view)));
-    return std::move(schedule_);
-  }
-
   /// All Byzantine agents fork together. Up to some view their first instances work with one side of the honest
   /// replicas. Their twins hear nothing of that, and from the next view on they work with the other side.
   Schedule draw_collusion() {
@@ -349,10 +342,6 @@ std::optional<Schedule> draw_fork(const GeneratorInput& input) {
 
 std::optional<Schedule> draw_concealment(const GeneratorInput& input) {
   return ViewByView(input).conceal();
-}
-
-std::optional<Schedule> with_stalled_view(const GeneratorInput& input) {
-  return ViewByView(input).stall_in(input.parent);
 }
 
 }  // namespace conclave

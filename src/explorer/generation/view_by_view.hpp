@@ -23,7 +23,5 @@ std::optional<Schedule> draw_fork(const GeneratorInput& input);
 
 /// A Byzantine agent hides the messages that it received in one view during the next, and reveals them later.
 std::optional<Schedule> draw_concealment(const GeneratorInput& input);
-/// Adds the loss of all messages of one slot in a view that the parent reached, which forces a view change.
-std::optional<Schedule> with_stalled_view(const GeneratorInput& input);
 
 }  // namespace conclave
