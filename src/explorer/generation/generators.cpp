@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "explorer/generation/application_faults.hpp"
+#include "explorer/generation/consistent_splits.hpp"
 #include "explorer/generation/forgeries.hpp"
 #include "explorer/generation/hidden_steps.hpp"
 #include "explorer/generation/lasting_faults.hpp"
@@ -46,13 +48,16 @@ const std::vector<Generator>& generator_table() {
       {"fork", draw_fork, {{by_view, 18}, {varied_or_by_view, 12}}},
       {"twin_partitions", draw_twin_partitions, {{twins, 100}}},
       {"concealment", draw_concealment, {{timed_byzantine, 17}}},
-      {"stalled_view", with_stalled_view, {{timed_byzantine, 8}}},
+      {"stalled_view", nullptr, {}},  // only a released value of --without-generator
       {"hidden_step", with_hidden_step, {{walk_start, 65}, {walk, 65}, {walk_held, 65}}},
       {"forgery", with_forgery, {{walk_start, 11}, {walk, 54}, {walk_held, 186}}},
       {"collusion", with_collusion, {{walk_start, 20}}},
       {"clock_skew", with_clock_skew, {{clocks, 100}}},
       {"permanent_crash", with_permanent_crash, {{crashes, 100}}},
       {"long_outage", draw_long_outage, {{outages, 100}}},
+      {"consistent_split", draw_consistent_split, {{splits, 100}}},
+      {"kill_at_write", with_kill_at_write, {{writes, 100}}},
+      {"segmentation", with_segmentation, {{segments, 100}}},
   };
   return table;
 }
