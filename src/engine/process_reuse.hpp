@@ -1,5 +1,5 @@
-// Several runs in one process. SimGrid's engine can be destroyed and built again, but its clock and its settings belong
-// to the process. So runs can follow each other only until one of them moves the clock or leaves other state behind.
+// Several runs in one process. SimGrid's engine can be destroyed and built again, but its settings and plugins belong
+// to the process. So runs can follow each other only until one of them leaves such state behind.
 #pragma once
 
 namespace conclave {

@@ -7,6 +7,7 @@
 #include <simgrid/s4u.hpp>
 #include <utility>
 
+#include "engine/platform/simgrid_clock.hpp"
 #include "engine/process_reuse.hpp"
 
 namespace conclave {
@@ -39,6 +40,7 @@ std::unique_ptr<sg::Engine> engine_with(const char* log, const std::vector<std::
 std::unique_ptr<sg::Engine> make_engine(const char* log, const std::vector<std::string>& settings) {
   if (!first_engine_settings) first_engine_settings = settings;
   if (settings != *first_engine_settings) require_own_process();
+  reset_simgrid_clock();
   return engine_with(log, settings);
 }
 

@@ -11,6 +11,7 @@
 #include "engine/platform/flow_links.hpp"
 #include "engine/platform/graph_platform.hpp"
 #include "engine/platform/platform.hpp"
+#include "engine/platform/simgrid_clock.hpp"
 #include "engine/process_reuse.hpp"
 
 namespace conclave {
@@ -221,7 +222,7 @@ class MessageModel final : public simgrid::kernel::resource::Model {
       executor_.run_until(next);
       if (executor_.interrupted() || (executor_.requests().empty() && next >= simulation_.last_instant()))
         throw RunIsOver();
-      require_own_process();  // SimGrid's clock is about to move
+      claim_simgrid_clock();
       if (!executor_.requests().empty()) return step_to(executor_.now());
       if (next == horizon) return delta;
       if (world_.links().look(next)) return step_to(next);
@@ -291,6 +292,7 @@ void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Sim
     if (world.call_off()) engine.run_until(sg::Engine::get_clock());
   } catch (...) {
     current = nullptr;
+    require_own_process();  // SimGrid may still hold activities
     throw;
   }
   current = nullptr;

@@ -1,6 +1,8 @@
 """Runs that share a worker process give the same results as runs in separate processes."""
 
+import functools
 import json
+import resource
 import sqlite3
 import unittest
 
@@ -31,6 +33,41 @@ PLATFORM = """\
 """
 SHIPPED = ["auction/first_price", "delivery/exactly_once", "gossip/flood", "membership/crash", "models/vote_of_five",
            "coded/slices", "hierarchy/flat", "python/stored_votes"]
+# It ends while members compute and transfer.
+JOBS = """\
+seed: 1
+platform: { star: { hosts: 5, latency: 500us } }
+agents:
+  - { group: member, count: 4, stack: [hierarchy_member] }
+  - group: owner
+    count: 1
+    stack: [job_owner]
+    job_owner: { job: { tasks: 6, layers: 2, work: 100Mf, spread: 50%, bytes: 5MB } }
+    workload: { requests: 5, every: 200ms }
+stop_at: 1s
+"""
+HOSTS = """\
+<?xml version='1.0'?>
+<!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">
+<platform version="4.1">
+  <zone id="z" routing="Full">
+    <host id="a" speed="1Gf" {0}>{1}</host>
+    <host id="b" speed="1Gf">{1}</host>
+    <link id="l" bandwidth="125MBps" latency="50us"/>
+    <route src="a" dst="b"><link_ctn id="l"/></route>
+  </zone>
+</platform>
+"""
+COMPUTING = {
+    "regions": JOBS.replace(STAR, "regions: { names: [a, b], round_trips: [[1ms, 9ms], [9ms, 1ms]], hosts: 3 }"),
+    "cluster": JOBS.replace(STAR, "cluster: { racks: 2, hosts: 3 }"),
+    "outage": JOBS + "outages: [{ host: host-3, at: 350ms }]\n",
+    "limit": JOBS + "faults: [{ link: bandwidth, limit: 100Mbps, from: 200ms }]\n",
+    "flows": JOBS + "network: { model: flow }\n",
+    "other_flows": JOBS + "network: { fluid: LV08 }\n",
+    "profile": JOBS.replace(STAR, "file: profile.xml"),
+    "energy": JOBS.replace(STAR, "file: energy.xml"),
+}
 
 
 class SharedWorkers(CliTest):
@@ -46,7 +83,39 @@ class SharedWorkers(CliTest):
         self.write("platform.xml", PLATFORM)
         files = [self.write(f"{name}.yaml", text) for name, text in VARIANTS.items()]
         files += [PROJECT / f"scenarios/{name}.yaml" for name in SHIPPED]
-        order = [str(file) for number, other in enumerate(files) for file in (self.write(f"{number}.yaml", BASE), other)]
+        self.compare_after(BASE, files)
+
+    def test_after_runs_that_move_simgrids_clock(self):
+        self.write("speed.txt", "0 1\n0.3 0.5\n2 1\n")
+        self.write("profile.xml", HOSTS.format('speed_file="speed.txt"', ""))
+        self.write("energy.xml", HOSTS.format("", '<prop id="wattage_per_state" value="10:20:30"/>'))
+        files = [self.write(f"{name}.yaml", text) for name, text in COMPUTING.items()]
+        self.compare_after(JOBS, [*files, PROJECT / "scenarios/python/stored_votes.yaml"])
+
+    def test_runs_that_compute_share_a_process(self):
+        if self.run_json(self.write("jobs.yaml", JOBS))["simgrid"] != "3.32.0":
+            return  # each run has its own process
+        faults = []
+        for environment in (None, SEPARATE):  # page faults show new processes, and do not depend on the machine's load
+            before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_minflt
+            self.expect(OK, self.conclave("run", "jobs.yaml", "--seeds", 30, "--jobs", 1, environment=environment))
+            faults.append(resource.getrusage(resource.RUSAGE_CHILDREN).ru_minflt - before)
+        self.assertLess(faults[0], faults[1] / 2)
+
+    def test_unread_lists_change_no_number(self):
+        for name in ("consensus/pbft_4", *SHIPPED[:-1]):
+            file = PROJECT / f"scenarios/{name}.yaml"
+            runs = [self.run_json(file, "--seed", seed, "--no-trace") for seed in (1, 2)]
+            numbers = self.run_json(file, "--seed", 1, "--seeds", 2, "--jobs", 1)["numbers"]
+            paths = [path for path in numbers if path.startswith("outcome.")]
+            self.assertTrue(paths)
+            for path in paths:
+                alone = sorted(functools.reduce(dict.get, path.split("."), run) for run in runs)
+                self.assertEqual([float(each) for each in alone], [numbers[path]["least"], numbers[path]["most"]], path)
+
+    def compare_after(self, first, files):
+        """Runs the scenario `first` before each file."""
+        order = [str(file) for number, other in enumerate(files) for file in (self.write(f"{number}.yaml", first), other)]
         self.write("sweep.yaml", json.dumps({"scenario": order, "repetitions": 2, "set": {"crypto.signatures": "modelled"}}))
         shared, separate = self.stored("shared.sqlite"), self.stored("separate.sqlite", SEPARATE)
         self.assertEqual(2 * len(order), len(shared[0]))
