@@ -7,6 +7,7 @@
 #include "core/offers.hpp"
 #include "core/recording.hpp"
 #include "core/relay_estimate.hpp"
+#include "core/roster.hpp"
 #include "core/tcp.hpp"
 
 namespace conclave {
@@ -113,6 +114,12 @@ const OfferedLoad* NetworkEstimate::load(AgentId /*id*/) const {
 
 ClockBounds NetworkEstimate::clock_bounds(AgentId /*id*/) const {
   return {};
+}
+
+std::vector<const Group*> NetworkEstimate::groups_naming(const Roster& roster, const Group& /*group*/) const {
+  std::vector<const Group*> all;
+  for (const Group& each : roster.groups()) all.push_back(&each);
+  return all;
 }
 
 std::optional<BulkEstimate> NetworkEstimate::bulk(const Group& /*group*/) const {

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <vector>
 
 #include "core/ideal_network.hpp"
 #include "core/ids.hpp"
@@ -18,6 +19,7 @@
 namespace conclave {
 
 class OfferedLoad;
+class Roster;
 struct BulkEstimate;
 struct ClockBounds;
 struct Group;
@@ -115,6 +117,10 @@ class NetworkEstimate {
   virtual const NetworkEstimate& unheld() const { return *this; }
   /// Nothing unless a layer of the group relays only large broadcasts.
   virtual std::optional<BulkEstimate> bulk(const Group& group) const;
+
+  /// This group, and at least those in whose stack an option is set to its name, in the order of the roster. It saves
+  /// each of many shards a search of all groups.
+  virtual std::vector<const Group*> groups_naming(const Roster& roster, const Group& group) const;
 };
 
 /// `duration` times `count`, saturating at kLongestDuration.

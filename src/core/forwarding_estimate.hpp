@@ -24,6 +24,9 @@ class ForwardingEstimate : public NetworkEstimate {
   const OfferedLoad* load(AgentId id) const override { return inner_.load(id); }
   ClockBounds clock_bounds(AgentId id) const override { return inner_.clock_bounds(id); }
   bool perfect_clocks() const override { return inner_.perfect_clocks(); }
+  std::vector<const Group*> groups_naming(const Roster& roster, const Group& group) const override {
+    return inner_.groups_naming(roster, group);
+  }
 
  private:
   const NetworkEstimate& inner_;

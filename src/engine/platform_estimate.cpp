@@ -55,6 +55,25 @@ PlatformEstimate::PlatformEstimate(const Scenario& scenario, std::shared_ptr<con
   CONCLAVE_ASSERT(placed_.size() == scenario.roster.size());
   CONCLAVE_ASSERT(scenario.groups.size() == scenario.roster.groups().size());
   for (const std::uint32_t host : placed_) agents_on_[host]++;
+  for (std::size_t position = 0; position < scenario.groups.size(); position++) {
+    const GroupSection& group = scenario.groups[position];
+    const auto add = [&](const Value& configured) {
+      for (const Value::Entry& option : configured.entries)
+        if (const Group* named = scenario.roster.find(option.value.text)) naming_[named->name].insert(position);
+    };
+    naming_[group.name].insert(position);
+    add(group.protocol.options);
+    for (const auto& layer : group.layers) add(layer.options);
+  }
+}
+
+std::vector<const Group*> PlatformEstimate::groups_naming(const Roster& roster, const Group& group) const {
+  const auto known = naming_.find(group.name);
+  if (known == naming_.end() || roster.groups().size() != scenario_.groups.size())
+    return NetworkEstimate::groups_naming(roster, group);
+  std::vector<const Group*> found;
+  for (const std::size_t position : known->second) found.push_back(&roster.groups()[position]);
+  return found;
 }
 
 AgentsEstimate PlatformEstimate::of(AgentRange agents) const {

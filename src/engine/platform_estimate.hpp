@@ -7,6 +7,8 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -46,6 +48,7 @@ class PlatformEstimate final : public NetworkEstimate {
   ClockBounds clock_bounds(AgentId id) const override;
   bool perfect_clocks() const override { return perfect_clocks_; }
   Duration latency(AgentId from, AgentId to) const override;
+  std::vector<const Group*> groups_naming(const Roster& roster, const Group& group) const override;
 
  private:
   /// Consecutive groups, by their positions in the scenario: [first, second).
@@ -88,6 +91,8 @@ class PlatformEstimate final : public NetworkEstimate {
   const RouteSampler sample_;
   const OptionsFinder find_options_;
   std::vector<std::uint32_t> agents_on_;  ///< by host
+  /// By the name of a group: the positions of groups_naming().
+  std::map<std::string_view, std::set<std::size_t>> naming_;
 
   mutable std::mutex mutex_;  // agents that restart without state are constructed on the executor's threads
   mutable std::map<GroupSpan, Summary> summaries_;

@@ -176,9 +176,9 @@ std::uint32_t usual_backlog(const Clients& clients, const Deployment& deployment
 std::vector<Clients> all_clients(const Deployment& deployment, const Group& replicas) {
   constexpr Duration kAllowance = std::chrono::milliseconds(100);  // for short queues and interruptions
   std::vector<Clients> all;
-  for (const Group& group : deployment.roster.groups())
-    if (sends_requests(deployment, group, replicas))
-      if (const std::optional<Clients> clients = clients_of(deployment, group, replicas)) all.push_back(*clients);
+  for (const Group* group : deployment.estimate.groups_naming(deployment.roster, replicas))
+    if (sends_requests(deployment, *group, replicas))
+      if (const std::optional<Clients> clients = clients_of(deployment, *group, replicas)) all.push_back(*clients);
   const std::int64_t busy = peak_utilisation(all);
   for (Clients& clients : all) {
     const Duration loaded = loaded_latency(deployment, replicas, clients.idle_latency, busy);

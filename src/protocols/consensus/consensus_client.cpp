@@ -310,7 +310,8 @@ class ConsensusClient final : public Protocol {
     if (options.quorum_replies ||
         reads_by_quorum(options.read_only, reads_with(options.reads, estimate, replicas), replicas))
       return;
-    for (const Group& other : deployment.roster.groups()) {
+    for (const Group* naming : estimate.groups_naming(deployment.roster, replicas)) {
+      const Group& other = *naming;
       const auto reads = configured_option<Probability>(estimate, other, "read_only").value_or(Probability());
       const auto mode = reads_with(configured_option<ClientReads>(estimate, other, "reads"), estimate, replicas);
       if (configured_option<std::string>(estimate, other, "replicas") == options.replicas &&
