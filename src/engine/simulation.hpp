@@ -123,14 +123,15 @@ struct Simulation {
   Time last_instant() const { return std::min(stop_at, early_end.at); }
 
   /// True if all messages between two hosts take one way, which nothing disturbs.
-  bool calm() const {
-    return !link_faults.any() && !link_faults.cuts() && !changing_links.any() && !outages.any() && !one_links &&
-           core_free.empty() && !routes.on_demand();
+  bool calm() const { return !link_faults.judges_messages() && !link_faults.cuts() && has_fixed_routes(); }
+  /// The same, apart from link faults.
+  bool has_fixed_routes() const {
+    return !changing_links.any() && !outages.any() && !one_links && core_free.empty() && !routes.on_demand();
   }
 
   /// True if the events of a copy that waits and leaves between these times need an entry in `departures`.
   bool logs_departure(Time departs, Time left, bool lost = true) const {
-    return (stream.wants(EventKind::delivered) || stream.wants(EventKind::dropped)) &&
+    return !tcp && (stream.wants(EventKind::delivered) || stream.wants(EventKind::dropped)) &&
            (link_faults.waiting_changes_delay(departs, left) || (lost && link_faults.waiting_changes_source()));
   }
 

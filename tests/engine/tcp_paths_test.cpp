@@ -21,7 +21,7 @@ Item one_of(Random& random, const std::array<Item, kCount>& items) {
 }
 
 /// Round numbers make many events fall on one instant.
-std::string tcp_scenario(std::uint64_t seed) {
+std::string tcp_scenario(std::uint64_t seed, std::string_view platform = {}) {
   using Texts = std::array<std::string_view, 6>;
   constexpr Texts kPlatforms{
       "star: { hosts: 7, latency: 1ms, bandwidth: 8Mbps }",
@@ -40,7 +40,8 @@ std::string tcp_scenario(std::uint64_t seed) {
   return fmt::format(
       "seed: {}\nplatform: {{ {} }}\nnetwork: {{ transport: tcp{} }}\nstop_at: 100s\n"
       "agents: [{{ group: g, count: {}, stack: [test_actor], handling: {} }}]\n",
-      seed, kPlatforms[seed % 6], kOptions[seed / 6 % 6], kTcpAgents, kHandlings[seed % 5]);
+      seed, platform.empty() ? kPlatforms[seed % 6] : platform, kOptions[seed / 6 % 6], kTcpAgents,
+      kHandlings[seed % 5]);
 }
 
 void send_at_random(const View& view, Outbox& out) {
@@ -78,17 +79,42 @@ std::string tcp_result(const std::string& yaml, unsigned threads = 1) {
   });
 }
 
+/// `faults` are entries of a list, each followed by a comma.
+void compare_tcp_paths(const std::string& scenario, std::string_view faults, unsigned threads) {
+  // A link fault that counts messages makes all of them use their connections, even if it never acts.
+  const std::string expected = tcp_result(fmt::format(
+      "{}faults: [{} {{ link: loss, from: 99s, when: {{ nth: 1 }} }}]\nexecutor: exact\n", scenario, faults));
+  const std::string yaml = fmt::format("{}faults: [{}]\n", scenario, faults);
+  CAPTURE(yaml);
+  REQUIRE(expected.find("for_buffers") != std::string::npos);
+  REQUIRE(tcp_result(yaml + "executor: exact\n") == expected);
+  REQUIRE(tcp_result(yaml + "executor: windowed\n", threads) == expected);
+}
+
 TEST_CASE("thin messages that bypass their TCP connections change no result") {
-  // Any link fault makes all messages use their connections, even one that never acts.
-  const std::string connections = "faults: [{ link: loss, from: 99s }]\n";
-  for (std::uint64_t seed = 0; seed < 72; seed++) {
-    const std::string yaml = tcp_scenario(seed);
-    CAPTURE(yaml);
-    const std::string expected = tcp_result(yaml + connections + "executor: exact\n");
-    REQUIRE(expected.find("for_buffers") != std::string::npos);
-    REQUIRE(tcp_result(yaml + "executor: exact\n") == expected);
-    REQUIRE(tcp_result(yaml + "executor: windowed\n", seed % 2 == 0 ? 1 : 3) == expected);
-  }
+  for (std::uint64_t seed = 0; seed < 72; seed++) compare_tcp_paths(tcp_scenario(seed), "", seed % 2 == 0 ? 1 : 3);
+}
+
+TEST_CASE("thin messages that cross core links without their TCP connections change no result") {
+  constexpr std::array<std::string_view, 2> kPlatforms{
+      "regions: { names: [a, b], round_trips: [[4ms, 20ms], [20ms, 4ms]], hosts: 4, bandwidth: 8Mbps, "
+      "core_bandwidth: 16Mbps }",
+      "cluster: { racks: 2, hosts: 4 }"};
+  for (std::uint64_t seed = 0; seed < 36; seed += 3)
+    compare_tcp_paths(tcp_scenario(seed, kPlatforms[seed % 2]), "", seed % 4 < 2 ? 1 : 3);
+}
+
+TEST_CASE("thin messages that link faults spare bypass their TCP connections, and change no result") {
+  constexpr std::array<std::string_view, 7> kFaults{
+      "{ link: loss, probability: 1% },",
+      "{ link: loss, probability: 30%, agents: 'g[3]', from: 300ms, until: 600ms },",
+      "{ link: slow, by: 5ms, probability: 10% },",
+      "{ link: jitter, mean: 3ms, from: 100ms, until: 400ms }, { link: loss, probability: 5%, from: 1s },",
+      "{ link: partition, between: ['g[0..1]', 'g[2..6]'], from: 200ms, until: 700ms },",
+      "{ link: duplicate, probability: 20% }, { link: reorder, probability: 5%, spread: 4ms },",
+      "{ link: bandwidth, limit: 1Mbps, agents: 'g[5]', from: 100ms, until: 500ms },"};
+  for (std::uint64_t seed = 0; seed < 42; seed++)
+    compare_tcp_paths(tcp_scenario(seed), kFaults[seed % 7], seed % 2 == 0 ? 1 : 3);
 }
 
 }  // namespace

@@ -93,6 +93,7 @@ std::uint64_t LinkScope::ordinal(const Envelope& envelope, AgentId receiver) con
 LinkFaults::LinkFaults(const Scenario& scenario, const std::vector<std::string>& hosts,
                        const std::vector<std::uint32_t>& placed)
     : watcher_(scenario.link_watcher),
+      by_packet_(scenario.network.tcp()),
       entries_(scenario.link_faults.size()),
       struck_(std::make_unique<std::atomic<bool>[]>(entries_ + 1)) {
   const Stream draws(scenario.seed, "link");
@@ -216,6 +217,24 @@ Fate LinkFaults::judge(const Record* message, const Envelope& envelope, const Pa
     if (message ? rule.scope.covers(*message, envelope) : rule.scope.takes_any_kind()) befall(rule, keyed, fate);
   }
   return fate;
+}
+
+bool LinkFaults::spares(const Record* message, const Envelope& envelope, std::uint64_t key) const {
+  for (const Rule& rule : rules_) {
+    if (!rule.scope.covers(envelope)) continue;
+    if (!rule.scope.share().hits(rule.draws.child(index(envelope.to)).child(key).at(0))) continue;
+    if (message ? rule.scope.covers(*message, envelope) : rule.scope.takes_any_kind()) return false;
+  }
+  return true;
+}
+
+bool LinkFaults::acts_between(Time first, Time last) const {
+  return std::ranges::any_of(rules_,
+                             [&](const Rule& rule) { return rule.scope.from() <= last && first < rule.scope.until(); });
+}
+
+bool LinkFaults::counts() const {
+  return std::ranges::any_of(rules_, [](const Rule& rule) { return rule.scope.counts(); });
 }
 
 void LinkFaults::count(const Record& message, const Envelope& envelope) const {

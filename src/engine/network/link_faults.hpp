@@ -123,10 +123,14 @@ class LinkFaults {
 
   /// False if every message takes its natural course.
   bool any() const { return !rules_.empty(); }
+  /// True if the message model must ask the rules. Under TCP they apply to packets, and the transport asks them.
+  bool judges_messages() const { return any() && !by_packet_; }
+  /// True if a rule selects messages by their count.
+  bool counts() const;
   /// True if agents' links are slower for a time.
   bool cuts() const { return !cuts_.empty(); }
-  /// True if a fate can have further copies.
-  bool doubles() const { return doubles_; }
+  /// True if a fate in the message model can have further copies.
+  bool doubles() const { return doubles_ && !by_packet_; }
 
   /// Decides when the copies arrive and which are lost; how often each is doubled it leaves out. Requires that no fault
   /// is tied to a moment of the protocol.
@@ -139,6 +143,10 @@ class LinkFaults {
   };
   /// For a packet with bytes of this message, or of none. A rule that counts messages spares retransmissions.
   Fate judge(const Record* message, const Envelope& envelope, const Packet& packet) const;
+  /// True if no rule selects the first transmission of that packet. It records nothing. Requires !counts().
+  bool spares(const Record* message, const Envelope& envelope, std::uint64_t key) const;
+  /// True if a rule is in force at some time from `first` to `last`.
+  bool acts_between(Time first, Time last) const;
   /// Lets the rules that count messages count this one.
   void count(const Record& message, const Envelope& envelope) const;
   /// Why a flow that is on its way during the envelope's times is lost, by the rules that interrupt a message.
@@ -237,6 +245,7 @@ class LinkFaults {
   bool reads_time_ = false;
   bool delays_by_time_ = false;
   bool doubles_ = false;
+  bool by_packet_ = false;
   std::size_t entries_ = 0;
   std::unique_ptr<std::atomic<bool>[]> struck_;  ///< by entry; rules are asked on several threads
 };

@@ -97,7 +97,7 @@ class WireOf {
                              : serialisation(simulation, from, departure.bytes, leaves_)),
         changing_(!kCalm && simulation.changing_links.any()),
         outages_(!kCalm && simulation.outages.any()),
-        faults_(!kCalm && simulation.link_faults.any()) {}
+        faults_(!kCalm && simulation.link_faults.judges_messages()) {}
 
   /// `propagation` adds to the latency of the route.
   [[gnu::always_inline]] Copy next(AgentId to, Duration propagation = {}) {  // every message by itself comes this way

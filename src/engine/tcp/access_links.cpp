@@ -30,6 +30,7 @@ void TcpTransport::enter_uplink(Agent& from, Burst&& burst, bool local) {
 }
 
 void TcpTransport::enter_downlink(Agent& to, Burst&& burst) {
+  __builtin_prefetch(burst.messages.data());  // they have left the cache, and are delivered next
   if (burst.connection == Burst::kDatagram) {
     burst.receiver_outages = to.outage;
     if (!to.running) burst.lost = DropReason::host_off;
@@ -98,7 +99,7 @@ void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
   const bool stream = burst.connection != Burst::kDatagram;
   if (stream) {
     std::vector<TcpSender>& senders = network_.endpoint(to.id).senders;
-    auto sender = std::ranges::lower_bound(senders, burst.from, {}, &TcpSender::id);
+    auto sender = senders.begin() + position_of_peer(senders, burst.from, &TcpSender::id);
     if (sender == senders.end() || sender->id != burst.from) sender = senders.insert(sender, {burst.from});
     sender->connected = true;
     if (burst.tail <= sender->last_delivery) reception.ends_with_link = false;
@@ -114,7 +115,7 @@ void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
     if (reception.ends_with_link) entry.what = Occurrence::ready;  // as for a message that bypasses its connection
     driver_.post(entry, std::move(delivery));
   }
-  if (!stream) return;
+  if (!stream || burst.connection == Burst::kBypassing) return;
   burst.head = reception.acknowledged;
   burst.queued += reception.waited;
   const Duration back = simulation_.routes.latency(to.host, simulation_.destinations[index(burst.from)].host);

@@ -78,13 +78,15 @@ inline QueueEntry tcp_entry(TcpEvent event, Time time, AgentId at, std::uint32_t
 
 struct Burst {
   static constexpr std::uint64_t kDatagram = 0;
+  /// A thin message that crosses core links without its connection (direct_sends.hpp).
+  static constexpr std::uint64_t kBypassing = ~std::uint64_t{0};
 
   AgentId from{};
   AgentId to{};
   std::uint64_t number = 0;              ///< among all bursts of the sender, from 1
   std::uint64_t connection = kDatagram;  ///< the connection's id at the sender
-  StreamRange range{};
-  std::uint64_t bytes = 0;  ///< on the wire
+  StreamRange range{};                   ///< of a bypassing burst, `first` is the number of its message
+  std::uint64_t bytes = 0;               ///< on the wire
 
   Time sent{};       ///< when the window admitted it
   Time left{};       ///< when its last bit left the sender's link

@@ -84,12 +84,13 @@ void TcpConnection::bypass(Time now, std::uint64_t bypassed) {
   last_sent_ = now;
 }
 
-void TcpConnection::adopt(std::uint64_t bytes, Burst& burst) {
+void TcpConnection::adopt(Time now, std::uint64_t bytes, Burst& burst) {
   CONCLAVE_ASSERT(sends_thin(0, bytes));
   burst.range = {written_, written_ + bytes};
   burst.segments = burst.arrived = static_cast<std::uint16_t>(segments_for(bytes));
   burst.thin = burst.advances = true;
   written_ = sent_ = left_ = burst.range.end;
+  progress_ = now;  // its acknowledgement comes within `user_timeout`, and sets the exact time
   in_flight_ += burst.segments;
 }
 

@@ -72,7 +72,7 @@ class TcpConnection {
   /// Records that a message is sent without the connection. Requires may_bypass().
   void bypass(Time now, std::uint64_t bypassed);
   /// Takes over a bypassed message that is still in flight, as `burst`. The caller schedules its acknowledgement.
-  void adopt(std::uint64_t bytes, Burst& burst);
+  void adopt(Time now, std::uint64_t bytes, Burst& burst);
   /// Fills a numbered burst with the next bytes to send. Returns false if there are none or they must wait.
   bool fill(Time now, Burst& burst);
   /// Calls visit(message) for each message with bytes in a range that the receiver lacks.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/tcp/tcp_network.hpp"
+
 namespace conclave {
 
 TcpCoreLinks::TcpCoreLinks(Simulation& simulation) : simulation_(simulation), loads_(simulation) {
@@ -78,6 +80,7 @@ void TcpCoreLinks::carry(std::uint32_t trunk, Time now, const BurstQueue::Grant&
   burst.hop++;
   burst.hops_left--;
   const QueueEntry next = burst.advance();
+  if (burst.connection == Burst::kBypassing && burst.hops_left == 0) simulation_.tcp->note_crossed(burst, scheduler);
   scheduler.post(next, std::move(burst));
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/tcp/segment_faults.hpp"
 #include "engine/tcp/transport.hpp"
 
 namespace conclave {
@@ -39,37 +40,92 @@ Duration mean_wait_of_copies(Duration wait, Duration turn, std::int64_t copies) 
 
 bool TcpTransport::may_go_directly(const Outgoing& message) {
   if (!network_.allows_direct(message.from.id)) return false;
-  if (message.datagram) return true;
-  DirectSends& direct = network_.endpoint(message.from.id).direct;
-  direct.forget_acknowledged(now_);
-  return !direct.full() && !message.sampled && is_thin(simulation_.scenario.network, 0, message.payload);
+  if (message.datagram) return !simulation_.link_faults.any();
+  TcpEndpoint& endpoint = network_.endpoint(message.from.id);
+  endpoint.direct.forget_acknowledged(now_);
+  endpoint.crossing.forget_acknowledged(now_);
+  return !endpoint.direct.full() && !endpoint.has_stragglers && !message.sampled &&
+         is_thin(simulation_.scenario.network, 0, message.payload);
 }
 
 template <class Visit>
-void TcpTransport::each_direct_in_flight(const Agent& from, AgentId to, const TcpSocket* socket, Visit&& visit) const {
-  const std::uint64_t adopted = socket ? socket->adopted : 0;
-  network_.endpoint(from.id).direct.each_to(from.id, to, [&](const DirectSends::Copies& copies, Time head) {
-    if (copies.number < adopted || copies.acknowledged <= now_) return;
-    const std::uint32_t there = simulation_.destinations[index(to)].host;
-    const Time acknowledged =
-        head + simulation_.routes.latency(from.host, there) + simulation_.routes.latency(there, from.host);
-    if (acknowledged > now_) visit(copies, acknowledged);
-  });
+void TcpTransport::each_direct_in_flight(const Agent& from, AgentId to, Duration round_trip, const TcpSocket* socket,
+                                         Visit&& visit) const {
+  const auto unless_adopted = [&](const DirectSends::Copies& copies, Time acknowledged) {
+    if (!socket || copies.number >= socket->adopted) visit(copies, acknowledged);
+  };
+  const TcpEndpoint& endpoint = network_.endpoint(from.id);
+  // Only one of the logs has copies for this peer.
+  endpoint.direct.each_in_flight(from.id, to, round_trip, now_, unless_adopted);
+  endpoint.crossing.each_in_flight(from.id, to, round_trip, now_, unless_adopted);
 }
 
-TcpTransport::DirectFlight TcpTransport::direct_flight(const Agent& from, AgentId to, const TcpSocket* socket) const {
+TcpTransport::DirectFlight TcpTransport::direct_flight(const Agent& from, AgentId to, Duration round_trip,
+                                                       const TcpSocket* socket) const {
   DirectFlight flight;
-  each_direct_in_flight(from, to, socket, [&](const DirectSends::Copies& copies, Time) {
+  each_direct_in_flight(from, to, round_trip, socket, [&](const DirectSends::Copies& copies, Time) {
     flight.segments += segments_for(copies.payload);
     flight.bytes += copies.payload;
   });
   return flight;
 }
 
+TcpTransport::DirectFlight TcpTransport::direct_flight(const Agent& from, AgentId to, const TcpSocket* socket) const {
+  if (!network_.allows_direct(from.id) || index(to) >= simulation_.destinations.size()) return {};
+  const RouteTable& routes = simulation_.routes;
+  const std::uint32_t there = simulation_.destinations[index(to)].host;
+  return direct_flight(from, to, routes.latency(from.host, there) + routes.latency(there, from.host), socket);
+}
+
 /// True if the message may bypass `socket`, which may be null. `segments` have already bypassed it and are in flight.
 bool TcpTransport::may_bypass(const Outgoing& message, const TcpSocket* socket, std::uint64_t segments) const {
   if (!socket) return is_thin(simulation_.scenario.network, segments, message.payload);
-  return socket->clear_at <= message.departure.id.departed && socket->connection.may_bypass(segments, message.payload);
+  const TcpConnection& connection = socket->connection;
+  if (!connection.may_bypass(segments, message.payload) || socket->clear_at > message.departure.id.departed)
+    return false;
+  // Link rules may still affect a burst in flight. A socket in its initial state ends with its next acknowledgement.
+  return !simulation_.link_faults.any() || (connection.idle() && !connection.is_initial());
+}
+
+/// Link rules sample the fate of a burst by its number. So a direct copy takes the numbers that its burst and a new
+/// socket would have, by advancing `bursts`. Returns false instead if the copy needs its connection.
+bool TcpTransport::take_numbers(const Outgoing& message, const DirectCopy& copy, std::uint64_t& bursts) const {
+  const Departure& departure = message.departure;
+  const SerialisationRate up = simulation_.routes.access[message.from.host].up;
+  const std::uint64_t first = std::min(departure.bytes, with_segment_headers(kSegmentBytes));
+  const Time head = copy.leaves + up.of(first), left = copy.leaves + up.of(departure.bytes);
+  const Time acknowledged = head + copy.round_trip;
+  const bool socket_stays = left + simulation_.destinations[index(copy.to)].down.of(first) > acknowledged;
+  if (socket_stays || acknowledged - now_ >= simulation_.scenario.network.user_timeout) return false;
+  const std::uint64_t number = bursts + (copy.socket || copy.follows_direct ? 1 : 2);
+  const LinkFaults& faults = simulation_.link_faults;
+  if (faults.acts_between(copy.leaves, acknowledged) &&
+      !is_spared(faults, {*departure.body, departure.id.envelope(copy.to, copy.leaves, left), number,
+                          static_cast<std::uint32_t>(segments_for(message.payload)), head + copy.latency}))
+    return false;
+  bursts = number;
+  return true;
+}
+
+/// The same for all copies of a broadcast, or for none.
+bool TcpTransport::take_numbers_of_range(const Outgoing& message) {
+  const Agent& from = message.from;
+  const RouteTable& routes = simulation_.routes;
+  TcpEndpoint& endpoint = network_.endpoint(from.id);
+  const Duration turn = routes.access[from.host].up.of(message.departure.bytes);
+  Time leaves = std::max(message.departure.id.departed, from.uplink_free);
+  std::uint64_t bursts = endpoint.bursts;
+  for (const AgentId to : message.departure.to.as_range()) {
+    if (to == from.id) continue;
+    const std::uint32_t there = simulation_.destinations[index(to)].host;
+    const Duration latency = routes.latency(from.host, there), round_trip = latency + routes.latency(there, from.host);
+    const TcpSocket* socket = endpoint.sockets.find(to);
+    const bool follows = !socket && direct_flight(from, to, round_trip, nullptr).segments > 0;
+    if (!take_numbers(message, {to, socket, follows, leaves, latency, round_trip}, bursts)) return false;
+    leaves += turn;
+  }
+  endpoint.bursts = bursts;
+  return true;
 }
 
 /// True if a broadcast may bypass the sockets of all its receivers. If so, it records the bypass in each socket.
@@ -86,7 +142,7 @@ bool TcpTransport::bypass_range(const Outgoing& message) {
   endpoint.sockets.each([&](AgentId peer, const TcpSocket& socket) {
     allowed = allowed && (!range.contains(peer) || may_bypass(message, &socket, segments));
   });
-  if (!allowed) return false;
+  if (!allowed || (simulation_.link_faults.any() && !take_numbers_of_range(message))) return false;
   endpoint.sockets.each([&](AgentId peer, TcpSocket& socket) {
     if (range.contains(peer))
       socket.connection.bypass(message.departure.id.departed, direct_flight(from, peer, &socket).segments);
@@ -128,36 +184,78 @@ bool TcpTransport::send_directly(const Outgoing& message, AgentId to, const TcpP
     return false;
   const SerialisationRate up = routes.access[from.host].up;
   const std::optional<Duration> offset = first_segment_offset(up, there.down, departure.bytes);
-  if (!offset) return false;
-  if (!message.datagram) {
-    TcpEndpoint& endpoint = network_.endpoint(from.id);
-    TcpSocket* socket = endpoint.sockets.find(to);
-    const std::uint64_t segments = direct_flight(from, to, socket).segments;
-    if (endpoint.direct.full() || !may_bypass(message, socket, segments)) return false;
-    if (socket) socket->connection.bypass(departure.id.departed, segments);
-    counters().segments += segments_for(message.payload);
-    const Time head =
-        std::max(departure.id.departed, from.uplink_free) + *offset + slower(up, there.down).of(departure.bytes);
-    if (!follows)
-      endpoint.direct.add(
-          {departure.to, to, to, departure.id.number, message.payload, head, up.of(departure.bytes), {}});
-    DirectSends::Copies& copies = endpoint.direct.latest();
-    copies.last = to;
-    copies.acknowledged = std::max(copies.acknowledged, head + path.round_trip());
-  }
+  if (!offset || (!message.datagram && !bypass_one(message, to, path, follows))) return false;
   const Duration waited = from.sending.waited;
   driver_.launch(from, {departure.id, departure.bytes, Recipients::one(to), departure.body, *offset});
   from.sending.waited = waited + (from.sending.waited - waited) / message.copies;
   return true;
 }
 
+/// True if one copy may bypass its connection. If so, it records the bypass.
+bool TcpTransport::bypass_one(const Outgoing& message, AgentId to, const TcpPath& path, bool follows) {
+  const Departure& departure = message.departure;
+  const Agent& from = message.from;
+  TcpEndpoint& endpoint = network_.endpoint(from.id);
+  TcpSocket* socket = endpoint.sockets.find(to);
+  const std::uint64_t segments = direct_flight(from, to, path.round_trip(), socket).segments;
+  if (endpoint.direct.full() || !may_bypass(message, socket, segments)) return false;
+  const Time leaves = std::max(departure.id.departed, from.uplink_free);
+  const bool has_rules = simulation_.link_faults.any();
+  const DirectCopy copy{to, socket, segments > 0, leaves, path.latency, path.round_trip()};
+  if (has_rules && !take_numbers(message, copy, endpoint.bursts)) return false;
+  if (socket) socket->connection.bypass(departure.id.departed, segments);
+  counters().segments += segments_for(message.payload);
+  const SerialisationRate up = simulation_.routes.access[from.host].up;
+  const Time head = leaves + up.of(std::min(departure.bytes, with_segment_headers(kSegmentBytes)));
+  if (has_rules && message.copies > 1) {  // the copies that rules select would divide it into many entries
+    endpoint.direct.list(departure, message.payload, to, head + path.round_trip());
+    return true;
+  }
+  if (!follows)
+    endpoint.direct.add({departure.to, to, to, departure.id.number, message.payload, head, up.of(departure.bytes), {}});
+  DirectSends::Copies& copies = endpoint.direct.latest();
+  copies.last = to;
+  copies.acknowledged = std::max(copies.acknowledged, head + path.round_trip());
+  return true;
+}
+
+/// Sends one copy of a broadcast over core links as a bypassing burst, or returns false if it needs its connection.
+/// Link rules could not be asked about its acknowledgement, whose time is not known yet.
+bool TcpTransport::cross_directly(const Outgoing& message, AgentId to, const TcpPath& path) {
+  if (path.hops.empty() || path.pace != SerialisationRate::instant() || message.datagram || message.copies == 1)
+    return false;
+  if (simulation_.link_faults.any() || !network_.allows_direct(to)) return false;
+  const Departure& departure = message.departure;
+  const Time sent = departure.id.departed;
+  Agent& from = message.from;
+  TcpEndpoint& endpoint = network_.endpoint(from.id);
+  TcpSocket* socket = endpoint.sockets.find(to);
+  const std::uint64_t segments = direct_flight(from, to, path.round_trip(), socket).segments;
+  if (endpoint.crossing.full() || sending_time(from) != sent || !may_bypass(message, socket, segments)) return false;
+  if (socket) socket->connection.bypass(sent, segments);
+  counters().segments += segments_for(message.payload);
+  endpoint.crossing.list(departure, message.payload, to, kNever);
+  Burst burst{.from = from.id, .to = to, .number = ++endpoint.bursts, .connection = Burst::kBypassing};
+  burst.range.first = departure.id.number;
+  burst.bytes = with_segment_headers(message.payload);
+  burst.sent = burst.head = burst.tail = sent;
+  burst.messages.push_back({.id = departure.id, .body = departure.body, .copies = message.copies});
+  enter_uplink(from, std::move(burst), false);
+  return true;
+}
+
 /// Transfers the direct messages that are still in flight to the connection, before it sends the message `number`.
-void TcpTransport::adopt_direct(const Agent& from, AgentId to, TcpSocket& socket, std::uint64_t number) {
-  each_direct_in_flight(from, to, &socket, [&](const DirectSends::Copies& copies, Time acknowledged) {
-    Burst burst{.from = from.id, .to = to, .number = ++network_.endpoint(from.id).bursts, .connection = socket.id};
-    socket.connection.adopt(copies.payload, burst);
-    const QueueEntry entry = tcp_entry(TcpEvent::acknowledgement, acknowledged, from.id, index(to), burst.number);
-    driver_.post(entry, std::move(burst));
+void TcpTransport::adopt_direct(const Agent& from, AgentId to, const TcpPath& path, TcpSocket& socket,
+                                std::uint64_t number) {
+  TcpEndpoint& endpoint = network_.endpoint(from.id);
+  each_direct_in_flight(from, to, path.round_trip(), &socket, [&](const DirectSends::Copies& copies, Time at) {
+    if (!simulation_.link_faults.any()) endpoint.bursts++;  // otherwise it has taken a number already
+    Burst burst{.from = from.id, .to = to, .number = endpoint.bursts, .connection = socket.id};
+    socket.connection.adopt(now_, copies.payload, burst);
+    if (at == kNever)
+      endpoint.adopted_early.try_emplace({copies.number, to}, std::move(burst));
+    else
+      driver_.post(tcp_entry(TcpEvent::acknowledgement, at, from.id, index(to), endpoint.bursts), std::move(burst));
   });
   socket.adopted = number;
 }

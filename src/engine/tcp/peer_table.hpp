@@ -1,8 +1,8 @@
 // An agent's state for each of its peers.
 #pragma once
 
-#include <algorithm>
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -11,6 +11,17 @@
 #include "core/ids.hpp"
 
 namespace conclave {
+
+/// The position of the first item whose peer is not below `peer`. Unlike std::lower_bound, it has no branch to
+/// mispredict, which matters because each burst needs several searches.
+template <class Item, class PeerOf = std::identity>
+std::ptrdiff_t position_of_peer(const std::vector<Item>& sorted, AgentId peer, PeerOf peer_of = {}) {
+  if (sorted.empty()) return 0;
+  const Item* first = sorted.data();
+  for (std::size_t count = sorted.size(); count > 1; count -= count / 2)
+    first += count / 2 * static_cast<std::size_t>(std::invoke(peer_of, first[count / 2 - 1]) < peer);
+  return first - sorted.data() + (std::invoke(peer_of, *first) < peer ? 1 : 0);
+}
 
 /// The peers are sorted in one array, so a search touches few cache lines. References to items stay valid.
 template <class Item>
@@ -46,7 +57,7 @@ class PeerTable {
   }
 
  private:
-  std::ptrdiff_t position(AgentId peer) const { return std::ranges::lower_bound(peers_, peer) - peers_.begin(); }
+  std::ptrdiff_t position(AgentId peer) const { return position_of_peer(peers_, peer); }
 
   std::vector<AgentId> peers_;
   std::vector<std::unique_ptr<Item>> items_;

@@ -8,9 +8,11 @@ namespace conclave {
 
 namespace {
 
+constexpr std::uint32_t kFirstAcknowledgement = 64;
+
 /// Addresses the random words of one transmission: segments count from 0, and their acknowledgements from 64.
-std::uint64_t packet_key(const Burst& burst, std::uint32_t position) {
-  return mix(Envelope::identify(burst.from, burst.number)) + position;
+std::uint64_t packet_key(AgentId from, std::uint64_t burst, std::uint32_t position) {
+  return mix(Envelope::identify(from, burst)) + position;
 }
 
 std::optional<DropReason> lost_to_outage(const Simulation& simulation, AgentId from, AgentId to,
@@ -24,7 +26,7 @@ std::optional<DropReason> lost_to_outage(const Simulation& simulation, AgentId f
 Fate judge_segment(const Simulation& simulation, const TcpConnection& connection, const Burst& burst,
                    std::uint32_t position, Time leaves, Time left) {
   const LinkFaults& faults = simulation.link_faults;
-  const LinkFaults::Packet packet{packet_key(burst, position), burst.retransmission};
+  const LinkFaults::Packet packet{packet_key(burst.from, burst.number, position), burst.retransmission};
   if (burst.range.size() == 0)
     return faults.judge(nullptr, {burst.from, burst.to, 0, burst.sent, leaves, left}, packet);
   const std::uint64_t first = burst.range.first + position * kSegmentBytes;
@@ -63,14 +65,13 @@ BurstFate judge_burst(const Simulation& simulation, const TcpConnection& connect
 }
 
 Fate judge_acknowledgement(const Simulation& simulation, const Burst& burst, Duration latency) {
-  constexpr std::uint32_t kFirstPosition = 64;
   const Passage passage{burst.head, burst.head, burst.head, burst.head + latency};
   Fate fate{.lost = lost_to_outage(simulation, burst.to, burst.from, passage)};
   if (fate.lost == DropReason::host_off) return {};  // the sender is to learn of the reset
   if (fate.lost || !simulation.link_faults.any()) return fate;
   for (std::uint32_t i = 0; i < burst.arrived; i++) {
     fate = simulation.link_faults.judge(nullptr, {burst.to, burst.from, 0, burst.head},
-                                        {packet_key(burst, kFirstPosition + i), false});
+                                        {packet_key(burst.from, burst.number, kFirstAcknowledgement + i), false});
     if (!fate.lost) break;
   }
   return fate;
@@ -84,6 +85,17 @@ Fate judge_datagram(const Simulation& simulation, const Burst& burst, Time start
   const Passage passage{burst.sent, start, burst.tail, burst.tail + latency};
   if (const auto off = lost_to_outage(simulation, burst.from, burst.to, passage)) return {.lost = off};
   return fate;
+}
+
+bool is_spared(const LinkFaults& faults, const PlannedBurst& burst) {
+  Envelope segment = burst.envelope;
+  const Duration each = (segment.left - segment.leaves) / burst.segments;
+  for (std::uint32_t i = 0; i < burst.segments; i++, segment.leaves += each) {
+    segment.left = segment.leaves + each;
+    if (!faults.spares(&burst.body, segment, packet_key(segment.from, burst.number, i))) return false;
+  }
+  return faults.spares(nullptr, {segment.to, segment.from, 0, burst.reaches},
+                       packet_key(segment.from, burst.number, kFirstAcknowledgement));
 }
 
 }  // namespace conclave

@@ -20,4 +20,15 @@ Fate judge_acknowledgement(const Simulation& simulation, const Burst& burst, Dur
 /// A datagram is judged as a whole, like a message without a transport.
 Fate judge_datagram(const Simulation& simulation, const Burst& burst, Time start, Duration latency);
 
+/// A thin message as the only content of a burst that has not been sent yet.
+struct PlannedBurst {
+  const Record& body;
+  Envelope envelope;  ///< with the times of the whole burst
+  std::uint64_t number;
+  std::uint32_t segments;
+  Time reaches;  ///< the receiver, which then acknowledges it
+};
+/// True if no link rule would select one of its segments or its acknowledgement.
+bool is_spared(const LinkFaults& faults, const PlannedBurst& burst);
+
 }  // namespace conclave

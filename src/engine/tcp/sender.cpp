@@ -40,7 +40,7 @@ void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath&
   }
   TcpSocket* socket = open(from, to, path, now);
   if (!socket) return deliver_later(from, to, {std::move(copy)}, DropReason::host_off);
-  adopt_direct(from, to, *socket, copy.id.number);
+  adopt_direct(from, to, path, *socket, copy.id.number);
   copy.awaited = message.sampled;
   socket->connection.write(now, std::move(copy), message.payload);
   pump(from, to, *socket, path.local);
@@ -53,7 +53,10 @@ TcpSocket* TcpTransport::open(Agent& from, AgentId to, const TcpPath& path, Time
   if (TcpSocket* known = find_live(from, to, now)) return known;
   const auto [outages, goes_down] = next_outage(simulation_, to, now + path.latency);
   if (goes_down <= now + path.latency) return nullptr;
-  TcpSocket socket{TcpConnection(simulation_.scenario.network, path.round_trip()), ++endpoint.bursts, outages,
+  // Under link rules, a direct message in flight has taken the socket's number already (see take_numbers).
+  if (!simulation_.link_faults.any() || direct_flight(from, to, path.round_trip(), nullptr).segments == 0)
+    endpoint.bursts++;
+  TcpSocket socket{TcpConnection(simulation_.scenario.network, path.round_trip()), endpoint.bursts, outages,
                    goes_down == kNever ? kNever : goes_down + path.back, now};
   return &endpoint.sockets.add(to, std::move(socket));
 }
@@ -139,8 +142,10 @@ void TcpTransport::on_timer(Agent& from, AgentId to) {
   if (!found || found->timer_queued != now_) return;
   TcpSocket& socket = *found;
   socket.timer_queued = kNever;
-  if (socket.connection.deadline() <= now_ && !socket.connection.expire(now_, counters()))
+  if (socket.connection.deadline() <= now_ && !socket.connection.expire(now_, counters())) {
+    network_.endpoint(from.id).has_stragglers = true;
     return close(from, to, socket.connection.last_loss(), counters().broken);
+  }
   pump(from, to, socket, is_local(from, to));
 }
 
@@ -157,6 +162,11 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   burst.departed = true;
   burst.left = burst.tail;
   if (burst.connection == Burst::kDatagram) return depart_datagram(from, std::move(burst), start, path);
+  if (burst.connection == Burst::kBypassing) {
+    from.sending.waited += (start - burst.sent) / burst.messages.front().copies;
+    Time never_held{};
+    return set_out(from, std::move(burst), path, {}, never_held);
+  }
   TcpSocket* found = network_.endpoint(from.id).sockets.find(to);
   if (!found || found->id != burst.connection) return;  // closed while the burst waited
   TcpSocket& socket = *found;
@@ -164,6 +174,9 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   socket.connection.depart(burst, fate.losses, counters());
   if (fate.losses.mask != 0) socket.lost_to = fate.lost_to, arm(from, to, socket);
   socket.clear_at = burst.tail + simulation_.destinations[index(to)].down.of(burst.first_segment_bytes());
+  const bool delayed = fate.delay > Duration::zero() || socket.held_until > burst.head;
+  if (delayed && simulation_.link_faults.any() && socket.clear_at > burst.head + path.round_trip())
+    network_.endpoint(from.id).has_stragglers = true;  // it still arrives when it is acknowledged
   for (const TcpMessage& message : burst.messages) {
     from.sending.waited += (start - burst.sent) / message.copies;
     const Duration held_back = fate.delay + (burst.sent - message.released);
@@ -184,6 +197,7 @@ void TcpTransport::depart_datagram(Agent& from, Burst&& burst, Time start, const
     each.messages.front().id.copy = copy;
     if (copy > 0) each.number = ++network_.endpoint(from.id).bursts;
     const Duration delay = fate.delay + fate.gap * copy;
+    if (delay > Duration::zero()) network_.endpoint(from.id).has_stragglers = true;
     if ((delay > Duration::zero() || !fate.sources.empty()) && traces_delays(simulation_))
       network_.note_fate(each.messages.front().id, each.to,
                          {.delay = fate.lost ? Duration() : delay, .lost = fate.lost, .sources = fate.sources});

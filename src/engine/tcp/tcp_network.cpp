@@ -9,8 +9,11 @@ namespace conclave {
 namespace {
 
 /// A behaviour in Python need not declare that it restarts its agent.
-std::vector<AgentId> agents_that_may_restart(const Scenario& scenario) {
+std::vector<AgentId> agents_without_direct_path(const Simulation& simulation) {
+  const Scenario& scenario = simulation.scenario;
   std::vector<AgentId> agents;
+  for (const AgentId id : AgentRange{AgentId{0}, scenario.roster.size()})
+    if (simulation.link_faults.cuts(id)) agents.push_back(id);
   for (const BehaviourFault& fault : scenario.faults) {
     const BenignFault kind = benign_fault(fault.behaviour.name);
     const bool unknown = kind == BenignFault::undeclared && !scenario.python.empty();
@@ -26,9 +29,9 @@ std::vector<AgentId> agents_that_may_restart(const Scenario& scenario) {
 TcpNetwork::TcpNetwork(Simulation& simulation)
     : simulation_(simulation),
       core_(simulation),
-      allows_direct_(simulation.calm() && !simulation.traffic &&
+      allows_direct_(simulation.has_fixed_routes() && !simulation.link_faults.counts() && !simulation.traffic &&
                      simulation.scenario.network.queue == QueueDiscipline::fifo),
-      restarting_(agents_that_may_restart(simulation.scenario)),
+      excluded_(agents_without_direct_path(simulation)),
       tenants_(simulation.routes.access.size()) {
   const RouteTable& routes = simulation.routes;
   endpoints_.reserve(simulation.destinations.size());
@@ -47,8 +50,8 @@ TcpNetwork::TcpNetwork(Simulation& simulation)
 
 bool TcpNetwork::uniform_from(const Agent& from, AgentRange to) const {
   const RouteTable& routes = simulation_.routes;
-  const auto restarting = std::ranges::lower_bound(restarting_, to.first);
-  if (restarting != restarting_.end() && to.contains(*restarting)) return false;
+  const auto excluded = std::ranges::lower_bound(excluded_, to.first);
+  if (excluded != excluded_.end() && to.contains(*excluded)) return false;
   return equal_downlinks_ && routes.trunks.empty() && !routes.narrow(from.host) && tenants_[from.host] == 1;
 }
 
@@ -72,6 +75,16 @@ TcpPath TcpNetwork::path(const Agent& from, AgentId to) {
     queued = slower(queued, SerialisationRate(routes.trunks[hop.trunk].bytes_per_second * 8));
   if (slower(queued, slowest) != queued) path.pace = slowest;
   return path;
+}
+
+void TcpNetwork::note_crossed(const Burst& burst, TcpScheduler& scheduler) {
+  const std::vector<Destination>& places = simulation_.destinations;
+  const Time at = burst.head + simulation_.routes.latency(places[index(burst.to)].host, places[index(burst.from)].host);
+  TcpEndpoint& sender = endpoint(burst.from);
+  sender.crossing.set_acknowledged(burst.from, burst.range.first, burst.to, at);
+  if (auto adopted = sender.adopted_early.extract({burst.range.first, burst.to}))
+    scheduler.post(tcp_entry(TcpEvent::acknowledgement, at, burst.from, index(burst.to), burst.number),
+                   std::move(adopted.mapped()));
 }
 
 void TcpNetwork::conclude(TcpMetrics& metrics) const {

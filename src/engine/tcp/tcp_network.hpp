@@ -7,6 +7,7 @@
 #include <mutex>
 #include <span>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "core/link_rule.hpp"
@@ -55,6 +56,11 @@ struct TcpEndpoint {
   explicit TcpEndpoint(QueueDiscipline discipline) : uplink(discipline), downlink(discipline) {}
 
   DirectSends direct;
+  DirectSends crossing;  ///< to the peers behind core links
+  /// By message and peer: the acknowledgements that a connection has adopted before their time was known.
+  std::map<std::pair<std::uint64_t, AgentId>, Burst> adopted_early;
+  /// A link fault has held back a burst that no socket keeps later messages behind, so these must be bursts too.
+  bool has_stragglers = false;
   PeerTable<TcpSocket> sockets;  ///< by peer; those in their initial state are left out
   std::uint64_t bursts = 0;      ///< numbers taken so far, for bursts and sockets
   /// The end of the last step that sent. Its messages are in the send buffers from its start, so nothing leaves
@@ -78,11 +84,14 @@ class TcpNetwork {
   TcpPath path(const Agent& from, AgentId to);
 
   /// True if thin messages from and to this agent may bypass their connections; see direct_sends.hpp.
-  bool allows_direct(AgentId id) const { return allows_direct_ && !std::ranges::binary_search(restarting_, id); }
+  bool allows_direct(AgentId id) const { return allows_direct_ && !std::ranges::binary_search(excluded_, id); }
   /// True if that holds for all these receivers, and their copies take the same time on each link.
   bool uniform_from(const Agent& from, AgentRange to) const;
   /// Requires uniform_from() for some agent.
   Duration longest_round_trip() const { return longest_round_trip_; }
+
+  /// Called by the last core link of a bypassing burst, while no agent runs. The burst's `head` is at its receiver.
+  void note_crossed(const Burst& burst, TcpScheduler& scheduler);
 
   /// Counts what is left in the connections at the end of the run.
   void conclude(TcpMetrics& metrics) const;
@@ -96,7 +105,7 @@ class TcpNetwork {
   std::vector<TcpEndpoint> endpoints_;
   TcpCoreLinks core_;
   const bool allows_direct_;
-  std::vector<AgentId> restarting_;     ///< sorted: those whose connections a behaviour may reset
+  std::vector<AgentId> excluded_;       ///< sorted: those whose connections may be reset, or whose link slows down
   std::vector<std::uint32_t> tenants_;  ///< by host: its number of agents
   bool equal_downlinks_ = true;
   Duration longest_round_trip_{};

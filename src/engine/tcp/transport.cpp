@@ -47,7 +47,7 @@ void TcpTransport::send(Time now, Agent& from, const Departure& departure, std::
   departure.to.each(from.id, [&](AgentId to, std::uint32_t) {
     const TcpPath path = network_.path(from, to);
     went_directly = direct && send_directly(message, to, path, went_directly);
-    if (!went_directly) send_copy(message, to, path);
+    if (!went_directly && !(direct && cross_directly(message, to, path))) send_copy(message, to, path);
   });
 }
 

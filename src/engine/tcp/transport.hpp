@@ -79,6 +79,15 @@ class TcpTransport final : private ConnectionsView {
     std::uint64_t segments = 0;
     std::uint64_t bytes = 0;
   };
+  /// A copy that could bypass its connection.
+  struct DirectCopy {
+    AgentId to;
+    const TcpSocket* socket;  ///< may be null
+    bool follows_direct;      ///< an earlier direct message to this peer is in flight
+    Time leaves;
+    Duration latency;
+    Duration round_trip;
+  };
   /// How a burst has passed the receiver's link.
   struct Reception {
     Time acknowledged;
@@ -96,14 +105,20 @@ class TcpTransport final : private ConnectionsView {
   bool may_go_directly(const Outgoing& message);
   bool may_bypass(const Outgoing& message, const TcpSocket* socket, std::uint64_t segments) const;
   bool bypass_range(const Outgoing& message);
+  bool take_numbers(const Outgoing& message, const DirectCopy& copy, std::uint64_t& bursts) const;
+  bool take_numbers_of_range(const Outgoing& message);
   bool broadcast_directly(const Outgoing& message);
   bool send_directly(const Outgoing& message, AgentId to, const TcpPath& path, bool follows);
+  bool bypass_one(const Outgoing& message, AgentId to, const TcpPath& path, bool follows);
+  bool cross_directly(const Outgoing& message, AgentId to, const TcpPath& path);
   /// Calls visit(copies, time of the acknowledgement) for each unacknowledged direct message to `to` that the socket
   /// has not adopted. `socket` may be null.
   template <class Visit>
-  void each_direct_in_flight(const Agent& from, AgentId to, const TcpSocket* socket, Visit&& visit) const;
+  void each_direct_in_flight(const Agent& from, AgentId to, Duration round_trip, const TcpSocket* socket,
+                             Visit&& visit) const;
+  DirectFlight direct_flight(const Agent& from, AgentId to, Duration round_trip, const TcpSocket* socket) const;
   DirectFlight direct_flight(const Agent& from, AgentId to, const TcpSocket* socket) const;
-  void adopt_direct(const Agent& from, AgentId to, TcpSocket& socket, std::uint64_t number);
+  void adopt_direct(const Agent& from, AgentId to, const TcpPath& path, TcpSocket& socket, std::uint64_t number);
 
   // sender.cpp
   void send_copy(const Outgoing& message, AgentId to, const TcpPath& path);

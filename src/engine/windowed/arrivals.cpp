@@ -115,7 +115,7 @@ template <class Offset, class Elsewhere>
 void Arrivals::collect(const Audience::Member& member, std::span<const Lane::Entry> entries, AgentId to,
                        const Offset& offset, const Elsewhere& elsewhere) {
   const auto length = static_cast<std::uint64_t>((ends_ - begins_).count());
-  if (simulation_.link_faults.any()) {  // broadcasts that would arrive in the window are judged many at a time
+  if (simulation_.link_faults.judges_messages()) {  // those that would arrive in the window are judged many at a time
     judged_.to = to;
     judged_.first_departs = member.first_departed;
     const bool timed = simulation_.link_faults.waiting_matters(member.first_departed, ends_);

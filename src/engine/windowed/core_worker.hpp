@@ -28,6 +28,7 @@ class CoreWorker final : public TcpScheduler {
     while (!queue_.empty() && queue_.top().time < ends) {
       const QueueEntry entry = queue_.top();
       queue_.pop();
+      if (!queue_.empty()) bursts_.fetch_ahead(queue_.top());
       links_.handle(entry, bursts_.take(entry), *this);
     }
   }

@@ -84,7 +84,7 @@ SparseBroadcasts::Page& SparseBroadcasts::page(std::int64_t window, AgentId to) 
   const std::uint32_t slot = sparse.slot;
   const Simulation& simulation = state_.simulation;
   std::uint32_t fate_and_slot = slot;
-  if (simulation.link_faults.any()) {
+  if (simulation.link_faults.judges_messages()) {
     const Broadcast& broadcast = state_.broadcasts[slot];
     const Time leaves = broadcast.first_leaves + waited;
     const Fate fate =
@@ -140,7 +140,7 @@ void SparseBroadcasts::turn_pages() {
   while (copies_.empty() && first() == window_) {
     const auto open = pages_.extract(pages_.begin());
     recent(open.key()) = nullptr;
-    if (state_.simulation.link_faults.any()) late_until_.resize(state_.broadcasts.made());
+    if (state_.simulation.link_faults.judges_messages()) late_until_.resize(state_.broadcasts.made());
     copies_ = open.mapped().copies;
     for (const Cursor& cursor : open.mapped().cursors) advance(cursor, open.key().second);
   }
