@@ -20,7 +20,9 @@ inline constexpr std::size_t kShortListEntries = 100;
 class ResultDetail {
  public:
   /// Makes every list complete.
-  void cover_all() { all_ = true; }
+  void cover_all() { uncovered_ = Uncovered::complete; }
+  /// For results that are only read through covered paths: all other lists get one entry. Call it before cover().
+  void omit_unread() { uncovered_ = Uncovered::omitted; }
   /// Makes the lists complete that a path into the results names, as `rounds` in
   /// `p99(outcome.consensus.rounds[].view)`.
   void cover(std::string_view path);
@@ -32,12 +34,16 @@ class ResultDetail {
   void limit(std::size_t entries) { limit_ = entries; }
   /// The most entries that the list with this key may have; `usual` unless it must be complete or short.
   std::size_t entries_most(std::string_view key, std::size_t usual) const;
+  /// The same without omit_unread(), which must change no number in the results.
+  std::size_t entries_shown(std::string_view key, std::size_t usual) const;
 
   /// The run needs the auxiliary kinds of work (observe/work_account.hpp), for a time series or a table.
   bool auxiliary_work = false;
 
  private:
-  bool all_ = false;
+  enum class Uncovered : std::uint8_t { usual, complete, omitted };
+
+  Uncovered uncovered_ = Uncovered::usual;
   bool short_ = false;
   std::size_t limit_ = SIZE_MAX;
   std::set<std::string, std::less<>> covered_;

@@ -23,6 +23,7 @@ std::optional<std::size_t> read_number(std::string_view text) {
 /// The values that a path leads to.
 struct PathMatches : std::vector<const Json*> {
   bool partial = false;  ///< the path runs through all entries of a shortened list
+  bool meets_shortened = false;
 };
 
 /// Collects what `path` leads to from `from`; `[]` stands for every entry of a list, or every member of an object.
@@ -35,6 +36,7 @@ void follow(const Json& from, std::string_view path, PathMatches& found) {
     const std::string_view inside = path.substr(1, end - 1);
     const std::string_view rest = path.substr(end + 1);
     if (inside.empty()) {
+      if (from.contains(kShortenedKey)) found.meets_shortened = true;
       for (const Json& item : from) follow(item, rest, found);
     } else if (const auto position = read_number(inside); position && from.is_array() && *position < from.size()) {
       follow(from[*position], rest, found);
@@ -48,7 +50,9 @@ void follow(const Json& from, std::string_view path, PathMatches& found) {
     if (entry != from.end()) {
       const std::string_view rest = end == path.npos ? std::string_view() : path.substr(end);
       const auto shortened = from.find(kShortenedKey);
-      if (rest.starts_with("[]") && shortened != from.end() && shortened->contains(entry.key())) found.partial = true;
+      const bool is_shortened = shortened != from.end() && shortened->contains(entry.key());
+      if (is_shortened && rest.starts_with("[]")) found.partial = true;
+      if (is_shortened || entry == shortened) found.meets_shortened = true;
       return follow(*entry, rest, found);
     }
     if (end == path.npos) return;
@@ -122,6 +126,14 @@ std::vector<std::optional<double>> find_series(const Json& results, std::string_
     series.push_back(found ? as_number(*found) : std::nullopt);
   }
   return series;
+}
+
+bool meets_shortened_list(const Json& results, std::string_view path) {
+  const std::size_t open = path.find('(');
+  if (open != std::string_view::npos && path.ends_with(')')) path = path.substr(open + 1, path.size() - open - 2);
+  PathMatches found;
+  follow(results, path, found);
+  return found.meets_shortened;
 }
 
 std::vector<std::string> number_paths(const Json& results) {

@@ -28,4 +28,7 @@ std::vector<std::optional<double>> find_series(const nlohmann::json& results, st
 /// `work_timing`, in the order of the alphabet.
 std::vector<std::string> number_paths(const nlohmann::json& results);
 
+/// True if the path could have another value if no list were shortened.
+bool meets_shortened_list(const nlohmann::json& results, std::string_view path);
+
 }  // namespace conclave

@@ -108,7 +108,8 @@ class ConsensusOutcome final : public StreamedOutcome {
     out["rounds_total"] = rounds_total_;
     out["rounds_decided"] = rounds_decided_;
     if (!leaders_.empty()) out["leader_slots"] = leaders_.value();
-    out["rounds_listed"] = listed_.size();
+    out["rounds_listed"] =
+        std::min<std::uint64_t>(rounds_total_, result_detail().entries_shown("rounds", kRoundsListed));
     out["round_latency_ns"] = round_latency(false).value();
     out["highest_view"] = views_;
     out["timers"] = timers_.value();

@@ -10,7 +10,8 @@ namespace conclave {
 
 RunVerdict run_trial(const Scenario& scenario, TrialOptions options) try {
   Run run(scenario);
-  const Recording& recording = options.recording;
+  Recording& recording = options.recording;
+  if (recording.folder.empty() && !options.results) recording.detail.omit_unread();
   Report report = recording.folder.empty() ? judge_run(scenario, run, std::move(options.run), recording.detail)
                                            : record_run(scenario, run, recording, std::move(options.run));
   nlohmann::json own_results;

@@ -143,6 +143,7 @@ RunVerdict simulate_point(const Campaign& campaign, const Scenario& scenario, co
   const ProgramFiles program_files(scenario);
   SortedJson results;
   TrialOptions options{.results = &results};
+  options.recording.detail.omit_unread();
   for (const MetricSpec& metric : campaign.sweep.metrics)
     for (const std::string& path : metric.paths()) options.recording.detail.cover(path);
   RunVerdict verdict = run_trial(scenario, std::move(options));
@@ -202,6 +203,9 @@ std::string run_point(const Campaign& campaign, SweepTask task) {
 std::optional<RunRecord> with_metrics_of(const Campaign& campaign, RunRecord stored) {
   const std::optional<SortedJson> results = unpack_results(std::exchange(stored.packed_results, {}));
   if (!results) return std::nullopt;
+  for (const MetricSpec& metric : campaign.sweep.metrics)
+    for (const std::string& path : metric.paths())
+      if (meets_shortened_list(*results, path)) return std::nullopt;
   PointFigures figures;
   keep_metrics(campaign.sweep.metrics, *results, figures);
   if (!figures.missing.empty()) return std::nullopt;  // a new run lists more, or tells why the metric is missing

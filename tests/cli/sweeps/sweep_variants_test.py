@@ -150,7 +150,7 @@ class FurtherMetrics(Designs):
         return self.run_sweep(*options, code=code).stdout
 
     def test_are_read_from_stored_results(self):
-        self.keep(["metrics.messages_sent"])
+        self.keep(["metrics.messages_sent", "max(outcome.consensus.rounds[].latency_ns)"])
         more = ["metrics.messages_sent", "sim_time_s", "mean(outcome.consensus.rounds[].latency_ns)"]
         self.assertIn(": 0 runs done", self.keep(more))
         self.assertIn(": 2 runs done", self.keep(more, "--db", "fresh.sqlite"))
@@ -158,6 +158,13 @@ class FurtherMetrics(Designs):
         self.assertIn(": 2 runs done", self.keep(["metrics.messages_by_kind.none"], code=CHECK_FAILED))
         self.write("raft.yaml", RAFT.replace("5ms", "6ms"))
         self.assertIn(": 2 runs done", self.keep(["metrics.bytes_sent"]))
+
+    def test_a_list_that_no_metric_has_read_needs_the_runs_again(self):
+        for number, metric in enumerate(("mean(outcome.consensus.rounds[].latency_ns)", "count(outcome.consensus.rounds[1].view)")):
+            self.keep(["sim_time_s"], "--db", f"{number}.sqlite")
+            self.assertIn(": 2 runs done", self.keep([metric], "--db", f"{number}.sqlite"))
+            self.keep([metric], "--db", f"fresh{number}.sqlite")
+            self.assertEqual(self.export(f"fresh{number}.sqlite"), self.export(f"{number}.sqlite"))
 
 
 class StopRule(Designs):
