@@ -133,7 +133,8 @@ std::optional<Advisory> WorkEnd::note(const WorkLedger& ledger, const RunResult&
                                 "requests of its workload end",
                                 unmarked->name),
                     {{"option", "stop_after_work"}});
-  if (result.events < kWorklessEventsNoted) return std::nullopt;
+  // Both notes need passes over all work, and can count only the events after the first sample.
+  if (!are_most_events(events_in({kStartOfRun, kNever}, result), result)) return std::nullopt;
   if (std::optional<Advisory> waiting = idle_wait_note(longest_stall(ledger), result)) return waiting;
   if (moves_end() || result.settled.at != kNever) return std::nullopt;  // other notes cover a run that could end early
   const std::optional<Time> last_work = last_work_();
