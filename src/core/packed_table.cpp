@@ -163,6 +163,12 @@ void PackedRows::read_page(const Page& page, std::byte* out) const {
   for (std::size_t offset = 0; offset < stride; offset += 8) {
     const ColumnLine line = ColumnLine::read(bits);
     std::uint64_t on_line = line.base;
+    if (line.width == 0 && page.present == ~std::uint64_t{0}) {  // most columns of most pages
+#pragma GCC unroll 8
+      for (std::size_t row = 0; row < kPageRows; row++, on_line += line.slope)
+        std::memcpy(out + row * stride + offset, &on_line, sizeof on_line);
+      continue;
+    }
     for (std::uint64_t left = page.present; left != 0; left &= left - 1, on_line += line.slope) {
       const std::uint64_t value = line.width == 0 ? on_line : on_line + bits.take(line.width);
       std::memcpy(out + static_cast<std::size_t>(std::countr_zero(left)) * stride + offset, &value, sizeof value);

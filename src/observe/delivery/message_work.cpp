@@ -95,9 +95,20 @@ WorkUnit MessageWork::resumed_unit_of(const MessageName& message, AgentId to, co
 /// they are overdue and neither end was down.
 void MessageWork::list_units(Time end, const WorkAccount::Visit& visit) const {
   const Duration in_flight_for = std::max<Duration>(std::chrono::seconds(1), 2 * longest_);
+  WorkUnit received{.state = WorkState::completed};  // nearly all are, and making each anew would take most of the time
   book_.each([&](const MessageName& message, AgentId to, const Copy& copy) {
     if (!roster_.truthful(message.author) || !roster_.truthful(to)) return;
-    if (!copy.received && carries_[index(message.author)]) {
+    if (copy.received) {
+      received.owner = message.author;
+      received.number = message.number;
+      received.part = message.life;
+      received.peer = to;
+      received.offered = copy.submitted - offers_.wait(message);
+      received.started = copy.submitted;
+      received.ended = copy.submitted + copy.took;
+      return visit(received);
+    }
+    if (carries_[index(message.author)]) {
       const TimeWindow since{copy.submitted, end + Duration(1)};
       if (!copy.given_up && since.from + in_flight_for > end) return;
       if (timeline_.was_down(to, since) || timeline_.was_down(message.author, since)) return;

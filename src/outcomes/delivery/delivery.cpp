@@ -162,7 +162,7 @@ class DeliveryOutcome final : public Outcome {
     figures.add(fmt::format("{} of {} delivered, counting all agents", delivered_, counted(copies_, "copy", "copies")));
     if (duplicates_ > 0) figures.add_key(counted(duplicates_, "duplicate delivery", "duplicate deliveries"));
     figures.add_key(fmt::format("{}, {} given up", counted(retransmissions_, "retransmission"), given_up_));
-    if (const DurationSummary latency = work_->account().latency(end.at); latency.count > 0)
+    if (const DurationSummary latency = latency_until(end.at); latency.count > 0)
       figures.add(fmt::format("latency {} median, {} worst", rounded(latency.p50), rounded(latency.max)));
     if (restarts_.lost() + restarts_.repeated() > 0)
       figures.add_key(fmt::format("{} lost and {} repeated by restarts", restarts_.lost(), restarts_.repeated()));
@@ -324,18 +324,26 @@ class DeliveryOutcome final : public Outcome {
     return count;
   }
 
+  /// The results and the summary both need it, and it takes several passes over all copies.
+  const DurationSummary& latency_until(Time end) const {
+    const std::pair state(end, delivered_);
+    if (!latency_ || latency_->first != state) latency_.emplace(state, work_->account().latency(end));
+    return latency_->second;
+  }
+
   OrderedJson latency_value(Time end) const {
     Moments moments;
     work_->account().each_listed(end, [&](const WorkUnit& copy) {
       if (copy.state == WorkState::completed)
         moments.add(static_cast<std::uint64_t>((copy.ended - copy.offered).count()));
     });
-    const DurationSummary latency = work_->account().latency(end);
+    const DurationSummary latency = latency_until(end);
     return {{"moments", moments.value()}, {"median", latency.p50.count()}, {"p90", latency.p90.count()},
             {"p99", latency.p99.count()}, {"worst", latency.max.count()},  {"quantiles_within", "0 %"}};
   }
 
   std::uint64_t given_up_but_delivered() const {
+    if (given_up_ == 0) return 0;
     std::uint64_t count = 0;
     work_->book().each([&](const MessageName&, AgentId, const Copy& copy) { count += copy.given_up && copy.received; });
     return count;
@@ -392,6 +400,7 @@ class DeliveryOutcome final : public Outcome {
   std::uint64_t retransmissions_ = 0, dead_lettered_ = 0, expired_ = 0, refused_ = 0;
   std::uint64_t confirmed_ = 0, given_up_ = 0;
   std::uint64_t held_ = 0, skipped_ = 0;
+  mutable std::optional<std::pair<std::pair<Time, std::uint64_t>, DurationSummary>> latency_;
   Moments attempts_, held_wait_;
   std::map<std::string, std::uint64_t> violations_;
   std::map<std::string, std::uint64_t> buffers_;

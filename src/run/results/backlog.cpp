@@ -124,11 +124,13 @@ double overload_per_s(const WorkAccount& account, Time end, std::span<const Back
 
 /// Leaves out the open units that were offered before `lost_before`, unless they wait unstarted while their owner
 /// starts later ones.
-std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, TimeWindow offers, Time lost_before) {
+std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, TimeWindow offers, Time lost_before,
+                                       Time oldest_open) {
   std::set<AgentId> active;  // the owners that have started a recent unit
-  account.each(end, [&](const WorkUnit& unit) {
-    if (unit.started != kNever && unit.offered >= lost_before) active.insert(unit.owner);
-  });
+  if (oldest_open < lost_before)
+    account.each(end, [&](const WorkUnit& unit) {
+      if (unit.started != kNever && unit.offered >= lost_before) active.insert(unit.owner);
+    });
   std::vector<BacklogStep> steps(kBacklogSteps);
   const double per_step = seconds(offers.until - offers.from) / static_cast<double>(kBacklogSteps);
   const auto step_at = [&](Time at) -> BacklogStep& {
@@ -175,7 +177,8 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end) {
   const Duration usual = 2 * worst;
   BacklogTrend trend{.loaded = last - offers.from};
   const bool has_period = offers.until > offers.from && units >= kOfferingStepsLeast;
-  const auto steps = has_period ? backlog_steps(account, end, offers, last - usual) : std::vector<BacklogStep>();
+  const auto steps =
+      has_period ? backlog_steps(account, end, offers, last - usual, oldest_open) : std::vector<BacklogStep>();
   if (has_enough_offers(steps)) {
     trend.growth_per_s = overload_per_s(account, end, steps, offers);
     trend.saturated = trend.growth_per_s > 0;
