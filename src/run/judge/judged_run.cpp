@@ -26,6 +26,7 @@
 #include "run/judge/cost_notes.hpp"
 #include "run/judge/fault_coverage.hpp"
 #include "run/judge/fault_log.hpp"
+#include "run/judge/heartbeat_share.hpp"
 #include "run/judge/idle_declarations.hpp"
 #include "run/judge/long_timers.hpp"
 #include "run/judge/plan_coverage.hpp"
@@ -256,7 +257,8 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   detail.auxiliary_work = scenario.over_time || files.work_table;
   if (scenario.results.lists == ListLength::brief) detail.shorten();
   Expect expect = expect_in(scenario.resolved).value_or(Expect());
-  for (const ExpectedValue& value : expect.values) detail.cover(value.path);
+  for (const ExpectedValue& value : expect.values)
+    for (const std::string* path : {&value.path, &value.share_of}) detail.cover(*path);
   Roster roster = scenario.roster;
   FaultCoverage strikes(scenario, roster);
   if (!scenario.faults.empty() || !scenario.link_faults.empty()) options.observers.push_back(&strikes);
@@ -278,6 +280,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   const std::vector<const EventWork*> event_work = make_event_work(scenario, facts);
   StallTraffic stall(scenario, facts);
   options.observers.push_back(&stall);
+  HeartbeatShare heartbeats(scenario, options.observers);
   std::optional<DiskObserver> disks;
   if (std::ranges::any_of(scenario.groups, stores_on_disk)) options.observers.push_back(&disks.emplace());
 
@@ -316,6 +319,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   performance.conclude(ledger, report);
   add_long_timers(run, ledger, report);
   add_advisories({.notes = session_limit_notes(ledger, scenario, run.estimate())}, report);
+  if (auto note = heartbeats.note(report.result.metrics.messages_sent)) report.notes.push_back(*note);
   if (auto note = stall.note(ledger, report.result)) report.notes.push_back(*note);
   early_ends.add_notes(ledger, report);
   if (scenario.strict) add_strict_check(report);

@@ -1,0 +1,26 @@
+// The kinds of messages that only show that their sender is alive. Each family registers its own.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+namespace conclave {
+
+/// All three are literals.
+struct HeartbeatKind {
+  std::string_view family;
+  std::string_view message;
+  std::string_view option;  ///< of the family's protocols; it sets the period
+};
+
+inline std::vector<HeartbeatKind>& heartbeat_kinds() {
+  static std::vector<HeartbeatKind> kinds;
+  return kinds;
+}
+
+inline bool add_heartbeat_kind(const HeartbeatKind& kind) {
+  heartbeat_kinds().push_back(kind);
+  return true;
+}
+
+}  // namespace conclave

@@ -1,0 +1,29 @@
+"""A long run that consists mostly of heartbeats names the option that removes them."""
+
+import unittest
+
+from scale_support import ScaleTest, advisories, star
+
+OPTION = "agents.member.hierarchy_member.heartbeat"
+LONG_TASKS = {
+    "platform": star(51),
+    "agents": [{"group": "member", "count": 50, "stack": ["hierarchy_member"], "hierarchy_member": {}},
+               {"group": "owner", "count": 1, "stack": ["job_owner"],
+                "job_owner": {"job": {"tasks": 40, "layers": 2, "work": "60Gf", "spread": "50%"}},
+                "workload": {"requests": 7, "every": "2min"}}],
+    "stop_at": "10h", "checks": [{"completion": {"within": "1h"}}]}
+
+
+class Heartbeats(ScaleTest):
+    def test_long_tasks_name_the_option(self):
+        report = self.simulate(LONG_TASKS, "--strict")
+        (note,) = advisories(report, "mostly_heartbeats")
+        self.assertEqual({"heartbeats": report["metrics"]["messages_by_kind"]["hierarchy_beat"], "options": [OPTION]},
+                         note["values"])
+
+    def test_the_advice_removes_the_note(self):
+        self.assertEqual([], advisories(self.simulate(LONG_TASKS, "--strict", "--set", f"{OPTION}=3s"), "mostly_heartbeats"))
+
+
+if __name__ == "__main__":
+    unittest.main()
