@@ -72,5 +72,15 @@ print(next((each for each in searched if each.startswith(below)), below + 'pytho
     OUTPUT_VARIABLE modules)
   file(INSTALL DESTINATION "${modules}" TYPE FILE FILES "@PROJECT_SOURCE_DIR@/analysis/conclave_results.py")
   file(INSTALL DESTINATION "${modules}" TYPE DIRECTORY FILES "@PROJECT_SOURCE_DIR@/src/python/conclave" PATTERN __pycache__ EXCLUDE)
+  # Users often cannot write below the prefix, and Python would then compile the package in every run. A hash validates
+  # the bytecode, because packaging can change the times of files.
+  foreach(package "${modules}/conclave" "${CMAKE_INSTALL_PREFIX}/share/conclave/src/python/conclave")
+    get_filename_component(package "${package}" ABSOLUTE)
+    execute_process(COMMAND "@CONCLAVE_PYTHON@" -E -m compileall -q --invalidation-mode checked-hash -d "${package}"
+                            "$ENV{DESTDIR}${package}")
+    file(GLOB_RECURSE compiled RELATIVE "$ENV{DESTDIR}${package}" "$ENV{DESTDIR}${package}/*.pyc")
+    list(TRANSFORM compiled PREPEND "${package}/")
+    list(APPEND CMAKE_INSTALL_MANIFEST_FILES ${compiled})
+  endforeach()
 ]] code @ONLY)
 install(CODE "${code}")

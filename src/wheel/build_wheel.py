@@ -31,7 +31,7 @@ def install_program(build: pathlib.Path, scratch: pathlib.Path, prefix: pathlib.
     output_of("cmake", "--install", build, "--component", "conclave", "--strip", "--prefix", installed, DESTDIR="")
     (installed / "share/doc/conclave/scenarios").unlink()  # a wheel cannot hold a symbolic link
     for folder in ("bin", "share/conclave", "share/doc"):
-        shutil.copytree(installed / folder, prefix / folder)
+        shutil.copytree(installed / folder, prefix / folder, ignore=shutil.ignore_patterns("__pycache__"))  # pip compiles
     return prefix / "bin/conclave"
 
 
