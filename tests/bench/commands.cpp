@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <fstream>
+
 #include "bench/bench.hpp"
 #include "bench/process.hpp"
 #include "process/scratch.hpp"
@@ -45,6 +47,25 @@ Measurement search_schedules() {
   return measured;
 }
 
+Measurement load_shards(int shards) {
+  std::string text = fmt::format("edition: 2\nseed: 1\nplatform: {{ star: {{ hosts: {} }} }}\nagents:\n", 5 * shards);
+  for (int i = 0; i < shards; i++)
+    text += fmt::format(
+        "  - {{ group: s{0}, count: 4, stack: [pbft] }}\n"
+        "  - {{ group: c{0}, count: 1, stack: [consensus_client], consensus_client: {{ replicas: s{0} }},\n"
+        "      workload: {{ arrivals: poisson, rate: 50/s, requests: 1 }} }}\n",
+        i);
+  const conclave::Scratch scratch;
+  std::ofstream(scratch.path() / "shards.yaml") << text << "stop_at: 2h\nchecks: [agreement, progress]\n";
+  return cpu_time_of({CONCLAVE_PROGRAM, "validate", scratch.path() / "shards.yaml"});
+}
+
+Case replayed_jobs_case(std::string name, std::string_view table) {
+  return default_run_case(
+      std::move(name), "wide_jobs",
+      {fmt::format("agents.owner.workload.replay.file={}/tests/bench/scenarios/{}.csv", CONCLAVE_SOURCE_DIR, table)});
+}
+
 }  // namespace
 
 std::vector<Row> command_rows() {
@@ -62,7 +83,16 @@ std::vector<Row> command_rows() {
           {.title = "hierarchy/short_job: 1000 members",
            .counts = "runs",
            .cases = {default_run_case("conclave", "short_job")},
-           .targets = {as_guard(within_milliseconds(300))}}};
+           .targets = {as_guard(within_milliseconds(300))}},
+          {.title = "hierarchy/wide_jobs: 4096 cores each",
+           .counts = "runs",
+           .cases = {replayed_jobs_case("conclave", "wide_jobs"), replayed_jobs_case("one core each", "narrow_jobs")},
+           .targets = {times_the_time(1, 3)}},
+          {.title = "loading/shards: 1000 groups of replicas",
+           .counts = "scenarios",
+           .cases = {{"conclave", [] { return load_shards(1000); }}, {"250 shards", [] { return load_shards(250); }}},
+           .targets = {times_the_time(1, 5)},
+           .repeats = 3}};
 }
 
 }  // namespace conclave::bench

@@ -10,6 +10,7 @@
 #include "bench/bench.hpp"
 #include "bench/play.hpp"
 #include "bench/process.hpp"
+#include "process/scratch.hpp"
 
 namespace conclave::bench {
 
@@ -50,6 +51,32 @@ Measurement simulations() {
   return {play(kSmall).loop_seconds * kRuns, kRuns};
 }
 
+/// The CPU time of many short runs, against one run with the requests of them all.
+Row short_runs_row(const std::string& family, int requests, int runs) {
+  const std::string file = fmt::format("{}/tests/bench/scenarios/short/{}.yaml", CONCLAVE_SOURCE_DIR, family);
+  const auto in_sweep = [=] {
+    const conclave::Scratch scratch;
+    std::ofstream(scratch.path() / "sweep.yaml")
+        << fmt::format("scenario: '{}'\nrepetitions: {}\nmetrics: [performance.latency_ns.p50]\n", file, runs);
+    return cpu_time_of({CONCLAVE_PROGRAM, "sweep", "run", scratch.path() / "sweep.yaml", "--jobs", "1", "--db",
+                        scratch.path() / "sweep.sqlite"});
+  };
+  const auto with_seeds = [=] {
+    return cpu_time_of({CONCLAVE_PROGRAM, "run", file, "--seeds", std::to_string(runs), "--jobs", "1"});
+  };
+  const auto in_one_run = [=] {
+    const conclave::Scratch scratch;
+    return cpu_time_of({CONCLAVE_PROGRAM, "run", file, "--no-trace", "--out", scratch.path() / "run", "--set",
+                        fmt::format("agents.client.workload.requests={}", requests * runs)});
+  };
+  constexpr double kOverheadMax = 1.5;
+  return {.title = fmt::format("sweep/{}: {} short runs", family, runs),
+          .counts = "studies",
+          .cases = {{"conclave", in_sweep}, {"with --seeds", with_seeds}, {"one run", in_one_run}},
+          .targets = {times_the_time(2, kOverheadMax), case_times_faster(1, 2, 1 / kOverheadMax)},
+          .repeats = 3};
+}
+
 }  // namespace
 
 std::vector<Row> sweep_rows() {
@@ -75,7 +102,11 @@ std::vector<Row> sweep_rows() {
              .unit = "ms more a run",
              .figure = overhead_ms},
             as_guard(case_times_faster(3, 2, 0.15))},
-       .repeats = 5}};
+       .repeats = 5},
+      short_runs_row("consensus", 100, 200),
+      short_runs_row("delivery", 100, 100),
+      short_runs_row("auction", 100, 30),
+      short_runs_row("hierarchy", 1, 200)};
 }
 
 }  // namespace conclave::bench

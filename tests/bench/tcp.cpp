@@ -35,6 +35,11 @@ Row with_and_without_tcp(std::string title, const std::string& scenario, std::ve
           .repeats = 3};
 }
 
+Row voting_over_tcp(std::string_view name, double limit, const std::string& setting) {
+  return with_and_without_tcp(fmt::format("tcp/{}: 200 replicas", name), "tests/bench/scenarios/pbft_200.yaml",
+                              {times_the_time(1, limit)}, {setting});
+}
+
 Measurement fan_out_over_tcp(const FanOut& fan_out) {
   const Played played =
       play(fmt::format("platform: {{ star: {{ hosts: {0}, latency: {1}ms, bandwidth: {2}Mbps }} }}\n"
@@ -70,6 +75,12 @@ std::vector<Row> tcp_rows() {
                                {times_the_time(1, 3), within_mebibytes(1024)}),
           with_and_without_tcp("tcp/gossipsub: 100 000 peers", "tests/bench/scenarios/gossipsub.yaml",
                                {within_mebibytes(4096)}),
+          voting_over_tcp("short_fault", 2,
+                          "faults=[{ link: loss, probability: 1%, agents: 'replica[7]', from: 4s, until: 4100ms }]"),
+          voting_over_tcp("regions", 6,
+                          "platform={ regions: { names: [a, b], round_trips: [[4ms, 40ms], [40ms, 4ms]], "
+                          "hosts: 101 } }"),
+          voting_over_tcp("loss", 9, "faults=[{ link: loss, probability: 1% }]"),
           fan_out_row()};
 }
 

@@ -6,8 +6,8 @@ of the larger run costs more than LIMIT times what an event of the smaller run c
 timers, requests and computations. The cost of starting the process is subtracted. A case is also listed if its events per
 unit of work grow faster than complexity.py states.
 
-steady_memory.py describes the second part. The exit code is 1 if a case is listed that neither cases.INHERENT nor
-steady_memory.NEEDS explains, and 2 if a component has no case or a case cannot run.
+steady_memory.py describes the second part, and settings.py the third. The exit code is 1 if a case is listed that none of
+cases.INHERENT, steady_memory.NEEDS and settings.KNOWN explains, and 2 if a component has no case or a case cannot run.
 """
 
 import argparse
@@ -20,6 +20,7 @@ import sys
 
 import cases
 import complexity
+import settings
 import steady_memory
 from measure import CaseError, Cost, measure
 
@@ -42,14 +43,14 @@ class Growth:
         ratio = max(getattr(self.large, field), least) / max(getattr(self.small, field), least)
         return ratio * self.small.events / self.large.events
 
-    def excesses(self) -> list[str]:
+    def excesses(self, limit: float = LIMIT) -> list[str]:
         if self.large.events is None:
             return ["stopped at the CPU limit"]
         time, memory = self.per_event("seconds", SECONDS_LEAST), self.per_event("mebibytes", MEBIBYTES_LEAST)
         found = []
-        if time > LIMIT and self.large.seconds > SECONDS_LISTED:
+        if time > limit and self.large.seconds > SECONDS_LISTED:
             found.append(f"{time:.1f} times the CPU time per event ({self.small.seconds:.2f} s to {self.large.seconds:.2f} s)")
-        if memory > LIMIT and self.large.mebibytes > MEBIBYTES_LISTED:
+        if memory > limit and self.large.mebibytes > MEBIBYTES_LISTED:
             found.append(f"{memory:.1f} times the memory per event ({self.small.mebibytes:.0f} to {self.large.mebibytes:.0f} MiB)")
         return found
 
@@ -109,11 +110,11 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("cases", nargs="*", metavar="CASE", help="run only these cases; `FAMILY/` selects a family")
     parser.add_argument("--cpu-limit", type=int, default=10, metavar="SECONDS", help="stop a run after this much CPU time")
     parser.add_argument("--keep", metavar="DIR", help="write the scenarios of the selected cases to DIR instead of running them")
-    parser.add_argument("--only", choices=("events", "memory"), help="run only the first or the second part")
+    parser.add_argument("--only", choices=("events", "memory", "settings"), help="run only this part")
     parser.add_argument("--verbose", action="store_true", help="print the warnings and failed checks of each run")
     options = parser.parse_args()
     for wanted in options.cases:
-        if not any(selects(wanted, name) for name in cases.CASES):
+        if not any(selects(wanted, name) for name in (*cases.CASES, *settings.variants())):
             parser.error(f"no case is called `{wanted}`; the cases are {', '.join(cases.CASES)}")
     return options
 
@@ -122,8 +123,16 @@ def selects(wanted: str, name: str) -> bool:
     return name.startswith(wanted) if wanted.endswith("/") else name == wanted
 
 
-def keep(folder: str, selected: dict[str, cases.Case]) -> None:
+def selected_variants(options: argparse.Namespace) -> dict[str, tuple[str, dict]]:
+    return {name: variant for name, variant in settings.variants().items()
+            if not options.cases or any(selects(wanted, name) for wanted in options.cases)}
+
+
+def keep(folder: str, selected: dict[str, cases.Case], variants: dict[str, tuple[str, dict]]) -> None:
     os.makedirs(folder, exist_ok=True)
+    for name, (_, scenario) in variants.items():
+        with open(os.path.join(folder, f"{name.replace('/', '_')}.yaml"), "w", encoding="utf-8") as file:
+            json.dump(scenario, file, indent=1)
     for name, case in selected.items():
         for dimension, pair in case.pairs().items():
             for which, scenario in zip(("small", "large"), pair):
@@ -150,16 +159,42 @@ def survey_events(options: argparse.Namespace, selected: dict[str, cases.Case]) 
     return inherent, unexplained, errors
 
 
+def survey_settings(options: argparse.Namespace, _: object) -> tuple[list[str], list[str], list[str]]:
+    """Returns the same for the settings."""
+    survey = Survey(options)
+    print("\nEvents, time per event and memory per event with one setting, as multiples of those without it.\n")
+    print(f"{'case':34} |{'events':>7} {'CPU seconds':>13} {'time':>6} {'memory':>6}")
+    plain: dict[str, Cost] = {}
+    known, unexplained, errors = [], [], []
+    for name, (family, scenario) in selected_variants(options).items():
+        try:
+            if family not in plain:
+                plain[family] = sorted((survey.cost(settings.PLAIN[family]) for _ in range(3)), key=lambda cost: cost.seconds)[1]
+            growth = Growth(plain[family], survey.cost(scenario))
+            if growth.large.events and growth.excesses(settings.LIMIT) and name not in settings.KNOWN:
+                growth.large = min(growth.large, survey.cost(scenario), key=lambda cost: cost.seconds)
+        except CaseError as error:
+            errors.append(f"{name}: {error}")
+            continue
+        print(f"{name:34} |{growth.text()}", flush=True)
+        for note in growth.large.notes if options.verbose else []:
+            print(f"    {note[:200]}")
+        if excesses := growth.excesses(settings.LIMIT):
+            line = f"{name}: {'; '.join(excesses)}"
+            known.append(f"{line}\n    {settings.KNOWN[name]}") if name in settings.KNOWN else unexplained.append(line)
+    return known, unexplained, errors
+
+
 def main() -> int:
     options = parse_options()
     selected = {name: case for name, case in cases.CASES.items()
                 if not options.cases or any(selects(wanted, name) for wanted in options.cases)}
     if options.keep:
-        keep(options.keep, selected)
+        keep(options.keep, selected, selected_variants(options))
         return 0
     errors = [f"{component} has no case in tests/scaling/cases.py" for component in without_case(options.program)]
     inherent, unexplained = [], []
-    for part, survey in {"events": survey_events, "memory": steady_memory.survey}.items():
+    for part, survey in {"events": survey_events, "memory": steady_memory.survey, "settings": survey_settings}.items():
         if options.only in (None, part):
             for lines, more in zip((inherent, unexplained, errors), survey(options, selected)):
                 lines += more
