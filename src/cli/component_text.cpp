@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "core/promises.hpp"
 #include "core/setting_scope.hpp"
 
 namespace conclave {
@@ -54,6 +55,8 @@ std::vector<std::pair<std::string_view, std::string>> trait_texts(const Componen
   add("role", kRoleTexts[static_cast<std::size_t>(traits.stack.role)]);
   add("reads", reads_text(traits.reads));
   add("serves", traits.serves);
+  if (component.kind == ProtocolKind::kName || component.kind == LayerKind::kName)
+    add("promises", promises_text(promises_of(component.name)));
   add("quorum", kQuorumTexts[static_cast<std::size_t>(traits.replica.quorum)]);
   if (traits.replica.counts_stake) add("stake", "quorums and leaders follow the group's `stake`");
   if (traits.replica.changes_members) add("reconfiguration", "follows the group's `members` and `changes`");

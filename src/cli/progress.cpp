@@ -5,6 +5,7 @@
 
 #include <cstdio>
 
+#include "core/derived_end.hpp"
 #include "core/units.hpp"
 
 namespace conclave {
@@ -35,8 +36,9 @@ void Progress::show(const std::function<std::string()>& text) {
 
 void Progress::show(Time now, Duration stop_at) {
   show([&] {
-    return fmt::format("{} of at most {} simulated, {:.3g} simulated s per s", rounded(now.time_since_epoch()),
-                       rounded(stop_at), conclave::seconds(now) / seconds());
+    const std::string limit = stop_at == kNoStopAt ? "" : " of at most " + rounded(stop_at);
+    return fmt::format("{}{} simulated, {:.3g} simulated s per s", rounded(now.time_since_epoch()), limit,
+                       conclave::seconds(now) / seconds());
   });
 }
 

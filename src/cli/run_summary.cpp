@@ -22,6 +22,8 @@
 #include "run/results/shown_verdict.hpp"
 #include "run/results/tcp_summary.hpp"
 #include "run/results/work_summary.hpp"
+#include "scenario/assumed_values.hpp"
+#include "scenario/planned_times.hpp"
 #include "trace/usage_history.hpp"
 
 namespace conclave {
@@ -245,7 +247,8 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
   for (const std::string& cause : report.causes)
     if (std::ranges::find(superseded, cause) == superseded.end())
       out += lines.prose("    cause: ", shown_finding(cause));
-  for (const Advisory& note : report.notes) out += lines.prose("    note: ", shown_finding(note.text));
+  for (const Advisory& note : report.notes)
+    if (note.kind != kAssumedValues) out += lines.prose("    note: ", shown_finding(note.text));
   return out;
 }
 
@@ -284,13 +287,14 @@ class RunSummary {
   /// The compact layout names as many passing checks as fit one line, and has no empty lines above the figures.
   std::string laid_out(bool compact) const {
     const std::string gap = compact ? "" : "\n";
-    return heading(gap) + own_checks() + passing_checks(compact) + findings_text(report_, lines_, style_) + gap +
-           figures() + '\n' + verdict_text(report_, style_);
+    return heading(gap) + own_checks() + passing_checks(compact) + checks_without_case() +
+           findings_text(report_, lines_, style_) + gap + figures() + '\n' + verdict_text(report_, style_);
   }
 
   /// A check that passes can still have something to say: that it examined little or nothing, or whom it convicts.
   bool has_own_line(const CheckResult& check) const {
     const Verdict& verdict = check.verdict;
+    if (check.vacuity == Vacuity::no_case) return false;
     return full_ || !verdict.holds || check.vacuity != Vacuity::none || !verdict.subject.events.empty() ||
            is_mostly_unjudged(verdict);
   }
@@ -319,6 +323,8 @@ class RunSummary {
     const NetworkSection &chosen = scenario_.network, usual;
     if (full_ && (chosen.model != usual.model || chosen.fluid != usual.fluid || chosen.flow_above || chosen.tcp()))
       text += wrapped_line("", 0, fmt::format("network: {}; SimGrid {}", plan.network, plan.simgrid_version));
+    for (const Advisory& note : report_.notes)
+      if (note.kind == kAssumedValues) text += lines_.prose("", note.text);
     return text;
   }
 
@@ -364,7 +370,7 @@ class RunSummary {
     std::vector<std::string> names;
     std::size_t count = 0;
     for (const CheckResult& check : report_.checks) {
-      if (has_own_line(check)) continue;
+      if (has_own_line(check) || check.vacuity == Vacuity::no_case) continue;
       count++;
       if (std::ranges::find(names, check.name) == names.end()) names.push_back(check.name);
     }
@@ -377,6 +383,13 @@ class RunSummary {
       list = fmt::format("{} and {}", join_text(names, ", "), counted(all - names.size(), "more checker"));
     }
     return wrapped_line(fmt::format("  {} {}", style_.green("✔"), label), indent, list);
+  }
+
+  std::string checks_without_case() const {
+    std::vector<std::string> names;
+    for (const CheckResult& check : report_.checks)
+      if (check.vacuity == Vacuity::no_case && std::ranges::count(names, check.name) == 0) names.push_back(check.name);
+    return names.empty() ? "" : lines_.prose("  - no case: ", join_text(names, ", "));
   }
 
   /// Empty if the text is.
@@ -417,7 +430,8 @@ class RunSummary {
                              report_.wall_time_s));
     time.add(per_second(metrics.messages_delivered, report_.wall_time_s) + " deliveries/s");
     if (report_.result.settled_at != kNever) time.add_key("ended when all work had settled");
-    if (report_.result.end_moved) time.add_key("ended by `stop_after_work`");
+    if (report_.result.end_moved)
+      time.add_key(has_derived_end(scenario_) ? "ended when the checks were decided" : "ended by `stop_after_work`");
     out += row("time", time);
     out += row("fingerprint", report_.result.fingerprint.text());
     return out + fmt::format("    {:<{}}  {}\n", "results", width_, as_typed(report_.folder));

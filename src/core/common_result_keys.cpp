@@ -134,7 +134,7 @@ std::vector<ResultKeys> run_keys() {
   return {
       {"sim_time_s", "simulated time of the last event"},
       {"settled_at_ns", "when all work had settled"},
-      {"stopped_at_ns", "when `stop_after_work` ended the run"},
+      {"stopped_at_ns", "the end of a run with `stop_after_work` or without `stop_at`"},
       {"wall_time_s", "wall-clock time of the run"},
       {"verdict$ checks[]{name$ verdict$ state$ detail$ reworded$ kind$ judged values{...} subject{...} "
        "cases{held violated excused undecided}} "

@@ -11,6 +11,7 @@
 #include "core/component.hpp"
 #include "core/diagnostics.hpp"
 #include "core/value.hpp"
+#include "scenario/assumed_values.hpp"
 #include "scenario/files/graph_files.hpp"
 #include "scenario/files/option_tables.hpp"
 #include "scenario/scenario.hpp"
@@ -29,9 +30,12 @@ struct Draft {
   GraphFiles graphs{};
   bool roster_complete = false;  ///< every group is well-formed: what depends on who takes part can be judged
   std::vector<std::function<void()>> checks_of_components;  ///< to be made once the roster is complete
+  AssumedValues assumed{};
 };
 
 void read_platform(Draft& draft);
+/// The last host's latency must still be a duration.
+void check_spread(const StarPlatform& star, const Value& written, Diagnostics& diagnostics);
 void check_network(Draft& draft);
 /// Fills the roster.
 void read_agents(Draft& draft);

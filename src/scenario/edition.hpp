@@ -1,16 +1,29 @@
 // The defaults that a scenario's `edition` selects. An edition never changes once it is released.
 #pragma once
 
-#include "scenario/draft.hpp"
+#include "scenario/placement_order.hpp"
+#include "scenario/scenario.hpp"
 
 namespace conclave {
 
-inline constexpr int kLatestEdition = 2;
+struct Draft;
 
-/// The section `crypto` of a scenario of this edition that gives none.
-CryptoSection default_crypto(int edition);
+inline constexpr int kLatestEdition = 3;
+
+/// The defaults that other parts of the loader apply, or compare a setting with.
+struct EditionDefaults {
+  CryptoSection crypto;
+  PlacementOrder placement = PlacementOrder::packed;
+  bool sizes_regions = false;  ///< regions without `hosts` have a host for each agent
+  bool opens_loops = false;    ///< a client with default sessions has `arrivals`, also without `rate`
+};
+
+EditionDefaults edition_defaults(const Scenario& scenario);
 
 /// Sets what the document leaves out, in the sections and in the scenario. Requires that the sections are read.
 void apply_edition(Draft& draft);
+
+/// A group's entry with the edition's defaults for the options of its protocol.
+Value with_edition_options(Value entry, const Scenario& scenario);
 
 }  // namespace conclave

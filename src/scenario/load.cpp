@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "core/derived_end.hpp"
 #include "core/utf8.hpp"
 #include "scenario/document/include.hpp"
 #include "scenario/document/override.hpp"
@@ -17,6 +18,7 @@
 #include "scenario/groups/gossip_stacks.hpp"
 #include "scenario/groups/overlay_section.hpp"
 #include "scenario/groups/places.hpp"
+#include "scenario/planned_times.hpp"
 #include "scenario/python/python_files.hpp"
 #include "scenario/scenario_text.hpp"
 #include "scenario/schema/remedies.hpp"
@@ -57,6 +59,8 @@ void fill_in(Draft& draft, const std::filesystem::path& file) {
     std::copy_n(scenario.python.begin(), std::min(section.python->size(), scenario.python.size()),
                 section.python->begin());
   scenario.resolved = ScenarioSection::params().write(&section);
+  if (!draft.document.find("stop_at"))
+    std::erase_if(scenario.resolved.entries, [](const Value::Entry& entry) { return entry.key == "stop_at"; });
   // A scenario without `sizes` must keep its resolved text, whose hash is stored with results.
   if (Value* regions = scenario.resolved.find("platform")->find("regions"))
     std::erase_if(regions->entries,
@@ -64,16 +68,19 @@ void fill_in(Draft& draft, const std::filesystem::path& file) {
 }
 
 Scenario read_scenario(const Value& written, const std::filesystem::path& file, bool swarm, OtherFiles& files,
-                       Diagnostics& diagnostics, std::vector<FileReading>& readings) {
-  const Value document = with_declared_outage_periods(written, diagnostics);
-  Draft draft{.document = document, .files = files, .diagnostics = diagnostics};
+                       Diagnostics& diagnostics, std::vector<FileReading>& readings, AssumedValues assumed = {}) {
+  Value document = with_declared_outage_periods(written, diagnostics);
+  assumed.complete_document(document);
+  Draft draft{.document = document, .files = files, .diagnostics = diagnostics, .assumed = std::move(assumed)};
   if (!read_python(draft)) return {};  // or else every name that the files declare would be reported as unknown
   ScenarioSection::params().read(document, &draft.section, diagnostics);
+  if (!document.find("stop_at")) draft.section.stop_at = kNoStopAt;
   apply_edition(draft);
   draft.scenario.roster.set_random_streams(draft.section.random_streams.value_or(RandomStreams::by_number));
   read_platform(draft);
   check_network(draft);
   read_agents(draft);
+  draft.assumed.count_hosts(draft);
   read_places(draft);
   read_overlays(draft);
   check_gossip_stacks(draft);
@@ -89,6 +96,8 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
     for (const auto& check : draft.checks_of_components) check();
   fill_in(draft, file);
   Scenario& scenario = draft.scenario;
+  draft.assumed.report(diagnostics);
+  if (diagnostics.empty()) check_derived_end(scenario, document, diagnostics);
   if (diagnostics.empty()) report_unused_settings(scenario, diagnostics);
   const Advisories& found = diagnostics.advisories();
   scenario.warnings.insert(scenario.warnings.end(), found.warnings.begin(), found.warnings.end());
@@ -139,7 +148,13 @@ Loaded ScenarioText::load(const Overrides& overrides, std::vector<FileReading>& 
       Value document = with_included(overridden(*document_, overrides, true, diagnostics), files, diagnostics);
       if (diagnostics.empty()) {  // or else much would seem to be missing
         document = overridden(std::move(document), overrides, false, diagnostics);
+        const Diagnostics of_document = diagnostics;
         loaded.scenario = read_scenario(document, file_, overrides.swarm, files, diagnostics, readings);
+        // Only after an error, because a valid scenario does not use the default that names no group.
+        if (AssumedValues assumed; !diagnostics.empty() && assumed.address_groups(document)) {
+          diagnostics = of_document;
+          loaded.scenario = read_scenario(document, file_, overrides.swarm, files, diagnostics, readings, assumed);
+        }
         if (!diagnostics.empty()) diagnostics = with_key_remedies(diagnostics, document);
         for (const InputFile& file : read_once.files()) loaded.scenario->files_read.insert(file.path);
       }

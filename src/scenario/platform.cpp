@@ -48,13 +48,6 @@ void read_table(Draft& draft, RegionsSection& regions, const Value& written) {
   regions.file.reset();
 }
 
-/// The last host's latency must still be a duration.
-void check_spread(const StarPlatform& star, const Value& written, Diagnostics& diagnostics) {
-  if (star.hosts == 0 || star.spread <= (kLongestDuration - star.latency) / star.hosts) return;
-  diagnostics.error(place_of(written, "spread"),
-                    fmt::format("{} more for each of {} hosts is too long", text(star.spread), star.hosts));
-}
-
 /// Hosts are named after their region, and patterns name hosts.
 void check_place(const std::string& name, Location at, Diagnostics& diagnostics) {
   if (name.find_first_not_of(' ') != name.npos && name.find_first_of("*\n\t") == name.npos) return;
@@ -154,6 +147,12 @@ std::vector<const Value::Entry*> kinds_given(const Value& written) {
 }
 
 }  // namespace
+
+void check_spread(const StarPlatform& star, const Value& written, Diagnostics& diagnostics) {
+  if (star.hosts == 0 || star.spread <= (kLongestDuration - star.latency) / star.hosts) return;
+  diagnostics.error(place_of(written, "spread"),
+                    fmt::format("{} more for each of {} hosts is too long", text(star.spread), star.hosts));
+}
 
 void read_platform(Draft& draft) {
   const Value* written = draft.document.find("platform");

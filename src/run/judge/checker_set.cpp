@@ -4,8 +4,10 @@
 
 #include <algorithm>
 
+#include "run/judge/liveness_bounds.hpp"
 #include "run/judge/run_instances.hpp"
 #include "run/judge/split_checker.hpp"
+#include "scenario/expectations/promised_checks.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -23,8 +25,32 @@ std::unique_ptr<Checker> make_checker(const CheckerCatalog::Chosen& check, const
   return std::make_unique<SplitChecker>(check, instances.of(info->family), parts);
 }
 
-/// Later editions fail a check whose cases are inconclusive.
-constexpr int kLastTolerantEdition = 2;
+/// True for a liveness check that had work to examine, and saw none of it served.
+bool saw_only_unserved_work(const CheckResult& check) {
+  const Traits& traits = traits_of(CheckerKind::kName, check.name);
+  return traits.checker.property == PropertyKind::liveness && !traits.instance.examines_faults &&
+         is_mostly_unjudged(check.verdict);
+}
+
+bool has_any_evidence(const CheckResult& check) {
+  if (std::ranges::count(check.instances, CheckState::holds, &InstanceVerdict::state) > 0 &&
+      check.vacuity != Vacuity::none)
+    return true;
+  return check.vacuity == Vacuity::expected ||
+         (check.vacuity == Vacuity::none && (!check.verdict.cases || check.verdict.cases->held > 0));
+}
+
+/// A run does not pass on promised checks of which none had a case.
+void require_some_evidence(std::span<CheckResult> checks) {
+  if (std::ranges::any_of(checks,
+                          [](const CheckResult& check) { return !check.verdict.holds || has_any_evidence(check); }))
+    return;
+  for (CheckResult& check : checks) {
+    if (check.vacuity != Vacuity::no_case) continue;
+    check.vacuity = Vacuity::failed;
+    check.verdict.holds = false;
+  }
+}
 
 void surround_texts(Verdict& verdict, std::string_view before, std::string_view after) {
   for (std::string* words : {&verdict.detail, &verdict.reworded})
@@ -71,9 +97,10 @@ bool has_family(const Scenario& scenario, std::string_view family) {
 
 CheckerSet::CheckerSet(const Scenario& scenario, const RunFacts& facts)
     : scenario_(&scenario), instances_(std::make_shared<RunInstances>(InstanceFinder(scenario), facts)) {
-  for (const CheckerCatalog::Chosen& check : scenario.checks) {
-    names_.push_back(check.name);
-    checkers_.push_back(make_checker(check, facts, *instances_));
+  const LivenessBounds bounds(scenario, facts.estimate);
+  for (std::size_t i = 0; i < scenario.checks.size(); i++) {
+    names_.push_back(scenario.checks[i].name);
+    checkers_.push_back(make_checker(bounds.check(i), facts, *instances_));
   }
 }
 
@@ -105,12 +132,14 @@ std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end) {
   for (std::size_t i = 0; i < checkers_.size(); i++) {
     CheckResult& result = results.emplace_back(CheckResult{names_[i], checkers_[i]->conclude(end)});
     if (const auto* split = dynamic_cast<const SplitChecker*>(checkers_[i].get())) result.instances = split->verdicts();
-    apply_evidence(result, end);
+    apply_evidence(result, scenario_ && promised_position(*scenario_, i), end);
   }
+  if (scenario_)
+    require_some_evidence(std::span(results).first(std::min(results.size(), written_check_count(*scenario_))));
   return results;
 }
 
-void CheckerSet::apply_evidence(CheckResult& result, const RunEnd& end) const {
+void CheckerSet::apply_evidence(CheckResult& result, bool is_promised, const RunEnd& end) const {
   Verdict& verdict = result.verdict;
   if (verdict.holds && verdict.judged.value_or(0) == 0 && has_no_subject(result.name)) {
     verdict.judged = 0;
@@ -127,13 +156,15 @@ void CheckerSet::apply_evidence(CheckResult& result, const RunEnd& end) const {
 
   result.vacuity = vacuity_of(result.name);
   const bool is_expected = result.vacuity == Vacuity::expected;
-  if (verdict.judged == 0) {
+  if (is_promised && !is_expected && evidence != Evidence::service_stopped) {
+    result.vacuity = saw_only_unserved_work(result) ? Vacuity::failed : Vacuity::no_case;
+  } else if (verdict.judged == 0) {
     if (verdict.holds && !verdict.detail.starts_with("nothing")) surround_texts(verdict, kVacuousPrefix, "");
     if (!verdict.holds && !is_expected) result.vacuity = Vacuity::failed;  // the checker itself insists on a case
   } else if (evidence == Evidence::service_stopped) {
     result.vacuity = is_expected ? Vacuity::tolerated : Vacuity::failed;
   } else if (!is_expected) {
-    result.vacuity = scenario_->edition <= kLastTolerantEdition ? Vacuity::tolerated : Vacuity::failed;
+    result.vacuity = fails_inconclusive_checks(*scenario_) ? Vacuity::failed : Vacuity::tolerated;
   }
   if (evidence == Evidence::service_stopped) describe_service_stop(verdict, Time(scenario_->stop_at));
   verdict.judged = 0;

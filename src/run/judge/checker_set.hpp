@@ -24,7 +24,8 @@ enum class Vacuity {
   failed,         ///< the verdict does not hold
   expected,       ///< the scenario's `expect` names it as passing
   family_absent,  ///< no agent runs a protocol of the checker's family; worth a warning
-  tolerated,      ///< a warning replaces the failure, because earlier releases passed such a check
+  tolerated,      ///< a warning replaces the failure, as with `inconclusive_checks: warn`
+  no_case,        ///< the check is only promised, so it needs no case
 };
 
 /// What a check says of one instance of its family.
@@ -75,7 +76,7 @@ class CheckerSet {
 
  private:
   /// Derives the state of a check from its counts.
-  void apply_evidence(CheckResult& result, const RunEnd& end) const;
+  void apply_evidence(CheckResult& result, bool is_promised, const RunEnd& end) const;
   /// Whether no agent can have emitted an event for this checker, even if it does not count its cases.
   bool has_no_subject(const std::string& name) const;
   Vacuity vacuity_of(const std::string& name) const;

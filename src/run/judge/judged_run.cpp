@@ -24,9 +24,11 @@
 #include "run/judge/advisers.hpp"
 #include "run/judge/application_warnings.hpp"
 #include "run/judge/cost_notes.hpp"
+#include "run/judge/decided_end.hpp"
 #include "run/judge/fault_coverage.hpp"
 #include "run/judge/fault_log.hpp"
 #include "run/judge/idle_declarations.hpp"
+#include "run/judge/liveness_bounds.hpp"
 #include "run/judge/long_timers.hpp"
 #include "run/judge/plan_coverage.hpp"
 #include "run/judge/settled_end.hpp"
@@ -44,6 +46,7 @@
 #include "run/results/work_summary.hpp"
 #include "run/results/work_table.hpp"
 #include "run/trials/code_gate.hpp"
+#include "scenario/planned_times.hpp"
 #include "trace/output.hpp"
 #include "trace/run_folder.hpp"
 
@@ -216,7 +219,7 @@ bool stores_on_disk(const GroupSection& group) {
   return group.disk && !traits_of(ProtocolKind::kName, group.protocol.name).own_files;
 }
 
-/// The rules that can end a run before `stop_at`: its settled point, and the end that the scenario states.
+/// The rules that can end a run before `stop_at`: its settled point, the stated end, and the derived one.
 class EarlyEnds {
  public:
   /// Adds the rules to the options. Borrows all other arguments.
@@ -224,6 +227,13 @@ class EarlyEnds {
             const UserWork& user_work, bool finds_settled_point, RunOptions& options)
       : settled_(scenario, facts, checkers, [&] { return has_work_settled(scenario, outcomes, user_work); }),
         idle_(scenario) {
+    if (has_derived_end(scenario)) {
+      decided_ = std::make_unique<DecidedEnd>(scenario, facts, [&] { return all_accounts(outcomes, user_work); });
+      for (std::size_t i = 0; i < scenario.checks.size(); i++) decided_->consult(checkers[i]);
+      for (const auto& [name, outcome] : outcomes) decided_->consult(*outcome);
+      options.end_rule = decided_.get();
+      return;
+    }
     for (const auto& [name, outcome] : outcomes) idle_.add(OutcomeKind::kName, name);
     const bool settles = scenario.stop_early ? !idle_.refused() : finds_settled_point && idle_.all_idle();
     if (settles && !scenario.stop_after_work) {
@@ -240,6 +250,7 @@ class EarlyEnds {
   }
 
   void add_notes(const WorkLedger& ledger, Report& report) const {
+    if (decided_) return;
     if (auto note = idle_.note(report.result, settled_.last_event())) report.notes.push_back(*note);
     if (auto note = work_end_->note(ledger, report.result)) report.notes.push_back(*note);
   }
@@ -248,6 +259,7 @@ class EarlyEnds {
   SettledEnd settled_;
   IdleDeclarations idle_;
   std::unique_ptr<WorkEnd> work_end_;
+  std::unique_ptr<DecidedEnd> decided_;  ///< replaces the others
 };
 
 /// `detail` and `files` are read again after the run, because an observer may give up the work table.
@@ -355,8 +367,9 @@ Report record_into(const Scenario& scenario, Run& run, const Recording& recordin
   if (work_table) work_table->close();
   if (recording.amend) recording.amend(report);
   if (trace) trace->close();
-  if (recording.causes) recording.causes->test(report, run.resolved());
-  (streamed ? write_results_but_outcome : write_results)(report, run.resolved(), folder);
+  const Value resolved = LivenessBounds(scenario, run.estimate()).recorded_in(run.resolved());
+  if (recording.causes) recording.causes->test(report, resolved);
+  (streamed ? write_results_but_outcome : write_results)(report, resolved, folder);
   folder.publish(report.result.end.interrupted ? RunEnding::interrupted : RunEnding::finished);
   report.folder = folder.target().string();
   if (scenario.python_inputs || has_compiled_platform(scenario)) remember_own_folder(folder.target());

@@ -168,4 +168,12 @@ bool SplitChecker::needs_time(Time stop_at) const {
   });
 }
 
+Time SplitChecker::latest_deadline(Time now) const {
+  Time latest = kStartOfRun;
+  for (const Piece& piece : pieces_)
+    if (const auto* own = dynamic_cast<const OwnDeadlines*>(piece.checker.get()))
+      latest = std::max(latest, own->latest_deadline(now));
+  return latest;
+}
+
 }  // namespace conclave

@@ -11,13 +11,14 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/derived_end.hpp"
 #include "core/run_end.hpp"
 #include "run/judge/checker_set.hpp"
 #include "run/judge/run_instances.hpp"
 
 namespace conclave {
 
-class SplitChecker final : public Checker, public TimeDemand {
+class SplitChecker final : public Checker, public TimeDemand, public OwnDeadlines {
  public:
   /// Adds a checker to each part. Borrows the instances and the parts, those of one instance being adjacent.
   SplitChecker(const CheckerCatalog::Chosen& check, const FamilyInstances& instances, std::span<RunPart* const> parts);
@@ -28,6 +29,7 @@ class SplitChecker final : public Checker, public TimeDemand {
   Verdict conclude(const RunEnd& end) override;
   Advisories advisories() const override;
   bool needs_time(Time stop_at) const override;
+  Time latest_deadline(Time now) const override;
   /// Valid after conclude(). Empty if the family has one instance.
   const std::vector<InstanceVerdict>& verdicts() const { return verdicts_; }
 

@@ -10,6 +10,7 @@
 
 #include "engine/platform/placement.hpp"
 #include "run/results/report.hpp"
+#include "scenario/edition.hpp"
 #include "scenario/import/file_report.hpp"
 
 namespace conclave {
@@ -52,7 +53,7 @@ void add_group_zones(const Placement& placement, Report& report) {
   }
   const std::optional<PlacementOrder> order = stated_placement(scenario);
   if (!order && placed_by_default > used_by_default.size()) note_empty_zones(zones, used, report);
-  if (order == PlacementOrder::spread && placed_by_default == 0)
+  if (order == PlacementOrder::spread && order != edition_defaults(scenario).placement && placed_by_default == 0)
     report.notes.push_back(
         {kNoEffect,
          fmt::format("`placement` has no effect, because {}",

@@ -40,7 +40,7 @@ bool holds_scenario(const fs::path& file) {
   const std::string text = first_bytes(file, kScenarioBytesMax);
   if (text.empty() || text.starts_with('<')) return false;
   if (file.extension() == ".yaml" || file.extension() == ".yml") return true;
-  if (text.find("stop_at") == std::string::npos && text.find("include") == std::string::npos) return false;
+  if (text.find("agents") == std::string::npos && text.find("include") == std::string::npos) return false;
   Diagnostics ignored;
   const std::optional<Value> document = parse_yaml(text, ignored);
   return document && document->is_map() && (document->find("agents") || document->find("include"));

@@ -9,6 +9,7 @@
 #include "core/join_text.hpp"
 #include "core/params.hpp"
 #include "scenario/document/yaml.hpp"
+#include "scenario/expectations/promised_checks.hpp"
 
 namespace conclave {
 
@@ -28,6 +29,10 @@ bool shapes_requirement(const ComponentInfo& checker, const Value::Entry& option
 
 std::string requirement_text(const Value& resolved, std::size_t position) {
   const Value* checks = resolved.is_map() ? resolved.find("checks") : nullptr;
+  if (checks && position >= checks->items.size()) {
+    position -= checks->items.size();
+    checks = resolved.find(kPromisedChecksKey);
+  }
   if (!checks || position >= checks->items.size()) return {};
   const Value& check = checks->items[position];
   const bool has_options = check.is_map() && !check.entries.empty();

@@ -11,6 +11,7 @@
 #include "engine/run.hpp"
 #include "process/jobs.hpp"
 #include "run/trials/memory_estimate.hpp"
+#include "scenario/planned_times.hpp"
 
 namespace conclave {
 
@@ -63,8 +64,9 @@ class FlightTimes final : public Observer {
 std::string try_without_flows(const Scenario& scenario) {
   Run run(scenario);
   FlightTimes times;
-  const Metrics metrics =
-      run.start({.observers = {&times}, .poll = [&](Time) { return times.messages() >= kFlowTrialMessages; }}).metrics;
+  const Time end(nominal_stop_at(scenario));
+  const auto is_done = [&](Time now) { return times.messages() >= kFlowTrialMessages || now > end; };
+  const Metrics metrics = run.start({.observers = {&times}, .poll = is_done}).metrics;
   const FlowLoad load =
       times.load(metrics.messages_sent + metrics.messages_duplicated - metrics.messages_delivered - metrics.dropped());
   return fmt::format("{} {}", load.overlaps, load.peak);

@@ -20,6 +20,7 @@
 #include "core/join_text.hpp"
 #include "engine/run.hpp"
 #include "process/jobs.hpp"
+#include "scenario/planned_times.hpp"
 
 namespace conclave {
 
@@ -68,6 +69,7 @@ std::size_t heap_bytes() {
 /// In a child.
 std::string try_run(const Scenario& scenario, std::int64_t until_ns) {
   Run run(scenario);
+  if (has_derived_end(scenario)) until_ns = std::min(until_ns, nominal_stop_at(scenario).count());
   Sendings sendings(scenario.roster.size());
   std::size_t most = heap_bytes();
   // A measurement visits every free block of the heap, so the interval between two grows with the run.

@@ -5,6 +5,7 @@
 #include "core/checker.hpp"
 #include "core/join_text.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/expectations/promised_checks.hpp"
 #include "scenario/schema/component_hint.hpp"
 
 namespace conclave {
@@ -59,12 +60,25 @@ void read_check(const Value& entry, Draft& draft, Value& all_resolved) {
   draft.scenario.checks.push_back(std::move(chosen));
 }
 
+/// The entries stay as written, because their bounds are derived later. A listed check replaces a promised one.
+void read_promised_checks(PromisedChecks& promised, Draft& draft) {
+  if (promised.of_stacks && draft.roster_complete && draft.diagnostics.empty())
+    promised.entries = promised_entries(draft);
+  std::erase_if(promised.entries.items, [&draft](const Value& entry) {
+    const std::string& name = entry.entries.empty() ? entry.text : entry.entries.front().key;
+    return std::ranges::count(draft.scenario.checks, name, &CheckerCatalog::Chosen::name) > 0;
+  });
+  Value with_defaults = Value::list();
+  for (const Value& entry : promised.entries.items) read_check(entry, draft, with_defaults);
+}
+
 }  // namespace
 
 void read_checks(Draft& draft) {
   Value all_resolved = Value::list();
   for (const Value& entry : draft.section.checks.written.items) read_check(entry, draft, all_resolved);
   draft.section.checks.written = std::move(all_resolved);
+  if (draft.section.promised_checks) read_promised_checks(*draft.section.promised_checks, draft);
 }
 
 }  // namespace conclave

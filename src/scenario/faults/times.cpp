@@ -43,7 +43,8 @@ void check_times(Draft& draft) {
     draft.diagnostics.error(
         place_of(draft.document, "heal_at"),
         fmt::format("heals at {}, when the run is over at {}", text(section.heal_at), text(section.stop_at)));
-  if (const Value* steps = draft.document.find("over_time"); ends && steps && steps->is_map() && section.over_time)
+  const Value* steps = draft.document.find("stop_at") ? draft.document.find("over_time") : nullptr;
+  if (ends && steps && steps->is_map() && section.over_time)
     check_steps(*section.over_time, *steps, section.stop_at, draft.diagnostics);
   const Value* written = draft.document.find("outages");
   for (std::size_t i = 0; i < section.outages.size(); i++)

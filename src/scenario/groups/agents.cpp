@@ -7,6 +7,7 @@
 #include "core/group_rules.hpp"
 #include "host/clock_options.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/edition.hpp"
 #include "scenario/files/job_file.hpp"
 #include "scenario/groups/access_link.hpp"
 #include "scenario/groups/changes_section.hpp"
@@ -144,7 +145,8 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   }
   const std::size_t errors_before = draft.diagnostics.count();
   const Value full = in_full(with_count_of_graph(written, draft), draft.files.folder(written.at), draft.diagnostics);
-  const Value entry = with_electors(with_tasks_of_file(with_application(full, draft), draft), draft.document);
+  const Value entry = with_edition_options(
+      with_electors(with_tasks_of_file(with_application(full, draft), draft), draft.document), draft.scenario);
   GroupSection group = read_keys(entry, draft.diagnostics);
   complete_workload(entry, group, draft);
   read_stack(entry, group, draft);

@@ -56,10 +56,8 @@ Json group_schema() {
   entry["properties"]["environment"] = words;
   Json& required = entry["required"];
   required.erase(std::remove(required.begin(), required.end(), "stack"), required.end());
-  required.erase(std::remove(required.begin(), required.end(), "count"), required.end());
-  const Json graph_file = {{"required", {"overlay"}}, {"properties", {{"overlay", {{"required", {"file"}}}}}}};
-  entry["allOf"] = {{{"anyOf", {{{"required", {"stack"}}}, {{"required", {"program"}}}, {{"required", {"speaks"}}}}}},
-                    {{"anyOf", {{{"required", {"count"}}}, graph_file}}}};
+  entry["allOf"].push_back(
+      Json{{"anyOf", {{{"required", {"stack"}}}, {{"required", {"program"}}}, {{"required", {"speaks"}}}}}});
   return entry;
 }
 

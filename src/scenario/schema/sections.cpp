@@ -30,6 +30,15 @@ constexpr Limits<std::uint32_t> kSomeHosts{.least = 1, .most = kHostsMax};
 constexpr std::string_view kUploadMeaning = "bandwidth of each access link from its host; replaces `bandwidth`";
 constexpr std::string_view kDownloadMeaning = "bandwidth of each access link towards its host; replaces `bandwidth`";
 
+/// A table in which some keys have no fixed default and yet are optional, because the loader derives them.
+class WithDerivedKeys final : public ParamTable {
+ public:
+  WithDerivedKeys(const ParamTable& table, std::initializer_list<std::string_view> keys) : ParamTable(table) {
+    for (Param& param : params_)
+      if (std::ranges::count(keys, param.name) > 0) param.required = false;
+  }
+};
+
 bool has_several_regions(const SettingScope& scope) {
   return scope.values("names").size() != 1;
 }
@@ -59,7 +68,8 @@ void add_sections(const ParamTable& table, std::vector<SectionInfo>& all) {
 const ParamTable& StarPlatform::params() {
   static const auto table =
       Params<StarPlatform>()
-          .require("hosts", &StarPlatform::hosts, "number of hosts, named host-0, host-1, …", kSomeHosts)
+          .require("hosts", &StarPlatform::hosts, "number of hosts, named host-0, host-1, …; one per agent by default",
+                   kSomeHosts)
           .add("latency", &StarPlatform::latency, "latency of each access link; two hosts are two links apart")
           .add("spread", &StarPlatform::spread,
                "latency added per host: the link of host-i has `latency` + i × `spread`")
@@ -71,7 +81,8 @@ const ParamTable& StarPlatform::params() {
           .only_if("processors is shared or stack reads host")
           .add("cores", &StarPlatform::cores, "cores per host", kSomeCores)
           .only_if("processors is shared or stack reads host");
-  return table;
+  static const WithDerivedKeys keys(table, {"hosts"});
+  return keys;
 }
 
 const ParamTable& RegionsSection::params() {
@@ -86,7 +97,8 @@ const ParamTable& RegionsSection::params() {
           .add("names", &RegionsPlatform::names, "names of the regions; with `file`, those to take from it")
           .add("round_trips", &RegionsPlatform::round_trips,
                "symmetric matrix of round-trip times; the diagonal is the time within a region")
-          .add("hosts", &RegionsPlatform::hosts, "hosts per region", kSomeHosts)
+          .add("hosts", &RegionsPlatform::hosts, "hosts per region; in edition 3 by default enough for one per agent",
+               kSomeHosts)
           .only_if("sizes is not given")
           .add("sizes", &RegionsPlatform::sizes, "hosts of each region, in the order of the names; replaces `hosts`")
           .add("bandwidth", &RegionsPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)
@@ -107,7 +119,7 @@ const ParamTable& ClusterPlatform::params() {
   static const auto table =
       Params<ClusterPlatform>()
           .add("racks", &ClusterPlatform::racks, "number of racks", {.least = 1, .most = kRacksMax})
-          .require("hosts", &ClusterPlatform::hosts, "hosts per rack", kSomeHosts)
+          .require("hosts", &ClusterPlatform::hosts, "hosts per rack; by default enough for one per agent", kSomeHosts)
           .add("latency", &ClusterPlatform::latency, "latency of each access link")
           .add("bandwidth", &ClusterPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)
           .only_if("upload is not given or download is not given")
@@ -123,7 +135,8 @@ const ParamTable& ClusterPlatform::params() {
           .only_if("processors is shared or stack reads host")
           .add("cores", &ClusterPlatform::cores, "cores per host", kSomeCores)
           .only_if("processors is shared or stack reads host");
-  return table;
+  static const WithDerivedKeys keys(table, {"hosts"});
+  return keys;
 }
 
 const ParamTable& PlatformSection::params() {
@@ -188,7 +201,7 @@ const ParamTable& CryptoSection::params() {
   static const auto table = Params<CryptoSection>()
                                 .add("signatures", &CryptoSection::signatures,
                                      "ed25519: real signatures; modelled: placeholders with the same size and "
-                                     "simulated cost, which are faster to simulate, and the default of edition 2")
+                                     "simulated cost, which are faster to simulate, and the default from edition 2 on")
                                 .add("sign", &CryptoSection::sign, "simulated time to create one signature")
                                 .add("verify", &CryptoSection::verify, "simulated time to verify one signature");
   return table;
@@ -198,7 +211,8 @@ const ParamTable& GroupSection::params() {
   static const auto table =
       Params<GroupSection>()
           .require("group", &GroupSection::name, "name of the group")
-          .require("count", &GroupSection::count, "number of agents", {.least = 1, .most = kAgentsMax})
+          .require("count", &GroupSection::count, "number of agents; by default 1, or that of the overlay's file",
+                   {.least = 1, .most = kAgentsMax})
           .require(
               "stack", &GroupSection::stack,
               "layers, outermost first, followed by one protocol; set the options of each under a key with its name")
@@ -217,7 +231,8 @@ const ParamTable& GroupSection::params() {
           .add("access_link", &GroupSection::access_link,
                "the access link of the group's hosts, where it differs from that of a generated platform or a graph")
           .add("workload", &GroupSection::workload, "requests that each agent of the group is given");
-  return table;
+  static const WithDerivedKeys keys(table, {"count"});
+  return keys;
 }
 
 constexpr std::string_view kPartOfMeaning =
@@ -312,10 +327,10 @@ const ParamTable& ResultsSection::params() {
       Params<ResultsSection>()
           .add("trace", &ResultsSection::trace,
                "when `conclave run` keeps the trace; small: if it has at most 20,000 events, or the run has external "
-               "programs. By default small in edition 2, and always in edition 1")
+               "programs. By default small from edition 2 on, and always in edition 1")
           .add("lists", &ResultsSection::lists,
                "short: lists in the outcome end after 100 entries; long: most end after 1,000. Totals cover all "
-               "entries, and `--tables` lists them. By default short in edition 2, and long in edition 1");
+               "entries, and `--tables` lists them. By default short from edition 2 on, and long in edition 1");
   return table;
 }
 
@@ -323,13 +338,12 @@ const ParamTable& ScenarioSection::params() {
   static const auto table =
       Params<ScenarioSection>()
           .add("edition", &ScenarioSection::edition,
-               "selects the defaults of `crypto.signatures`, `stop_early` and `results`; 2 is recommended and much "
-               "faster, and a scenario without this key has edition 1",
+               "selects the defaults of other keys; 3 is recommended, and a scenario without this key has edition 1",
                {.least = 1, .most = kLatestEdition})
           .add("include", &ScenarioSection::include,
                "base scenarios, which this file overrides; maps are merged by key and agent groups by name")
           .add("title", &ScenarioSection::title, "one-line description; the file name by default")
-          .require("seed", &ScenarioSection::seed, "random seed; the same seed reproduces the same run")
+          .add("seed", &ScenarioSection::seed, "random seed; the same seed reproduces the same run")
           .add("random_streams", &ScenarioSection::random_streams,
                "by_name: an agent's random numbers depend on its name, so resizing a group does not change the jobs, "
                "costs or operations of others; by_number (the default): on its number in the run")
@@ -339,10 +353,10 @@ const ParamTable& ScenarioSection::params() {
                "whether Python modules may use the real network and start programs while they are imported, which "
                "happens for each run and each explored schedule; false by default")
           .only_if("python is given")
-          .require("platform", &ScenarioSection::platform, "hosts and links; give exactly one of its keys")
+          .require("platform", &ScenarioSection::platform, "hosts and links; give exactly one kind; a star by default")
           .add("placement", &ScenarioSection::placement,
-               "how groups without `hosts` take the hosts. packed (the default): in the order of their names; spread: "
-               "one from each region, rack or zone in turn")
+               "how groups without `hosts` take the hosts. packed: in the order of their names; spread, the default "
+               "from edition 3 on: one from each region, rack or zone in turn")
           .add("network", &ScenarioSection::network, "network model")
           .add("crypto", &ScenarioSection::crypto, "signature scheme and its simulated cost")
           .only_if("stack reads crypto")
@@ -360,11 +374,13 @@ const ParamTable& ScenarioSection::params() {
           .add("outages", &ScenarioSection::outages, "periods during which a host or link is down")
           .add("heal_at", &ScenarioSection::heal_at,
                "global stabilisation time (GST): message loss ends, and liveness bounds start to apply")
-          .require("stop_at", &ScenarioSection::stop_at, "simulated time limit of the run", {.least = Duration{1}})
+          .require("stop_at", &ScenarioSection::stop_at,
+                   "simulated time limit; without it, the run lasts until its checks are decided",
+                   {.least = Duration{1}})
           .add("stop_early", &ScenarioSection::stop_early,
                "end the run before `stop_at` once all work and faults are over and only heartbeats remain, if all its "
-               "components have the trait `idle_when_silent`; by default true in edition 2, and false in edition 1")
-          .only_if("stop_after_work is not given")
+               "components have the trait `idle_when_silent`; by default true from edition 2 on")
+          .only_if("stop_after_work is not given and stop_at is given")
           .add("stop_after_work", &ScenarioSection::stop_after_work,
                "end the run this long after its last unit of work has ended, even if faults last; the checkers "
                "conclude at that time instead of `stop_at`",
@@ -377,10 +393,17 @@ const ParamTable& ScenarioSection::params() {
                "the kind of work that the results under `performance` describe, such as `jobs`; needed if workloads "
                "offer several kinds")
           .add("checks", &ScenarioSection::checks, "checkers to run; write `name: {…}` to set options")
+          .add("promised_checks", &ScenarioSection::promised_checks,
+               "also run the checks that the components promise, with derived bounds; one without a case does not "
+               "fail. By default true in edition 3 if there is no `checks`. A run stores them as a list")
+          .add("inconclusive_checks", &ScenarioSection::inconclusive_checks,
+               "what an entry of `checks` does if it has cases, but none that could have failed; by default fail in "
+               "edition 3, and warn before")
           .add("expect", &ScenarioSection::expect,
                "results that `conclave test` requires; `conclave run` uses it only to accept vacuous checks that are "
                "listed as `pass`");
-  return table;
+  static const WithDerivedKeys keys(table, {"platform", "stop_at"});
+  return keys;
 }
 
 std::vector<SectionInfo> all_sections() {

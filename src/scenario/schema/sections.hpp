@@ -137,12 +137,20 @@ struct ExpectSection {
 /// `include`: replaced by what is in these files before the sections are read.
 struct Included {};
 
+/// `promised_checks`: `true`, `false`, or a list like `checks`. It is resolved to a list.
+struct PromisedChecks {
+  bool of_stacks = false;
+  Value entries = Value::list();
+};
+
+enum class InconclusiveChecks : std::uint8_t { warn, fail };
+
 /// The whole file.
 struct ScenarioSection {
   std::optional<std::uint32_t> edition;
   std::optional<Included> include;
   std::string title;
-  std::uint64_t seed = 0;
+  std::uint64_t seed = 1;
   std::optional<RandomStreams> random_streams;
   std::optional<std::vector<std::string>> python;  ///< imported by read_python()
   std::optional<bool> python_outside_access;
@@ -164,6 +172,8 @@ struct ScenarioSection {
   std::optional<OverTimeSection> over_time;
   std::optional<std::string> measure;
   OpenList<CheckEntry> checks;
+  std::optional<PromisedChecks> promised_checks;
+  std::optional<InconclusiveChecks> inconclusive_checks;
   std::optional<bool> strict;
   std::optional<ExpectSection> expect;
   static const ParamTable& params();
@@ -177,6 +187,23 @@ struct SectionInfo {
 };
 /// The file itself as `scenario`, then every section within it, outer before inner, then those of components' options.
 std::vector<SectionInfo> all_sections();
+
+template <>
+struct Choices<InconclusiveChecks> {
+  static constexpr std::pair<InconclusiveChecks, std::string_view> kNames[] = {{InconclusiveChecks::warn, "warn"},
+                                                                               {InconclusiveChecks::fail, "fail"}};
+};
+
+template <>
+struct ParamType<PromisedChecks> {
+  static std::string name() { return "true, false, or list of checkers"; }
+  static std::string schema() { return R"({"anyOf":[{"type":"boolean"},{"type":"array"}]})"; }
+  static std::optional<PromisedChecks> read(const Value& value, Diagnostics& diagnostics) {
+    if (value.is_list()) return PromisedChecks{.entries = value};
+    return PromisedChecks{.of_stacks = ParamType<bool>::read(value, diagnostics).value_or(false)};
+  }
+  static Value write(const PromisedChecks& checks) { return checks.entries; }
+};
 
 template <>
 struct ParamType<Included> {

@@ -13,6 +13,7 @@
 #include "core/setting_scope.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/edition.hpp"
+#include "scenario/expectations/promised_checks.hpp"
 #include "scenario/schema/sections.hpp"
 
 namespace conclave {
@@ -66,7 +67,7 @@ class UnusedSettings {
 
   void report() {
     const SettingScope* const root = &root_;
-    const CryptoSection crypto = default_crypto(scenario_.edition);
+    const CryptoSection crypto = edition_defaults(scenario_).crypto;
     const std::string crypto_text = params_detail::inline_text(CryptoSection::params().write(&crypto));
     for (const ParamTable::Param& param : ScenarioSection::params().params())
       if (param.name != "agents" && param.name != "faults")
@@ -75,8 +76,9 @@ class UnusedSettings {
     for (const BehaviourFault& fault : scenario_.faults) visit_behaviour(fault);
     for (const LinkFault& fault : scenario_.link_faults)
       visit_component("faults." + fault.rule.name, LinkKind::kName, fault.rule, {&root, 1});
-    for (const CheckerCatalog::Chosen& check : scenario_.checks)
-      visit_component("checks." + check.name, CheckerKind::kName, check, {&root, 1});
+    for (std::size_t i = 0; i < scenario_.checks.size(); i++)
+      if (const CheckerCatalog::Chosen& check = scenario_.checks[i]; !promised_position(scenario_, i))
+        visit_component("checks." + check.name, CheckerKind::kName, check, {&root, 1});
   }
 
  private:

@@ -9,6 +9,7 @@
 
 #include "core/quantity.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/edition.hpp"
 #include "scenario/workload/rate_profile.hpp"
 #include "scenario/workload/replayed_requests.hpp"
 
@@ -92,9 +93,19 @@ Params<Section>& add_job_columns(Params<Section>& table) {
       .add("job", &JobColumns::job, "title of the identifiers, such as `JobID`, by which steps are recognised");
 }
 
+/// A stated load without an end lasts as long as the run.
+void end_with_run(WorkloadSection& workload, const Value& written, const std::string& group, Draft& draft) {
+  if (written.find("requests") || written.find("duration")) return;
+  const bool has_load = written.find("rate") || written.find("every");
+  if (!has_load || !draft.document.find("stop_at"))
+    return draft.diagnostics.error(written.at, "the workload has no end",
+                                   has_load ? "expected `requests` or `duration`, or a `stop_at` for the scenario"
+                                            : "expected `requests`, `duration` or `replay`");
+  workload.duration = std::max(draft.section.stop_at - workload.start, Duration(1));
+  draft.assumed.add(fmt::format("agents.{}.workload.duration", group), "a workload until `stop_at`");
+}
+
 void check_generated(const WorkloadSection& workload, const Value& written, Diagnostics& diagnostics) {
-  if (!written.find("requests") && !written.find("duration"))
-    diagnostics.error(written.at, "the workload has no end", "expected `requests`, `duration` or `replay`");
   if (workload.phase && workload.arrivals == ArrivalPattern::poisson)
     diagnostics.error(place_of(written, "phase"), "Poisson arrivals have no phase",
                       "remove `phase`, or set `arrivals: periodic`");
@@ -429,12 +440,13 @@ const ParamTable& WorkloadSection::params() {
   static const auto table =
       Params<WorkloadSection>()
           .add("requests", &WorkloadSection::requests_max,
-               "requests per agent; this, `duration` or `replay` is required, and the first to run out ends the "
-               "workload",
+               "requests per agent; the first of this, `duration`, `replay` and the scenario's `stop_at` to run out "
+               "ends the workload",
                {.most = kRequestsMax})
           .add("duration", &WorkloadSection::duration, "time from `start` during which requests are offered",
                {.least = Duration(1)})
-          .add("every", &WorkloadSection::every, "mean interval between the requests of one agent",
+          .add("every", &WorkloadSection::every,
+               "mean interval between the requests of one agent; from edition 3 on an open loop, like `rate`",
                {.least = Duration(1)})
           .add("rate", &WorkloadSection::rate,
                "offered load of the whole group instead of `every`, such as `200/s` or `30/min`; a plain number is per "
@@ -476,8 +488,11 @@ void complete_workload(const Value& entry, GroupSection& group, Draft& draft) {
     if (workload.replay) complete_replay(group, *written, draft);
     return;
   }
+  end_with_run(workload, *written, group.name, draft);
   check_generated(workload, *written, draft.diagnostics);
   convert_rate(workload, *written, group.count, has_default_sessions(entry, group), draft.diagnostics);
+  if (edition_defaults(draft.scenario).opens_loops && has_default_sessions(entry, group) && !has_listed_times(workload))
+    workload.arrivals = ArrivalPattern::periodic;
   if (draft.diagnostics.empty()) count_generated(workload, *written, group.count, draft);
 }
 

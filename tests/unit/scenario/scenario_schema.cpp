@@ -22,7 +22,7 @@ TEST_CASE("the schema is draft-07 and has every key of the file") {
   for (const std::string& key : ScenarioSection::params().names()) CHECK(schema["properties"].contains(key));
   const Json& unless_included = schema["allOf"][0];
   CHECK(unless_included["if"]["required"] == Json::array({"include"}));
-  CHECK(unless_included["else"]["required"] == Json({"seed", "platform", "agents", "stop_at"}));
+  CHECK(unless_included["else"]["required"] == Json::array({"agents"}));
   CHECK(schema["properties"]["platform"]["maxProperties"] == 1);
   CHECK(schema["properties"]["platform"]["properties"]["star"]["properties"]["hosts"]["maximum"] == kHostsMax);
   CHECK(schema["properties"]["executor"]["enum"] == Json({"automatic", "exact", "windowed"}));

@@ -1,0 +1,48 @@
+// The properties that a protocol or layer guarantees. A scenario with `promised_checks` runs their checkers, and one
+// without `stop_at` lasts until they are decided.
+//
+//   const bool promised = declare_promises("paxos", {.checks = "agreement, validity", .timers = "timeout"});
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/time.hpp"
+#include "core/value.hpp"
+
+namespace conclave {
+
+/// Its texts must live as long as the process.
+struct Promises {
+  /// Computes a time from the component's resolved options and the size of its group.
+  using TimeOf = Duration (*)(const Value& options, std::uint32_t agents);
+
+  /// Checkers, separated by commas. Each can be followed by ` if CONDITION` (core/setting_scope.hpp).
+  std::string_view checks{};
+  /// The options for which recovery from a fault can wait, separated by commas. Dots separate sections. Liveness bounds
+  /// follow them, and the timers that the component's traits name.
+  std::string_view timers{};
+  /// Of a protocol that creates work without a workload: the time by which it has created all.
+  TimeOf creates_work_until = nullptr;
+  /// Of a component whose checkers derive their own bounds: the longest of these.
+  TimeOf longest_bound = nullptr;
+};
+
+struct PromisedCheck {
+  std::string_view name;
+  std::string_view condition;  ///< empty if it is always promised
+};
+
+/// Replaces an earlier declaration. Call it before main(), or while no scenario is being loaded or run. Returns true.
+bool declare_promises(std::string_view component, const Promises& promises);
+/// Empty promises if the protocol or layer has declared none.
+const Promises& promises_of(std::string_view component);
+
+std::vector<PromisedCheck> promised_checks(const Promises& promises);
+std::vector<std::string_view> promised_timers(const Promises& promises);
+/// The checks for people. Throws UserError if a condition is malformed.
+std::string promises_text(const Promises& promises);
+
+}  // namespace conclave

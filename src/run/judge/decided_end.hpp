@@ -1,0 +1,67 @@
+// The end of a run without `stop_at`. The run lasts until everything that the scenario plans has happened, and then
+//
+//   - until a catch-up time, or `stop_after_work`, after the last unit of work has ended; or
+//   - if a unit stays open, until it is overdue and no other unit has ended for the longest liveness bound.
+//
+// The run always ends: only finitely many units count, and between two of their ends the wait is extended a limited
+// number of times. The checkers conclude at that time, as with `stop_after_work`.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "core/derived_end.hpp"
+#include "core/run_end.hpp"
+#include "engine/end_rule.hpp"
+#include "observe/work_account.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+/// Name it as RunOptions::end_rule.
+class DecidedEnd final : public EndRule {
+ public:
+  /// Returns the run's accounts so far.
+  using Accounts = std::function<std::vector<const WorkAccount*>()>;
+
+  /// Requires `facts.faults`, which it borrows.
+  DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts accounts);
+
+  /// Lets an observer keep the run going if it is a TimeDemand or has OwnDeadlines. Borrows it.
+  void consult(const Observer& observer);
+
+  Time first_look() const override { return planned_until_ + catch_up_; }
+  std::optional<Time> look(Time now, const PendingInputs& pending) override;
+  bool moves_end() const override { return true; }
+
+ private:
+  struct WorkSurvey {
+    Time last_end{};            ///< of the plan, or of a planned unit
+    std::optional<Time> due{};  ///< the latest deadline of the open units; nothing if none is open
+  };
+
+  void add_to_survey(const WorkAccount& account, Time now, WorkSurvey& survey) const;
+  /// Until when the run waits for open work.
+  Time end_of_wait(const WorkSurvey& survey, Time due, Time now);
+
+  const FaultTimeline& faults_;
+  const Accounts accounts_;
+  const Time heal_at_;
+  Duration bound_{};
+  Duration catch_up_{};
+  Time planned_until_;
+  /// By the kind that a protocol serves: how many of its units are planned, even if they are offered later.
+  std::map<std::string_view, std::uint64_t> planned_units_;
+  std::vector<const TimeDemand*> demands_;
+  std::vector<const OwnDeadlines*> deadlines_;
+  Time last_busy_{};  ///< the last look that found a computation, a transfer or a movement
+  Time extended_at_{};
+  Time extended_until_{};
+  unsigned extensions_ = 0;  ///< since a planned unit last ended
+};
+
+}  // namespace conclave

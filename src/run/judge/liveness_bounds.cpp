@@ -1,0 +1,191 @@
+#include "run/judge/liveness_bounds.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "core/derivation.hpp"
+#include "core/group_stack.hpp"
+#include "core/promises.hpp"
+#include "core/setting_scope.hpp"
+#include "scenario/expectations/promised_checks.hpp"
+#include "scenario/groups/stack_components.hpp"
+#include "scenario/planned_times.hpp"
+
+namespace conclave {
+
+namespace {
+
+constexpr std::string_view kEveryFamily = "any";
+constexpr Duration kRecoveryStepLeast = std::chrono::seconds(1);
+constexpr std::uint64_t kRecoveryStepsPerBound = 10;
+/// Work waits for the fault itself, for a timer that has backed off meanwhile, and for the backlog.
+constexpr std::uint64_t kWaitsPerFault = 3;
+
+/// Zero unless the option at this path is a duration.
+Duration timer_option(const Value* options, std::string_view path) {
+  Duration longest{};
+  if (!options || path.empty()) return longest;
+  for (const Value* value : SettingScope(*options).values(path))
+    if (Duration duration{}; !parse(value->text, duration)) longest = std::max(longest, duration);
+  return longest;
+}
+
+/// The longest duration among a fault's options that is no point in time, such as a delay or a random downtime.
+Duration longest_fault_delay(const Value& options) {
+  Duration longest{};
+  if (options.is_scalar() && parse(options.text, longest)) return {};
+  for (const Value::Entry& option : options.entries)
+    if (option.key != "at" && option.key != "from" && option.key != "until")
+      longest = std::max(longest, longest_fault_delay(option.value));
+  return longest;
+}
+
+/// Of the faults without an end; the others count with their periods.
+Duration lasting_fault_delay(const Scenario& scenario) {
+  Duration longest{};
+  for (const BehaviourFault& fault : scenario.faults)
+    if (fault.behaviour.window.until == kNever)
+      longest = std::max(longest, longest_fault_delay(fault.behaviour.options));
+  for (const LinkFault& fault : scenario.link_faults)
+    longest = std::max(longest, longest_fault_delay(fault.rule.options));
+  return longest;
+}
+
+struct TemporaryFaults {
+  Duration length{};  ///< in which at least one is active
+  Time end = kStartOfRun;
+};
+
+/// A fault that outlasts the run is not temporary.
+TemporaryFaults temporary_faults(const Scenario& scenario) {
+  TemporaryFaults all;
+  for (const TimeWindow& window : fault_windows(scenario)) {
+    if (window.until >= Time(scenario.stop_at) || window.until <= all.end) continue;
+    all.length += window.until - std::max(window.from, all.end);
+    all.end = window.until;
+  }
+  return all;
+}
+
+/// True for a built-in checker that computes its bound itself, because `within` has no value.
+bool computes_own_bound(const CheckerCatalog::Chosen& check) {
+  const ComponentInfo& checker = *find_component(CheckerKind::kName, check.name);
+  return checker.built_in && std::ranges::count(checker.params->names(), kBoundOptions.front()) > 0 &&
+         !check.options.find(kBoundOptions.front());
+}
+
+}  // namespace
+
+CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
+  CheckerCatalog::Chosen chosen = scenario_.checks.at(position);
+  if (!promised_position(scenario_, position)) return chosen;
+  if (computes_own_bound(chosen)) {
+    chosen.make = [make = chosen.make, healed = temporary_faults(scenario_).end](RunFacts facts) {
+      facts.heal_at = std::max(facts.heal_at, healed);
+      return make(facts);
+    };
+    return chosen;
+  }
+  const Value options = bounded_options(chosen);
+  if (!chosen.written || options.entries.size() == chosen.written->entries.size()) return chosen;
+  Diagnostics reported_when_loaded;
+  return CheckerCatalog::configure(chosen.name, options, reported_when_loaded);
+}
+
+Value LivenessBounds::recorded_in(Value resolved) const {
+  for (std::size_t i = 0; i < scenario_.checks.size(); i++) {
+    const std::optional<std::size_t> position = promised_position(scenario_, i);
+    Value options = position ? bounded_options(scenario_.checks[i]) : Value();
+    if (!position || options.entries.empty()) continue;
+    Value& entry = resolved.find(kPromisedChecksKey)->items.at(*position);
+    entry = Value::map();
+    entry.set(scenario_.checks[i].name, std::move(options));
+  }
+  return resolved;
+}
+
+Value LivenessBounds::bounded_options(const CheckerCatalog::Chosen& promised) const {
+  Value options = promised.written && promised.written->is_map() ? *promised.written : Value::map();
+  const ComponentInfo& checker = *find_component(CheckerKind::kName, promised.name);
+  if (!checker.built_in) return options;  // its options can mean anything
+  for (const std::string_view bound : kBoundOptions)
+    if (const auto usual = option_in<Duration>(&promised.options, bound); usual && !options.find(bound))
+      options.set(std::string(bound), ParamType<Duration>::write(std::max(*usual, of_family(checker.family))));
+  return options;
+}
+
+Duration LivenessBounds::longest() const {
+  Duration bound = of_family(kEveryFamily);
+  for (const CheckerCatalog::Chosen& chosen : scenario_.checks)
+    for (const std::string_view option : kBoundOptions) bound = std::max(bound, timer_option(&chosen.options, option));
+  for (const GroupSection& group : scenario_.groups)
+    for (const std::string& component : group.stack)
+      if (const Promises::TimeOf own = promises_of(component).longest_bound)
+        bound = std::max(bound, own(*estimate_.options(group.name, component), group.count));
+  return bound;
+}
+
+Duration LivenessBounds::catch_up() const {
+  constexpr Duration kAwaitedTimerMost = std::chrono::seconds(5);
+  const Duration timer = fault_windows(scenario_).empty() ? Duration() : longest_timer(kEveryFamily);
+  const Duration step = std::max(std::min(timer, kAwaitedTimerMost), network_round() + lasting_fault_delay(scenario_));
+  return std::max(kRecoveryStepLeast, repeated(step, 2));
+}
+
+Duration LivenessBounds::of_family(std::string_view family) const {
+  const Duration step = std::max({kRecoveryStepLeast, longest_timer(family), network_round()});
+  return rounded_up(repeated(step + lasting_fault_delay(scenario_), kRecoveryStepsPerBound) +
+                    repeated(temporary_faults(scenario_).length, kWaitsPerFault) + leader_changes());
+}
+
+Duration LivenessBounds::longest_timer(std::string_view family) const {
+  Duration timer{};
+  for (const GroupSection& group : scenario_.groups)
+    for (const StackComponent& component : stack_components(group)) {
+      const ComponentInfo& info = *component.info;
+      const bool serves_all = info.kind == LayerKind::kName || info.family == kEveryFamily;
+      if (!serves_all && family != kEveryFamily && family != info.family) continue;
+      const Traits& traits = info.traits;
+      std::vector<std::string_view> paths = promised_timers(promises_of(info.name));
+      paths.insert(paths.end(), {traits.replica.leader_timeout, traits.retry_timer.option, traits.stack.holds_for,
+                                 traits.stack.suspects_after});
+      for (const std::string_view path : paths)
+        timer = std::max(timer, timer_option(estimate_.options(group.name, info.name), path));
+    }
+  return timer;
+}
+
+Duration LivenessBounds::network_round() const {
+  constexpr std::uint32_t kCopiesMost = 32;  // larger groups relay, or have timers that follow their size
+  const AgentRange all{AgentId{0}, scenario_.roster.size()};
+  const PathEstimate path = estimate_.between(all, all);
+  const std::uint32_t copies = std::min(all.count, kCopiesMost);
+  return path.broadcast({.bytes = path.senders.payload_bytes}, copies) + path.fan_in({}, copies) + path.repair();
+}
+
+Duration LivenessBounds::leader_changes() const {
+  constexpr std::size_t kDoublingsMost = 6;
+  const Roster& roster = scenario_.roster;
+  const auto lasting_outages =
+      std::ranges::count_if(scenario_.outages, [](const OutageSection& outage) { return !outage.until; });
+  Duration worst{};
+  for (const Group& group : roster.groups()) {
+    const ReplicaTraits& traits = traits_of(ProtocolKind::kName, group.protocol).replica;
+    if (traits.leader_timeout.empty()) continue;
+    auto faulty = static_cast<std::size_t>(lasting_outages);
+    for (const AgentId id : group.agents) faulty += !roster.honest(id);
+    const std::size_t parts = traits.quorum == QuorumRule::majority ? 2 : 3;
+    if (!group.stake && parts * faulty >= group.agents.count) continue;  // no number of changes would help
+    const Duration timeout = timer_option(estimate_.options(group.name, group.protocol), traits.leader_timeout);
+    std::uint64_t timeouts = 0;
+    for (std::size_t change = 1; change <= faulty; change++) timeouts += 1U << std::min(change, kDoublingsMost);
+    worst = std::max(worst, repeated(timeout, timeouts));
+  }
+  return worst;
+}
+
+}  // namespace conclave

@@ -1,0 +1,44 @@
+// The time that a sound system may take for a unit of work. It follows from the derived timers, the network and the
+// planned faults (docs/reference/editions.md), and separates a stall from recovery. It is no target for performance.
+#pragma once
+
+#include <cstddef>
+#include <string_view>
+
+#include "core/estimate.hpp"
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+class LivenessBounds {
+ public:
+  /// Borrows both. The estimate has the derived options.
+  LivenessBounds(const Scenario& scenario, const NetworkEstimate& estimate)
+      : scenario_(scenario), estimate_(estimate) {}
+
+  /// The check at this position. If it is promised, the bounds that the scenario leaves out are derived.
+  CheckerCatalog::Chosen check(std::size_t position) const;
+  /// Writes these bounds into the scenario's resolved form.
+  Value recorded_in(Value resolved) const;
+
+  /// The longest bound of any family or check.
+  Duration longest() const;
+  /// The time in which the slowest agents catch up after the last work.
+  Duration catch_up() const;
+
+ private:
+  /// The family `any` stands for all.
+  Duration of_family(std::string_view family) const;
+  Duration longest_timer(std::string_view family) const;
+  /// A broadcast of the largest payload and its replies.
+  Duration network_round() const;
+  /// The timeouts that faulty replicas cost if they lead in a row.
+  Duration leader_changes() const;
+  /// The options of a promised check as written, and its derived bounds.
+  Value bounded_options(const CheckerCatalog::Chosen& promised) const;
+
+  const Scenario& scenario_;
+  const NetworkEstimate& estimate_;
+};
+
+}  // namespace conclave

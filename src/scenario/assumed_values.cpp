@@ -1,0 +1,159 @@
+#include "scenario/assumed_values.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include "core/addressed_groups.hpp"
+#include "core/join_text.hpp"
+#include "core/wording.hpp"
+#include "scenario/draft.hpp"
+#include "scenario/edition.hpp"
+#include "scenario/groups/program_group.hpp"
+#include "scenario/import/file_report.hpp"
+
+namespace conclave {
+
+namespace {
+
+std::string written_group_name(const Value& entry) {
+  const Value* name = entry.find("group");
+  return name ? name->text : std::string();
+}
+
+/// The known components of a group's entry, outermost first.
+std::vector<const ComponentInfo*> written_components(const Value& entry) {
+  Diagnostics reported_later;
+  const Value full = in_full(entry, {}, reported_later);
+  const Value* stack = full.find("stack");
+  std::vector<const ComponentInfo*> components;
+  for (std::size_t i = 0; stack && i < stack->items.size(); i++) {
+    const std::string_view kind = i + 1 == stack->items.size() ? ProtocolKind::kName : LayerKind::kName;
+    if (const ComponentInfo* info = find_component(kind, stack->items[i].text)) components.push_back(info);
+  }
+  return components;
+}
+
+/// The value for an option whose usual group does not exist.
+struct GroupAddress {
+  AddressOption option;
+  std::string group;
+};
+
+std::vector<GroupAddress> unambiguous_addresses(const Value& groups) {
+  std::vector<GroupAddress> addresses;
+  for (const AddressOption& option : address_options()) {
+    if (std::ranges::count(groups.items, option.usual_group, written_group_name) > 0) continue;
+    std::vector<std::string> fitting;
+    for (const Value& entry : groups.items)
+      if (const auto stack = written_components(entry); !stack.empty() && option.fits(*stack.back()))
+        fitting.push_back(written_group_name(entry));
+    if (fitting.size() == 1) addresses.push_back({option, fitting.front()});
+  }
+  return addresses;
+}
+
+/// Sets the option in the section `key` of `parent` and in the sections within it. Returns the paths that it has set.
+std::vector<std::string> set_address(Value& parent, const std::string& key, const ParamTable& table,
+                                     const GroupAddress& address) {
+  const Value* written = parent.find(key);
+  Value section = written && written->kind != Value::Kind::null ? *written : Value::map(parent.at);
+  if (!section.is_map()) return {};
+  std::vector<std::string> paths;
+  for (const ParamTable::Param& param : table.params()) {
+    const bool is_written = section.find(param.name) != nullptr;
+    const ComponentInfo* embedded = is_written ? find_component(ProtocolKind::kName, param.name) : nullptr;
+    const ParamTable* inner = embedded ? static_cast<const ParamTable*>(embedded->params) : param.section;
+    if (!is_written && param.name == address.option.name && param.default_value == address.option.usual_group) {
+      section.set(param.name, Value::scalar(address.group, true, section.at));
+      paths.push_back(fmt::format("{}.{}", key, param.name));
+    } else if (inner) {
+      for (const std::string& path : set_address(section, param.name, *inner, address))
+        paths.push_back(fmt::format("{}.{}", key, path));
+    }
+  }
+  if (!paths.empty()) parent.set(key, std::move(section));
+  return paths;
+}
+
+}  // namespace
+
+void AssumedValues::complete_document(Value& document) {
+  if (!document.find("seed")) add("seed", fmt::format("seed {}", ScenarioSection().seed));
+  if (!document.find("platform")) {
+    document.set("platform", Value::map(document.at));
+    document.find("platform")->set("star", Value::map(document.at));
+  }
+  Value* groups = document.find("agents");
+  if (!groups) return;
+  std::vector<std::string> single;
+  for (Value& entry : groups->items) {
+    const Value* overlay = entry.find("overlay");
+    if (!entry.is_map() || entry.find("count") || (overlay && overlay->find("file"))) continue;
+    entry.set("count", Value::scalar("1", false, entry.at));
+    single.push_back(written_group_name(entry));
+    options_.push_back(fmt::format("agents.{}.count", single.back()));
+  }
+  if (!single.empty())
+    words_.push_back(fmt::format("1 agent {}in {}", single.size() > 1 ? "each " : "", listed_names(single)));
+}
+
+bool AssumedValues::address_groups(Value& document) {
+  Value* groups = document.find("agents");
+  if (!groups) return false;
+  const std::size_t before = options_.size();
+  for (const GroupAddress& address : unambiguous_addresses(*groups))
+    for (Value& entry : groups->items)
+      for (const ComponentInfo* component : written_components(entry))
+        for (const std::string& path : set_address(entry, std::string(component->name), *component->params, address))
+          add(fmt::format("agents.{}.{}", written_group_name(entry), path),
+              fmt::format("`{}: {}`", address.option.name, address.group));
+  return options_.size() > before;
+}
+
+void AssumedValues::count_hosts(Draft& draft) {
+  const Value& written = *draft.document.find("platform");
+  if (written.entries.size() != 1) return;  // already reported
+  const Value::Entry& kind = written.entries.front();
+  if (kind.value.find("hosts") || kind.value.find("sizes")) return;
+  const auto hosts_in_each_of = [&draft](std::size_t zones) {
+    const std::size_t parts = std::clamp<std::size_t>(zones, 1, kHostsMax);
+    return static_cast<std::uint32_t>(
+        std::clamp<std::size_t>((draft.scenario.roster.size() + parts - 1) / parts, 1, kHostsMax / parts));
+  };
+  const std::string option = fmt::format("platform.{}.hosts", kind.key);
+  PlatformSection& platform = draft.section.platform;
+  if (platform.star) {
+    StarPlatform& star = *platform.star;
+    star.hosts = hosts_in_each_of(1);
+    check_spread(star, kind.value, draft.diagnostics);
+    draft.scenario.platform = star;
+    const std::string hosts = counted(star.hosts, "host");
+    add(option, kind.value.entries.empty() ? fmt::format("a star of {} with links of {} and {}", hosts,
+                                                         text(star.latency), text(star.bandwidth))
+                                           : hosts);
+  } else if (platform.cluster) {
+    ClusterPlatform& cluster = *platform.cluster;
+    cluster.hosts = hosts_in_each_of(cluster.racks);
+    draft.scenario.platform = cluster;
+    add(option, counted(cluster.hosts, "host") + " per rack");
+  } else if (platform.regions && edition_defaults(draft.scenario).sizes_regions) {
+    RegionsPlatform& regions = *platform.regions;
+    regions.hosts = hosts_in_each_of(regions.names.size());
+    draft.scenario.platform = regions;
+    add(option, counted(regions.hosts, "host") + " per region");
+  }
+}
+
+void AssumedValues::add(std::string option, std::string words) {
+  options_.push_back(std::move(option));
+  if (!contains(words_, words)) words_.push_back(std::move(words));
+}
+
+void AssumedValues::report(Diagnostics& diagnostics) const {
+  if (!words_.empty()) diagnostics.note(kAssumedValues, "assumed: " + join_text(words_, "; "), {{"options", options_}});
+}
+
+}  // namespace conclave

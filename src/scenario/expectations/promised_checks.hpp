@@ -1,0 +1,33 @@
+// The keys `promised_checks` and `inconclusive_checks`. Scenario::checks has the entries of `checks`, then the promised
+// ones, and then those that Python files imply.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+struct Draft;
+
+inline constexpr const char* kPromisedChecksKey = "promised_checks";
+/// The options by which checkers bound a time.
+inline constexpr std::array<std::string_view, 2> kBoundOptions{"within", "orphaned"};
+
+/// The entries for the promises of all stacks (core/promises.hpp). Requires valid groups.
+Value promised_entries(Draft& draft);
+
+/// Where the check at this position of Scenario::checks is in `promised_checks`; nothing if it is not promised.
+std::optional<std::size_t> promised_position(const Scenario& scenario, std::size_t check);
+/// The number of entries under both keys.
+std::size_t written_check_count(const Scenario& scenario);
+/// The path of such an entry in the resolved scenario, such as `checks[2]`.
+std::string path_of_check(const Scenario& scenario, std::size_t check);
+
+bool fails_inconclusive_checks(const Scenario& scenario);
+
+}  // namespace conclave
