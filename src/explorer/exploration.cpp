@@ -21,6 +21,7 @@
 #include "run/results/report.hpp"
 #include "run/trials/given_scenario.hpp"
 #include "scenario/document/yaml.hpp"
+#include "scenario/expectations/promised_checks.hpp"
 #include "scenario/python/python_checks.hpp"
 #include "trace/output.hpp"
 
@@ -105,6 +106,8 @@ ExplorationOptions with_strict_checks(ExplorationOptions request) {
   Value checks = Value::list(own ? own->items : std::vector<Value>());
   checks.items.push_back(Value::scalar(std::string(kPythonWarningCheck)));
   request.set.push_back("checks=" + flow_text(checks));
+  if (const Value* promised = loaded.scenario->resolved.find(kPromisedChecksKey))
+    request.set.push_back(fmt::format("{}={}", kPromisedChecksKey, flow_text(*promised)));
   return request;
 }
 

@@ -11,8 +11,10 @@
 #include "explorer/adversary.hpp"
 #include "explorer/deviation.hpp"
 #include "scenario/document/yaml.hpp"
+#include "scenario/expectations/promised_checks.hpp"
 #include "scenario/faults/link_loss.hpp"
 #include "scenario/load.hpp"
+#include "scenario/planned_times.hpp"
 #include "scenario/python/python_files.hpp"
 #include "scenario/workload/section.hpp"
 
@@ -99,6 +101,20 @@ bool leave_out_unsearched(const Scenario& scenario, bool safety_only, std::vecto
   };
   if (std::erase_if(checks.items, unsearched) == 0 || checks.items.empty()) return false;
   set.push_back("checks=" + flow_text(checks));
+  return true;
+}
+
+/// Adds overrides for the end and the promised checks if the scenario leaves them to the run, because a search sets
+/// their times. Returns whether it did.
+bool state_derived_keys(const Scenario& scenario, bool safety_only, std::vector<std::string>& set) {
+  if (has_derived_end(scenario)) set.push_back("stop_at=" + text(nominal_stop_at(scenario)));
+  const Value* promised = scenario.resolved.find(kPromisedChecksKey);
+  if (!promised) return has_derived_end(scenario);
+  Value checks = *promised;
+  std::erase_if(checks.items, [safety_only](const Value& check) {
+    return !is_searched(check.is_map() ? check.entries.front().key : check.text, safety_only);
+  });
+  set.push_back(fmt::format("{}={}", kPromisedChecksKey, flow_text(checks)));
   return true;
 }
 
@@ -257,7 +273,8 @@ std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Dura
       options.set(std::string(bound), Value::scalar(text(time_bound(heal, end))));
       changed = true;
     }
-    if (changed) set.push_back(fmt::format("checks[{}]={{{}: {}}}", i, check.name, flow_text(options)));
+    if (changed)
+      set.push_back(fmt::format("{}={{{}: {}}}", path_of_check(scenario, i), check.name, flow_text(options)));
   }
   return set;
 }
@@ -273,6 +290,7 @@ std::vector<std::string> relaxed_checks(const Scenario& given, bool safety_only)
       relaxed.push_back(fmt::format("all of `{}`", check.name));
       continue;
     }
+    if (promised_position(given, static_cast<std::size_t>(&check - given.checks.data()))) continue;  // has no target
     Value searched = check.options;
     replace_options(searched, traits(check).search_options);
     for (const Value::Entry& option : check.options.entries) {
@@ -348,6 +366,7 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
                     ": its lasting faults can stall a change of members, and it has no check of safety to search for");
   Scenario written = given;
   std::vector<std::string> relaxed = relaxed_checks(given, options.safety_only);
+  if (state_derived_keys(given, options.safety_only, common)) given = loaded_with(file, common);
   if (leave_out_unsearched(given, options.safety_only, common)) given = loaded_with(file, common);
   // The shortened workload would send its last messages during losses that the scenario's own workload outlasts.
   // Gossip survives losses only with some probability, and each schedule would sample them anew.

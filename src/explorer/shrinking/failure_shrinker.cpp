@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <tuple>
 
 #include "explorer/shrinking/counterexample_file.hpp"
@@ -13,6 +14,7 @@
 #include "scenario/document/yaml.hpp"
 #include "scenario/faults/fault_count.hpp"
 #include "scenario/faults/link_loss.hpp"
+#include "scenario/planned_times.hpp"
 
 namespace conclave {
 
@@ -110,7 +112,7 @@ class FailureShrinker {
 
   /// Changes nothing unless a timed run confirms the result.
   void make_faults_exact(ShrunkScenario& shrunk) {
-    const Loaded loaded = load_scenario_text(write_yaml(shrunk.document), options_.out);
+    const Loaded loaded = load_with_fixed_end(shrunk.document);
     if (!loaded.scenario || control_.should_stop()) return;
     const Scenario& scenario = *loaded.scenario;
     const FaultList faults = faults_in(shrunk.document);
@@ -128,6 +130,21 @@ class FailureShrinker {
     shrunk.document = std::move(document);
     shrunk.causes = exact->causes;
     shrunk.complete = exact->complete;
+  }
+
+  /// Executions need a fixed length, so a scenario without `stop_at` gets that of its run. Has no scenario if that
+  /// fails.
+  Loaded load_with_fixed_end(const Value& document) const {
+    Loaded loaded = load_scenario_text(write_yaml(document), options_.out);
+    if (!loaded.scenario || !has_derived_end(*loaded.scenario)) return loaded;
+    const auto end_of_run = [&loaded] {
+      nlohmann::json results = nlohmann::json::object();
+      RunVerdict verdict = run_trial(loaded, {.results = &results});
+      return trial_output(std::move(verdict), results.value("stopped_at_ns", std::int64_t{0}));
+    };
+    const std::optional<JobResult> ended = run_job(end_of_run, {1, options_.time_limit});
+    const Duration end(ended ? read_trial<std::int64_t>(*ended).figures : 0);
+    return load_scenario_text(write_yaml(document), options_.out, {.set = {"stop_at=" + text(end)}});
   }
 
   /// Runs in the child process.
