@@ -21,13 +21,13 @@ DeclaredTraits::DeclaredTraits(const Object& declared, const ParamTable& options
     condition_text(written);  // throws if it is malformed
     return written;
   };
-  const auto option = [&](const char* name) {
-    const std::string_view written = kept(name);
+  const auto known_option = [&](const char* name, std::string_view written) {
     if (!written.empty() && std::ranges::count(options.names(), written) == 0)
       throw UserError(fmt::format("the trait `{}` names the unknown option `{}`: {}", name, written,
                                   suggestion(written, options.names())));
     return written;
   };
+  const auto option = [&](const char* name) { return known_option(name, kept(name)); };
   traits_ = {.reads = kept("_reads_text"),
              .applies_if = condition("applies_if"),
              .links = static_cast<LinkAssumption>(choice("links")),
@@ -66,6 +66,9 @@ DeclaredTraits::DeclaredTraits(const Object& declared, const ParamTable& options
                       .addresses_groups = flag("addresses_groups"),
                       .part = flag("per_instance") ? JudgedPart::instance : JudgedPart::run};
   reads_text(traits_.reads);  // throws if it is malformed
+  promises_ = {.checks = kept("_promises_text"), .timers = kept("_timers_text")};
+  promises_text(promises_);  // likewise
+  for (const std::string_view timer : promised_timers(promises_)) known_option("timers", timer);
 }
 
 }  // namespace conclave::python

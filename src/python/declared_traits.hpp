@@ -5,6 +5,7 @@
 #include <string>
 
 #include "core/params.hpp"
+#include "core/promises.hpp"
 #include "core/traits.hpp"
 #include "python/object.hpp"
 
@@ -20,10 +21,12 @@ class DeclaredTraits {
   DeclaredTraits& operator=(const DeclaredTraits&) = delete;
 
   const Traits& traits() const { return traits_; }
+  const Promises& promises() const { return promises_; }
 
  private:
   std::deque<std::string> texts_;
   Traits traits_;
+  Promises promises_;
 };
 
 }  // namespace conclave::python

@@ -245,6 +245,9 @@ void Library::declare() {
   declare_exception_check(*this);
   for (Component& component : components_)
     at_declaration(component.declaration, [&] { binding_of(component).declare(component); });
+  for (const Component& component : components_)
+    if (component.kind == ProtocolKind::kName || component.kind == LayerKind::kName)
+      declare_promises(component.name, component.traits.promises());
   declare_code_checks();
   if (std::ranges::any_of(components_, [](const Component& each) { return each.has_flag("application"); }))
     declare_application_observers();

@@ -55,6 +55,8 @@ class Traits(NamedTuple):
     addresses_groups: bool = False
     per_instance: bool = False
     holds_for: str = ""
+    promises: Sequence[str] = ()
+    timers: Sequence[str] = ()
 
     def _check(self) -> None:
         for name, value in self._asdict().items():
@@ -66,6 +68,9 @@ class Traits(NamedTuple):
             elif name == "reads":
                 if value is not None and not (isinstance(value, (list, tuple)) and all(isinstance(each, str) for each in value)):
                     raise TypeError(f'reads={value!r}: expected a list such as ["workload", "overlay"]')
+            elif name in ("promises", "timers"):
+                if not (isinstance(value, (list, tuple)) and all(isinstance(each, str) for each in value)):
+                    raise TypeError(f"{name}={value!r}: expected a list of names")
             elif name == "idle_when_silent":
                 if not isinstance(value, bool | None):
                     raise TypeError(f"{name}={value!r}: expected True or False")
@@ -82,6 +87,14 @@ class Traits(NamedTuple):
     @property
     def _reads_text(self) -> str:
         return "" if self.reads is None else ", ".join(self.reads) or "nothing"
+
+    @property
+    def _promises_text(self) -> str:
+        return ", ".join(self.promises)
+
+    @property
+    def _timers_text(self) -> str:
+        return ", ".join(self.timers)
 
     def _position(self, trait: str) -> int:
         return _CHOICES[trait].index(getattr(self, trait))
