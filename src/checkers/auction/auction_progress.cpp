@@ -14,6 +14,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/derived_end.hpp"
 #include "observe/auction/task_work.hpp"
 #include "observe/deadline_tally.hpp"
 #include "observe/work_recorder.hpp"
@@ -23,7 +24,7 @@
 namespace conclave {
 namespace {
 
-class AuctionProgress final : public Checker {
+class AuctionProgress final : public Checker, public OwnDeadlines {
  public:
   struct Options {
     Probability done;
@@ -64,6 +65,13 @@ class AuctionProgress final : public Checker {
     } else if (const auto* closed = event.record->as<TaskClosed>()) {
       on_closed(event, *closed);
     }
+  }
+
+  Time latest_deadline(Time) const override {
+    Time latest = kStartOfRun;
+    for (const auto& [task, promise] : due_)
+      if (const Time until = extended(promise.called, promise.at); until != kNever) latest = std::max(latest, until);
+    return latest;
   }
 
   Verdict conclude(const RunEnd& end) override {
