@@ -27,6 +27,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/derived_end.hpp"
 #include "core/estimate.hpp"
 #include "core/units.hpp"
 #include "observe/deadline_tally.hpp"
@@ -67,7 +68,7 @@ class JobDemand {
   std::map<std::uint32_t, Task> tasks_;  ///< those that were created or exceeded their estimates
 };
 
-class Completion final : public Checker {
+class Completion final : public Checker, public OwnDeadlines {
  public:
   struct Options {
     std::optional<Duration> within;
@@ -123,6 +124,16 @@ class Completion final : public Checker {
                            [&](const JobAccepted& job) { on_accepted(event, job); },
                            [&](const JobStopped& job) { on_stopped(event, job); },
                        });
+  }
+
+  Time latest_deadline(Time now) const override {
+    Time latest = kStartOfRun;
+    for (const auto& [id, job] : jobs_) {
+      const Time due = job.accepted || violation_ ? kNever : deadline(id, job, now);
+      if (due <= now) return due;  // this job decides the check, and the later ones wait for it
+      if (due != kNever) latest = std::max(latest, due);
+    }
+    return latest;
   }
 
   Verdict conclude(const RunEnd& end) override {
