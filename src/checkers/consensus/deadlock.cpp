@@ -17,6 +17,7 @@
 #include "checkers/consensus/replica_group.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/derived_end.hpp"
 #include "core/group_stack.hpp"
 #include "core/run_end.hpp"
 #include "observe/consensus/request_work.hpp"
@@ -85,7 +86,7 @@ class Deadlock final : public Checker {
   }
 
   Verdict conclude(const RunEnd& end) override {
-    if (!open_.empty() && !end.interrupted && !ended_by_agent_ && end.at < stop_at_)
+    if (!open_.empty() && !end.interrupted && !ended_by_agent_ && end.at < stop_at_ && stop_at_ != Time(kNoStopAt))
       return {false,      fmt::format("nothing was left to do at {:.6f} s: {}", seconds(end.at), open_text()),
               asked_,     oldest(),
               "deadlock", {{"open", open_.size()}, {"since_ns", end.at}}};

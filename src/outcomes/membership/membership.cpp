@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "core/derived_end.hpp"
 #include "core/join_text.hpp"
 #include "core/outcome.hpp"
 #include "core/percentile.hpp"
@@ -75,7 +76,8 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
                             .role = WorkRole::auxiliary},
                            faults_, [this](Time, const WorkAccount::Visit& visit) { suspicions_.each(visit); }) {
     const Duration period = (clusters().empty() ? SwimOptions{} : clusters().front().options).probe_interval;
-    step_ = period * std::max<std::int64_t>(1, ((facts.stop_at - kStartOfRun) / period - 1) / kSeriesStepsMax + 1);
+    const Duration length = facts.stop_at == Time(kNoStopAt) ? period : facts.stop_at - kStartOfRun;
+    step_ = period * std::max<std::int64_t>(1, (length / period - 1) / kSeriesStepsMax + 1);
   }
 
   EventKinds interests() const override { return kInterests | EventKinds{EventKind::sent}; }
@@ -84,6 +86,7 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
     while (event.time > step_start(steps_.size() + 1)) {
       advance(step_start(steps_.size() + 1));
       steps_.push_back(with_levels(std::exchange(current_, {})));
+      if (std::ssize(steps_) == 2 * kSeriesStepsMax) join_steps();
     }
     if (event.kind == EventKind::sent) return count_message(event);
     faults_.observe(event);
@@ -196,6 +199,13 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
     std::uint64_t false_deaths = 0;
     std::uint64_t messages = 0;
     std::uint64_t bytes = 0;
+
+    void add_counts(const Step& other) {
+      false_suspicions += other.false_suspicions;
+      false_deaths += other.false_deaths;
+      messages += other.messages;
+      bytes += other.bytes;
+    }
   };
   using Accusations = std::set<std::pair<AgentId, std::uint32_t>>;
 
@@ -372,14 +382,20 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
     return step;
   }
 
+  /// Doubles the length of the steps, in a run whose length was not known.
+  void join_steps() {
+    for (std::size_t i = 0; i < steps_.size() / 2; i++) {
+      Step joined = steps_[2 * i + 1];
+      joined.add_counts(steps_[2 * i]);
+      steps_[i] = joined;
+    }
+    steps_.resize(steps_.size() / 2);
+    step_ *= 2;
+  }
+
   Step totals() const {
     Step total = current_;
-    for (const Step& step : steps_) {
-      total.false_suspicions += step.false_suspicions;
-      total.false_deaths += step.false_deaths;
-      total.messages += step.messages;
-      total.bytes += step.bytes;
-    }
+    for (const Step& step : steps_) total.add_counts(step);
     return total;
   }
 

@@ -49,7 +49,8 @@ Json value_of(const CheckResult& check, const Roster& roster) {
                     {"excused", cases->excused},
                     {"undecided", cases->undecided}};
   if (!verdict.holds) out["subject"] = value_of(verdict.subject, roster);
-  out["state"] = name_of(check.vacuity == Vacuity::tolerated ? CheckState::vacuous : check.state());
+  const bool passes_untested = check.vacuity == Vacuity::tolerated || check.vacuity == Vacuity::no_case;
+  out["state"] = name_of(passes_untested ? CheckState::vacuous : check.state());
   out["kind"] = verdict_kind(check);
   out["values"] = named_values_json(verdict.values);
   if (!verdict.reworded.empty()) out["reworded"] = verdict.reworded;

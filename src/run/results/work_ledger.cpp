@@ -5,11 +5,13 @@
 
 #include "run/results/report.hpp"
 #include "run/results/time_series.hpp"
+#include "scenario/planned_times.hpp"
 
 namespace conclave {
 
 WorkLedger::WorkLedger(const Report& report)
-    : end_(report.result.end.at), horizon_(report.result.end_moved ? Time(report.scenario.stop_at) : end_) {}
+    : end_(report.result.end.at),
+      horizon_(report.result.end_moved && !has_derived_end(report.scenario) ? Time(report.scenario.stop_at) : end_) {}
 
 void WorkLedger::add(const WorkAccount& account, Scope scope) {
   WorkCount count = account.count(end_);
