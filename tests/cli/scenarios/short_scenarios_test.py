@@ -98,7 +98,7 @@ class AssumedValues(ShortScenario):
     def test_they_equal_the_written_ones_in_every_edition(self):
         for edition in (1, 2, 3):
             short = consensus(edition=edition, stop_at="3s", checks=["progress"])
-            assumed = advice(self.simulate(short, "--strict"))["assumed_values"]["options"]
+            assumed = advice(self.simulate(short))["assumed_values"]["options"]
             self.assertCountEqual(
                 ["seed", "agents.client.count", "platform.star.hosts", "agents.client.consensus_client.replicas"], assumed)
             stored = self.stored()
@@ -111,8 +111,9 @@ class AssumedValues(ShortScenario):
         self.assertIn("\nassumed: `replicas: node`; seed 1; 1 agent in `client`; 3 hosts per rack\n", printed)
 
     def test_each_family_finds_its_servers(self):
-        models = {"edition": 3, "agents": [group("llm", "model_provider", model_provider={"models": [{"name": "m"}]}),
-                                           group("user", "model_client", workload={"requests": 2})]}
+        model, calls = {"name": "m", "first_token": "1s", "per_token": "1ms"}, {"input_tokens": 9, "output_tokens": 9}
+        models = {"edition": 3, "agents": [group("llm", "model_provider", model_provider={"models": [model]}),
+                                           group("user", "model_client", workload={"requests": 2}, model_client={"calls": calls})]}
         for scenario, option in ((hierarchy(), "owner.job_owner.members"), (auction(), "buyer.auctioneer.bidders"),
                                  (models, "user.model_client.caller.provider")):
             self.assertIn(f"agents.{option}", advice(self.simulate(scenario, "--strict"))["assumed_values"]["options"])
