@@ -2,7 +2,7 @@
 """Run the scenarios of envelope.py in edition 3, without their timers, checks and `stop_at`.
 
 Each must end by itself, pass its promised checks, and complete the work that its generator requires.
-If its servers are halted from the start, it must fail. If they halt midway and work is left, it must fail `--strict`.
+It must fail if its servers halt at the start, or halt midway and leave work undone.
 """
 
 import argparse
@@ -65,7 +65,7 @@ def problems_of(program: pathlib.Path, folder: pathlib.Path, case: Case) -> Iter
         problem, halted = judge.simulate(program, folder, with_halted_servers(case.scenario, max(at_ns, 1)))
         if problem:
             yield f"with servers halted at {at_ns} ns: {problem}"
-        elif halted["verdict"] == "pass" and (at_ns == 0 or (has_unserved_work(halted) and not halted["warnings"])):
+        elif halted["verdict"] == "pass" and (at_ns == 0 or has_unserved_work(halted)):
             yield f"it passes with servers halted at {at_ns} ns"
 
 

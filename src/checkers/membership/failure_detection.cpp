@@ -6,11 +6,12 @@
 #include <optional>
 
 #include "checkers/membership/membership_checker.hpp"
+#include "core/run_end.hpp"
 
 namespace conclave {
 namespace {
 
-class FailureDetection final : public MembershipChecker {
+class FailureDetection final : public MembershipChecker, public TimeDemand {
  public:
   struct Options {
     std::optional<Duration> within;
@@ -23,6 +24,13 @@ class FailureDetection final : public MembershipChecker {
     }
   };
   FailureDetection(const Options& options, const RunFacts& facts) : MembershipChecker(facts, options.within) {}
+
+  bool needs_time(Time) const override {
+    for (const auto& [member, crash] : crashes_)
+      for (const AgentId observer : cluster_of(member).agents)
+        if (is_live(observer) && !lists_dead(observer, member)) return !violation_;
+    return false;
+  }
 
   Verdict conclude(const RunEnd& end) override {
     advance(end.at);

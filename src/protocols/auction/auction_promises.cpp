@@ -17,7 +17,8 @@ Duration time_of_listed_tasks(const Value&, std::uint32_t) {
 
 const bool registered =
     declare_promises("auctioneer", {.checks = "auction_holders, auction_progress, auction_bids, auction_awards, "
-                                              "auction_payments, auction_epsilon if mechanism is bertsekas",
+                                              "auction_payments, auction_epsilon if mechanism is bertsekas and faults "
+                                              "is not given and outages is not given",
                                     .timers = "bid_window, answer_within, call_again, busy_wait"}) &&
     declare_promises("auctioned",
                      {.checks = "auction_holders, auction_progress, auction_bids, auction_awards, auction_payments",

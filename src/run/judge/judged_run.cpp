@@ -31,6 +31,7 @@
 #include "run/judge/liveness_bounds.hpp"
 #include "run/judge/long_timers.hpp"
 #include "run/judge/plan_coverage.hpp"
+#include "run/judge/promised_service.hpp"
 #include "run/judge/settled_end.hpp"
 #include "run/judge/streamed_run.hpp"
 #include "run/judge/strict_check.hpp"
@@ -57,6 +58,11 @@ namespace {
 void add_advisories(const Advisories& advisories, Report& report) {
   report.warnings.insert(report.warnings.end(), advisories.warnings.begin(), advisories.warnings.end());
   report.notes.insert(report.notes.end(), advisories.notes.begin(), advisories.notes.end());
+}
+
+void add_vacuity_warnings(Report& report) {
+  for (const CheckResult& check : report.checks)
+    if (auto warning = vacuity_warning(check)) report.warnings.push_back(std::move(*warning));
 }
 
 /// Requires the report's checks and work.
@@ -303,11 +309,11 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   report.expect = std::move(expect);
   add_setup_advisories(scenario, run, strikes, report);
   report.checks = checkers.conclude(end);  // first, because users' checkers can cause warnings
+  require_promised_service(all_accounts(outcomes, user_work), recorder.timeline(), report);
   sources.advise(facts, report.warnings, report.notes);
   promote_application_notes(recorder.timeline(), report);
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
-  for (const CheckResult& check : report.checks)
-    if (auto warning = vacuity_warning(check)) report.warnings.push_back(std::move(*warning));
+  add_vacuity_warnings(report);
   add_checker_advisories(checkers, report.checks, report.warnings, report.notes);
   const PartResources resources(report.result.metrics, run.placement(), disks ? &*disks : nullptr);
   apply_measurement_period(all_accounts(outcomes, user_work, event_work), report.result);

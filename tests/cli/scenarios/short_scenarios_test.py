@@ -201,7 +201,9 @@ class PromisedChecks(ShortScenario):
 
     def test_a_run_without_evidence_or_service_does_not_pass(self):
         self.simulate({"edition": 3, "agents": [group("node", "pbft", count=4)], "stop_at": "1s"}, code=CHECK_FAILED)
-        self.simulate({**auction(), "faults": [crash("seller", "0s")]}, code=CHECK_FAILED)
+        for at in ("0s", "5s"):
+            self.simulate({**auction(), "faults": [crash("seller", at)]}, "--set=agents.buyer.workload.every=10s",
+                          code=CHECK_FAILED)
         self.simulate(consensus(faults=[crash("node", "700ms")], stop_at="6s"), code=CHECK_FAILED)
 
     def test_bounds_follow_timers_and_temporary_faults(self):
