@@ -12,6 +12,7 @@
 #include "run/results/movement_file.hpp"
 #include "run/results/stored_scenario.hpp"
 #include "run/results/work_summary.hpp"
+#include "scenario/assumed_values.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -159,6 +160,8 @@ RunVerdict verdict_of(const Report& report) {
                      .advisories = listed_advisories(report.all_warnings(), report.notes),
                      .expectations = report.expectations,
                      .drawn = report.scenario.drawn};
+  // It describes the file and gives no advice, so commands with many runs do not count it.
+  std::erase_if(verdict.advisories, [](const RunAdvisory& advisory) { return advisory.kind == kAssumedValues; });
   for (const CheckResult& check : report.checks) verdict.checks.push_back(verdict_of(check));
   if (report.result.end.interrupted) {
     verdict.status = RunStatus::interrupted;

@@ -55,8 +55,8 @@ class Schema(CliTest):
                  SMALL.replace("four replicas agree", "2024").replace("500us", "500  us"),
                  SMALL.replace("stack: [pbft]", "stack: [pbft], pbft: null").replace("[agreement,", "[{ agreement: null },"),
                  SMALL.replace("stop_at", "  - { group: p, stack: [flood, gossip_peer], overlay: { file: ring.csv } }\nstop_at")]
-        invalid = [own, SMALL.replace("seed: 7\n", ""), SMALL.replace("hosts: 5, ", ""), SMALL.replace("count: 4, ", ""),
-                   SMALL.replace(", stack: [pbft]", ""), SMALL.replace("[agreement,", "[agrement,"),
+        valid += [SMALL.replace(key, "") for key in ("seed: 7\n", "hosts: 5, ", "count: 4, ", "stop_at: 10s\n")]
+        invalid = [own, SMALL.replace(", stack: [pbft]", ""), SMALL.replace("[agreement,", "[agrement,"),
                    SMALL.replace("{ progress:", "{ progres:"), SMALL.replace("stack: [pbft]", "stack: [pbft], pbtf: {}"),
                    SMALL + "faults: [{ behaviour: traitor, agents: replica }]\n", SMALL + "faults: [{ link: loss, rate: 1% }]\n",
                    "include: base.yaml\nstop: 1s\n", "include: base.yaml\nagents: [{ group: replica, pbft: { bach: 2 } }]\n"]
