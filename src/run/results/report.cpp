@@ -12,6 +12,7 @@
 #include "run/results/movement_file.hpp"
 #include "run/results/stored_scenario.hpp"
 #include "run/results/work_summary.hpp"
+#include "scenario/assumed_values.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -49,7 +50,8 @@ Json value_of(const CheckResult& check, const Roster& roster) {
                     {"excused", cases->excused},
                     {"undecided", cases->undecided}};
   if (!verdict.holds) out["subject"] = value_of(verdict.subject, roster);
-  out["state"] = name_of(check.vacuity == Vacuity::tolerated ? CheckState::vacuous : check.state());
+  const bool passes_untested = check.vacuity == Vacuity::tolerated || check.vacuity == Vacuity::no_case;
+  out["state"] = name_of(passes_untested ? CheckState::vacuous : check.state());
   out["kind"] = verdict_kind(check);
   out["values"] = named_values_json(verdict.values);
   if (!verdict.reworded.empty()) out["reworded"] = verdict.reworded;
@@ -158,6 +160,8 @@ RunVerdict verdict_of(const Report& report) {
                      .advisories = listed_advisories(report.all_warnings(), report.notes),
                      .expectations = report.expectations,
                      .drawn = report.scenario.drawn};
+  // It describes the file and gives no advice, so commands with many runs do not count it.
+  std::erase_if(verdict.advisories, [](const RunAdvisory& advisory) { return advisory.kind == kAssumedValues; });
   for (const CheckResult& check : report.checks) verdict.checks.push_back(verdict_of(check));
   if (report.result.end.interrupted) {
     verdict.status = RunStatus::interrupted;
