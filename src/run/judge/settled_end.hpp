@@ -8,7 +8,7 @@
 //   - No checker or outcome needs more time.
 //
 // Checkers and outcomes then conclude at `stop_at`, as if the rest of the run had no events. So no case becomes too
-// late to judge, and no rate gets another period. docs/decisions/0073-editions.md gives the reasons.
+// late to judge, and no rate gets another period. docs/decisions/0110-early-end.md gives the reasons.
 #pragma once
 
 #include <functional>
