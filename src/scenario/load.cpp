@@ -140,7 +140,13 @@ Loaded ScenarioText::load(const Overrides& overrides, std::vector<FileReading>& 
       if (diagnostics.empty()) {  // or else much would seem to be missing
         document = overridden(std::move(document), overrides, false, diagnostics);
         loaded.scenario = read_scenario(document, file_, overrides.swarm, files, diagnostics, readings);
-        if (!diagnostics.empty()) diagnostics = with_key_remedies(diagnostics, document);
+        const auto try_load = [&](const Value& edited, Diagnostics& errors) {
+          OtherFiles named = files;
+          std::vector<FileReading> unused;
+          read_scenario(edited, file_, overrides.swarm, named, errors, unused);
+        };
+        if (!diagnostics.empty())
+          diagnostics = with_key_remedies(diagnostics, document, ScenarioSection::params(), try_load);
         for (const InputFile& file : read_once.files()) loaded.scenario->files_read.insert(file.path);
       }
       diagnostics = files.told(diagnostics);

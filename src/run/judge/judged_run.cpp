@@ -35,6 +35,7 @@
 #include "run/judge/work_end.hpp"
 #include "run/results/group_zones.hpp"
 #include "run/results/instance_outcomes.hpp"
+#include "run/results/measurement_notes.hpp"
 #include "run/results/measurement_period.hpp"
 #include "run/results/performance.hpp"
 #include "run/results/session_limit.hpp"
@@ -314,6 +315,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
     if (!end.interrupted) add_advisories({.warnings = source->warnings()}, report);
   for (const auto& [name, outcome] : outcomes) performance.add_cost(name, *outcome, end);
   performance.conclude(ledger, report);
+  add_advisories({.notes = measurement_notes(ledger, report)}, report);
   add_long_timers(run, ledger, report);
   add_advisories({.notes = session_limit_notes(ledger, scenario, run.estimate())}, report);
   if (auto note = stall.note(ledger, report.result)) report.notes.push_back(*note);

@@ -14,7 +14,9 @@ fs::path shipped(const fs::path& name) {
     fs::path file = (program.parent_path() / share / name).lexically_normal();
     if (fs::exists(file, failed)) return file;
   }
-  return {};
+  // The manual's examples are installed with the manual.
+  const fs::path example = (program.parent_path() / "../share/doc/conclave" / name).lexically_normal();
+  return name.string().starts_with("docs/") && fs::exists(example, failed) ? example : fs::path();
 }
 
 }  // namespace

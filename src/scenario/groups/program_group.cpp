@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "scenario/files/shipped.hpp"
 
 namespace conclave {
 
@@ -33,7 +34,7 @@ Value from_folder(Value program, const std::filesystem::path& folder) {
   std::string& file = program.items.front().text;
   if (file.find('/') == std::string::npos) return program;
   std::error_code failed;
-  const std::filesystem::path whole = std::filesystem::absolute(folder / file, failed);
+  const std::filesystem::path whole = std::filesystem::absolute(or_shipped(folder, file), failed);
   if (!failed) file = whole.lexically_normal().native();
   return program;
 }
