@@ -9,6 +9,7 @@
 #include "scenario/files/file_kind.hpp"
 #include "scenario/files/input_files.hpp"
 #include "scenario/files/shipped.hpp"
+#include "scenario/schema/remedies.hpp"
 #include "sweep/design/axis.hpp"
 #include "sweep/design/blocks.hpp"
 #include "sweep/design/derived.hpp"
@@ -172,7 +173,8 @@ void check_until(const Value& document, const Sweep& sweep, Diagnostics& diagnos
 
 bool is_list(const Value& value, std::string_view key, Diagnostics& diagnostics) {
   if (value.is_list()) return true;
-  diagnostics.error(value.at, fmt::format("`{}` is a list; found {}", key, value.describe()));
+  diagnostics.error(value.at, fmt::format("`{}` is a list; found {}", key, value.describe()),
+                    key == "parameters" ? "such as `parameters: [{ grid: { agents.replica.count: [4, 7] } }]`" : "");
   return false;
 }
 
@@ -345,6 +347,8 @@ LoadedSweep load_sweep_text(std::string_view text, const std::filesystem::path& 
           "use `conclave run`, or name it in a sweep file: `scenario: FILE`; see `conclave explain sweep`");
     } else if (document->is_map()) {
       loaded.sweep = read_sweep(*document, file, diagnostics);
+      const auto try_load = [&](const Value& edited, Diagnostics& errors) { read_sweep(edited, file, errors); };
+      if (!loaded.sweep) diagnostics = with_key_remedies(diagnostics, *document, sweep_params(), try_load);
     } else {
       params_detail::wrong_type(*document, "a sweep: `scenario`, `parameters`…", diagnostics);
     }

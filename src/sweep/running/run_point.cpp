@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -65,6 +66,10 @@ void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& result
   if (specs.empty()) {
     for (const std::string& path : number_paths(results))
       metrics.push_back({path, unit_of_path(path), *find_number(results, path)});
+    static const std::vector<MetricSpec> shown = default_metrics({});
+    for (const MetricSpec& spec : shown)
+      if (const auto value = find_number(results, spec.path)) metrics.push_back({spec.path, spec.unit, *value});
+    std::ranges::sort(metrics, {}, &Metric::name);
   }
   for (const MetricSpec& spec : specs) {
     if (spec.arithmetic) {

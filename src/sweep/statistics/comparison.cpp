@@ -6,10 +6,12 @@
 #include <array>
 #include <cmath>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <span>
 #include <utility>
 
 #include "core/join_text.hpp"
+#include "core/json.hpp"
 #include "core/wording.hpp"
 #include "sweep/statistics/summary.hpp"
 
@@ -52,6 +54,7 @@ class CaveatMarks {
   /// `complete` is false if some runs of the point are not done.
   std::string of(const PointCaveats& caveats, const PointEstimate& estimate, bool complete) {
     std::string found;
+    if (estimate.half_width && estimate.values > 1) widest_ = std::max(widest_.value_or(0), *estimate.half_width);
     if (caveats.session_limited > 0)
       found += use('C', "client: much of the latency is the wait for one of a client's default sessions");
     if (caveats.incomplete > 0)
@@ -78,8 +81,11 @@ class CaveatMarks {
     return lines;
   }
 
+  bool are_all_intervals_empty() const { return widest_ == 0.0; }
+
  private:
   std::map<char, std::string_view> meanings_;
+  std::optional<double> widest_;  ///< of the half widths of all intervals
 };
 
 std::string metric_heading(const MetricSamples& metric, const std::string& unit) {
@@ -106,6 +112,10 @@ class SweepComparison {
     if (const std::vector<std::string> series = statistics_.series_labels(); !series.empty())
       out += fmt::format("`report` draws the series: {}\n", join_text(series, ", "));
     out += marks_.legend();
+    if (marks_.are_all_intervals_empty())
+      out += "all seeds gave the same values; add the variation that you expect, such as the link fault `jitter`\n";
+    if (compares_offered_load_)
+      out += "under an open loop that all designs keep up with, throughputs differ only by the work in flight\n";
     std::vector<std::string> omitted;
     if (metrics.size() > kComparedMetricsMax)
       omitted.push_back(counted(metrics.size() - kComparedMetricsMax, "metric"));
@@ -202,6 +212,21 @@ class SweepComparison {
       cells_[{group, design, column}] = point;
   }
 
+  static constexpr double kSimilarShare = 0.1;
+
+  bool is_throughput(const MetricSamples& metric) const {
+    const auto presentation = parse_json<nlohmann::ordered_json>(plan_.presentation);
+    for (const auto& each : presentation.at("metrics"))
+      if (each.value("name", "") == metric.name)
+        return each.value("path", metric.name) == "performance.completed_per_s";
+    return false;
+  }
+
+  bool keeps_up(std::size_t point) const {
+    const PointCaveats caveats = statistics_.caveats(point);
+    return caveats.failed + caveats.saturated + caveats.incomplete + caveats.session_limited == 0;
+  }
+
   void add_rows(const MetricSamples& metric, double factor, const std::string& group, const std::string& design,
                 TextRows& rows) {
     std::vector<std::string> means{design_.empty() ? group : design}, differences{"  difference"};
@@ -224,6 +249,8 @@ class SweepComparison {
         marks_.use('U', "unpaired: the difference omits seeds for which only one design has a value");
       }
       compared = true;
+      if (paired.mean != 0 && is_throughput(metric) && keeps_up(own->second) && keeps_up(first->second))
+        compares_offered_load_ = compares_offered_load_ || std::abs(paired.mean) < kSimilarShare * estimate.mean;
     }
     if (present) rows.push_back(std::move(means));
     if (compared) rows.push_back(std::move(differences));
@@ -248,6 +275,7 @@ class SweepComparison {
   std::vector<std::string> others_;  ///< each combination of their values is a group of rows
   std::vector<std::string> groups_, designs_, columns_;
   bool has_intervals_ = false;
+  bool compares_offered_load_ = false;
   std::size_t groups_max_ = 0;
   std::map<std::array<std::string, 3>, std::size_t> cells_;  ///< the points by group, design and column
   CaveatMarks marks_;
@@ -275,8 +303,22 @@ std::string estimate_text(const PointEstimate& estimate, double factor, bool wit
 }
 
 std::string comparison_text(const Store& store, const SweepPlan& plan, const Where& where) {
-  if (!names_its_metrics(plan)) return {};
-  const SweepSummary summary(store, plan, where);
+  if (names_its_metrics(plan)) return SweepComparison(SweepSummary(store, plan, where)).text();
+  // The sweep has stored all numbers under their paths. Messages per unit are counted only on request.
+  constexpr std::pair<std::string_view, std::string_view> kShown[] = {{"performance.latency_ns.mean", "mean latency"},
+                                                                      {"performance.completed_per_s", "throughput"},
+                                                                      {"performance.completed_share", "completed"},
+                                                                      {"metrics.messages_sent", "messages sent"}};
+  auto presentation =
+      parse_json<nlohmann::ordered_json>(plan.presentation.empty() ? R"({"labels":{}})" : plan.presentation);
+  std::vector<std::string> paths;
+  for (const auto& [path, label] : kShown) {
+    paths.emplace_back(path);
+    presentation["metrics"].push_back({{"name", path}, {"label", label}, {"share", path.ends_with("_share")}});
+  }
+  SweepPlan shown = plan;
+  shown.presentation = json_line(presentation);
+  const SweepSummary summary(store, shown, where, paths);
   return SweepComparison(summary).text();
 }
 

@@ -1,5 +1,6 @@
 #include "sweep/statistics/summary.hpp"
 
+#include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <set>
@@ -65,12 +66,17 @@ bool names_its_metrics(const SweepPlan& plan) {
   return declared.has_named_metrics();
 }
 
-SweepSummary::SweepSummary(const Store& store, const SweepPlan& its_plan, const Where& where) : plan(its_plan) {
+SweepSummary::SweepSummary(const Store& store, const SweepPlan& its_plan, const Where& where,
+                           const std::vector<std::string>& only)
+    : plan(its_plan) {
   statistics.present(plan);
   store.each_run([&](RunRecord&& run) {
     if (!plan.includes(run)) return;
     progress.add(plan, run);
-    if (where.has(plan.points[run.point], run)) statistics.add(run);
+    if (!where.has(plan.points[run.point], run)) return;
+    if (!only.empty())
+      std::erase_if(run.metrics, [&](const Metric& metric) { return std::ranges::count(only, metric.name) == 0; });
+    statistics.add(run);
   });
   for (std::size_t point = 0; point < plan.points.size(); point++)
     if (where.has(plan.points[point], point)) points.push_back(point);

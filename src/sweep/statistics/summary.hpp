@@ -23,13 +23,15 @@ struct SampledEffect {
 std::vector<SampledEffect> sampled_effects(const SweepPlan& plan, const std::vector<std::size_t>& points,
                                            const MetricSamples& metric, std::size_t offset = 0);
 
-/// A sweep that keeps all numbers of its runs has no summary in the console and in `sweep status --json`.
+/// A sweep that keeps all numbers of its runs has no summary in `sweep status --json`.
 bool names_its_metrics(const SweepPlan& plan);
 
 /// Of the runs that `where` selects. Borrows the plan. docs/reference/sweep-rules.md lists the keys of the JSON.
 class SweepSummary {
  public:
-  SweepSummary(const Store& store, const SweepPlan& its_plan, const Where& where);
+  /// If `only` names metrics, the others are not kept.
+  SweepSummary(const Store& store, const SweepPlan& its_plan, const Where& where,
+               const std::vector<std::string>& only = {});
 
   /// An object for each metric at each point that has it. Unless `all`, only of the named metrics that are numbers.
   nlohmann::ordered_json estimates_json(bool all) const;
