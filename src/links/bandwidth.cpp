@@ -53,8 +53,11 @@ class BandwidthCut final : public EachCopy<BandwidthCut> {
   const Bandwidth limit_;
 };
 
-const bool registered = LinkCatalog::add<BandwidthCut>(
-    {.name = "bandwidth", .family = "any", .summary = "limits the bandwidth of agents' access links"});
+const bool registered =
+    LinkCatalog::add<BandwidthCut>({.name = "bandwidth",
+                                    .family = "any",
+                                    .summary = "limits the bandwidth of agents' access links",
+                                    .example = "- { link: bandwidth, agents: \"replica[0]\", limit: 1Mbps }"});
 
 }  // namespace
 }  // namespace conclave

@@ -98,8 +98,11 @@ class BurstLoss final : public EachCopy<BurstLoss> {
   const Probability loss_when_bad_;
 };
 
-const bool registered = LinkCatalog::add<BurstLoss>(
-    {.name = "burst_loss", .family = "any", .summary = "links lose messages in bursts (the Gilbert-Elliott channel)"});
+const bool registered =
+    LinkCatalog::add<BurstLoss>({.name = "burst_loss",
+                                 .family = "any",
+                                 .summary = "links lose messages in bursts (the Gilbert-Elliott channel)",
+                                 .example = "- { link: burst_loss, good: 1s, bad: 50ms }"});
 
 }  // namespace
 }  // namespace conclave

@@ -47,8 +47,10 @@ class Duplicate final : public EachCopy<Duplicate> {
   const std::optional<Duration> gap_;
 };
 
-const bool registered =
-    LinkCatalog::add<Duplicate>({.name = "duplicate", .family = "any", .summary = "messages arrive more than once"});
+const bool registered = LinkCatalog::add<Duplicate>({.name = "duplicate",
+                                                     .family = "any",
+                                                     .summary = "messages arrive more than once",
+                                                     .example = "- { link: duplicate, probability: 5% }"});
 
 }  // namespace
 }  // namespace conclave

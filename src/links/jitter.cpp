@@ -32,8 +32,10 @@ class Jitter final : public EachCopy<Jitter>, public PlainRule {
   const DelayDistribution delay_;
 };
 
-const bool registered =
-    LinkCatalog::add<Jitter>({.name = "jitter", .family = "any", .summary = "adds a random delay to each message"});
+const bool registered = LinkCatalog::add<Jitter>({.name = "jitter",
+                                                  .family = "any",
+                                                  .summary = "adds a random delay to each message",
+                                                  .example = "- { link: jitter, mean: 2ms }"});
 
 }  // namespace
 }  // namespace conclave

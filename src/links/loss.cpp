@@ -14,8 +14,10 @@ class Loss final : public EachCopy<Loss>, public PlainRule {
   void befall(const Envelope&, const Stream&, Fate& fate) const { fate.lost = DropReason::loss; }
 };
 
-const bool registered = LinkCatalog::add<Loss>(
-    {.name = "loss", .family = "any", .summary = "loses copies of messages, each independently"});
+const bool registered = LinkCatalog::add<Loss>({.name = "loss",
+                                                .family = "any",
+                                                .summary = "loses copies of messages, each independently",
+                                                .example = "- { link: loss, probability: 1% }"});
 
 }  // namespace
 }  // namespace conclave

@@ -14,10 +14,12 @@ class Partition final : public EachCopy<Partition> {
   void befall(const Envelope&, const Stream&, Fate& fate) const { fate.lost = DropReason::partition; }
 };
 
-const bool registered = LinkCatalog::add<Partition>({.name = "partition",
-                                                     .family = "any",
-                                                     .summary = "agents on different sides cannot reach each other",
-                                                     .traits = {.fault = {.kind = BenignFault::isolation}}});
+const bool registered =
+    LinkCatalog::add<Partition>({.name = "partition",
+                                 .family = "any",
+                                 .summary = "agents on different sides cannot reach each other",
+                                 .example = "- { link: partition, agents: \"replica[0]\", from: 2s, until: 4s }",
+                                 .traits = {.fault = {.kind = BenignFault::isolation}}});
 
 }  // namespace
 }  // namespace conclave

@@ -31,8 +31,10 @@ class Reorder final : public EachCopy<Reorder>, public PlainRule {
   const Duration spread_;
 };
 
-const bool registered = LinkCatalog::add<Reorder>(
-    {.name = "reorder", .family = "any", .summary = "delays some messages, so that others overtake them"});
+const bool registered = LinkCatalog::add<Reorder>({.name = "reorder",
+                                                   .family = "any",
+                                                   .summary = "delays some messages, so that others overtake them",
+                                                   .example = "- { link: reorder, probability: 10%, spread: 20ms }"});
 
 }  // namespace
 }  // namespace conclave

@@ -24,8 +24,10 @@ class Slow final : public EachCopy<Slow> {
   const Duration by_;
 };
 
-const bool registered =
-    LinkCatalog::add<Slow>({.name = "slow", .family = "any", .summary = "adds the same delay to every message"});
+const bool registered = LinkCatalog::add<Slow>({.name = "slow",
+                                                .family = "any",
+                                                .summary = "adds the same delay to every message",
+                                                .example = "- { link: slow, by: 50ms }"});
 
 }  // namespace
 }  // namespace conclave

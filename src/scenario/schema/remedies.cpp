@@ -4,96 +4,31 @@
 
 #include <algorithm>
 #include <functional>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "core/component.hpp"
 #include "core/join_text.hpp"
 #include "core/utf8.hpp"
+#include "scenario/document/yaml.hpp"
+#include "scenario/schema/corrections.hpp"
 #include "scenario/schema/sections.hpp"
 
 namespace conclave {
 
 namespace {
 
-Diagnostics with_remedies(const Diagnostics& found, const std::function<std::string(const Diagnostic&)>& remedy_of) {
+std::string stacked_hints(const std::string& first, const std::string& second) {
+  return first + (first.empty() || second.empty() ? "" : "\n") + second;
+}
+
+Diagnostics with_hints(const Diagnostics& found, const std::function<std::string(const Diagnostic&)>& hint_of) {
   Diagnostics out;
-  for (const Diagnostic& error : found.all()) {
-    const std::string remedy = remedy_of(error);
-    out.error(error.at, error.message, remedy + (remedy.empty() || error.hint.empty() ? "" : "\n") + error.hint);
-  }
+  for (const Diagnostic& error : found.all()) out.error(error.at, error.message, hint_of(error));
   // It is full by now, and only counts these.
   for (std::size_t more = found.all().size(); more < found.count(); more++) out.error({}, std::to_string(more));
   return out;
 }
-
-void collect_words(const Value& value, std::set<std::string_view>& words) {
-  words.insert(value.text);
-  for (const Value& item : value.items) collect_words(item, words);
-  for (const Value::Entry& entry : value.entries) words.insert(entry.key), collect_words(entry.value, words);
-}
-
-/// Finds the sections in which a key is valid, and keeps those that are nearest to where it stands.
-class KeyHomes {
- public:
-  /// `around` is the group, fault, check or top-level section that has the key, or else the document.
-  KeyHomes(std::string key, const Value& around, const Value& document) : key_(std::move(key)) {
-    collect_words(around, near_);
-    collect_words(document, used_);
-  }
-
-  std::string remedy() {
-    constexpr std::size_t kShownMax = 3;
-    search(ScenarioSection::params(), "", "at the top level", 1);
-    search(GroupSection::params(), "", "in a group of `agents`", near_.contains("group") ? 0 : 2);
-    search(LinkFaultSection::params(), "", "in an entry of `faults` with `link`", 3);
-    for (const ComponentInfo& component : all_components()) search(component);
-    if (homes_.empty()) return {};
-    const bool more = homes_.size() > kShownMax;
-    homes_.resize(std::min(homes_.size(), kShownMax));
-    return fmt::format("`{}` belongs {}{}", key_, join_text(homes_, ", or "), more ? ", among other places" : "");
-  }
-
- private:
-  int distance_of(std::string_view name) const { return near_.contains(name) ? 0 : used_.contains(name) ? 1 : 5; }
-
-  void search(const ComponentInfo& component) {
-    const std::string name(component.name);
-    const int distance = 2 * distance_of(name);
-    if (component.kind == ProtocolKind::kName || component.kind == LayerKind::kName) {
-      if (name == key_) add("in a group that has it in its `stack`", 0);
-      search(*component.params, name, "in a group with that " + std::string(component.kind), distance);
-    } else if (component.kind == CheckerKind::kName) {
-      if (name == key_) add("in the list `checks`", 4);
-      search(*component.params, name, "in `checks`", distance);
-    } else if (component.kind == BehaviourKind::kName || component.kind == LinkKind::kName) {
-      search(*component.params, "", fmt::format("in an entry of `faults` with `{}`", name), distance);
-    }
-  }
-
-  void search(const ParamTable& table, const std::string& path, const std::string& place, int distance) {
-    for (const ParamTable::Param& param : table.params()) {
-      if (param.name == key_) add(path.empty() ? place : fmt::format("under `{}` {}", path, place), distance);
-      if (param.section && param.section != &GroupSection::params())
-        search(*param.section, path.empty() ? param.name : path + "." + param.name, place,
-               distance + distance_of(param.name));
-    }
-  }
-
-  void add(std::string home, int distance) {
-    if (!homes_.empty() && distance > distance_) return;
-    if (distance < distance_) homes_.clear();
-    distance_ = distance;
-    homes_.push_back(std::move(home));
-  }
-
-  const std::string key_;
-  std::set<std::string_view> near_, used_;
-  std::vector<std::string> homes_;
-  int distance_ = 0;
-};
 
 /// Within braces, any text between two commas is a key without a value.
 std::string slip_remedy(const Value::Entry& entry, const Value::Entry* previous) {
@@ -111,25 +46,132 @@ std::string slip_remedy(const Value::Entry& entry, const Value::Entry* previous)
   return {};
 }
 
-std::string key_remedy(const Diagnostic& error, const Value& value, const Value& around, const Value& document) {
-  for (const Value& item : value.items)
-    if (std::string found = key_remedy(error, item, &value == &around ? item : around, document); !found.empty())
-      return found;
-  const Value::Entry* previous = nullptr;
-  for (const Value::Entry& entry : value.entries) {
-    std::string found = key_remedy(error, entry.value, &value == &document ? entry.value : around, document);
-    if (entry.at == error.at && error.message == unknown_key(entry.key)) {
-      found = slip_remedy(entry, previous);
-      if (found.empty()) found = KeyHomes(entry.key, around, document).remedy();
-    }
-    if (!found.empty()) return found;
-    previous = &entry;
-  }
-  return {};
+void relocate_value(Value& value, Location at) {
+  value.at = at;
+  for (Value& item : value.items) relocate_value(item, at);
+  for (Value::Entry& entry : value.entries) entry.at = at, relocate_value(entry.value, at);
 }
 
-std::string list_remedy(const Diagnostic& error, const Value& document) {
-  for (const ParamTable::Param& param : ScenarioSection::params().params()) {
+/// Finds the entry that an error is about, and tries corrections of it.
+class RemedySearch {
+ public:
+  /// Borrows its arguments.
+  RemedySearch(const Diagnostics& found, const Value& document, const ParamTable& top_level, const TrialLoad& load)
+      : found_(found), document_(document), load_(load), homes_(key_homes(document, top_level)) {}
+
+  /// The whole hint; empty if there is no remedy.
+  std::string hint_for(const Diagnostic& error) {
+    ValuePath path;
+    return search(error, document_, path);
+  }
+
+ private:
+  static constexpr std::size_t kTrialsMax = 60;  // for all errors together, because each trial loads the document
+  static constexpr std::size_t kShownMax = 3, kContentColumnsMax = 160;
+
+  std::string search(const Diagnostic& error, const Value& value, ValuePath& path) {
+    std::string hint;
+    for (std::size_t i = 0; i < value.items.size() + value.entries.size() && hint.empty(); i++) {
+      path.push_back(i);
+      hint = search(error, value.is_list() ? value.items[i] : value.entries[i].value, path);
+      if (hint.empty() && value.is_map()) hint = entry_hint(error, value, path);
+      path.pop_back();
+    }
+    return hint;
+  }
+
+  std::string entry_hint(const Diagnostic& error, const Value& map, const ValuePath& path) {
+    const Value::Entry& entry = map.entries[path.back()];
+    if (entry.at == error.at && error.message == unknown_key(entry.key)) {
+      const std::string slip = slip_remedy(entry, path.back() > 0 ? &map.entries[path.back() - 1] : nullptr);
+      if (!slip.empty()) return stacked_hints(slip, error.hint);
+      return accepted(error, path, key_corrections(document_, path, homes_));
+    }
+    // The loader does not know the keys of a fault without a name, so it rejects the whole entry.
+    if (map.at == error.at && path.size() == 3 && document_.entries[path[0]].key == "faults" &&
+        !map.find(LinkKind::kName) && !map.find(BehaviourKind::kName))
+      return accepted(error, path, key_corrections(document_, path, homes_));
+    std::string hint;
+    const auto correct = [&](const Value& word) {
+      if (hint.empty() && word.is_scalar() && word.at == error.at)
+        hint = accepted(error, path, value_corrections(document_, path, word));
+    };
+    correct(entry.value);
+    std::ranges::for_each(entry.value.items, correct);
+    // Such as a component's name, which is a key only of a group that has it in its stack.
+    if (hint.empty() && entry.at == error.at && error.at.line > 0 && map.at != error.at)
+      hint = accepted(error, path, key_corrections(document_, path, homes_));
+    return hint;
+  }
+
+  /// The best-ranked corrections that work, as a hint.
+  std::string accepted(const Diagnostic& error, const ValuePath& mistake, const std::vector<Correction>& corrections) {
+    const ValuePath here(mistake.begin(), mistake.end() - 1);
+    const std::string& key = value_at_path(document_, here).entries[mistake.back()].key;
+    std::vector<std::string> lines;
+    const Correction* best = nullptr;
+    for (const Correction& correction : corrections) {
+      if ((best && correction.rank > best->rank) || lines.size() == kShownMax) break;
+      if (!works(error, here, key, correction)) continue;
+      best = &correction;
+      lines.push_back(correction_text(correction, here));
+    }
+    if (!best) return {};
+    const std::string remedy = fmt::format("replace `{}` with {}", key, join_text(lines, "\nor with "));
+    // The valid keys of this map still help if the key was not meant for another one.
+    return best->target == here ? remedy : stacked_hints(remedy, error.hint);
+  }
+
+  std::string correction_text(const Correction& correction, const ValuePath& here) const {
+    const bool is_item = value_at_path(document_, correction.target).is_list();
+    std::string content = flow_text(correction.content);
+    if (!is_item) content = content.substr(1, content.size() - 2);
+    if (const std::size_t cut = content.find(' ', kContentColumnsMax); cut != content.npos)
+      content.replace(cut, content.npos, " …");
+    const std::string where = correction.target == here   ? ""
+                              : correction.target.empty() ? " at the top level"
+                                                          : fmt::format(" in `{}`", correction.target_name);
+    const bool overwrites = correction.target != here &&
+                            value_at_path(document_, correction.target).find(correction.content.entries.front().key);
+    return fmt::format("{}`{}`{}{}", is_item ? "the entry " : "", content, where,
+                       overwrites ? ", instead of the value there" : "");
+  }
+
+  /// The new content takes the error's position, so any complaint about it appears there, at its map, or without a
+  /// position. Errors that the mistake has hidden may appear elsewhere.
+  bool works(const Diagnostic& error, const ValuePath& here, const std::string& key, const Correction& correction) {
+    if (trials_++ >= kTrialsMax) return false;
+    Value edited = document_, content = correction.content;
+    relocate_value(content, error.at);
+    Value& target = value_at_path(edited, correction.target);
+    const std::vector<Location> touched{error.at, correction.target.empty() ? error.at : target.at, {}};
+    if (target.is_list()) {
+      target.items.push_back(content);
+    } else {
+      const bool is_above = correction.target.size() < here.size() &&
+                            std::equal(correction.target.begin(), correction.target.end(), here.begin());
+      if (is_above && content.find(target.entries[here[correction.target.size()]].key)) return false;
+      for (const Value::Entry& entry : content.entries) target.set(entry.key, entry.value);
+    }
+    if (correction.target != here || !content.find(key))
+      std::erase_if(value_at_path(edited, here).entries, [&](const Value::Entry& entry) { return entry.key == key; });
+    Diagnostics errors;
+    load_(edited, errors);
+    return std::ranges::none_of(errors.all(), [&](const Diagnostic& now) {
+      const auto is_same = [&](const Diagnostic& other) { return other.at == now.at && other.message == now.message; };
+      return is_same(error) || (std::ranges::count(touched, now.at) > 0 && std::ranges::none_of(found_.all(), is_same));
+    });
+  }
+
+  const Diagnostics& found_;
+  const Value& document_;
+  const TrialLoad& load_;
+  const std::vector<KeyHome> homes_;
+  std::size_t trials_ = 0;
+};
+
+std::string list_remedy(const Diagnostic& error, const Value& document, const ParamTable& top_level) {
+  for (const ParamTable::Param& param : top_level.params()) {
     const Value* value = document.find(param.name);
     if (value && value->at == error.at && !value->is_list() && param.schema.starts_with(R"({"type":"array")"))
       return "begin each entry with `- ` on a line of its own, or write the entries between `[` and `]`";
@@ -155,15 +197,17 @@ std::string typing_remedy(std::string_view line) {
 
 }  // namespace
 
-Diagnostics with_key_remedies(const Diagnostics& found, const Value& document) {
-  return with_remedies(found, [&](const Diagnostic& error) {
-    const std::string remedy = key_remedy(error, document, document, document);
-    return remedy.empty() ? list_remedy(error, document) : remedy;
+Diagnostics with_key_remedies(const Diagnostics& found, const Value& document, const ParamTable& top_level,
+                              const TrialLoad& load) {
+  RemedySearch search(found, document, top_level, load);
+  return with_hints(found, [&](const Diagnostic& error) {
+    const std::string hint = search.hint_for(error);
+    return hint.empty() ? stacked_hints(list_remedy(error, document, top_level), error.hint) : hint;
   });
 }
 
 Diagnostics with_typing_remedies(const Diagnostics& found, std::string_view source) {
-  return with_remedies(found, [&](const Diagnostic& error) {
+  return with_hints(found, [&](const Diagnostic& error) {
     std::string_view rest = source, line, above;
     for (std::uint32_t number = 0; number < error.at.line && !rest.empty(); number++) {
       above = std::exchange(line, rest.substr(0, rest.find('\n')));
@@ -171,7 +215,7 @@ Diagnostics with_typing_remedies(const Diagnostics& found, std::string_view sour
     }
     // A line that is no `key: value` continues in the next one, which gets the error.
     const std::string remedy = typing_remedy(line);
-    return remedy.empty() && above.find(": ") == above.npos ? typing_remedy(above) : remedy;
+    return stacked_hints(remedy.empty() && above.find(": ") == above.npos ? typing_remedy(above) : remedy, error.hint);
   });
 }
 

@@ -1,14 +1,20 @@
 // Remedies for mistakes whose cause lies outside the value that a part of the loader has rejected.
 #pragma once
 
+#include <functional>
 #include <string_view>
 
 #include "core/diagnostics.hpp"
+#include "core/params.hpp"
 
 namespace conclave {
 
-/// The same errors. An unknown key says where it belongs, or which slip has made it a key.
-Diagnostics with_key_remedies(const Diagnostics& found, const Value& document);
+/// Loads an edited copy of the document, and reports its errors.
+using TrialLoad = std::function<void(const Value& edited, Diagnostics& errors)>;
+
+/// The same errors, with the slip that has made a key, or with replacements that `load` has accepted.
+Diagnostics with_key_remedies(const Diagnostics& found, const Value& document, const ParamTable& top_level,
+                              const TrialLoad& load);
 
 /// The same errors, which also name typographic characters and missing spaces in their lines of `source`.
 Diagnostics with_typing_remedies(const Diagnostics& found, std::string_view source);

@@ -19,12 +19,6 @@ stop_at: 10s
 checks: [agreement]
 """
 MISTAKES = [
-    ("[pbft]", "[pbft]\n    batch: 10", "`batch` belongs under `pbft` in a group"),
-    ("    workload", "workload", "`workload` belongs in a group of `agents`"),
-    ("count: 1", "count: 1\n    requests: 5", "`requests` belongs under `workload` in a group"),
-    ("stop_at", "    stop_at", "`stop_at` belongs at the top level"),
-    ("stop_at", "pbft: { batch: 10 }\nstop_at", "`pbft` belongs in a group that has it in its `stack`"),
-    (", latency: 500us }", " }, latency: 500us", "`latency` belongs under `platform.star`"),
     ("latency: ", "latency:", "write `latency: 500us`"),
     ("count: 4", "count:4", "write a space after `count:`"),
     ("100ms", "0,1s", "write `0.1s`"),

@@ -1,0 +1,26 @@
+// Edits that may remove an error from a document. They are guesses until remedies.hpp has loaded the edited document.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenario/schema/key_homes.hpp"
+
+namespace conclave {
+
+/// Replaces the mistaken entry of a map.
+struct Correction {
+  ValuePath target;         ///< a map, which gets the entries of `content`, or a list, which gets it as an item
+  std::string target_name;  ///< see KeyHome::name
+  Value content;
+  std::size_t rank = 0;  ///< the most plausible corrections have the lowest
+};
+
+/// For the entry at `mistake`, whose key is unknown. Sorted by rank.
+std::vector<Correction> key_corrections(const Value& document, const ValuePath& mistake,
+                                        const std::vector<KeyHome>& homes);
+
+/// For the entry at `mistake`, whose value is the rejected scalar `word` or a list with it. Sorted by rank.
+std::vector<Correction> value_corrections(const Value& document, const ValuePath& mistake, const Value& word);
+
+}  // namespace conclave

@@ -1,0 +1,109 @@
+"""Each replacement that an error offers is applied as its text says, and the file must then be valid."""
+
+import json
+import re
+import unittest
+
+import yaml
+from support import OK, USAGE, CliTest
+
+HEAD = "edition: 2\nseed: 1\nplatform: { star: { hosts: 9 } }\nstop_at: 30s\nagents:\n"
+CONSENSUS = HEAD + """
+- { group: replica, count: 4, stack: [pbft] }
+- { group: client, count: 1, stack: [consensus_client], workload: { requests: 5 } }
+faults: [{ behaviour: silent, agents: "replica[1]", from: 1s }]
+"""
+HIERARCHY = HEAD + """
+- { group: member, count: 7, stack: [hierarchy_member] }
+- { group: owner, count: 1, stack: [job_owner], workload: { requests: 1 } }
+"""
+AUCTION = HIERARCHY.replace("hierarchy_member", "bidder").replace("member", "bidder").replace("job_owner", "auctioneer")
+TRAFFIC = HEAD + "- { group: peer, count: 2, stack: [traffic] }"
+SWEEP = "scenario: scenarios/consensus/pbft_4.yaml"
+
+# A valid file, the place and the text of a mistake, and a part of the first replacement. `null` removes a key.
+MISTAKES = [
+    (CONSENSUS, "network", "loss: 5%", "{link: loss, probability: 5%}` in `faults`"),
+    (HIERARCHY, "network", "jitter: 2ms", "`faults: [{link: jitter, mean: 2ms}]` at the top level"),
+    (CONSENSUS, "platform.star", "packet_loss: 1%", "link: loss"),
+    (CONSENSUS, "network", "reorder: 10%", "probability: 10%"),
+    (CONSENSUS, "network", "latency: 5ms", "in `platform.star`"),
+    (CONSENSUS, "network", "delay: 5ms", "`latency: 5ms`"),
+    (CONSENSUS, "network", "bandwidth: 5Mbps", "5Mbps"),
+    (CONSENSUS, "agents.replica", "crash: 2s", "at: 2s"),
+    (CONSENSUS, "agents.replica", "batch: 10", "`pbft: {batch: 10}`"),
+    (CONSENSUS, "agents.replica", "batch_size: 10", "`pbft: {batch: 10}`"),
+    (CONSENSUS, "agents.replica.pbft", "timeout: 3s", "`view_timeout: 3s`"),
+    (CONSENSUS, "agents.replica", "protocol: pbft, stack: null", "`stack: [pbft]`"),
+    (CONSENSUS, "agents.replica", "stack: pbft", "`stack: [pbft]`"),
+    (CONSENSUS, "agents.replica", "heal_at: 5s", "at the top level"),
+    (CONSENSUS, "agents.client", "stack: [client]", "consensus_client"),
+    (CONSENSUS, "agents.client", "rate: 5/s", "in `agents.client.workload`"),
+    (CONSENSUS, "", "workload: { requests: 3 }", "in `agents.client`"),
+    (CONSENSUS, "", "pbft: { batch: 10 }", "in `agents.replica`"),
+    (CONSENSUS, "", "progress: { within: 5s }", "`checks: [{progress:"),
+    (CONSENSUS, "", "duration: 9s, stop_at: null", "`stop_at: 9s`"),
+    (CONSENSUS, "faults[0]", "to: 20s", "`until: 20s`"),
+    (CONSENSUS, "faults[0]", "duration: 2s", "`lasts: 2s`"),
+    (CONSENSUS, "faults[0]", "agents: leader", "replica[leader]"),
+    (CONSENSUS, "faults[0]", "agents: replica-2", "replica[2]"),
+    (CONSENSUS, "faults[0]", "type: crash, behaviour: null", "`behaviour: crash`"),
+    (CONSENSUS, "faults[0]", "loss: 5%, behaviour: null", "`link: loss, probability: 5%`"),
+    (HIERARCHY, "agents.owner.workload", "tasks: 50", "`job_owner: {job: {tasks: 50}}` in `agents.owner`"),
+    (HIERARCHY, "agents.member", "stack: [hierarchy]", "`stack: [hierarchy_member]`"),
+    (HIERARCHY, "agents.member", "span: 3", "hierarchy_member: {span: 3}"),
+    (AUCTION, "agents.owner", "stack: [second_price]", "auctioneer: {mechanism: second_price}"),
+    (TRAFFIC, "agents.peer", "stack: [exactly_once]", "[exactly_once, traffic]"),
+    (SWEEP, "", "seeds: 3", "`repetitions: 3`"),
+]
+REPLACEMENT = re.compile(r"(?:replace `(\w+)`|or) with (the entry )?`(.*?)`(?: in `(.*)`|( at the top level))?")
+
+
+def at_path(value, path):
+    for step in re.findall(r"\w+", path):
+        if isinstance(value, dict):
+            value = value.setdefault(step, {})
+        else:
+            value = value[int(step)] if step.isdigit() else next(each for each in value if each["group"] == step)
+    return value
+
+
+def with_mistake(valid, place, mistake):
+    document = yaml.safe_load(valid)
+    for key, value in yaml.safe_load("{" + mistake + "}").items():
+        at_path(document, place)[key] = value
+        if value is None:
+            del at_path(document, place)[key]
+    return document
+
+
+class Corrections(CliTest):
+    def validate(self, document, code):
+        text = re.sub(r'"([\w%/-]+)"', r"\1", json.dumps(document))
+        return self.expect(code, self.conclave("validate", self.write("s.yaml", text))).stderr
+
+    def test_each_replacement_removes_its_error(self):
+        for valid, place, mistake, wanted in MISTAKES:
+            with self.subTest(mistake):
+                errors = self.validate(with_mistake(valid, place, mistake), USAGE)
+                hints = list(REPLACEMENT.finditer(errors))
+                self.assertTrue(hints, errors)
+                self.assertIn(wanted, hints[0][0])
+                for _, is_entry, content, target, is_top in (hint.groups() for hint in hints):
+                    document = with_mistake(valid, place, mistake)
+                    del at_path(document, place)[hints[0][1]]
+                    home = at_path(document, "" if is_top else target or place)
+                    if is_entry:
+                        home.append(yaml.safe_load(content))
+                    else:
+                        home.update(yaml.safe_load("{" + content + "}"))
+                    self.validate(document, OK)
+
+    def test_no_place_is_offered_that_does_not_fit(self):
+        for mistake in ("span: 3", "tasks: 5", "racks: 2", "run_time: x", "batch: many"):
+            with self.subTest(mistake):
+                self.assertNotRegex(self.validate(with_mistake(CONSENSUS, "network", mistake), USAGE), "replace|belongs")
+
+
+if __name__ == "__main__":
+    unittest.main()
