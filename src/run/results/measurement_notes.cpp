@@ -1,0 +1,93 @@
+#include "run/results/measurement_notes.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <utility>
+
+#include "core/units.hpp"
+#include "run/causes/fault_list.hpp"
+#include "run/results/report.hpp"
+#include "run/results/work_summary.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// The start-up lasts until the first completion, and its units are those that were offered before then.
+std::optional<Advisory> warm_up_note(const WorkLedger::Entry& entry, Time end, double completed_per_s) {
+  constexpr std::uint64_t kUnitsLeast = 20;
+  constexpr double kMeanFactorLeast = 1.25, kRateShareMost = 0.9;
+  if (entry.count.completed < std::max(entry.count.offered, kUnitsLeast) || entry.backlog.saturated == true) return {};
+  Time first_end = kNever, last_offer = kStartOfRun;
+  entry.account->each(end, [&](const WorkUnit& unit) {
+    first_end = std::min(first_end, unit.ended);
+    last_offer = std::max(last_offer, unit.offered);
+  });
+  double total_ns = 0, later_ns = 0, later = 0;
+  entry.account->each(end, [&](const WorkUnit& unit) {
+    const auto latency_ns = static_cast<double>((unit.ended - unit.offered).count());
+    total_ns += latency_ns;
+    if (unit.offered >= first_end) later_ns += latency_ns, later++;
+  });
+  const auto units = static_cast<double>(entry.count.completed);
+  const TimeWindow period = entry.account->offer_period(end);
+  if (2 * later < units || period.until <= period.from) return {};  // a burst has no steady state
+  const double offered_per_s = units / std::chrono::duration<double>(period.until - period.from).count();
+  std::string effect;
+  if (total_ns / units > kMeanFactorLeast * later_ns / later)
+    effect = fmt::format("raises the mean latency from {} to {}",
+                         rounded(Duration(static_cast<std::int64_t>(later_ns / later))),
+                         rounded(Duration(static_cast<std::int64_t>(total_ns / units))));
+  else if (later < kRateShareMost * units && completed_per_s < kRateShareMost * offered_per_s)
+    effect = "keeps the throughput below the offered load";
+  else
+    return {};
+  const Duration step =
+      last_offer - first_end > std::chrono::seconds(1) ? std::chrono::milliseconds(100) : std::chrono::milliseconds(1);
+  const Duration after = ((first_end - kStartOfRun) / step + 1) * step;
+  return Advisory("warm_up",
+                  fmt::format("no {} completed before {}, which {}; `over_time: {{ every: 1s, after: {} }}` leaves "
+                              "this warm-up out of `performance`",
+                              kind_in_words(entry.name), rounded(first_end - kStartOfRun), effect, text(after)),
+                  {{"work", entry.name}, {"after_ns", after}});
+}
+
+/// A fault that never triggered has a warning instead.
+std::optional<Advisory> fault_after_work_note(const WorkLedger& ledger, const Report& report) {
+  if (report.injected_faults.empty()) return {};
+  std::vector<ListedFault> faults = list_faults(report.scenario.resolved);
+  std::erase_if(faults, [&](const ListedFault& fault) {
+    return fault.window.from == kStartOfRun || std::ranges::count(report.injected_faults, fault.what + fault.when) == 0;
+  });
+  if (faults.empty()) return {};
+  Time last = kStartOfRun;
+  for (const WorkLedger::Entry& entry : ledger.entries())
+    if (entry.account->kind().role != WorkRole::auxiliary)
+      last = std::max(last, entry.account->active_until(ledger.end()));
+  for (const ListedFault& fault : faults)
+    if (last > kStartOfRun && fault.window.from > last)
+      return Advisory("fault_after_work",
+                      fmt::format("{}{} began after all work had ended, at {}, so no latency or throughput shows it",
+                                  fault.what, fault.when, rounded(last - kStartOfRun)),
+                      {{"option", fault.entry}, {"time_ns", last}});
+  return {};
+}
+
+}  // namespace
+
+std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& report) {
+  std::vector<Advisory> notes;
+  if (report.result.end.interrupted) return notes;
+  if (auto note = fault_after_work_note(ledger, report)) notes.push_back(std::move(*note));
+  const auto rate = report.performance.find("completed_per_s");
+  if (report.scenario.over_time || rate == report.performance.end() || !rate->is_number()) return notes;
+  for (const WorkLedger::Entry& entry : ledger.entries())
+    if (entry.name == report.performance.value("kind", ""))
+      if (auto note = warm_up_note(entry, ledger.end(), rate->get<double>())) notes.push_back(std::move(*note));
+  return notes;
+}
+
+}  // namespace conclave

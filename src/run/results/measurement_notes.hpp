@@ -1,0 +1,15 @@
+// Notes about a sound run whose figures probably do not measure what its author meant.
+#pragma once
+
+#include <vector>
+
+#include "core/advisory.hpp"
+#include "run/results/work_ledger.hpp"
+
+namespace conclave {
+
+/// `warm_up` if the start of the run distorts `performance`, and `fault_after_work` for faults that met no work.
+/// Requires the report's `performance` and `injected_faults`.
+std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& report);
+
+}  // namespace conclave
