@@ -5,9 +5,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <set>
+#include <sstream>
 
 #include "cli/commands.hpp"
 #include "cli/component_text.hpp"
@@ -15,6 +17,7 @@
 #include "cli/metric_text.hpp"
 #include "cli/reference.hpp"
 #include "cli/result_topics.hpp"
+#include "cli/starters.hpp"
 #include "cli/style.hpp"
 #include "core/component.hpp"
 #include "core/join_text.hpp"
@@ -77,6 +80,17 @@ void print_component(const ComponentInfo& component, const Style& style) {
   if (!component.example.empty()) fmt::print("\n  {}\n  {}\n", style.dim("example:"), component.example);
 }
 
+void print_input(const std::string& input, const Style& style) {
+  if (!input.empty()) fmt::print("\n  {}\n", style.dim("a complete input:"));
+  std::istringstream lines(input);
+  for (std::string line; std::getline(lines, line);) fmt::print("    {}\n", line);
+}
+
+void print_platforms(const Style& style) {
+  fmt::print("\n  {}\n", style.dim("shipped platforms, for `platform: { file: NAME }`:"));
+  for (const std::string& name : shipped_platforms()) fmt::print("  - {}\n", name);
+}
+
 void print_family(const std::string& family, const Style& style) {
   if (!family_description(family).empty()) fmt::print("{}\n\n", paragraph(family_description(family)));
   const std::vector<ComponentInfo> components = components_in_order(family);
@@ -87,6 +101,9 @@ void print_family(const std::string& family, const Style& style) {
     if (!names.empty()) fmt::print("{}\n", paragraph(fmt::format("{}: {}", style.bold(kind), join_text(names, ", "))));
   }
   fmt::print("\n  {}\n", style.dim(fmt::format("`conclave list {}` summarises each of them", family)));
+  const std::string starter = starter_text(family);
+  print_input(starter.empty() && family == "any" ? example_input(FaultSection::params(), "faults") : starter, style);
+  print_platforms(style);
 }
 
 void print_topic(const ResultTopic& topic) {
@@ -103,6 +120,42 @@ std::vector<SectionInfo> known_sections() {
     if (param.section) all.push_back({param.name, "in a sweep file, " + param.meaning, param.section});
   all.push_back({"axis", "in a sweep file, the `x` or a `y` of a figure", &AxisSection::params()});
   return all;
+}
+
+using PrintTitle = std::function<void(const std::string&)>;
+
+void print_sections_named(const std::string& name, const PrintTitle& title, const Style& style) {
+  for (const SectionInfo& section : known_sections()) {
+    if (section.name != name) continue;
+    title("section: " + section.meaning);
+    print_table(*section.params, style);
+    const bool is_axis = section.params == &AxisSection::params();
+    print_input(is_axis ? example_input(FigureSection::params(), "y") : example_input(*section.params, name), style);
+    if (section.params == &PlatformSection::params() || section.params == &ScenarioSection::params())
+      print_platforms(style);
+  }
+}
+
+/// Keys that only take a text come last, because most of them are the titles of an imported table's columns.
+void print_keys_named(const std::string& name, const PrintTitle& title, const Style& style) {
+  for (const bool texts : {false, true})
+    for (const SectionInfo& section : known_sections())
+      for (const Param& param : section.params->params()) {
+        if (param.name != name || param.section || (param.type == "text") != texts) continue;
+        title(fmt::format("key of `{}`", section.name));
+        print_param(param, style);
+        if (section.params == &ScenarioSection::params() || section.params == &sweep_params())
+          print_input(example_input(*section.params, section.name, name), style);
+      }
+}
+
+void print_options_named(const std::string& name, const PrintTitle& title, const Style& style) {
+  for (const ComponentInfo& component : all_components())
+    for (const Param& param : component.params->params()) {
+      if (param.name != name) continue;
+      title(fmt::format("option of the {} `{}`", component.kind, component.name));
+      print_param(param, style);
+    }
 }
 
 /// Prints everything that has this name; false if nothing has.
@@ -131,18 +184,10 @@ bool explain_name(const std::string& name) {
     title(fmt::format("design of a sweep: {}", kind.points));
     fmt::print("  - {}: {}\n", kind.name, kind.example);
   }
-  for (const SectionInfo& section : known_sections()) {
-    if (section.name == name) {
-      title("section: " + section.meaning);
-      print_table(*section.params, style);
-    }
-    for (const Param& param : section.params->params()) {
-      if (param.name != name || param.section) continue;
-      title(fmt::format("key of `{}`", section.name));
-      print_param(param, style);
-    }
-  }
+  print_sections_named(name, title, style);
+  print_keys_named(name, title, style);
   const std::string metrics = name == kMetrics ? "" : metrics_named(name, !found);
+  if (!found) print_options_named(name, title, style);
   for (const ResultTopic* topic : result_topics_named(name)) {
     title(fmt::format("result of the family {}: {}", topic->outcome, topic->terms.front()));
     print_topic(*topic);

@@ -12,6 +12,7 @@
 
 #include "cli/build_commit.hpp"
 #include "cli/commands.hpp"
+#include "cli/new_input.hpp"
 #include "core/component.hpp"
 #include "core/join_text.hpp"
 #include "core/user_error.hpp"
@@ -28,6 +29,7 @@ namespace {
 constexpr std::string_view kTemplateName = "unison";
 constexpr std::string_view kForAllFamilies = "common";
 constexpr std::string_view kPythonTemplates = "python";
+constexpr std::string_view kStarters = "starters";
 constexpr std::string_view kFindInstalled = "find_package(Conclave REQUIRED)\n";
 constexpr std::string_view kWorkflowSource = "${{ vars.CONCLAVE_REPOSITORY }}";
 /// The commit that the templates' workflows name. A new project gets the commit of this build instead.
@@ -106,7 +108,8 @@ std::vector<std::string> known_families(const fs::path& templates) {
   std::vector<std::string> families;
   if (fs::is_directory(templates))
     for (const auto& entry : fs::directory_iterator(templates))
-      if (entry.path().filename() != kForAllFamilies && entry.path().filename() != kPythonTemplates)
+      if (entry.path().filename() != kForAllFamilies && entry.path().filename() != kPythonTemplates &&
+          entry.path().filename() != kStarters)
         families.push_back(entry.path().filename());
   std::sort(families.begin(), families.end());
   return families;
@@ -128,8 +131,6 @@ std::vector<fs::path> templates_of(const std::string& family, bool python) {
 std::string adapted(std::string text, const NewCommand& command) {
   const std::string_view commit = build_commit().empty() ? kTemplateCommit : build_commit();
   replace_all(text, kTemplateCommit, commit);
-  // The `--strict` of that commit rejects the warnings that the templates' scenarios state.
-  if (build_commit().empty()) replace_all(text, " --strict --junit", " --junit");
   if (!command.from.empty()) {
     replace_all(text, kWorkflowSource, command.from);
     replace_all(text, kFindInstalled,
@@ -181,7 +182,7 @@ int create(const NewCommand& command) {
   if (build_commit().empty())
     fmt::print(stderr,
                "note: this build does not know its commit, so the project pins the earlier commit {}: replace it with "
-               "the commit that you use, and add --strict to the workflow's `test`\n",
+               "the commit that you use\n",
                kTemplateCommit);
   if (command.python) return print_python_steps(command.name), kExitOk;
   fmt::print(
@@ -198,8 +199,9 @@ int create(const NewCommand& command) {
 }  // namespace
 
 void add_new(const Command& app) {
-  const Command start = app.add("new", "create a project for your own protocol");
+  const Command start = app.add("new", "create a scenario, a sweep, or a project for your own protocol");
   start.asks_for_command();
+  add_new_inputs(start);
   auto command = std::make_shared<NewCommand>();
   const Command protocol = start.add("protocol", "create the folder NAME with a working protocol, scenarios and tests");
   protocol.option("NAME", command->name, "name of the protocol, such as my_protocol").required();
@@ -213,7 +215,7 @@ void add_new(const Command& app) {
   const std::string examples = R"(conclave new protocol my_paxos
 conclave new protocol my_paxos --python
 conclave new protocol my_layer --family delivery)";
-  start.examples(examples);
+  start.examples("conclave new scenario consensus\nconclave new sweep consensus.yaml\n" + examples);
   protocol.examples(examples);
   protocol.runs([command] { return create(*command); });
 }

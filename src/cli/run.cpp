@@ -38,6 +38,7 @@
 #include "run/trials/flow_estimate.hpp"
 #include "run/trials/given_scenario.hpp"
 #include "run/trials/memory_estimate.hpp"
+#include "scenario/files/file_kind.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -229,6 +230,10 @@ int execute(const RunCommand& command) {
   require_scenario(command.file);
   const GivenScenario given(command.file);
   const Loaded loaded = given.load({.set = command.set, .seed = command.seed, .swarm = command.swarm});
+  // The command that reproduces one run of a sweep has a seed.
+  if (!command.seed && !second && file_kind(command.file) == FileKind::sweep)
+    fmt::print(stderr, "{}: note: this is a sweep, and `run` takes only its `scenario`; use `{} sweep run {}`\n",
+               command.file, program_name(), shell_word(command.file));
   if (!loaded.scenario) {
     fmt::print(stderr, "{}", loaded.errors);
     return kExitUsage;

@@ -1,0 +1,25 @@
+// The complete inputs in docs/templates/starters/, which `conclave new` writes and `conclave explain` shows.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/params.hpp"
+
+namespace conclave {
+
+/// The families that have a first scenario.
+std::vector<std::string> starter_families();
+
+/// The text of `NAME.yaml`, for a family or `sweep`. Empty if there is none.
+std::string starter_text(std::string_view name);
+
+/// The shortest input with a map of this table, preferably under `section`. If `key` is given, the map has it.
+/// Empty if there is none.
+std::string example_input(const ParamTable& table, std::string_view section, std::string_view key = {});
+
+/// As `platform.file` names them.
+std::vector<std::string> shipped_platforms();
+
+}  // namespace conclave

@@ -1,0 +1,102 @@
+"""`new scenario`, `new sweep` and `explain` give inputs that work, and a first study is told about its traps."""
+
+import json
+import re
+import textwrap
+import unittest
+
+from support import OK, PROJECT, USAGE, CliTest
+
+STARTERS = PROJECT / "docs/templates/starters"
+RAFT = """edition: 3
+agents:
+  - { group: replica, count: 3, stack: [raft] }
+  - { group: client, stack: [consensus_client], workload: { rate: 20/s, duration: 2s } }
+"""
+PBFT = RAFT.replace("3, stack: [raft]", "4, stack: [pbft]")
+
+
+class FirstInputs(CliTest):
+    def said(self, *arguments):
+        return self.expect(OK, self.conclave(*arguments)).stdout
+
+    def components(self):
+        return json.loads(self.said("explain", "--all", "--json"))
+
+    def test_each_family_has_a_strict_scenario_with_faults(self):
+        for family in sorted({each["family"] for each in self.components()} - {"any"}):
+            with self.subTest(family):
+                self.assertIn(f"run {family}.yaml", self.said("new", "scenario", family))
+                self.assertRegex(self.said("run", f"{family}.yaml", "--strict", "--no-trace"), r"\n +faults ")
+                self.assertIn(textwrap.indent((self.folder / f"{family}.yaml").read_text(), "    "), self.said("explain", family))
+                self.said("new", "sweep", f"{family}.yaml")
+                self.said("validate", f"{family}_sweep.yaml")
+
+    def test_a_new_sweep_runs_from_another_folder(self):
+        self.said("new", "scenario", "auctions", "-o", "my market.yaml")
+        self.said("new", "sweep", "my market.yaml", "-o", "studies/load.yaml")
+        table = self.said("sweep", "run", "studies/load.yaml")
+        self.assertRegex(table, r"rate +0.5/s +1/s +2/s")
+        self.assertNotRegex(table, "with warnings|failed checks")
+
+    def test_run_names_the_command_for_a_sweep(self):
+        self.said("new", "sweep", "study.yaml")
+        self.assertIn("sweep run study.yaml`", self.expect(OK, self.conclave("run", "study.yaml", "--strict")).stderr)
+        self.assertEqual("", self.conclave("run", "study.yaml", "--seed", "2").stderr)
+
+    def test_refusals(self):
+        self.write("auction.yaml", "mine")
+        self.assertIn("exists already", self.expect(USAGE, self.conclave("new", "scenario", "auction")).stderr)
+        self.assertIn("expected a scenario", self.expect(USAGE, self.conclave("new", "sweep", "auction.yaml")).stderr)
+        self.assertEqual("mine", (self.folder / "auction.yaml").read_text())
+        self.assertIn("`consensus`?", self.expect(USAGE, self.conclave("new", "scenario", "consensos")).stderr)
+
+    def test_each_section_shows_a_valid_input(self):
+        inputs = (STARTERS / "sections.yaml").read_text().split("---\n")[1:]
+        self.said("validate", *(self.write(f"{number}.yaml", text) for number, text in enumerate(inputs)))
+        names = set(re.findall(r"^### \S*\.(\w+)$", self.said("explain", "--all"), re.MULTILINE))
+        names |= set(re.findall(r"explain (\w+)`", self.said("explain", "scenario") + self.said("explain", "sweep")))
+        for name in sorted(names | {"scenario", "sweep", "link_faults", "parameters", "designs", "checks", "axis", "any"}):
+            with self.subTest(name):
+                text = self.said("explain", name)
+                self.assertGreaterEqual(text.count("a complete input:"), max(1, text.count(f"{name}, section: ")))
+
+    def test_explain_begins_with_the_section_and_lists_platforms(self):
+        for name in ("job", "tasks"):
+            self.assertRegex(self.said("explain", name), f"^{name}, section")
+        self.assertIn("platforms/wan_5_regions.xml", self.said("explain", "platform"))
+        self.assertIn("option of the protocol `pbft`", self.said("explain", "view_timeout"))
+
+    def test_a_sweep_without_metrics_prints_the_default_ones(self):
+        self.write("s.yaml", PBFT)
+        self.write("w.yaml", "scenario: s.yaml\nparameters: [{ grid: { agents.replica.count: [4, 7] } }]\nrepetitions: 2\n")
+        for command in ("run", "status"):
+            self.assertRegex(self.said("sweep", command, "w.yaml"),
+                             f"(?s)mean latency.*throughput.*completed.*messages sent.* {40 * 29} ± 0.*all seeds gave the same")
+        self.write("s.yaml", PBFT + "faults: [{ link: jitter, mean: 1ms }]")
+        self.assertNotIn("all seeds", self.said("sweep", "run", "w.yaml"))
+
+    def test_a_difference_in_throughput_without_saturation_is_explained(self):
+        self.write("s.yaml", PBFT)
+        self.write("w.yaml", "scenario: s.yaml\ndesigns: { near: {}, far: { platform.star.latency: 12ms } }\n")
+        self.assertIn("only by the work in flight", self.said("sweep", "run", "w.yaml"))
+
+    def notes(self, text, kind):
+        return [each["text"] for each in self.run_json(self.write("s.yaml", text))["advisories"] if each["kind"] == kind]
+
+    def test_a_warm_up_is_named_with_its_remedy(self):
+        self.assertEqual([], self.notes(PBFT, "warm_up"))
+        for text, effect in ((RAFT, "mean latency"), (PBFT + "platform: { star: { latency: 50ms } }\n", "throughput")):
+            note, = self.notes(text, "warm_up")
+            self.assertIn(effect, note)
+            steady = self.run_json(self.write("s.yaml", text + note.split("`")[1]))["performance"]
+            self.assertLess(steady["latency_ns"]["mean"], 1.25 * steady["latency_ns"]["p50"])
+            self.assertAlmostEqual(20, steady["completed_per_s"], delta=1)
+
+    def test_a_fault_after_the_work_is_named(self):
+        crash = PBFT + 'faults: [{ behaviour: crash, agents: "replica[3]", at: %s }]\n'
+        self.assertEqual([0, 1], [len(self.notes(crash % at, "fault_after_work")) for at in ("1s", "3s")])
+
+
+if __name__ == "__main__":
+    unittest.main()
