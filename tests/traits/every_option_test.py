@@ -94,7 +94,7 @@ def flow_yaml(text):
 def example_options(component, scenario):
     """The options in a behaviour's example, for the first agents of the scenario and from its start."""
     name = next(each["group"] for each in scenario["agents"] if each["group"] in VICTIMS)
-    text = re.sub(r"\b(replica|member|peer|n)\[", name + "[", component["example"] or "- {}")
+    text = re.sub(r"\b(replica|bidder|member|peer|n)\[", name + "[", component["example"] or "- {}")
     times = {"at": "20ms", "from": "20ms", "until": "1s"}
     left_out = ["probability", *(option["name"] for option in component["options"] if is_mode(option))]
     example = flow_yaml(text.removeprefix("- "))

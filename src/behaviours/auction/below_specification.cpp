@@ -41,7 +41,7 @@ const bool registered = BehaviourCatalog::add<BelowSpecification>(
      .summary = "delivers less quality than it promised",
      .about = "Results have `factor` times the promised quality. They must not be paid for, and the auctioneer "
               "discounts later promises of this bidder.",
-     .example = "- { behaviour: below_specification, agents: \"replica[3]\", factor: 0.5 }",
+     .example = "- { behaviour: below_specification, agents: \"bidder[3]\", factor: 0.5 }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

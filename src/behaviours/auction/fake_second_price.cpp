@@ -77,7 +77,7 @@ const bool registered = BehaviourCatalog::add<FakeSecondPrice>(
      .about =
          "Awards and payments state the winner's own price. Bids are sealed, so no bidder sees the difference. This is "
          "why bidders shade their bids if they do not trust the auctioneer. The checker auction_trust detects it.",
-     .example = "- { behaviour: fake_second_price, agents: \"replica[3]\" }",
+     .example = "- { behaviour: fake_second_price, agents: auctioneer }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -41,7 +41,7 @@ const bool registered =
                                       .summary = "also bids in another bidder's name",
                                       .about = "Before each of its own bids it sends one in the name of a random other "
                                                "bidder. It has only its own key, so the signature does not match.",
-                                      .example = "- { behaviour: false_name, agents: \"replica[3]\", price: 1 }",
+                                      .example = "- { behaviour: false_name, agents: \"bidder[3]\", price: 1 }",
                                       .traits = {.idle_when_silent = true}});
 
 }  // namespace

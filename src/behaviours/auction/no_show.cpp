@@ -46,7 +46,7 @@ const bool registered = BehaviourCatalog::add<NoShow>(
      .summary = "wins, and then does not answer or does not start",
      .about = "The bidder ignores awards, or the start of contracts that it has accepted. The auctioneer must detect "
               "this, lower its estimate of the bidder and award the task again.",
-     .example = "- { behaviour: no_show, agents: \"replica[3]\", stage: award, probability: 50% }",
+     .example = "- { behaviour: no_show, agents: \"bidder[3]\", stage: award, probability: 50% }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -60,7 +60,7 @@ const bool registered = BehaviourCatalog::add<Overclaim>(
      .summary = "promises more quality and performance than it delivers",
      .about = "Bids promise `quality` and a multiple of the real performance, but results are unchanged. The "
               "auctioneer's predictor must learn to discount the promises: see capability_assessed in the trace.",
-     .example = "- { behaviour: overclaim, agents: \"replica[3]\", quality: 1 }",
+     .example = "- { behaviour: overclaim, agents: \"bidder[3]\", quality: 1 }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -62,7 +62,7 @@ const bool registered = BehaviourCatalog::add<PhantomWinner>(
      .summary = "in CBBA, relays a huge bid that another agent never made",
      .about = "Its tables state that `winner` has the highest bid for the first `tasks` tasks. That agent does not "
               "know of the bids or does not want the tasks, so no agent does them.",
-     .example = "- { behaviour: phantom_winner, agents: \"replica[3]\", winner: \"replica[0]\" }",
+     .example = "- { behaviour: phantom_winner, agents: \"bidder[3]\", winner: \"bidder[0]\" }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -159,7 +159,7 @@ const bool registered = BehaviourCatalog::add<Ring>(
      .summary = "a bidding ring: one member bids and the others abstain",
      .about = "No auction rule prevents a cartel. Only outsiders and the reserve limit its profit. Compare the "
               "payments in the outcome with and without the ring.",
-     .example = "- { behaviour: ring, agents: \"replica[3]\", members: [\"replica[2]\", \"replica[3]\"] }",
+     .example = "- { behaviour: ring, agents: \"bidder[3]\", members: [\"bidder[2]\", \"bidder[3]\"] }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

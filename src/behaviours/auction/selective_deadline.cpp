@@ -44,7 +44,7 @@ const bool registered = BehaviourCatalog::add<SelectiveDeadline>(
      .summary = "an auctioneer that treats the bids of some bidders as late",
      .about = "Bids of the `victims` are dropped as if they had missed the deadline. The checker auction_trust sees "
               "their arrival times. The gap to the optimum in the outcome shows the cost.",
-     .example = "- { behaviour: selective_deadline, agents: \"replica[3]\", victims: [\"replica[0]\"] }",
+     .example = "- { behaviour: selective_deadline, agents: auctioneer, victims: [\"bidder[0]\"] }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

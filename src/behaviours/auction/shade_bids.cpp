@@ -37,7 +37,7 @@ const bool registered = BehaviourCatalog::add<ShadeBids>(
      .summary = "multiplies its prices by a fixed factor",
      .about = "A `factor` above 1 shades the bids, and one below 1 dumps prices. Under a truthful mechanism the bidder "
               "earns no more than with its true cost.",
-     .example = "- { behaviour: shade_bids, agents: \"replica[3]\", factor: 1.3 }",
+     .example = "- { behaviour: shade_bids, agents: \"bidder[3]\", factor: 1.3 }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -49,7 +49,7 @@ const bool registered = BehaviourCatalog::add<Shill>(
      .summary = "bids the reserve with the minimum quality, only to change the scores of others",
      .about = "The bid cannot win but is still considered. With a relative scoring rule it can change the winner. The "
               "checker auction_deletion tests every losing bid for this.",
-     .example = "- { behaviour: shill, agents: \"replica[3]\" }",
+     .example = "- { behaviour: shill, agents: \"bidder[3]\" }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

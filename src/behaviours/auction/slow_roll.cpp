@@ -59,7 +59,7 @@ const bool registered = BehaviourCatalog::add<SlowRoll>(
      .summary = "delivers just before its contract ends",
      .about = "It holds each result until the time `before` ahead of the end of the contract. This breaks no rule, but "
               "its performance is far below its promise, and later auctions take that into account.",
-     .example = "- { behaviour: slow_roll, agents: \"replica[3]\", before: 10ms }",
+     .example = "- { behaviour: slow_roll, agents: \"bidder[3]\", before: 10ms }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

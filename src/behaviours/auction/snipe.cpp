@@ -59,7 +59,7 @@ const bool registered =
                                   .summary = "bids just before the deadline",
                                   .about = "Its bids leave the time `before` ahead of the deadline. A bid that the "
                                            "network delays for longer is late and must not count.",
-                                  .example = "- { behaviour: snipe, agents: \"replica[3]\", before: 2ms }",
+                                  .example = "- { behaviour: snipe, agents: \"bidder[3]\", before: 2ms }",
                                   .traits = {.idle_when_silent = true}});
 
 }  // namespace

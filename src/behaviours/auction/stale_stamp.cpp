@@ -50,7 +50,7 @@ const bool registered = BehaviourCatalog::add<StaleStamp>(
      .summary = "in CBBA, sends old tables with fresh timestamps",
      .about = "From round `keep` on, its tables stay the same, but their timestamps claim recent contact with every "
               "agent. CBBA prefers the newer timestamp, so the other agents discard correct information.",
-     .example = "- { behaviour: stale_stamp, agents: \"replica[3]\", keep: 2 }",
+     .example = "- { behaviour: stale_stamp, agents: \"bidder[3]\", keep: 2 }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

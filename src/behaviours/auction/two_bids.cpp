@@ -49,7 +49,7 @@ const bool registered = BehaviourCatalog::add<TwoBids>(
      .summary = "equivocates: sends further bids with other prices",
      .about = "Each bid is followed by `copies` correctly signed bids with a different price. The auctioneer must "
               "accept one of them and must not be delayed by the others.",
-     .example = "- { behaviour: two_bids, agents: \"replica[3]\", factor: 0.5, copies: 100 }",
+     .example = "- { behaviour: two_bids, agents: \"bidder[3]\", factor: 0.5, copies: 100 }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -76,7 +76,7 @@ const bool registered = BehaviourCatalog::add<Whitewash>(
      .summary = "cheats under one identity after another",
      .about = "One principal controls several agents. In each `turn` one of them bids, promises high quality and "
               "delivers too little. Compare the reputation and income of these agents with those of honest bidders.",
-     .example = "- { behaviour: whitewash, agents: \"replica[3]\", names: [\"replica[3]\"], turn: 5s }",
+     .example = "- { behaviour: whitewash, agents: \"bidder[3]\", names: [\"bidder[3]\"], turn: 5s }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -53,7 +53,7 @@ const bool registered = BehaviourCatalog::add<WithdrawBids>(
      .summary = "withdraws its bids",
      .about = "The bidder withdraws each bid after the time `after`. A withdrawal before the deadline removes the bid. "
               "After the deadline the bid stands, and the bidder honours an award.",
-     .example = "- { behaviour: withdraw_bids, agents: \"replica[3]\", after: 10ms }",
+     .example = "- { behaviour: withdraw_bids, agents: \"bidder[3]\", after: 10ms }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

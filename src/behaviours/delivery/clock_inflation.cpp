@@ -47,7 +47,7 @@ const bool registered = BehaviourCatalog::add<ClockInflation>(
      .about = "In a message of the `causal` layer to one receiver, it raises the counts of messages to all others. The "
               "receiver delivers the message and passes the false counts on, so third parties buffer that receiver's "
               "later messages for ever. This attack makes live causal order impossible with Byzantine agents.",
-     .example = "- { behaviour: clock_inflation, agents: \"replica[3]\", from: 1s }",
+     .example = "- { behaviour: clock_inflation, agents: \"peer[3]\", from: 1s }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

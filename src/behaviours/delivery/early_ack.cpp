@@ -55,7 +55,7 @@ const bool registered = BehaviourCatalog::add<EarlyAck>(
      .summary = "acknowledges messages before it processes them",
      .about = "Acknowledges each message of a reliable layer at once and delivers it to its protocol `by` later. If "
               "its host goes down in between, the message is lost although its sender believes that it was delivered.",
-     .example = "- { behaviour: early_ack, agents: \"replica[3]\", by: 200ms }",
+     .example = "- { behaviour: early_ack, agents: \"peer[3]\", by: 200ms }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

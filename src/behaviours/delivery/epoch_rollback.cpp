@@ -60,7 +60,7 @@ const bool registered = BehaviourCatalog::add<EpochRollback>(
      .about =
          "Lowers the epoch in its envelopes. Receivers fence old epochs and discard such messages as `stale_epoch`. An "
          "agent that has never restarted has no older epoch, so combine it with `crash_recover, state: lost`.",
-     .example = "- { behaviour: epoch_rollback, agents: \"replica[3]\", by: 2s }",
+     .example = "- { behaviour: epoch_rollback, agents: \"peer[3]\", by: 2s }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -43,7 +43,7 @@ const bool registered = BehaviourCatalog::add<FalseAck>(
      .about =
          "Sends a valid acknowledgement for each message of a reliable layer and never delivers the message. No sender "
          "can detect this: a reliable layer guarantees only that an honest receiver has what it acknowledged.",
-     .example = "- { behaviour: false_ack, agents: \"replica[3]\", probability: 50% }",
+     .example = "- { behaviour: false_ack, agents: \"peer[3]\", probability: 50% }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -45,7 +45,7 @@ const bool registered = BehaviourCatalog::add<ForgedDependency>(
      .about = "In its messages of the `causal` layer, it raises the counts of messages that others have sent to the "
               "same receivers. A receiver then buffers this message and all later ones of the Byzantine agent. It "
               "harms only its own messages and fills a bounded buffer.",
-     .example = "- { behaviour: forged_dependency, agents: \"replica[3]\", probability: 10% }",
+     .example = "- { behaviour: forged_dependency, agents: \"peer[3]\", probability: 10% }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -47,7 +47,7 @@ const bool registered = BehaviourCatalog::add<NakStorm>(
      .about = "For each message of the layers `fifo` and `per_key`, it sends `naks` NAKs for all earlier messages. "
               "Honest senders limit the rate of repairs per receiver. If a reliable layer is outside those layers, the "
               "NAKs have no envelope and are rejected.",
-     .example = "- { behaviour: nak_storm, agents: \"replica[3]\", naks: 20 }",
+     .example = "- { behaviour: nak_storm, agents: \"peer[3]\", naks: 20 }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -49,7 +49,7 @@ const bool registered = BehaviourCatalog::add<ReplayLate>(
      .about = "Records the messages that it sends through a numbering layer and replays each, unchanged, after `after` "
               "others. A deduplication window without a low watermark would accept the replay as new. One with a "
               "watermark rejects everything below it, however old.",
-     .example = "- { behaviour: replay_late, agents: \"replica[3]\", after: 5000 }",
+     .example = "- { behaviour: replay_late, agents: \"peer[3]\", after: 5000 }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -55,7 +55,7 @@ const bool registered = BehaviourCatalog::add<SequenceJump>(
      .about = "Adds `by` to the sequence number of affected messages, in the envelopes of all its delivery layers. "
               "Receivers refuse numbers beyond their window, buffer the rest, request the gap in vain and skip it. It "
               "harms only its own messages.",
-     .example = "- { behaviour: sequence_jump, agents: \"replica[3]\", by: 5000, probability: 10% }",
+     .example = "- { behaviour: sequence_jump, agents: \"peer[3]\", by: 5000, probability: 10% }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -53,7 +53,7 @@ const bool registered = BehaviourCatalog::add<SlotEquivocation>(
      .about = "After a message, it sends a different body under the same number to the same receivers. Each receiver "
               "delivers one and reports the other as equivocation. The network decides which arrives first, so "
               "agreement on a Byzantine sender's message needs `bracha`, not a delivery layer.",
-     .example = "- { behaviour: slot_equivocation, agents: \"replica[3]\", probability: 20% }",
+     .example = "- { behaviour: slot_equivocation, agents: \"peer[3]\", probability: 20% }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

@@ -43,7 +43,7 @@ const bool registered = BehaviourCatalog::add<StarveWindow>(
      .about = "Sets the credit in its acknowledgements to 0. Senders still keep one message in flight, as TCP probes a "
               "closed window. Further messages wait in a bounded buffer and are given up when it is full. Messages to "
               "other receivers are not delayed.",
-     .example = "- { behaviour: starve_window, agents: \"replica[3]\" }",
+     .example = "- { behaviour: starve_window, agents: \"peer[3]\" }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

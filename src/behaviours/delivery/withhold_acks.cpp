@@ -33,7 +33,7 @@ const bool registered = BehaviourCatalog::add<WithholdAcks>(
      .about = "Delivers the messages that it receives but never acknowledges them. Senders retransmit until their "
               "attempts, deadline or retry budget run out, and then consider the message lost. Those three limits, the "
               "window and congestion control bound the cost.",
-     .example = "- { behaviour: withhold_acks, agents: \"replica[3]\" }",
+     .example = "- { behaviour: withhold_acks, agents: \"peer[3]\" }",
      .traits = {.idle_when_silent = true}});
 
 }  // namespace

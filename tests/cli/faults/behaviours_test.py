@@ -135,12 +135,12 @@ class Behaviours(CliTest):
         """The example of a behaviour, for any kind of message."""
         text = self.conclave("explain", behaviour).stdout
         line = re.search(r"^  - (\{ behaviour: .*\})$", text, re.M).group(1)
-        return re.sub(r", kinds: \[[^]]*\]", "", line).replace("member[", "replica[")
+        return re.sub(r"(member|bidder|peer)\[", "replica[", re.sub(r", kinds: \[[^]]*\]", "", line))
 
     def strikes(self, behaviour, stage, protocol):
         example = self.example(behaviour).replace("after: 5000", "after: 500")
-        if behaviour in OF_AUCTIONEERS and stage == AUCTION:
-            example = example.replace('"replica[3]"', "auctioneer", 1)
+        if behaviour in OF_AUCTIONEERS and stage != AUCTION:
+            example = example.replace("auctioneer", '"replica[3]"', 1)
         return not self.missed(behaviour, protocol, stage.format(protocol=protocol, example=example))
 
     @in_both_sizes

@@ -21,6 +21,8 @@ TEST_CASE("every behaviour says what it is for, and its example loads") {
         "  - { group: replica, count: 7, stack: [pbft], disk: { sync: 1ms } }\n"
         "  - { group: peer, count: 30, stack: [flood, gossip_peer] }\n"
         "  - { group: client, count: 2, stack: [consensus_client] }\n"
+        "  - { group: auctioneer, count: 1, stack: [auctioneer] }\n"
+        "  - { group: bidder, count: 4, stack: [bidder] }\n"
         "  - { group: member, count: 21, stack: [hierarchy_member] }\n"
         "  - { group: provider, count: 1, stack: [model_provider],\n"
         "      model_provider: { models: [{ name: small, first_token: 1s, per_token: 1ms }] } }\n"

@@ -19,8 +19,8 @@ const ParamTable& HotStuffOptions::params() {
       Params<Options>()
           .add("f", &Options::f, std::string(kResilienceMeaning))
           .add("timeout", &Options::timeout,
-               "time in which a view must produce a certificate; grows by `backoff` with each failed view. If not set, "
-               "at least twice the estimated time of a view with the largest batch, or 4/3 of it for a full batch",
+               "time in which a view must produce a certificate; grows by `backoff` with each failed view. The default "
+               "follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = kLeast})
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`", {.least = kLeast})
@@ -39,9 +39,8 @@ const ParamTable& HotStuffOptions::params() {
           .only_if("leaders is not given")
           .add("batch", &Options::batch, "maximum number of requests in a block", {.least = 1})
           .add("batch_bytes", &Options::batch_bytes,
-               "maximum size of the requests in a block with `proposals: full`; a larger request is proposed alone. If "
-               "not set, the size that the leader can send to all replicas in a quarter of `timeout`, or the full "
-               "batch of an open loop",
+               "maximum size of the requests in a block with `proposals: full`; a larger request is proposed alone. "
+               "The default follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
           .only_if("proposals is full and batch exceeds 1")
           .add("certificates", &Options::certificates,

@@ -22,9 +22,8 @@ const ParamTable& Pbft::Options::params() {
                "rank of the primary of view 0; the others follow in turn. By default 0")
           .add("batch", &Options::batch, "maximum number of requests in a slot", {.least = 1})
           .add("batch_bytes", &Options::batch_bytes,
-               "maximum size of the requests in a slot; a larger request is proposed alone. If not set, the size that "
-               "the primary can send to all replicas in half of `resend` or an eighth of `view_timeout`, whichever is "
-               "less, or the full batch of an open loop",
+               "maximum size of the requests in a slot; a larger request is proposed alone. The default follows the "
+               "network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
           .only_if("batch exceeds 1")
           .add("batch_delay", &Options::batch_delay, "time that the primary waits for a batch to fill")
@@ -37,8 +36,8 @@ const ParamTable& Pbft::Options::params() {
                {.least = 1})
           .add("view_timeout", &Options::view_timeout,
                "time in which a waiting request must be executed before a replica starts a view change; grows by "
-               "`backoff` with each of up to 6 views without an execution. If not set, at least 6 times the estimated "
-               "time to order a batch",
+               "`backoff` with each of up to 6 views without an execution. The default follows the network and the "
+               "load, and the run's `scenario.yaml` records it",
                {.least = kLeast})
           .add("extend_view_timeout", &Options::extend_view_timeout,
                "during a view change, wait at least twice the time that its messages need, as estimated from their "

@@ -23,14 +23,12 @@ Params<Raft::Options> raft_limit_params() {
            "number of crashed replicas to tolerate; by default the maximum, (n - 1) / 2. It is checked against `count` "
            "and bounds a search, but a quorum is always a majority")
       .add("election_timeout", &Options::election_timeout,
-           "minimum time without a message from the leader before a replica starts an election. If not set, at "
-           "least twice the estimated time of an election, and one heartbeat plus 3 times the time to send an "
-           "entry to all followers",
+           "minimum time without a message from the leader before a replica starts an election. The default follows "
+           "the network and the load, and the run's `scenario.yaml` records it",
            {.least = kLeast})
       .add("election_spread", &Options::election_spread,
-           "maximum random time added to each election timeout. If not set, at least (n - 1) / 2 times the time in "
-           "which a request for votes reaches all replicas, so that few candidates compete, and at least a derived "
-           "`election_timeout`")
+           "maximum random time added to each election timeout. The default follows the network and the load, and the "
+           "run's `scenario.yaml` records it")
       .add("first_election_timeout", &Options::first_election_timeout,
            "replaces `election_timeout`, and limits `election_spread`, at the start of the run. If not set and an open "
            "loop has raised these, their values without load",

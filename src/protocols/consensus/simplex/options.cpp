@@ -23,8 +23,8 @@ const ParamTable& SimplexOptions::params() {
       Params<Options>()
           .add("timeout", &Options::timeout,
                "time after which a replica nullifies its view, 3 delta in the paper; grows by `backoff` if the view "
-               "then turns out to have been slow. If not set, at least twice the estimated time of a view with the "
-               "largest batch, or 4/3 of it for a full batch",
+               "then turns out to have been slow. The default follows the network and the load, and the run's "
+               "`scenario.yaml` records it",
                {.least = kLeast})
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`", {.least = kLeast})
@@ -40,8 +40,8 @@ const ParamTable& SimplexOptions::params() {
           .only_if("leaders is not given")
           .add("batch", &Options::batch, "maximum number of requests in a block", {.least = 1})
           .add("batch_bytes", &Options::batch_bytes,
-               "maximum size of the requests in a block; a larger request is proposed alone. If not set, the size that "
-               "the leader can send to all replicas in a quarter of `timeout`, or the full batch of an open loop",
+               "maximum size of the requests in a block; a larger request is proposed alone. The default follows the "
+               "network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
           .only_if("batch exceeds 1")
           .add("certificates", &Options::certificates,

@@ -19,8 +19,8 @@ const ParamTable& TendermintOptions::params() {
       Params<Options>()
           .add("f", &Options::f, std::string(kResilienceMeaning))
           .add("timeout", &Options::timeout,
-               "timeout of each phase in round 0. If not set, at least twice the estimated time in which a request and "
-               "the largest batch reach all replicas, or all votes of a phase do; 4/3 of it for a full batch",
+               "timeout of each phase in round 0. The default follows the network and the load, and the run's "
+               "`scenario.yaml` records it",
                {.least = kLeast})
           .add("timeout_propose", &Options::timeout_propose,
                "wait for the proposal in round 0; CometBFT uses 3s. By default `timeout`", {.least = kLeast})
@@ -51,9 +51,8 @@ const ParamTable& TendermintOptions::params() {
           .only_if("leaders is not given")
           .add("batch", &Options::batch, "maximum number of requests in a value", {.least = 1})
           .add("batch_bytes", &Options::batch_bytes,
-               "maximum size of the requests in a value; a larger request is proposed alone. If not set, the size that "
-               "the proposer can send to all replicas in a quarter of `timeout` or half of `gossip`, whichever is "
-               "less, or the full batch of an open loop",
+               "maximum size of the requests in a value; a larger request is proposed alone. The default follows the "
+               "network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
           .only_if("batch exceeds 1")
           .add("history", &Options::history,

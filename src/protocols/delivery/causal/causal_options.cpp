@@ -96,13 +96,12 @@ const ParamTable& CausalOptions::params() {
                "delivered. If not given, it is raised to 8 round trips",
                {.least = Duration(1)})
           .only_if("the algorithm is `acknowledged` or `hybrid`", uses_acknowledgements)
-          .add(
-              "dependencies", &CausalOptions::dependencies,
-              "maximum number of the sender's unacknowledged unicasts that a header lists. If there are more, a "
-              "multicast waits, and the receiver of a unicast waits for the permit without a limit. With `hybrid`, "
-              "also the length of a header from which a new unicast needs a permit; it is then 1024 by default, halved "
-              "for every 16 agents above 32, and at least 16",
-              {.most = 65'536})
+          .add("dependencies", &CausalOptions::dependencies,
+               "maximum number of the sender's unacknowledged unicasts that a header lists. If there are more, a "
+               "multicast waits, and the receiver of a unicast waits for the permit without a limit. With `hybrid`, "
+               "also the length of a header from which a new unicast needs a permit; its default then falls as the "
+               "group grows, and the run's `scenario.yaml` records it",
+               {.most = 65'536})
           .only_if("the algorithm is `acknowledged` or `hybrid`", uses_acknowledgements);
   return table;
 }

@@ -59,9 +59,8 @@ Params<Options> reliable_params() {
            "fixed: always start from `timeout`; adaptive: measure round trips (RFC 6298) and use `timeout` until the "
            "first measurement. If not given: fixed if `timeout` is given, otherwise adaptive")
       .add("timeout", &Options::timeout,
-           "wait for an acknowledgement before the first retransmission. If not given, it is raised to twice the round "
-           "trip to an agent that has just received a workload message from all others, or a `burst` of `traffic` up "
-           "to 10 s",
+           "wait for an acknowledgement before the first retransmission. The default follows the network and the load, "
+           "and the run's `scenario.yaml` records it",
            {.least = Duration(1)})
       .add("least", &Options::least,
            "minimum of the adaptive timer. If neither this nor `timer` is given, it is raised to 200 ms, or to twice "

@@ -47,13 +47,12 @@ const ParamTable& AtomicBroadcast::Options::params() {
           .add("election_timeout", &Options::election_timeout,
                "minimum time without a leader before a replica starts an election; the actual timeout is random, up to "
                "twice this. A member requests missing bundles after half of it, under TCP plus two retransmission "
-               "timeouts. If not given, it is raised to 4 times the round trip behind one bundle of every member, "
-               "to 4 times a given `heartbeat`, and until ordering fits beside the workload",
+               "timeouts. The default follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = Duration(1)})
           .add("heartbeat", &Options::heartbeat,
                "interval of the leader's heartbeats, which also announce what is committed, and of the members' "
-               "progress reports. If not given, it is a tenth of a derived `election_timeout`, or half of a given one "
-               "that is too short for the default. It is raised until heartbeats and reports fit beside the workload",
+               "progress reports. The default follows the network and the load, and the run's `scenario.yaml` records "
+               "it",
                {.least = Duration(1)})
           .add("retry", &Options::retry,
                "wait before an author repeats its request for a place in the order; it doubles twice. If not given, it "

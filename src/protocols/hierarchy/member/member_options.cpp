@@ -69,8 +69,8 @@ void add_plan(Params<MemberOptions>& table) {
            "time for which the root collects profiles before it designs. By default at least twice the time for all "
            "profiles to arrive; a given `latency` replaces twice the network's latency")
       .add("join_within", &O::join_within,
-           "time that a manager waits for its subordinates to join, and a member for a new manager. By default at "
-           "least twice the time for the root's longest burst and a round trip per level and site",
+           "time that a manager waits for its subordinates to join, and a member for a new manager. The default grows "
+           "with the network's latency and the size of the hierarchy, and the run's `scenario.yaml` records it",
            {.least = kMoment});
 }
 
@@ -78,14 +78,13 @@ void add_care(Params<MemberOptions>& table) {
   using O = MemberOptions;
   table
       .add("heartbeat", &O::heartbeat,
-           "interval of heartbeats; 0s disables failure detection and retransmission. By default at least the largest "
-           "latency and four times a manager's time for one message per subordinate, but not raised above a quarter "
-           "of a given `timeout` or `lease`, and lowered to that quarter if it would exceed them")
+           "interval of heartbeats; 0s disables failure detection and retransmission. The default grows with the "
+           "network's latency and the size of the hierarchy, and the run's `scenario.yaml` records it")
       .add("detector", &O::detector, "failure detector: a fixed timeout, or phi accrual")
       .only_if("heartbeat is not 0s")
       .add("timeout", &O::timeout,
-           "silence after which the detector `timeout` suspects a member. By default at least 3.5 heartbeats, and one "
-           "heartbeat plus twice the time for a round trip and the root's longest burst",
+           "silence after which the detector `timeout` suspects a member. The default grows with the network's latency "
+           "and the size of the hierarchy, and the run's `scenario.yaml` records it",
            {.least = kMoment})
       .only_if("heartbeat is not 0s")
       .add("phi", &O::phi, "the detector `phi` suspects a member whose silence has a probability below 10^-phi",
@@ -100,8 +99,8 @@ void add_care(Params<MemberOptions>& table) {
            "timeout for the answer to a message of an election or to a charter. By default at least two round trips",
            {.least = kMoment})
       .add("lease", &O::lease,
-           "a root steps down if no majority of electors has confirmed it for this long. By default at least 4 "
-           "heartbeats, and 2 heartbeats plus twice the time for a round trip and the root's longest burst",
+           "a root steps down if no majority of electors has confirmed it for this long. The default grows with the "
+           "network's latency and the size of the hierarchy, and the run's `scenario.yaml` records it",
            {.least = kMoment})
       .only_if("election is lease")
       .add("pace", &O::pace,
