@@ -265,6 +265,7 @@ agents:
     stack: [cbba]
     cbba:
       tasks: [{ x: 0.2, y: 0.1 }, { x: 0.9, y: 0.8 }]
+      travel: shuttle
       members: [{ x: 0, y: 0 }, { x: 1, y: 1 }]
 ---
 edition: 3
@@ -385,17 +386,17 @@ agents:
         - name: small
           recording:
             file: docs/templates/starters/calls.csv
-            columns: { input_tokens: prompt, output_tokens: completion }
+            columns: { input_tokens: read, output_tokens: written }
       replies:
         file: docs/templates/starters/calls.csv
-        columns: { input_tokens: prompt, output_tokens: completion }
+        columns: { input_tokens: read, output_tokens: written }
   - group: user
     stack: [model_client]
     model_client:
       calls:
         recording:
           file: docs/templates/starters/calls.csv
-          columns: { input_tokens: prompt, output_tokens: completion }
+          columns: { input_tokens: read, output_tokens: written }
     workload: { requests: 3 }
 ---
 scenario: scenarios/consensus/pbft_4.yaml
