@@ -21,8 +21,10 @@ class Editions(CliTest):
     maxDiff = None
 
     def test_every_shipped_scenario_has_edition_2(self):
-        files = [*(PROJECT / "scenarios").rglob("*.yaml"), *(PROJECT / "docs/templates").rglob("scenarios/*.yaml")]
+        files = (PROJECT / "scenarios").rglob("*.yaml")
         self.assertEqual([], [file for file in files if "edition: 2" not in file.read_text().splitlines()])
+        templates = (PROJECT / "docs/templates").rglob("scenarios/*.yaml")
+        self.assertEqual([], [file for file in templates if "edition: 3" not in file.read_text().splitlines()])
 
     @in_both_sizes
     def test_edition_1_gives_the_same_results(self):

@@ -1,10 +1,10 @@
 # The leader runs as two instances with one identity and key, and each client reaches one of them. Each slot therefore
 # has two valid proposals. One gets a quorum, and the replicas that received the other one stall.
-edition: 2
+edition: 3
 title: a leader that equivocates
 seed: 7
-platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }
-crypto: { signatures: modelled, sign: 20us, verify: 50us }
+platform: { star: { latency: 500us, bandwidth: 1Gbps } }
+crypto: { sign: 20us, verify: 50us }
 agents:
   - { group: replica, count: 4, stack: [unison], handling: 2us }
   - { group: client, count: 2, stack: [consensus_client], workload: { requests: 20, every: 100ms, payload: 100B } }

@@ -1,12 +1,11 @@
 # The network duplicates some results, which must not be counted twice.
-edition: 2
+edition: 3
 title: a foreman and eight workers do three jobs
 seed: 7
-platform: { star: { hosts: 10, latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
+platform: { star: { latency: 500us, bandwidth: 1Gbps, speed: 1Gf } }
 agents:
   - { group: member, count: 9, stack: [unison], handling: 20us }
   - group: owner
-    count: 1
     stack: [job_owner]
     job_owner: { electors: 1, job: { tasks: 60, layers: 4, fan_in: 2, work: 20Mf, spread: 50% } }
     workload: { requests: 3, every: 100ms }

@@ -1,12 +1,10 @@
-edition: 2
+edition: 3
 title: fifty errands at a price that the buyer names
 seed: 7
 python: [../unison.py]
-platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }
-crypto: { signatures: modelled }
+platform: { star: { latency: 500us, bandwidth: 1Gbps } }
 agents:
   - group: auctioneer
-    count: 1
     stack: [auctioneer]
     auctioneer: { mechanism: unison, close_early: true, tasks: [{ name: errand, reserve: 40 }] }
     workload: { requests: 50, every: 500ms }

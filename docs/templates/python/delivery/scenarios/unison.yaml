@@ -1,8 +1,8 @@
-edition: 2
+edition: 3
 title: updates over a network that loses, duplicates and reorders messages
 seed: 7
 python: [../unison.py]
-platform: { star: { hosts: 3, latency: 500us } }
+platform: { star: { latency: 500us } }
 agents:
   - { group: peer, count: 3, stack: [unison, traffic], workload: { requests: 100, every: 5ms } }
 faults:
