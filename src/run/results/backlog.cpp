@@ -122,9 +122,11 @@ double overload_per_s(const WorkAccount& account, Time end, std::span<const Back
   return overloaded ? (whole > 0 ? whole : 2 * second_half) / (0.75 * seconds(length)) : 0;
 }
 
-/// Such a unit waits for its receiver to return, and not for capacity.
+/// Such a unit waits for its receiver to return, and not for capacity. One that was offered before the receiver went
+/// down has waited for capacity until then.
 bool awaits_dead_receiver(const WorkUnit& unit, const FaultTimeline& faults, Time end) {
-  return unit.state != WorkState::completed && faults.down(unit.peer, std::min(unit.ended, end));
+  return unit.state != WorkState::completed && faults.down(unit.peer, unit.offered) &&
+         faults.down(unit.peer, std::min(unit.ended, end));
 }
 
 /// Leaves out the open units that were offered before `lost_before`, unless they wait unstarted while their owner
