@@ -28,9 +28,9 @@ class Deadlines(DeliveryTest):
         self.simulate(pair([], 20, "10ms"), CHECK_FAILED, faults=faults("5s"), checks=WITHIN_1S)
 
     def test_a_run_shorter_than_within_says_so(self):
-        for loss, code in (("100%", CHECK_FAILED), ("50%", 0)):
+        for share, code in (("100%", CHECK_FAILED), ("50%", 0)):
             report = self.simulate(pair([], 100, "10ms"), code, stop_at="5s", checks=["conservation"],
-                                   faults=[{"link": "loss", "probability": loss}])
+                                   faults=[{"link": "slow", "by": "7s", "probability": share}])
             self.assertIn("the run ended before `within` (10s)", report["checks"][0]["detail"])
             self.assert_some("of 100 messages completed", report["warnings"])
 
