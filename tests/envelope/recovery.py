@@ -21,6 +21,7 @@ SIZES = {5: 22, 10: 28, 30: 37, 100: 10, 1000: 3}  # with their weights
 BURST_LOAD = 2.5
 OVERHEAD = 1.1  # of headers and control messages
 OBSERVED_REQUESTS = 30
+OBSERVED_TIMEOUTS = 20
 
 
 class RecoveryTrial(sustained.Trial):
@@ -44,7 +45,9 @@ class RecoveryTrial(sustained.Trial):
         fault, capacity_left = (None, 1.0) if self.kind == "burst" else self.draw_fault()
         self.faults = [fault] if fault else []
         self.recovered = self.start + self.length + self.time_allowed(capacity_left)
-        self.duration = self.recovered + max(OBSERVED_REQUESTS * served.service / given.load, 5 * served.unqueued)
+        # Without independent workers, one loss can delay all requests, so a few losses would decide the median of a short period.
+        self.duration = self.recovered + max(OBSERVED_REQUESTS * served.service / given.load, 5 * served.unqueued,
+                                             OBSERVED_TIMEOUTS * served.timeout * (self.lossy and not served.has_workers))
         self.title = (f"{served.title}, size {size}, {network}{', tcp' * tcp}{', loss' * self.lossy}, load {given.load:.0%}, "
                       f"{self.kind} from {self.start:.1f} s to {self.start + self.length:.1f} s")
 
