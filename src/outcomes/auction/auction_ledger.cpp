@@ -90,6 +90,9 @@ std::string AuctionLedger::cause_of_failure(const WorkUnit& task, const Setback&
   switch (setback.cause) {
     case TaskSetback::unknown: return first_reason_.empty() ? "" : "had no result, first because: " + first_reason_;
     case TaskSetback::infeasible:
+      if (setback.missed.contains(BidLimit::due))
+        return "had no acceptable bid" + options_of(setback.missed) +
+               ": a bidder promises `slack` times its computing time, plus `margin`";
       return "had no acceptable bid" + options_of(setback.missed) + (setback.due ? retries : "");
     case TaskSetback::not_worth: return "had no bid that is worth its price (`must_buy`)";
     case TaskSetback::lot_too_large: return "had no bidder left, because each bidder gets one task of a `lot`";

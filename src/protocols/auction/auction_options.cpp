@@ -326,7 +326,10 @@ void check_times(const AuctioneerOptions& options, const Value& written, Diagnos
     if (task.due && *task.due <= task.earliest + options.bidding_most() + options.answer_within)
       return diagnostics.error(
           place(written, "tasks"),
-          fmt::format("`{}` is due {} after its request, before anybody could begin", task.name, text(*task.due)));
+          fmt::format("`{}` is due {} after its request, before anybody could begin", task.name, text(*task.due)),
+          fmt::format("expected more than {}, which is `earliest` + `bid_window` ({}) + `answer_within`",
+                      text(task.earliest + options.bidding_most() + options.answer_within),
+                      text(options.bidding_most())));
   if (options.contract_most() > kAuctionMost / (std::int64_t{options.reawards} + 1))
     diagnostics.error(place(written, "reawards"),
                       fmt::format("with {} further awards of up to {} each a task may last longer than 100 years",

@@ -264,8 +264,9 @@ void Auctioneer::call_errands(const View& view, std::vector<AuctionTask> tasks, 
     Errand& errand = errands_.at(wanted.number);
     errand.calls++;
     wanted.within = time_limit(wanted);
-    if (errand.due)
-      wanted.within = std::min(wanted.within, *errand.due - view.now - bidding_most_ - options_.answer_within);
+    if (!errand.due) continue;
+    const Duration bidding = bidding_allowed(view.now, wanted, *errand.due);
+    wanted.within = std::min(wanted.within, *errand.due - view.now - bidding - options_.answer_within);
   }
   open(view, std::move(tasks), out);
 }

@@ -113,6 +113,8 @@ class Auctioneer final : public Protocol {
   Duration usual_bidding() const;
 
   // Tasks with `due`.
+  Duration least_bidding() const;
+  Duration bidding_allowed(Time now, const AuctionTask& task, Time due) const;
   Time last_call(const AuctionTask& task, Time due) const;
   bool cannot_meet_due(Time now, const Session& session, std::size_t at) const;
   std::optional<Time> next_call_without_slow_bidders(Time now, const Session& session, std::size_t at);

@@ -333,6 +333,8 @@ std::pair<TaskSetback, std::string> Auctioneer::why_failed(Time now, const Sessi
     return {{.cause = contracts_failed, .due = true},
             fmt::format("no time is left until it is due, after {} awards", attempts)};
   if (attempts > 0) return {{all_failed}, fmt::format("no bidder is left after {} awards", attempts)};
+  if (!session.evaluated.empty() && !in_time(session, at, now, options_.answer_within))
+    return {{.due = true}, "the auctioneer was too late for the award"};
   if (!session.evaluated.empty() && terms_.must_buy) return {{lot_too_large}, "no bidder is left for it"};
   if (!session.evaluated.empty()) return {{not_worth}, "no bid is worth what it costs"};
   if (!session.infeasible.empty()) {

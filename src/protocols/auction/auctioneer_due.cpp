@@ -25,8 +25,17 @@ std::set<AgentId> too_slow_bidders(const Session& session, std::size_t at) {
 
 }  // namespace
 
+/// The window of an auction in rounds is far longer than a single task needs.
+Duration Auctioneer::least_bidding() const {
+  return options_.lot > 1 ? bidding_most_ : std::min(bidding_most_, 2 * usual_bidding() + thinking_);
+}
+
+Duration Auctioneer::bidding_allowed(Time now, const AuctionTask& task, Time due) const {
+  return now + bidding_most_ <= last_call(task, due) + least_bidding() ? bidding_most_ : least_bidding();
+}
+
 Time Auctioneer::last_call(const AuctionTask& task, Time due) const {
-  return due - std::max(shortest_promise_->of(task), Duration(1)) - options_.answer_within - bidding_most_;
+  return due - std::max(shortest_promise_->of(task), Duration(1)) - options_.answer_within - least_bidding();
 }
 
 bool Auctioneer::cannot_meet_due(Time now, const Session& session, std::size_t at) const {
@@ -50,16 +59,19 @@ std::optional<Time> Auctioneer::next_call_until_due(Time now, const Session& ses
   return again <= last || another_call_may_help(session, at) ? std::optional(std::min(again, last)) : std::nullopt;
 }
 
-/// True if full bid windows for all waiting tasks would take more than 10% of the time that this auction's tasks have
-/// left. Bidders idle during those windows, so tasks would miss their `due`.
+/// True if full bid windows for this auction and all waiting tasks would take more than 10% of the time until its last
+/// call. Bidders idle during those windows, so tasks would miss their `due`.
 bool Auctioneer::is_short_of_time(Time now, const Session& session) const {
   constexpr std::uint64_t kTimeLeftPerBiddingTime = 10;
-  return session.due && waiting_->size() > 0 &&
-         repeated(bidding_most_, kTimeLeftPerBiddingTime * waiting_->size()) > *session.due - now;
+  return session.due && waiting_->in_use() &&
+         repeated(bidding_most_, kTimeLeftPerBiddingTime * (waiting_->size() + 1)) >
+             last_call(session.tasks.front(), *session.due) - now;
 }
 
 /// One silent bidder keeps an auction from closing early, so an auctioneer that is short of time shortens the window.
 Duration Auctioneer::bid_window(const Session& session) const {
+  if (mechanism_->in_rounds() && session.due)
+    return bidding_allowed(session.opened, session.tasks.front(), *session.due);
   const bool shorten = options_.close_early.value_or(true) && session.opened < measured_window_.valid_until &&
                        is_short_of_time(session.opened, session);
   return shorten ? std::min(measured_window_.length, bidding_most_) : bidding_most_;

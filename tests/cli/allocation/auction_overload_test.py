@@ -52,7 +52,17 @@ class Overload(AllocationTest):
         report = self.run_document(market([{"operations": "30Gf", "due": "20s"}], [1, 1], None) | {"checks": ["auction_bids"]})
         (task,) = calls(report)
         self.assertIn("no bidder can finish it in time", task["why"])
-        self.assertIn("`due`", str(report["causes"]))
+        self.assertIn("(`due`): a bidder promises `slack`", str(report["causes"]))
+
+    def test_the_long_window_of_rounds_does_not_end_a_wait_early(self):
+        document = market([{"operations": "1Gf", "due": "14s"}], [1], {"requests": 12, "every": "10ms"}, mechanism="bertsekas")
+        outcome = self.run_document(document | {"checks": ["auction_progress", "auction_epsilon"]})["outcome"]["auction"]
+        self.assertEqual((12, 0), (outcome["done"], outcome["cut_off"]))
+
+    def test_an_auctioneer_that_misses_the_award_is_the_cause(self):
+        document = market([{"operations": "1Gf", "due": "5s"}], [1], {"requests": 2, "every": "20s"})
+        document["faults"] = [{"behaviour": "pause", "agents": "auctioneer", "at": "50ms", "until": "9s"}]
+        self.assertIn("too late for the award", str(self.run_document(document)["causes"]))
 
     def test_a_bid_that_cannot_win_reserves_nothing(self):
         for limit in {"within": "1s"}, {"quality_least": 0.99}:
