@@ -99,6 +99,10 @@ class RemainingWork(AdaptationTest):
         document = scenario(9, {"roles": ROLES}, owner(stages(24, 24)), faults=crash(8, "6500ms"))
         self.assertLess(makespans(self.outcome(document))[0], 7 + 21 / 7 + 1.2)
 
+    def test_five_workers_share_three_roles_after_a_crash(self):
+        document = scenario(7, {"roles": ROLES}, owner(batch(a=60, b=60, c=60)), faults=crash(5, "1500ms"))
+        self.assertLess(makespans(self.outcome(document))[0], 1.1 * (1 + 174 / 5))
+
 
 class SwitchingRoles(AdaptationTest):
     def test_workers_follow_the_stages_without_a_reorganisation(self):

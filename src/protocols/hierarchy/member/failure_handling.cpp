@@ -216,7 +216,7 @@ void HierarchyMember::apply_removals(const View& view, Outbox& out) {
 /// The organisation after the pending removals. The caller must enact it, or a new design, as the next revision.
 std::vector<OrgNode> HierarchyMember::without_removed(Outbox& out) {
   const Epoch next{known_.term, known_.revision + 1};
-  staffing_.request_review();
+  staffing_.request_review(office_.open_jobs());
   std::vector<OrgNode> nodes = place_.nodes();
   for (const auto& [gone, reason] : staffing_.take_removals()) {
     const std::size_t why = std::min<std::size_t>(static_cast<std::size_t>(reason), kRemovalReasons.size() - 1);

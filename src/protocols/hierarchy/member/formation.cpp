@@ -113,7 +113,7 @@ void HierarchyMember::admit(const View& view, Outbox& out) {
   std::vector<OrgNode> nodes = removes ? without_removed(out) : place_.nodes();
   AgentId about = kNobody;
   for (const AgentId each : staffing_.take_newcomers()) {
-    if (staffing_.was_placed(each)) staffing_.request_review();
+    if (staffing_.was_placed(each)) staffing_.request_review(office_.open_jobs());
     const std::uint32_t before = place_of(nodes, each);
     const bool had_one = before != nodes.size();
     const std::uint32_t position = had_one ? nodes[before].position : 0;

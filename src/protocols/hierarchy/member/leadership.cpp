@@ -32,7 +32,7 @@ void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
   } else {
     const std::uint32_t ability = profile_.abilities[kLead];
     office_.reopen(view, constitution_, ability);
-    staffing_.request_review();
+    staffing_.request_review(office_.open_jobs());
     staffing_.note_placed(constitution_[0].holder);
     std::vector<OrgNode> nodes = with_root(constitution_, view.self, ability);
     // The new term has to reach every branch: it makes workers send their results again, and names their root.

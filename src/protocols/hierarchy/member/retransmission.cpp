@@ -34,6 +34,7 @@ void HierarchyMember::retransmit(const View& view, Outbox& out) {
   retransmit_charters(view, out);
   if (leads_) office_.ask_owners(view, known_, out);
   if (!heartbeats_.take_period(kBeatsPerRetry)) return;
+  staffing_.repeat_review();
   if (place_.homeless()) declare(out);
   if (options_.data == DataPath::direct)
     for (const OrderPtr& order : labour_.queued()) request_inputs(*order, out);

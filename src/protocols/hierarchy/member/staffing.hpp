@@ -65,11 +65,17 @@ class Staffing {
   void note_change(Time now) { changed_at_ = now; }
 
   /// Members or jobs have gone or returned, so the division of roles may no longer fit the remaining work.
-  void request_review() { review_due_ = true; }
+  /// No single division may fit, so reviews recur until as many jobs have ended as are open now.
+  void request_review(std::size_t open_jobs) { review_due_ = true, disturbed_jobs_ = open_jobs; }
+  void repeat_review() { review_due_ = review_due_ || disturbed_jobs_ > 0; }
   bool review_due() const { return review_due_; }
   /// If the roles were `divided` for the remaining work, the next job that begins or ends makes another review due.
   void note_review(bool divided) { review_due_ = false, divided_ = divided_ || divided; }
   void note_job() { review_due_ = std::exchange(divided_, false) || review_due_; }
+  void note_job_end() {
+    note_job();
+    if (disturbed_jobs_ > 0) disturbed_jobs_--;
+  }
 
   /// Drops all pending changes, because the member is no longer the root.
   void resign() {
@@ -83,6 +89,7 @@ class Staffing {
   bool registered_ = false;
   bool review_due_ = false;
   bool divided_ = false;
+  std::size_t disturbed_jobs_ = 0;
   std::optional<Time> changed_at_;
   std::set<AgentId> newcomers_;
   std::set<AgentId> waiting_;

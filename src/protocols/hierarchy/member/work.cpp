@@ -183,7 +183,7 @@ void HierarchyMember::on_cancel(const View& view, AgentId from, std::uint64_t jo
   labour_.drop(view, own, out);
   office_.end_without_result(known_, from, job, false, out);
   close_jobs(view, out);
-  staffing_.request_review();
+  staffing_.request_review(office_.open_jobs());
   review_roles(view, out);
   if (placed()) give_out(view, out);
 }
@@ -193,7 +193,7 @@ bool HierarchyMember::close_jobs(const View& view, Outbox& out) {
   const std::vector<ReportPtr> finished = office_.take_finished();
   for (const ReportPtr& report : finished) {
     office_.note_closed(report);
-    staffing_.note_job();
+    staffing_.note_job_end();
     team_.forget(view, report->job);
     HierarchyClosed closed;
     closed.epoch = known_;

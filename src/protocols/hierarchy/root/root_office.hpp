@@ -64,6 +64,7 @@ class RootOffice {
   void note_open_jobs(const View& view, Epoch epoch, AgentId owner, const HierarchyOpenJobs& answer, Team& team,
                       Outbox& out);
   bool has_jobs() const { return !jobs_.empty(); }
+  std::size_t open_jobs() const { return jobs_.size(); }
   /// Between jobs it plans for the latest one.
   bool can_plan() const { return latest_job_ != nullptr; }
   std::uint32_t ability_to_lead(AgentId agent) const { return profiles_.at(agent).abilities[kLead]; }
