@@ -12,6 +12,7 @@
 #include "core/units.hpp"
 #include "core/user_error.hpp"
 #include "process/interrupt.hpp"
+#include "process/setup_error.hpp"
 #include "python/library.hpp"
 #include "python/native.hpp"
 #include "python/progress_guard.hpp"
@@ -55,6 +56,8 @@ int exception_checks = 0;
 bool aborted = false;
 
 DescribedException record_failure(const Context& context, const Object& exception) {
+  if (const auto problem = runtime("setup_problem")(exception).as<std::string>(); !problem.empty())
+    throw SetupError(problem);
   const Object described = runtime("describe")(exception);
   std::string place;
   if (context.roster && context.self != kNobody) place += context.roster->name(context.self);

@@ -135,6 +135,11 @@ class Description(NamedTuple):
     text: str
 
 
+def setup_problem(error: BaseException) -> str:
+    """Empty for an exception that is a result of the run."""
+    return str(error) if isinstance(error, _warnings.SetupError) else ""
+
+
 def describe(error: BaseException) -> Description:
     """The text has the exception in its first line, and then the traceback without the simulator's own frames."""
     import traceback

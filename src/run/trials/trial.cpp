@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "process/setup_error.hpp"
 #include "run/judge/expectations.hpp"
 
 namespace conclave {
@@ -20,6 +21,8 @@ RunVerdict run_trial(const Scenario& scenario, TrialOptions options) try {
   report.expectations = judge_expectations(report, results);
   if (options.results && !report.expectations.empty()) results["expectations"] = expectations_json(report.expectations);
   return verdict_of(report);
+} catch (const SetupError& error) {
+  return {RunStatus::invalid, fmt::format("{}: error: {}", scenario.file.string(), error.what())};
 } catch (const PlatformError& error) {
   return {RunStatus::invalid, fmt::format("{}: error: platform: {}", scenario.file.string(), error.what())};
 }

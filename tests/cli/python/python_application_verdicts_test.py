@@ -7,7 +7,7 @@ import unittest
 
 from application_support import ApplicationTest, group
 from sizes import only_in_full
-from support import CHECK_FAILED, OK, PROJECT
+from support import CHECK_FAILED, OK, USAGE, PROJECT
 
 SERVERS = {
     "socketserver": """
@@ -71,6 +71,12 @@ class FinalStates(VerdictTest):
             self.scenario(group("a", script, state))
             self.judge(CHECK_FAILED)
             self.assertRegex(self.failures["application_states"], text)
+
+    def test_a_missing_greenlet_is_no_violation(self):
+        self.write("hide.py", "import sys\nsys.modules['greenlet'] = None")
+        self.scenario(group("a", "ends.py"), more="python: [hide.py]")
+        for command in ("run", "explore"):
+            self.assertIn("needs the package greenlet", self.expect(USAGE, self.conclave(command, "run.yaml")).stderr)
 
     def test_only_a_server_may_still_run_if_it_must_exit_or_listen(self):
         state = "expected_final_state: exited_or_listening"

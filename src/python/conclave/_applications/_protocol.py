@@ -18,6 +18,7 @@ from .._declarations._options import option
 from .._declarations._traits import Traits
 from .._interpreter import _cleanup, _descriptors, _open_files, _shared_variables
 from .._interpreter._imports import after_import
+from .._loop._threads import require_greenlet
 from .._native import native
 from .._net._packets import StreamCut, StreamData, StreamReset
 from . import _file_access, _logged_errors, _mirror_calls, _test_runners
@@ -119,6 +120,7 @@ class Application(Agent):
         self._launch(keeps_folder=True)
 
     def _launch(self, keeps_folder: bool) -> None:
+        require_greenlet("an application")
         execution = _Execution.current = _Execution.current or _Execution()
         sources = _sources[_key(self.run, self.source, self.arguments, self.environment, self.folder, self.fresh)]
         folder = execution.folder_of(self.id, keeps_folder, sources)

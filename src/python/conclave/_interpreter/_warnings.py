@@ -8,6 +8,10 @@ from typing import Any, Callable, NamedTuple
 from .._native import native
 
 
+class SetupError(Exception):
+    """The installation cannot run the scenario, so the run ends without a verdict."""
+
+
 class Unobserved(NamedTuple):
     agent: int | None
     time_ns: int

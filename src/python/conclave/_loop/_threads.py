@@ -11,7 +11,7 @@ import math
 import sys
 from typing import Any, Callable, Iterable
 
-from .._interpreter._warnings import is_collecting, violation
+from .._interpreter._warnings import SetupError, is_collecting, violation
 from .._native import native
 from .._net._origins import keeping_task
 from ._deadlines import OVERRUN_SECONDS, ExpiredWait
@@ -50,6 +50,11 @@ def _greenlet() -> Any:
         absent = isinstance(error, ModuleNotFoundError)
         _greenlet_problem = "install it (Debian: python3-greenlet)" if absent else " ".join(str(error).split())
         return None
+
+
+def require_greenlet(user: str) -> None:
+    if not _greenlet():
+        raise SetupError(f"{user} needs the package greenlet, which {sys.executable} cannot import: {_greenlet_problem}")
 
 
 def _run_jobs() -> None:
