@@ -51,7 +51,8 @@ std::uint32_t tolerated_by(const GroupSection& group) {
 bool is_transient(const BehaviourCatalog::Chosen& behaviour, Time heal_at) {
   if (fault_class_of(behaviour.name) != FaultClass::benign) return false;
   if (const Value* state = behaviour.options.find("state"); state && state->text == "lost") return false;
-  if (traits_of(BehaviourKind::kName, behaviour.name).fault.kind == BenignFault::slowness) return true;
+  const BenignFault kind = traits_of(BehaviourKind::kName, behaviour.name).fault.kind;
+  if (kind == BenignFault::slowness || kind == BenignFault::segments) return true;
   const Value* when = behaviour.options.find("when");
   const Value* lasts = behaviour.options.find("lasts");
   const Value* write = behaviour.options.find("after_write");

@@ -316,7 +316,7 @@ class Search {
       if (job.first_single == state_.next_single) state_.next_single += seen.executions;
       state_.all_single = state_.next_single >= singles_;
     }
-    if (options_.method == SearchMethod::all && is_directed(job.method)) {
+    if (options_.method == SearchMethod::all && is_directed(job.method) && !seen.failing) {
       state_.directed += seen.executions;
     } else {
       for (std::size_t i = 0; i < kSituations; i++) state_.situations[i] += seen.situations[i];

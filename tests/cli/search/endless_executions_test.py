@@ -26,6 +26,9 @@ class Fragile(conclave.Agent):
         self.copies += 1
         if self.copies >= {copies}:
             {body}
+
+    def on_timer(self, key):
+        self.set_timer(key, 0)
 """
 SCENARIO = """\
 seed: 1
@@ -77,8 +80,8 @@ class Steps(PythonTest):
 
     @only_in_full
     def test_endless_steps_at_one_instant(self):
-        result = self.conclave(*self.command("self.send(self.id, Value())", "--schedules=300"))
-        self.assertRegex(self.expect(INTERNAL, result).stderr, r"does not end.*node\[\d\]")
+        result = self.conclave(*self.command("self.set_timer(0, 0)", "--schedules=300"))
+        self.assertRegex(self.expect(INTERNAL, result).stderr, r"does not end.*stood still.*node\[\d\]")
 
     @only_in_full
     def test_slow_ones_pass_although_they_exceed_the_limit_together(self):
