@@ -267,6 +267,7 @@ void print(const ExploreCommand& command, const ExplorationResult& result) {
   for (const ExpectationResult& missed : result.missed_expectations)
     fmt::print("{} expectation missed without a search: {}\n", style.red("!"), missed.detail());
   const char* summary = searched ? "nothing found within these bounds" : "nothing was searched";
+  if (interrupt_asked) return fmt::print("{} interrupted; {}\n", style.red("!"), summary);
   if (command.strict && !result.warnings.empty())
     return fmt::print("{} {}; --strict fails on the warnings\n", style.red("✘"), summary);
   fmt::print("{} {}\n", searched ? style.green("✔") : style.red("!"), summary);

@@ -17,7 +17,7 @@ namespace {
 
 // The chances of `consistent_split`.
 constexpr Chance kSidesHaveRivals = 45, kTwinMissesRequest = 40, kFirstSenderIsByzantine = 40, kUnevenSides = 15,
-                 kAltersFirstKind = 70, kAltersAllKinds = 70;
+                 kAltersFirstKind = 70, kAltersAllKinds = 70, kSidesHearEachOther = 40, kLiesToBothSides = 70;
 
 class ConsistentSplit : Sampler {
  public:
@@ -33,6 +33,7 @@ class ConsistentSplit : Sampler {
     if (!lie) deal_outsiders(outsiders);
     if (byzantine_ == 0 || sides_[0] == 0 || sides_[1] == 0) return std::nullopt;
     if (!lie && !has_rivals) lie = draw_alteration();
+    if (lie && lie->act == Deviation::Act::alter && chance(kSidesHearEachOther)) return without_partition(*lie);
 
     Schedule schedule{{.act = Deviation::Act::part, .others = sides_[1], .opposite = sides_[0]}};
     if (adversary_.links == LinkAssumption::lossy && !adversary_.allows(SearchedFault::partitions))
@@ -107,6 +108,16 @@ class ConsistentSplit : Sampler {
                      .kind = chance(kAltersAllKinds) ? nullptr : point.kind,
                      .field = FieldPath(any(fields)),
                      .says = kConstantFalseWords[random_.below(kConstantFalseWords.size())]};
+  }
+
+  /// If honest agents vote for inputs of their own, a quorum needs those with the same input from both sides.
+  Schedule without_partition(Deviation lie) {
+    Schedule schedule;
+    add_for_each(lie, schedule);
+    lie.others = sides_[0];
+    lie.says = kConstantFalseWords[lie.says == kConstantFalseWords[0] ? 1 : 0];
+    if (chance(kLiesToBothSides)) add_for_each(lie, schedule);
+    return schedule;
   }
 
   void add_for_each(Deviation deviation, Schedule& schedule) const {

@@ -11,6 +11,26 @@ from support import CHECK_FAILED, OK, PROJECT, USAGE
 BUGS = PROJECT / "tests/bugs"
 VOTE = BUGS / "services/vote.yaml"
 REMOTE = ("--set=agents.node.vote.remote=true", "--set=agents.voter.stack=[remote_voter]")
+POLL = """
+import conclave
+from conclave.consensus import Decided
+
+@conclave.message
+class Opinion:
+    agrees: bool
+
+@conclave.protocol("poll", family="consensus")
+class Poll(conclave.Agent):
+    def on_start(self):
+        self.opinions = {}
+        self.multicast(self.peers, Opinion(self.id < 5))
+
+    def on_message(self, sender, message):
+        if sender not in self.opinions:
+            self.opinions[sender] = message.agrees
+            if list(self.opinions.values()).count(message.agrees) == 5:
+                self.emit(Decided(sequence=1, digest=conclave.digest(str(message.agrees))))
+"""
 
 
 class SearchTest(PythonTest):
@@ -43,6 +63,12 @@ class Splits(SearchTest):
             report = self.explore(VOTE, 24, "--method=splits", "--byzantine=1", "--set=agents.node.vote.bug=majority", option,
                                   code=CHECK_FAILED)
             self.assertEqual(0, report["tried"]["partitions"])
+
+    def test_two_byzantine_voters_complete_the_quorums_of_both_inputs(self):
+        self.write("poll.py", POLL)
+        file = self.write("s.yaml", "edition: 3\npython: [poll.py]\nagents: [{ group: node, count: 8, stack: [poll] }]\n"
+                                    "stop_at: 1s\nchecks: [agreement]\n")
+        self.assertEqual("agreement", self.explore(file, 48, "--method=splits", code=CHECK_FAILED)["found"]["check"])
 
     def test_they_need_a_byzantine_agent_and_distinct_sides(self):
         self.assertIn("--byzantine is 0", self.expect(USAGE, self.conclave("explore", VOTE, "--method=splits")).stderr)
