@@ -4,31 +4,35 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "core/advisory.hpp"
-#include "core/checker.hpp"
+#include "observe/heartbeat_kinds.hpp"
 #include "scenario/scenario.hpp"
+#include "trace/send_sample.hpp"
 
 namespace conclave {
 
-class HeartbeatShare final : public Observer {
+class HeartbeatShare final : public SendSampler {
  public:
   /// Adds itself to the observers if a group can send heartbeats.
   HeartbeatShare(const Scenario& scenario, std::vector<Observer*>& observers);
 
   EventKinds interests() const override { return {EventKind::sent}; }
+  std::uint64_t small_bytes() const override { return UINT64_MAX; }
   void observe(const Event& event) override;
   /// It depends only on counts, so equal runs get equal notes.
   std::optional<Advisory> note(std::uint64_t messages_sent) const;
 
  private:
-  std::vector<std::string_view> kinds_;
-  std::vector<std::string> options_;  ///< paths
-  const RecordType* latest_ = nullptr;
-  bool latest_is_heartbeat_ = false;
-  std::uint64_t heartbeats_ = 0;
+  struct Source {
+    AgentRange agents;
+    HeartbeatKind kind;
+    std::string option;          ///< its path
+    std::uint64_t messages = 0;  ///< estimated from the sample, with the replies
+  };
+
+  std::vector<Source> sources_;  ///< in the order of the groups
 };
 
 }  // namespace conclave

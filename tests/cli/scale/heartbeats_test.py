@@ -18,8 +18,18 @@ class Heartbeats(ScaleTest):
     def test_long_tasks_name_the_option(self):
         report = self.simulate(LONG_TASKS, "--strict")
         (note,) = advisories(report, "mostly_heartbeats")
-        self.assertEqual({"heartbeats": report["metrics"]["messages_by_kind"]["hierarchy_beat"], "options": [OPTION]},
-                         note["values"])
+        self.assertEqual([OPTION], note["values"]["options"])
+        self.assertAlmostEqual(1, note["values"]["heartbeats"] / report["metrics"]["messages_by_kind"]["hierarchy_beat"], delta=0.01)
+
+    def test_only_an_idle_raft_group_names_it(self):
+        for requests, every, options in ((10, "100s", [["agents.replica.raft.heartbeat"]]), (5500, "10ms", [])):
+            report = self.simulate({
+                "platform": star(51), "stop_at": "1h", "checks": ["progress"],
+                "agents": [{"group": "replica", "count": 50, "stack": ["raft"]},
+                           {"group": "client", "count": 1, "stack": ["consensus_client"],
+                            "workload": {"requests": requests, "every": every}}]})
+            self.assertGreater(report["metrics"]["messages_sent"], 500_000)
+            self.assertEqual(options, [note["values"]["options"] for note in advisories(report, "mostly_heartbeats")])
 
     def test_the_advice_removes_the_note(self):
         self.assertEqual([], advisories(self.simulate(LONG_TASKS, "--strict", "--set", f"{OPTION}=3s"), "mostly_heartbeats"))
