@@ -19,7 +19,8 @@ class Heartbeats(ScaleTest):
         report = self.simulate(LONG_TASKS, "--strict")
         (note,) = advisories(report, "mostly_heartbeats")
         self.assertEqual([OPTION], note["values"]["options"])
-        self.assertAlmostEqual(1, note["values"]["heartbeats"] / report["metrics"]["messages_by_kind"]["hierarchy_beat"], delta=0.01)
+        self.assertAlmostEqual(1, note["values"]["heartbeats"] / report["metrics"]["messages_by_kind"]["hierarchy_beat"],
+                               delta=0.01)
 
     def test_only_an_idle_raft_group_names_it(self):
         for requests, every, options in ((10, "100s", [["agents.replica.raft.heartbeat"]]), (5500, "10ms", [])):
