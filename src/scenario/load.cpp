@@ -106,6 +106,19 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
   return std::move(draft.scenario);
 }
 
+/// Groups are chosen for clients only after an error, because a valid scenario uses no default that names no group.
+Scenario read_addressed(const Value& written, const std::filesystem::path& file, bool swarm, OtherFiles& files,
+                        Diagnostics& diagnostics, std::vector<FileReading>& readings) {
+  const Diagnostics of_document = diagnostics;
+  Scenario scenario = read_scenario(written, file, swarm, files, diagnostics, readings);
+  if (diagnostics.empty()) return scenario;
+  Value addressed = written;
+  AssumedValues assumed;
+  if (!assumed.address_groups(addressed)) return scenario;
+  diagnostics = of_document;
+  return read_scenario(addressed, file, swarm, files, diagnostics, readings, std::move(assumed));
+}
+
 }  // namespace
 
 Location place_of(const Value& map, std::string_view key) {
@@ -148,17 +161,11 @@ Loaded ScenarioText::load(const Overrides& overrides, std::vector<FileReading>& 
       Value document = with_included(overridden(*document_, overrides, true, diagnostics), files, diagnostics);
       if (diagnostics.empty()) {  // or else much would seem to be missing
         document = overridden(std::move(document), overrides, false, diagnostics);
-        const Diagnostics of_document = diagnostics;
-        loaded.scenario = read_scenario(document, file_, overrides.swarm, files, diagnostics, readings);
-        // Only after an error, because a valid scenario does not use the default that names no group.
-        if (AssumedValues assumed; !diagnostics.empty() && assumed.address_groups(document)) {
-          diagnostics = of_document;
-          loaded.scenario = read_scenario(document, file_, overrides.swarm, files, diagnostics, readings, assumed);
-        }
+        loaded.scenario = read_addressed(document, file_, overrides.swarm, files, diagnostics, readings);
         const auto try_load = [&](const Value& edited, Diagnostics& errors) {
           OtherFiles named = files;
           std::vector<FileReading> unused;
-          read_scenario(edited, file_, overrides.swarm, named, errors, unused);
+          read_addressed(edited, file_, overrides.swarm, named, errors, unused);
         };
         if (!diagnostics.empty())
           diagnostics = with_key_remedies(diagnostics, document, ScenarioSection::params(), try_load);
