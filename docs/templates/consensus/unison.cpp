@@ -17,6 +17,7 @@
 #include <map>
 
 #include "core/catalog.hpp"
+#include "core/promises.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/batch.hpp"
 #include "protocols/consensus/resilience.hpp"
@@ -182,5 +183,9 @@ const bool registered =
                                   .family = "consensus",
                                   .summary = "a leader proposes, everyone votes, a quorum decides",
                                   .traits = {.reads = "crypto", .replica = {.quorum = QuorumRule::byzantine}}});
+
+// A scenario without `checks` runs these.
+const bool promised =
+    declare_promises("unison", {.checks = "agreement, validity, integrity, total_order, certificates"});
 
 }  // namespace unison_protocol

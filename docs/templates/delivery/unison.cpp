@@ -14,6 +14,7 @@
 #include <map>
 
 #include "core/catalog.hpp"
+#include "core/promises.hpp"
 
 namespace unison_layer {
 
@@ -69,5 +70,8 @@ class Unison final : public Layer {
 
 const bool registered = LayerCatalog::add<Unison>(
     {.name = "unison", .family = "delivery", .summary = "discards messages that a later one has overtaken"});
+
+// A scenario without `checks` runs these.
+const bool promised = declare_promises("unison", {.checks = "no_duplication, fifo_order"});
 
 }  // namespace unison_layer

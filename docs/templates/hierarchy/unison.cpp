@@ -16,6 +16,7 @@
 #include <set>
 
 #include "core/catalog.hpp"
+#include "core/promises.hpp"
 #include "protocols/hierarchy/messages.hpp"
 
 namespace unison_hierarchy {
@@ -155,5 +156,8 @@ class Unison final : public Protocol {
 
 const bool registered = ProtocolCatalog::add<Unison>(
     {.name = "unison", .family = "hierarchy", .summary = "a foreman assigns tasks to idle workers", .uses_host = true});
+
+// A scenario without `checks` runs these.
+const bool promised = declare_promises("unison", {.checks = "completion"});
 
 }  // namespace unison_hierarchy

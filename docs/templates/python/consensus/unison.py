@@ -45,7 +45,8 @@ class Slot:
         self.votes: defaultdict[bytes, list[int]] = defaultdict(list)
 
 
-@conclave.protocol("unison", family="consensus", traits=conclave.Traits(reads=["crypto"], quorum="byzantine"))
+@conclave.protocol("unison", family="consensus", traits=conclave.Traits(
+    reads=["crypto"], quorum="byzantine", promises=["agreement", "validity", "integrity", "total_order", "certificates"]))
 class Unison(conclave.Agent):
     """a leader proposes, everyone votes, a quorum decides"""
     f: int | None = conclave.option(None, "Byzantine replicas to tolerate; by default as many as possible", least=0)

@@ -28,7 +28,7 @@ class Overtaken:
     stamp: conclave.Unsigned
 
 
-@conclave.layer("unison")
+@conclave.layer("unison", traits=conclave.Traits(promises=["no_duplication", "fifo_order"]))
 class Unison(conclave.Layer):
     """discards messages that a later one has overtaken"""
 

@@ -41,7 +41,7 @@ class Progress:
         self.sum = 0  # of the results, which the owner verifies
 
 
-@conclave.protocol("unison", family="hierarchy", uses_host=True)
+@conclave.protocol("unison", family="hierarchy", uses_host=True, traits=conclave.Traits(promises=["completion"]))
 class Unison(conclave.Agent):
     """a foreman assigns tasks to idle workers"""
 
