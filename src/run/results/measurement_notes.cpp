@@ -27,17 +27,22 @@ std::optional<Advisory> warm_up_note(const WorkLedger::Entry& entry, Time end, d
     last_offer = std::max(last_offer, unit.offered);
   });
   double total_ns = 0, later_ns = 0, later = 0;
+  Duration later_worst{};
   entry.account->each(end, [&](const WorkUnit& unit) {
     const auto latency_ns = static_cast<double>((unit.ended - unit.offered).count());
     total_ns += latency_ns;
-    if (unit.offered >= first_end) later_ns += latency_ns, later++;
+    if (unit.offered < first_end) return;
+    later_ns += latency_ns;
+    later++;
+    later_worst = std::max(later_worst, unit.ended - unit.offered);
   });
   const auto units = static_cast<double>(entry.count.completed);
   const TimeWindow period = entry.account->offer_period(end);
   if (2 * later < units || period.until <= period.from) return {};  // a burst has no steady state
   const double offered_per_s = units / std::chrono::duration<double>(period.until - period.from).count();
   std::string effect;
-  if (total_ns / units > kMeanFactorLeast * later_ns / later)
+  // If a later unit takes as long as the start-up, the first ones were only unlucky.
+  if (first_end - period.from > later_worst && total_ns / units > kMeanFactorLeast * later_ns / later)
     effect = fmt::format("raises the mean latency from {} to {}",
                          rounded(Duration(static_cast<std::int64_t>(later_ns / later))),
                          rounded(Duration(static_cast<std::int64_t>(total_ns / units))));

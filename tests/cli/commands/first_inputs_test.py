@@ -5,6 +5,7 @@ import re
 import textwrap
 import unittest
 
+from sizes import in_both_sizes, sample
 from support import OK, PROJECT, USAGE, CliTest
 
 STARTERS = PROJECT / "docs/templates/starters"
@@ -23,8 +24,9 @@ class FirstInputs(CliTest):
     def components(self):
         return json.loads(self.said("explain", "--all", "--json"))
 
+    @in_both_sizes
     def test_each_family_has_a_strict_scenario_with_faults(self):
-        for family in sorted({each["family"] for each in self.components()} - {"any"}):
+        for family in sample(sorted({each["family"] for each in self.components()} - {"any"}), 3, 2):
             with self.subTest(family):
                 self.assertIn(f"run {family}.yaml", self.said("new", "scenario", family))
                 self.assertRegex(self.said("run", f"{family}.yaml", "--strict", "--no-trace"), r"\n +faults ")
@@ -51,12 +53,14 @@ class FirstInputs(CliTest):
         self.assertEqual("mine", (self.folder / "auction.yaml").read_text())
         self.assertIn("`consensus`?", self.expect(USAGE, self.conclave("new", "scenario", "consensos")).stderr)
 
+    @in_both_sizes
     def test_each_section_shows_a_valid_input(self):
         inputs = (STARTERS / "sections.yaml").read_text().split("---\n")[1:]
         self.said("validate", *(self.write(f"{number}.yaml", text) for number, text in enumerate(inputs)))
         names = set(re.findall(r"^### \S*\.(\w+)$", self.said("explain", "--all"), re.MULTILINE))
         names |= set(re.findall(r"explain (\w+)`", self.said("explain", "scenario") + self.said("explain", "sweep")))
-        for name in sorted(names | {"scenario", "sweep", "link_faults", "parameters", "designs", "checks", "axis", "any"}):
+        names |= {"scenario", "sweep", "link_faults", "parameters", "designs", "checks", "axis", "any"}
+        for name in sample(sorted(names), 12):
             with self.subTest(name):
                 text = self.said("explain", name)
                 self.assertGreaterEqual(text.count("a complete input:"), max(1, text.count(f"{name}, section: ")))
@@ -86,6 +90,8 @@ class FirstInputs(CliTest):
 
     def test_a_warm_up_is_named_with_its_remedy(self):
         self.assertEqual([], self.notes(PBFT, "warm_up"))
+        unlucky = "faults: [{ link: slow, by: 900ms, kinds: [reply], until: 10ms }, { link: slow, by: 15ms, from: 1900ms }]"
+        self.assertEqual([], self.notes(PBFT + unlucky, "warm_up"))
         for text, effect in ((RAFT, "mean latency"), (PBFT + "platform: { star: { latency: 50ms } }\n", "throughput")):
             note, = self.notes(text, "warm_up")
             self.assertIn(effect, note)

@@ -3,13 +3,14 @@
 import re
 import unittest
 
+from python_support import PythonTest
 from sizes import count, in_both_sizes
-from support import CHECK_FAILED, OK, PROJECT, CliTest
+from support import CHECK_FAILED, OK, PROJECT
 
 README = (PROJECT / "README.md").read_text()
 
 
-class Examples(CliTest):
+class Examples(PythonTest):
     def result(self, file, *changes, code=OK):
         self.assertIn(f" {file}", README)
         return self.run_json(file, "--no-trace", "--cause-runs=0", *(f"--set={change}" for change in changes), code=code)
