@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/distribution.hpp"
+#include "core/join_text.hpp"
 #include "core/setting_scope.hpp"
 #include "protocols/auction/price_rounds.hpp"
 
@@ -278,9 +279,16 @@ void check_groups(const GroupNames& asked, const Roster& roster, const Value& wr
         asked.names.begin() + static_cast<std::ptrdiff_t>(i))
       diagnostics.error(at, fmt::format("`{}` is asked twice", name));
     if (roster.find(name)) continue;
-    std::vector<std::string> names;
-    for (const Group& known : roster.groups()) names.push_back(known.name);
-    diagnostics.error(at, fmt::format("there is no group `{}` of bidders", name), suggestion(name, names));
+    std::vector<std::string> names, bidders;
+    for (const Group& known : roster.groups()) {
+      names.push_back(known.name);
+      if (known.protocol == "bidder") bidders.push_back(known.name);
+    }
+    diagnostics.error(
+        at, fmt::format("there is no group `{}` of bidders", name),
+        written.find("bidders") || bidders.empty()
+            ? suggestion(name, names)
+            : fmt::format("name the groups under `auctioneer`, as in `bidders: [{}]`", join_text(bidders, ", ")));
   }
 }
 

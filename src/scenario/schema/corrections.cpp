@@ -187,6 +187,11 @@ class KeyCorrector {
     if (is_here(home)) keys = with_period_aliases(keys);
     if (const Value* stack = home.table == &GroupSection::params() ? map.find("stack") : nullptr)
       for (const Value& name : stack->items) keys.push_back(name.text);
+    const std::string least = entry_.key + "_least", most = entry_.key + "_most";
+    if (is_here(home) && std::ranges::count(keys, least) > 0 && !map.find(least) && !map.find(most)) {
+      found_.push_back({here_, "", map_with_entry(least, entry_.value), kRenamed});
+      found_.back().content.set(most, entry_.value);
+    }
     for (const std::string& key : keys) {
       const KeyLikeness likeness = key_likeness(entry_.key, key);
       const bool is_free = !home.missing.empty() || !map.find(key);

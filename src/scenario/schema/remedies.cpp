@@ -46,6 +46,11 @@ std::string slip_remedy(const Value::Entry& entry, const Value::Entry* previous)
   return {};
 }
 
+bool lists_error(const std::vector<Diagnostic>& errors, const Diagnostic& error) {
+  return std::ranges::any_of(
+      errors, [&](const Diagnostic& other) { return other.at == error.at && other.message == error.message; });
+}
+
 void relocate_value(Value& value, Location at) {
   value.at = at;
   for (Value& item : value.items) relocate_value(item, at);
@@ -64,6 +69,9 @@ class RemedySearch {
     ValuePath path;
     return search(error, document_, path);
   }
+
+  /// Whether the error is about a map with an unknown key, and disappears with the correction of that key.
+  bool is_consequence(const Diagnostic& error) const { return lists_error(consequences_, error); }
 
  private:
   static constexpr std::size_t kTrialsMax = 60;  // for all errors together, because each trial loads the document
@@ -157,10 +165,16 @@ class RemedySearch {
       std::erase_if(value_at_path(edited, here).entries, [&](const Value::Entry& entry) { return entry.key == key; });
     Diagnostics errors;
     load_(edited, errors);
-    return std::ranges::none_of(errors.all(), [&](const Diagnostic& now) {
-      const auto is_same = [&](const Diagnostic& other) { return other.at == now.at && other.message == now.message; };
-      return is_same(error) || (std::ranges::count(touched, now.at) > 0 && std::ranges::none_of(found_.all(), is_same));
-    });
+    const auto is_new = [&](const Diagnostic& now) {
+      return std::ranges::count(touched, now.at) > 0 && !lists_error(found_.all(), now);
+    };
+    if (lists_error(errors.all(), error) || std::ranges::any_of(errors.all(), is_new)) return false;
+    if (error.message != unknown_key(key) || correction.target != here) return true;
+    for (const Diagnostic& other : found_.all())
+      if (other.at == value_at_path(document_, here).at && other.message != error.message &&
+          !lists_error(errors.all(), other))
+        consequences_.push_back(other);
+    return true;
   }
 
   const Diagnostics& found_;
@@ -168,6 +182,7 @@ class RemedySearch {
   const TrialLoad& load_;
   const std::vector<KeyHome> homes_;
   std::size_t trials_ = 0;
+  std::vector<Diagnostic> consequences_;
 };
 
 std::string list_remedy(const Diagnostic& error, const Value& document, const ParamTable& top_level) {
@@ -200,10 +215,15 @@ std::string typing_remedy(std::string_view line) {
 Diagnostics with_key_remedies(const Diagnostics& found, const Value& document, const ParamTable& top_level,
                               const TrialLoad& load) {
   RemedySearch search(found, document, top_level, load);
-  return with_hints(found, [&](const Diagnostic& error) {
+  Diagnostics hinted = with_hints(found, [&](const Diagnostic& error) {
     const std::string hint = search.hint_for(error);
     return hint.empty() ? stacked_hints(list_remedy(error, document, top_level), error.hint) : hint;
   });
+  if (hinted.count() > hinted.all().size()) return hinted;  // an error may be absent from a trial only for lack of room
+  Diagnostics causes;
+  for (const Diagnostic& error : hinted.all())
+    if (!search.is_consequence(error)) causes.error(error.at, error.message, error.hint);
+  return causes.empty() ? hinted : causes;
 }
 
 Diagnostics with_typing_remedies(const Diagnostics& found, std::string_view source) {

@@ -53,6 +53,7 @@ MISTAKES = [
     (HIERARCHY, "agents.member", "stack: [hierarchy]", "`stack: [hierarchy_member]`"),
     (HIERARCHY, "agents.member", "span: 3", "hierarchy_member: {span: 3}"),
     (AUCTION, "agents.owner", "stack: [second_price]", "auctioneer: {mechanism: second_price}"),
+    (AUCTION, "agents.bidder.bidder", "cost: 10", "`cost_least: 10, cost_most: 10`"),
     (TRAFFIC, "agents.peer", "stack: [exactly_once]", "[exactly_once, traffic]"),
     (SWEEP, "", "seeds: 3", "`repetitions: 3`"),
 ]
@@ -98,6 +99,16 @@ class Corrections(CliTest):
                     else:
                         home.update(yaml.safe_load("{" + content + "}"))
                     self.validate(document, OK)
+
+    def test_one_mistake_is_one_error(self):
+        errors = self.validate(with_mistake(HIERARCHY, "agents.owner.workload", "count: 1, requests: null"), USAGE)
+        self.assertEqual(1, errors.count("error:"), errors)
+
+    def test_several_groups_of_bidders_are_offered_as_a_list(self):
+        document = yaml.safe_load(AUCTION.replace("group: bidder", "group: a") + "- { group: b, stack: [bidder] }")
+        self.assertIn("`bidders: [a, b]`", self.validate(document, USAGE))
+        at_path(document, "agents.owner.auctioneer")["bidders"] = ["a", "b"]
+        self.validate(document, OK)
 
     def test_no_place_is_offered_that_does_not_fit(self):
         for mistake in ("span: 3", "tasks: 5", "racks: 2", "run_time: x", "batch: many"):
