@@ -236,7 +236,7 @@ Value entry_with_name(const Value::Entry& entry, const Value& word, std::string_
 /// For a stack that names a part of a protocol's name, its family or one of its choices, or that lacks its protocol.
 std::vector<Correction> stack_corrections(const ValuePath& group, const Value::Entry& stack, const Value& word) {
   std::vector<Correction> found;
-  if (ProtocolCatalog::has(word.text)) return found;
+  if (&word != &stack.value.items.back() || ProtocolCatalog::has(word.text)) return found;
   for (const ComponentInfo& protocol : all_components()) {
     if (protocol.kind != ProtocolKind::kName) continue;
     const Value replaced = entry_with_name(stack, word, protocol.name);

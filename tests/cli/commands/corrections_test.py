@@ -110,6 +110,10 @@ class Corrections(CliTest):
         at_path(document, "agents.owner.auctioneer")["bidders"] = ["a", "b"]
         self.validate(document, OK)
 
+    def test_a_layer_around_a_misspelt_protocol(self):
+        document = with_mistake(CONSENSUS, "agents.replica", "stack: [vote_tally, pbtf]")
+        self.assertIn("did you mean `pbft`?", self.validate(document, USAGE))
+
     def test_no_place_is_offered_that_does_not_fit(self):
         for mistake in ("span: 3", "tasks: 5", "racks: 2", "run_time: x", "batch: many"):
             with self.subTest(mistake):

@@ -30,6 +30,7 @@ class VoteTally final : public Layer {
 
   static void check(const NoOptions&, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, deployment.group.protocol);
+    if (!protocol) return;  // the stack has an error of its own
     if (protocol->family == "consensus" && protocol->traits.replica.executes_requests && !protocol->traits.client)
       return;
     diagnostics.error(written.at,
