@@ -159,6 +159,10 @@ std::vector<CriterionOptions> AuctioneerOptions::usual_criteria() {
           criterion(Measure::innovation, "share", Better::higher, 1, 0.1)};
 }
 
+constexpr const char* kCloseEarlyHelp =
+    "end the bidding once every invited bidder has bid or declined. By default only while a backlog of tasks with "
+    "`due` is short of time";
+
 const ParamTable& AuctioneerOptions::params() {
   using Self = AuctioneerOptions;
   static const auto table =
@@ -174,9 +178,7 @@ const ParamTable& AuctioneerOptions::params() {
                "time from the call for bids to the deadline. By default twice the time of the call and all bids plus "
                "the bidders' `thinking`, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h",
                {.least = Duration(1)})
-          .add("close_early", &Self::close_early,
-               "end the bidding once every invited bidder has bid or declined. By default only while a backlog of "
-               "tasks with `due` is short of time")
+          .add("close_early", &Self::close_early, kCloseEarlyHelp)
           .only_if("the mechanism takes one bid per bidder, unlike `bertsekas`", bids_once)
           .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")
           .add("answer_within", &Self::answer_within,
