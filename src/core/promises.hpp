@@ -26,7 +26,7 @@ struct Promises {
   std::string_view timers{};
   /// Of a protocol that creates work without a workload: the time by which it has created all.
   TimeOf creates_work_until = nullptr;
-  /// Of a component whose checkers derive their own bounds: the longest of these.
+  /// The longest time that its work or its detection of a fault can take, if that exceeds a few timers.
   TimeOf longest_bound = nullptr;
 };
 

@@ -10,9 +10,9 @@
 #include "run/trials/given_scenario.hpp"
 #include "scenario/document/include.hpp"
 #include "scenario/document/yaml.hpp"
+#include "scenario/edition.hpp"
 #include "scenario/files/file_kind.hpp"
 #include "scenario/files/named_file.hpp"
-#include "scenario/schema/sections.hpp"
 
 namespace conclave {
 
@@ -58,10 +58,7 @@ std::vector<fs::path> included_by(const fs::path& file) {
 bool is_complete(const fs::path& file) {
   Diagnostics problems;
   const std::optional<Value> document = read_document(text_of_file(file), file, problems);
-  const auto& keys = ScenarioSection::params().params();
-  return !document || std::all_of(keys.begin(), keys.end(), [&](const ParamTable::Param& key) {
-    return !key.required || document->find(key.name);
-  });
+  return !document || stands_alone(*document);
 }
 
 /// Leaves out what is only there for others to include: it lacks what a scenario must say.

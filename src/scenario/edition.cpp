@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/group_stack.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/groups/stack_components.hpp"
 
@@ -64,6 +65,12 @@ Value with_edition_options(Value entry, const Scenario& scenario) {
     if (options.is_map() && !options.find(option)) options.set(option, Value::scalar(value, false, options.at));
   }
   return entry;
+}
+
+bool stands_alone(const Value& document) {
+  const auto has = [&document](std::string_view key) { return document.find(key) != nullptr; };
+  const bool may_be_short = option_in<std::uint32_t>(&document, "edition").value_or(1) >= 3;
+  return has("agents") && (may_be_short || (has("seed") && has("platform") && has("stop_at")));
 }
 
 }  // namespace conclave

@@ -9,6 +9,9 @@ add_test(NAME "envelope: scenarios"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --count 60 --jobs 1)
 add_test(NAME "envelope: defaults of edition 3"
          COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/defaults.py $<TARGET_FILE:conclave> --count 20 --jobs 1)
+add_test(NAME "envelope: defaults with failed tasks, slow links and many retries"
+         COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/defaults.py $<TARGET_FILE:conclave> --jobs 1
+                 --only teams:7 pipeline:8 models:19)
 add_test(NAME "envelope: laws" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/laws_test.py)
 add_test(NAME "envelope: sustained load"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/sustained.py $<TARGET_FILE:conclave> --count ${seeds} --jobs 1)

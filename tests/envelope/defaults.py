@@ -48,8 +48,10 @@ def end_of_work_ns(report: Json) -> int:
     return max((timing["until_ns"] for timing in (report.get("work_timing") or {}).values()), default=0)
 
 
-def has_unserved_work(report: Json) -> bool:
-    return any(count["completed"] < count["offered"] for count in report["work"].values())
+def has_unserved_work(report: Json, halted_ns: int) -> bool:
+    """Without its other faults, a run can have ended its work before the halt, and some of it with a failure."""
+    is_active = end_of_work_ns(report) > halted_ns
+    return any(count["open"] or (is_active and count["completed"] < count["offered"]) for count in report["work"].values())
 
 
 def problems_of(program: pathlib.Path, folder: pathlib.Path, case: Case) -> Iterator[str]:
@@ -65,7 +67,7 @@ def problems_of(program: pathlib.Path, folder: pathlib.Path, case: Case) -> Iter
         problem, halted = judge.simulate(program, folder, with_halted_servers(case.scenario, max(at_ns, 1)))
         if problem:
             yield f"with servers halted at {at_ns} ns: {problem}"
-        elif halted["verdict"] == "pass" and (at_ns == 0 or has_unserved_work(halted)):
+        elif halted["verdict"] == "pass" and (at_ns == 0 or has_unserved_work(halted, at_ns)):
             yield f"it passes with servers halted at {at_ns} ns"
 
 

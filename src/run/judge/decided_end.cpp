@@ -25,6 +25,7 @@ DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts
       heal_at_(facts.heal_at),
       planned_until_(last_planned_event(scenario)) {
   const LivenessBounds bounds(scenario, facts.estimate);
+  planned_until_ += bounds.lasting_fault_watch();
   catch_up_ = scenario.stop_after_work.value_or(bounds.catch_up());
   bound_ = std::max(bounds.longest(), catch_up_);
   for (const Group& group : scenario.roster.groups()) {

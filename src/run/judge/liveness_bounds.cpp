@@ -8,7 +8,9 @@
 
 #include "core/checker.hpp"
 #include "core/derivation.hpp"
+#include "core/fault_traits.hpp"
 #include "core/group_stack.hpp"
+#include "core/offers.hpp"
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
 #include "scenario/expectations/promised_checks.hpp"
@@ -84,7 +86,8 @@ CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
   CheckerCatalog::Chosen chosen = scenario_.checks.at(position);
   if (!promised_position(scenario_, position)) return chosen;
   if (computes_own_bound(chosen)) {
-    chosen.make = [make = chosen.make, healed = temporary_faults(scenario_).end](RunFacts facts) {
+    const Time healed = start_of_own_bound(find_component(CheckerKind::kName, chosen.name)->family);
+    chosen.make = [make = chosen.make, healed](RunFacts facts) {
       facts.heal_at = std::max(facts.heal_at, healed);
       return make(facts);
     };
@@ -122,11 +125,45 @@ Duration LivenessBounds::longest() const {
   Duration bound = of_family(kEveryFamily);
   for (const CheckerCatalog::Chosen& chosen : scenario_.checks)
     for (const std::string_view option : kBoundOptions) bound = std::max(bound, timer_option(&chosen.options, option));
-  for (const GroupSection& group : scenario_.groups)
-    for (const std::string& component : group.stack)
-      if (const Promises::TimeOf own = promises_of(component).longest_bound)
-        bound = std::max(bound, own(*estimate_.options(group.name, component), group.count));
   return bound;
+}
+
+Duration LivenessBounds::declared_bound(std::string_view family) const {
+  Duration bound{};
+  for (const GroupSection& group : scenario_.groups)
+    for (const StackComponent& component : stack_components(group)) {
+      const Promises::TimeOf own = promises_of(component.info->name).longest_bound;
+      if (own && (family == kEveryFamily || family == component.info->family))
+        bound = std::max(bound, own(*estimate_.options(group.name, component.info->name), group.count));
+    }
+  return bound;
+}
+
+/// Such a bound knows the size of the work, but not the timers. A run without `stop_at` has time for both.
+Time LivenessBounds::start_of_own_bound(std::string_view family) const {
+  Time start = temporary_faults(scenario_).end;
+  if (!has_derived_end(scenario_) || declared_bound(family) > Duration::zero()) return start;
+  const Duration bound = of_family(family);
+  for (const Group& group : scenario_.roster.groups())
+    if (const OfferedLoad* load = offered_load(estimate_, group.agents))
+      start = std::max(start, load->last_offer() + bound);
+  return start;
+}
+
+Duration LivenessBounds::lasting_fault_watch() const {
+  const auto lasts = [](const BehaviourFault& fault) {
+    return fault.behaviour.window.until == kNever && benign_fault(fault.behaviour.name) != BenignFault::stop;
+  };
+  const auto cuts_for_good = [](const OutageSection& outage) { return outage.link && !outage.until; };
+  Duration watch{};
+  if (std::ranges::none_of(scenario_.faults, lasts) && std::ranges::none_of(scenario_.outages, cuts_for_good) &&
+      std::ranges::count(scenario_.link_faults, kNever, &LinkFault::until) == 0)
+    return watch;
+  for (const GroupSection& group : scenario_.groups)
+    for (const StackComponent& component : stack_components(group))
+      if (component.info->traits.serves.empty() && promises_of(component.info->name).longest_bound)
+        watch = std::max(watch, declared_bound(component.info->family));
+  return watch;
 }
 
 Duration LivenessBounds::catch_up() const {
@@ -138,7 +175,8 @@ Duration LivenessBounds::catch_up() const {
 
 Duration LivenessBounds::of_family(std::string_view family) const {
   const Duration step = std::max({kRecoveryStepLeast, longest_timer(family), network_round()});
-  return rounded_up(repeated(step + lasting_fault_delay(scenario_), kRecoveryStepsPerBound) +
+  const Duration recovery = repeated(step + lasting_fault_delay(scenario_), kRecoveryStepsPerBound);
+  return rounded_up(std::max(recovery, declared_bound(family)) +
                     repeated(temporary_faults(scenario_).length, kWaitsPerFault) + leader_changes());
 }
 

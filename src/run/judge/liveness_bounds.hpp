@@ -25,8 +25,14 @@ class LivenessBounds {
   Duration longest() const;
   /// The time in which the slowest agents catch up after the last work.
   Duration catch_up() const;
+  /// The time in which a fault without an end shows its effect on a component that has no workload to show it.
+  Duration lasting_fault_watch() const;
 
  private:
+  /// The longest Promises::longest_bound of the family.
+  Duration declared_bound(std::string_view family) const;
+  /// From when a promised checker that computes its own bound counts it.
+  Time start_of_own_bound(std::string_view family) const;
   /// The family `any` stands for all.
   Duration of_family(std::string_view family) const;
   Duration longest_timer(std::string_view family) const;

@@ -1,5 +1,5 @@
-// A protocol keeps its promises of safety by doing nothing, and those of liveness by reporting failures. So they count
-// as untested if none of its work was completed, or none since a whole group of servers went down for good.
+// A protocol can keep its promises of safety by doing nothing, and those of liveness by reporting failures. So they
+// count as untested if none of its work was completed, or none since a fault.
 #pragma once
 
 #include <span>
@@ -9,7 +9,7 @@
 
 namespace conclave {
 
-/// Fails the promised checks of such a protocol, unless the run fails anyway. Requires the report's checks.
+/// Fails a promised check of such a protocol, unless the run fails anyway. Requires the report's checks.
 void require_promised_service(std::span<const WorkAccount* const> accounts, const FaultTimeline& faults,
                               Report& report);
 

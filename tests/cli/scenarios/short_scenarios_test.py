@@ -154,6 +154,8 @@ class DerivedEnd(ShortScenario):
         self.assertIn("missing key `stop_at`", self.error(swim))
         report = self.simulate({**swim, "faults": [crash("member[1]", "500s")]}, "--strict")
         self.assertEqual(("pass", "holds"), states(report)["failure_detection"])
+        report = self.simulate({**swim, "faults": [{"link": "loss", "from": "5s"}]}, code=CHECK_FAILED)
+        self.assertEqual(("fail", "violated"), states(report)["membership_accuracy"])
 
     def test_it_waits_until_open_work_is_overdue(self):
         halted = consensus(faults=[crash("node[0..1]", "1200ms")])
@@ -205,6 +207,16 @@ class PromisedChecks(ShortScenario):
             self.simulate({**auction(), "faults": [crash("seller", at)]}, "--set=agents.buyer.workload.every=10s",
                           code=CHECK_FAILED)
         self.simulate(consensus(faults=[crash("node", "700ms")], stop_at="6s"), code=CHECK_FAILED)
+
+    def test_service_that_a_fault_ends_is_untested_although_failures_are_reported(self):
+        for fault in ({"link": "loss", "from": "2500ms"}, crash("buyer", "2500ms")):
+            report = self.simulate({**auction(), "faults": [fault]}, "--set=agents.buyer.workload={requests: 8, every: 1s}",
+                                   code=CHECK_FAILED)
+            self.assertEqual(("fail", "vacuous"), states(report)["auction_progress"])
+        self.simulate(consensus(workload={"requests": 20}, faults=[crash("client", "1s")]))
+        peers = group("peer", "exactly_once traffic", count=2, workload={"requests": 20})
+        silent = {"behaviour": "silent", "agents": "peer[1]", "from": "1s"}
+        self.simulate({"edition": 3, "agents": [peers], "faults": [silent]}, code=CHECK_FAILED)
 
     def test_bounds_follow_timers_and_temporary_faults(self):
         self.simulate(consensus("pbft"), "--set=agents.node.pbft.view_timeout=7s")
