@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/distribution.hpp"
+#include "core/join_text.hpp"
 #include "core/setting_scope.hpp"
 #include "protocols/auction/price_rounds.hpp"
 
@@ -278,9 +279,16 @@ void check_groups(const GroupNames& asked, const Roster& roster, const Value& wr
         asked.names.begin() + static_cast<std::ptrdiff_t>(i))
       diagnostics.error(at, fmt::format("`{}` is asked twice", name));
     if (roster.find(name)) continue;
-    std::vector<std::string> names;
-    for (const Group& known : roster.groups()) names.push_back(known.name);
-    diagnostics.error(at, fmt::format("there is no group `{}` of bidders", name), suggestion(name, names));
+    std::vector<std::string> names, bidders;
+    for (const Group& known : roster.groups()) {
+      names.push_back(known.name);
+      if (known.protocol == "bidder") bidders.push_back(known.name);
+    }
+    diagnostics.error(
+        at, fmt::format("there is no group `{}` of bidders", name),
+        written.find("bidders") || bidders.empty()
+            ? suggestion(name, names)
+            : fmt::format("name the groups under `auctioneer`, as in `bidders: [{}]`", join_text(bidders, ", ")));
   }
 }
 
@@ -326,7 +334,10 @@ void check_times(const AuctioneerOptions& options, const Value& written, Diagnos
     if (task.due && *task.due <= task.earliest + options.bidding_most() + options.answer_within)
       return diagnostics.error(
           place(written, "tasks"),
-          fmt::format("`{}` is due {} after its request, before anybody could begin", task.name, text(*task.due)));
+          fmt::format("`{}` is due {} after its request, before anybody could begin", task.name, text(*task.due)),
+          fmt::format("expected more than {}, which is `earliest` + `bid_window` ({}) + `answer_within`",
+                      text(task.earliest + options.bidding_most() + options.answer_within),
+                      text(options.bidding_most())));
   if (options.contract_most() > kAuctionMost / (std::int64_t{options.reawards} + 1))
     diagnostics.error(place(written, "reawards"),
                       fmt::format("with {} further awards of up to {} each a task may last longer than 100 years",
