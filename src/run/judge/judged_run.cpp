@@ -270,6 +270,19 @@ class EarlyEnds {
   std::unique_ptr<DecidedEnd> decided_;  ///< replaces the others
 };
 
+std::vector<const Outcome*> without_names(const NamedOutcomes& outcomes) {
+  std::vector<const Outcome*> observed;
+  for (const auto& [name, outcome] : outcomes) observed.push_back(outcome.get());
+  return observed;
+}
+
+void choose_result_detail(const Scenario& scenario, const Expect& expect, const OutcomeFiles& files,
+                          ResultDetail& detail) {
+  detail.auxiliary_work = scenario.over_time || files.work_table;
+  if (scenario.results.lists == ListLength::brief) detail.shorten();
+  for (const ExpectedValue& value : expect.values) detail.cover(value.path);
+}
+
 /// `detail` and `files` are read again after the run, because an observer may give up the work table.
 Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail& detail,
                   const OutcomeFiles& files, bool finds_settled_point) {
@@ -323,15 +336,13 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   apply_measurement_period(all_accounts(outcomes, user_work, event_work), report.result);
   const std::vector<WorkAssessment> assessed = instances.conclude(resources, report);
   add_outcomes(outcomes, files.outcome, report);
-  std::vector<const Outcome*> observed;
-  for (const auto& [name, outcome] : outcomes) observed.push_back(outcome.get());
   const WorkLedger ledger = collect_work(outcomes, user_work, event_work, assessed, report);
   if (disks)
     report.disk = disks->conclude(facts, report.result.last_event, end, ledger.open_periods(), report.result.metrics);
   if (scenario.over_time) report.over_time = ledger.series_value(*scenario.over_time);
   if (files.work_table) write_work_table(ledger, roster, *files.work_table);
   compare_plan_with_run(ledger, run.estimate(), report);
-  summarise_work(ledger, observed, assessed, faults, report);
+  summarise_work(ledger, without_names(outcomes), assessed, faults, report);
   for (const EventWork* source : event_work)
     if (!end.interrupted) add_advisories({.warnings = source->warnings()}, report);
   for (const auto& [name, outcome] : outcomes) performance.add_cost(name, *outcome, end);

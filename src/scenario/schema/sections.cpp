@@ -334,6 +334,14 @@ const ParamTable& ResultsSection::params() {
   return table;
 }
 
+constexpr std::string_view kPromisedChecksMeaning =
+    "also run the checks that the components promise, with derived bounds; one without a case does not "
+    "fail. By default true in edition 3 if there is no `checks`. A run stores them as a list";
+
+constexpr std::string_view kInconclusiveChecksMeaning =
+    "what an entry of `checks` does if it has cases, but none that could have failed; by default fail in "
+    "edition 3, and warn before";
+
 const ParamTable& ScenarioSection::params() {
   static const auto table =
       Params<ScenarioSection>()
@@ -393,12 +401,8 @@ const ParamTable& ScenarioSection::params() {
                "the kind of work that the results under `performance` describe, such as `jobs`; needed if workloads "
                "offer several kinds")
           .add("checks", &ScenarioSection::checks, "checkers to run; write `name: {…}` to set options")
-          .add("promised_checks", &ScenarioSection::promised_checks,
-               "also run the checks that the components promise, with derived bounds; one without a case does not "
-               "fail. By default true in edition 3 if there is no `checks`. A run stores them as a list")
-          .add("inconclusive_checks", &ScenarioSection::inconclusive_checks,
-               "what an entry of `checks` does if it has cases, but none that could have failed; by default fail in "
-               "edition 3, and warn before")
+          .add("promised_checks", &ScenarioSection::promised_checks, kPromisedChecksMeaning)
+          .add("inconclusive_checks", &ScenarioSection::inconclusive_checks, kInconclusiveChecksMeaning)
           .add("expect", &ScenarioSection::expect,
                "results that `conclave test` requires; `conclave run` uses it only to accept vacuous checks that are "
                "listed as `pass`");
