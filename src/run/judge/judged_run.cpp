@@ -276,13 +276,6 @@ std::vector<const Outcome*> without_names(const NamedOutcomes& outcomes) {
   return observed;
 }
 
-void choose_result_detail(const Scenario& scenario, const Expect& expect, const OutcomeFiles& files,
-                          ResultDetail& detail) {
-  detail.auxiliary_work = scenario.over_time || files.work_table;
-  if (scenario.results.lists == ListLength::brief) detail.shorten();
-  for (const ExpectedValue& value : expect.values) detail.cover(value.path);
-}
-
 /// `detail` and `files` are read again after the run, because an observer may give up the work table.
 Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail& detail,
                   const OutcomeFiles& files, bool finds_settled_point) {

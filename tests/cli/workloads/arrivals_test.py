@@ -112,7 +112,7 @@ class Everywhere(WorkloadTest):
 class Errors(WorkloadTest):
     def test_contradictions_and_excesses_are_refused(self):
         for workload, message in [
-                ({"every": "1s"}, "expected `requests`, `duration` or `replay`"),
+                ({"start": "1s"}, "expected `requests`, `duration` or `replay`"),
                 ({"requests": 1, "arrivals": "poison"}, "did you mean `poisson`?"),
                 ({"requests": 1, **POISSON, "phase": "random"}, "Poisson arrivals have no phase"),
                 ({"requests": 1, "profile": [{"for": "1s", "factor": 0}]}, "the profile offers no requests"),
