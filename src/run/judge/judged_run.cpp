@@ -276,14 +276,19 @@ std::vector<const Outcome*> without_names(const NamedOutcomes& outcomes) {
   return observed;
 }
 
+void choose_result_detail(const Scenario& scenario, const Expect& expect, const OutcomeFiles& files,
+                          ResultDetail& detail) {
+  detail.auxiliary_work = scenario.over_time || files.work_table;
+  if (scenario.results.lists == ListLength::brief) detail.shorten();
+  for (const ExpectedValue& value : expect.values)
+    for (const std::string* path : {&value.path, &value.share_of}) detail.cover(*path);
+}
+
 /// `detail` and `files` are read again after the run, because an observer may give up the work table.
 Report judge_into(const Scenario& scenario, Run& run, RunOptions options, ResultDetail& detail,
                   const OutcomeFiles& files, bool finds_settled_point) {
-  detail.auxiliary_work = scenario.over_time || files.work_table;
-  if (scenario.results.lists == ListLength::brief) detail.shorten();
   Expect expect = expect_in(scenario.resolved).value_or(Expect());
-  for (const ExpectedValue& value : expect.values)
-    for (const std::string* path : {&value.path, &value.share_of}) detail.cover(*path);
+  choose_result_detail(scenario, expect, files, detail);
   Roster roster = scenario.roster;
   FaultCoverage strikes(scenario, roster);
   if (!scenario.faults.empty() || !scenario.link_faults.empty()) options.observers.push_back(&strikes);
