@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/distribution.hpp"
+#include "core/join_text.hpp"
 #include "core/setting_scope.hpp"
 #include "protocols/auction/price_rounds.hpp"
 
@@ -159,6 +160,10 @@ std::vector<CriterionOptions> AuctioneerOptions::usual_criteria() {
           criterion(Measure::innovation, "share", Better::higher, 1, 0.1)};
 }
 
+constexpr const char* kCloseEarlyHelp =
+    "end the bidding once every invited bidder has bid or declined. By default only while a backlog of tasks with "
+    "`due` is short of time";
+
 const ParamTable& AuctioneerOptions::params() {
   using Self = AuctioneerOptions;
   static const auto table =
@@ -174,9 +179,7 @@ const ParamTable& AuctioneerOptions::params() {
                "time from the call for bids to the deadline. By default twice the time of the call and all bids plus "
                "the bidders' `thinking`, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h",
                {.least = Duration(1)})
-          .add("close_early", &Self::close_early,
-               "end the bidding once every invited bidder has bid or declined. By default only while a backlog of "
-               "tasks with `due` is short of time")
+          .add("close_early", &Self::close_early, kCloseEarlyHelp)
           .only_if("the mechanism takes one bid per bidder, unlike `bertsekas`", bids_once)
           .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")
           .add("answer_within", &Self::answer_within,
@@ -278,9 +281,16 @@ void check_groups(const GroupNames& asked, const Roster& roster, const Value& wr
         asked.names.begin() + static_cast<std::ptrdiff_t>(i))
       diagnostics.error(at, fmt::format("`{}` is asked twice", name));
     if (roster.find(name)) continue;
-    std::vector<std::string> names;
-    for (const Group& known : roster.groups()) names.push_back(known.name);
-    diagnostics.error(at, fmt::format("there is no group `{}` of bidders", name), suggestion(name, names));
+    std::vector<std::string> names, bidders;
+    for (const Group& known : roster.groups()) {
+      names.push_back(known.name);
+      if (known.protocol == "bidder") bidders.push_back(known.name);
+    }
+    diagnostics.error(
+        at, fmt::format("there is no group `{}` of bidders", name),
+        written.find("bidders") || bidders.empty()
+            ? suggestion(name, names)
+            : fmt::format("name the groups under `auctioneer`, as in `bidders: [{}]`", join_text(bidders, ", ")));
   }
 }
 
@@ -326,7 +336,10 @@ void check_times(const AuctioneerOptions& options, const Value& written, Diagnos
     if (task.due && *task.due <= task.earliest + options.bidding_most() + options.answer_within)
       return diagnostics.error(
           place(written, "tasks"),
-          fmt::format("`{}` is due {} after its request, before anybody could begin", task.name, text(*task.due)));
+          fmt::format("`{}` is due {} after its request, before anybody could begin", task.name, text(*task.due)),
+          fmt::format("expected more than {}, which is `earliest` + `bid_window` ({}) + `answer_within`",
+                      text(task.earliest + options.bidding_most() + options.answer_within),
+                      text(options.bidding_most())));
   if (options.contract_most() > kAuctionMost / (std::int64_t{options.reawards} + 1))
     diagnostics.error(place(written, "reawards"),
                       fmt::format("with {} further awards of up to {} each a task may last longer than 100 years",

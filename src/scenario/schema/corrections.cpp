@@ -187,6 +187,11 @@ class KeyCorrector {
     if (is_here(home)) keys = with_period_aliases(keys);
     if (const Value* stack = home.table == &GroupSection::params() ? map.find("stack") : nullptr)
       for (const Value& name : stack->items) keys.push_back(name.text);
+    const std::string least = entry_.key + "_least", most = entry_.key + "_most";
+    if (is_here(home) && std::ranges::count(keys, least) > 0 && !map.find(least) && !map.find(most)) {
+      found_.push_back({here_, "", map_with_entry(least, entry_.value), kRenamed});
+      found_.back().content.set(most, entry_.value);
+    }
     for (const std::string& key : keys) {
       const KeyLikeness likeness = key_likeness(entry_.key, key);
       const bool is_free = !home.missing.empty() || !map.find(key);
@@ -231,7 +236,7 @@ Value entry_with_name(const Value::Entry& entry, const Value& word, std::string_
 /// For a stack that names a part of a protocol's name, its family or one of its choices, or that lacks its protocol.
 std::vector<Correction> stack_corrections(const ValuePath& group, const Value::Entry& stack, const Value& word) {
   std::vector<Correction> found;
-  if (ProtocolCatalog::has(word.text)) return found;
+  if (&word != &stack.value.items.back() || ProtocolCatalog::has(word.text)) return found;
   for (const ComponentInfo& protocol : all_components()) {
     if (protocol.kind != ProtocolKind::kName) continue;
     const Value replaced = entry_with_name(stack, word, protocol.name);
