@@ -84,6 +84,11 @@ class Applications(SearchTest):
         self.assertRegex(found["causes"][0], r"after `commit` .*applied_index.py:17 and before `commit` .*applied_index.py:19")
         self.assertGreater(self.explore(BUGS / "public/applied_index_fixed.yaml", 14)["tried"]["kills_at_writes"], 0)
 
+    def test_a_server_that_retries_after_socket_errors_ends_when_it_is_killed_at_a_write(self):
+        kill = "--set=faults=[{behaviour: process_kill, agents: server, after_write: 6, lasts: 3ms}]"
+        result = self.conclave("run", BUGS / "public/term_and_vote_fixed.yaml", kill, "--no-trace")
+        self.assertIn("was stopped after term_and_vote.py:17", self.expect(OK, result).stdout)
+
     def test_streams_are_cut_also_on_reliable_links(self):
         found = self.explore(BUGS / "public/packet_header.yaml", 10, "--reliable", code=CHECK_FAILED)["found"]
         self.assertEqual(("segmentation", True), (found["generator"], found["confirmed"]))

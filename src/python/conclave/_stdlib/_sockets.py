@@ -63,6 +63,8 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
             raise violation(f"a socket of {native.name(self._network.loop.agent)} is used by another agent or component: "
                             "create the client that holds it in each agent")
         if self.fileno() < 0:
+            if self._network.loop.is_stopped and _threads.can_wait():  # a server's loop would retry the error for ever
+                _threads.Wait("a socket").block(None)
             raise os_error(errno.EBADF)
         return self._state
 
