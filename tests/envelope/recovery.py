@@ -40,8 +40,10 @@ class RecoveryTrial(sustained.Trial):
         self.served = served = FAMILIES[family](given, size, deadlines)
         self.start = 3 + served.unqueued + stream.random()
         self.length = max(1, served.unqueued) * (stream.choice([3, 8, 8]) if size < 1000 else 3)
-        # A burst would change all later Poisson arrivals.
+        # A burst would change all later Poisson arrivals and random sizes, so that the runs would compare different work.
         self.poisson = self.kind != "burst" and stream.random() < 0.5
+        if self.kind == "burst" and family == "auction":
+            served.agents[-1]["auctioneer"]["tasks"][0]["spread"] = "0%"
         fault, capacity_left = (None, 1.0) if self.kind == "burst" else self.draw_fault()
         self.faults = [fault] if fault else []
         self.recovered = self.start + self.length + self.time_allowed(capacity_left)
