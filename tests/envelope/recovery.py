@@ -5,6 +5,7 @@ The seeds take the families and the disturbances in turn: a burst, churn, an out
 to `--largest`, a LAN or WAN, TCP, 1% loss, deadlines, and a load of 30% to 60%. The exit code is 1 if the law is broken.
 """
 
+import dataclasses
 import pathlib
 import random
 import sys
@@ -40,16 +41,16 @@ class RecoveryTrial(sustained.Trial):
         self.served = served = FAMILIES[family](given, size, deadlines)
         self.start = 3 + served.unqueued + stream.random()
         self.length = max(1, served.unqueued) * (stream.choice([3, 8, 8]) if size < 1000 else 3)
-        # A burst would change all later Poisson arrivals and random sizes, so that the runs would compare different work.
+        # A burst would change all later Poisson arrivals.
         self.poisson = self.kind != "burst" and stream.random() < 0.5
-        if self.kind == "burst" and family == "auction":
-            served.agents[-1]["auctioneer"]["tasks"][0]["spread"] = "0%"
         fault, capacity_left = (None, 1.0) if self.kind == "burst" else self.draw_fault()
         self.faults = [fault] if fault else []
         self.recovered = self.start + self.length + self.time_allowed(capacity_left)
         # Without independent workers, one loss can delay all requests, so a few losses would decide the median of a short period.
         self.duration = self.recovered + max(OBSERVED_REQUESTS * served.service / given.load, 5 * served.unqueued,
                                              OBSERVED_TIMEOUTS * served.timeout * (self.lossy and not served.has_workers))
+        # A task's random size follows from its number, so the undisturbed run offers the same tasks this much later.
+        self.calm_lag = (BURST_LOAD / given.load - 1) * self.length * (self.kind == "burst" and family == "auction")
         self.title = (f"{served.title}, size {size}, {network}{', tcp' * tcp}{', loss' * self.lossy}, load {given.load:.0%}, "
                       f"{self.kind} from {self.start:.1f} s to {self.start + self.length:.1f} s")
 
@@ -83,7 +84,8 @@ class RecoveryTrial(sustained.Trial):
     def scenario(self, disturbed: bool) -> Json:
         served, given = self.served, self.given
         *others, user = served.agents
-        workload: Json = {"rate": f"{given.load / served.service:.6f}/s", "duration": duration_of(self.duration)}
+        duration = self.duration + self.calm_lag * (not disturbed)
+        workload: Json = {"rate": f"{given.load / served.service:.6f}/s", "duration": duration_of(duration)}
         if served.payload:
             workload["payload"] = f"{served.payload}B"
         if self.poisson:
@@ -96,11 +98,12 @@ class RecoveryTrial(sustained.Trial):
         return {"edition": 2, "title": self.title, "seed": self.seed, "platform": {"star": star},
                 "network": {"transport": "tcp"} if given.tcp else {}, "agents": [*others, user | {"workload": workload}],
                 "faults": [{"link": "loss", "probability": f"{LOSS:.0%}"}] * self.lossy + self.faults * disturbed,
-                "stop_at": duration_of(self.duration + 3 * served.unqueued + 2 * served.timeout), "checks": served.checks}
+                "stop_at": duration_of(duration + 3 * served.unqueued + 2 * served.timeout), "checks": served.checks}
 
     def findings(self, program: pathlib.Path) -> Iterator[tuple[str, Optional[str]]]:
         self.scenarios = {"calm": self.scenario(False), "disturbed": self.scenario(True)}
         calm, run = (sustained.execute(program, scenario, self.served.kind) for scenario in self.scenarios.values())
+        calm = dataclasses.replace(calm, units=[unit for unit in calm.units if unit.offered > self.recovered + self.calm_lag])
         yield "returns", laws.returns(self.recovered, self.served.service, self.served.timeout * self.lossy, run, calm)
 
 
