@@ -83,7 +83,11 @@ bool Team::note_load(AgentId from, const HierarchyLoad& load) {
   std::vector<std::int64_t> by_kind(kKinds);
   for (std::uint32_t kind = 0; kind < kKinds; kind++)
     by_kind[kind] = std::int64_t{count_at(load.by_kind, kind)} - count_at(counted.by_kind, kind);
-  while (!by_kind.empty() && by_kind.back() == 0) by_kind.pop_back();
+  // An inherited task that occupies no worker, such as a promoted worker's own, is in the count of a manager above.
+  // The list then stays whole, so that the load counts as hidden and is passed up.
+  const auto is_listed = [&](TaskName name) { return std::ranges::binary_search(load.names, name); };
+  const bool misleads_above = load.cores < load.names.size() && std::ranges::any_of(report.inherited, is_listed);
+  while (!misleads_above && !by_kind.empty() && by_kind.back() == 0) by_kind.pop_back();
   const std::int64_t cores = static_cast<std::int64_t>(std::min<std::uint64_t>(load.cores, UINT32_MAX)) -
                              static_cast<std::int64_t>(counted.cores);
   const bool changed = cores != report.hidden_cores || by_kind != report.hidden_by_kind;
