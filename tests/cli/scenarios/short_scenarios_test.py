@@ -1,9 +1,13 @@
 """What a scenario can leave out: assumed values, the end of the run, and the defaults of edition 3."""
 
 import json
+import os
+import sys
 import unittest
 
 from support import CHECK_FAILED, OK, USAGE, CliTest
+
+os.environ["CONCLAVE_PYTHON"] = sys.executable
 
 REGIONS = {"names": ["east", "west"], "round_trips": [["1ms", "20ms"], ["20ms", "1ms"]]}
 
