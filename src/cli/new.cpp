@@ -33,7 +33,7 @@ constexpr std::string_view kStarters = "starters";
 constexpr std::string_view kFindInstalled = "find_package(Conclave REQUIRED)\n";
 constexpr std::string_view kWorkflowSource = "${{ vars.CONCLAVE_REPOSITORY }}";
 /// The commit that the templates' workflows name. A new project gets the commit of this build instead.
-constexpr std::string_view kTemplateCommit = "27aaab5e2937f43a5ea6dc05c9a3566fc3b5cb33";
+constexpr std::string_view kTemplateCommit = "d116b4c75fd9d184327a056feefd583a2fbe7f3f";
 /// Python's `sys.stdlib_module_names`, from 3.10 on, each between spaces. Creating a project needs no interpreter.
 constexpr std::string_view kStandardPythonModules =
     " abc aifc annotationlib antigravity argparse array ast asynchat asyncio asyncore atexit audioop base64 bdb "
