@@ -326,7 +326,8 @@ class Benchmark:
         return self.without_swarm(programs(self.options.build, "public", repaired=False))
 
     def quorum_row(self, remote: bool, f: int) -> list[str]:
-        unsafe = {vote(self.options.build, remote, n, f, q): 2 * q - n <= f for n in range(4, 11) for q in range(1, n + 1)}
+        unsafe = {vote(self.options.build, remote, n, f, q): 2 * q - n <= f for n in range(4, 11) for q in range(1, n + 1)
+                  if not self.options.at_bound or q - (n + f) // 2 in (0, 1)}
         cases = self.chosen(iter(unsafe))
         results = dict(zip(cases, self.each(search_vote, cases)))
         found = [result.executions for result in results.values() if result.found]
@@ -449,6 +450,7 @@ def main() -> int:
     parser.add_argument("--jobs", type=int, default=1, help="rows that are measured at once, each on one core")
     parser.add_argument("--method", default="all", help="as for `conclave explore`")
     parser.add_argument("--without-generator", nargs="+", default=[], metavar="NAME", help="as for `conclave explore`")
+    parser.add_argument("--at-bound", action="store_true", help="only the largest unsafe and the smallest safe quorum")
     parser.add_argument("--swarm", type=int, default=5000, metavar="SEEDS", help="limit of `swarm`; 0 leaves it out")
     parser.add_argument("--no-slow", dest="slow", action="store_false", help="leave out the searches with longer timers")
     parser.add_argument("--write", type=pathlib.Path, metavar="PAGE", help="replace the marked tables of this page")
