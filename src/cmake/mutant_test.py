@@ -34,6 +34,7 @@ def run(program, scenario):
     decided = decided or outcome.get("models", {}).get("calls", {}).get("replied", 0) > 0
     decided = decided or outcome.get("membership", {}).get("probes", 0) > 0
     decided = decided or outcome.get("gossip", {}).get("receivers", {}).get("reached", 0) > 0
+    decided = decided or any(check["name"] == "application_states" and check["judged"] for check in report["checks"])
     return result.returncode, failed, decided
 
 

@@ -103,6 +103,7 @@ foreach(card ${CARDS})
            COMMAND ${CONCLAVE_PYTHON} ${PROJECT_SOURCE_DIR}/src/cmake/mutant_test.py ${mutant}
                    $<TARGET_FILE:conclave_unmutated> ${scenario} ${checker}
            WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+  set_tests_properties("mutant: ${name}" PROPERTIES ENVIRONMENT CONCLAVE_PYTHON=${CONCLAVE_PYTHON})  # it has greenlet
   if(explored)
     add_test(NAME "mutant: ${name}, found by explore"
              COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/explore_test.py ${mutant}
