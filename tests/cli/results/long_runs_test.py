@@ -26,10 +26,10 @@ class LongRuns(CliTest):
 
     def test_an_idle_run_gets_that_note_unless_it_names_its_edition(self):
         idle = self.write("idle.yaml", SMALL.replace("pbft", "raft").replace("stop_at: 10s", "stop_at: 4h"))
-        (note,) = self.run_json(idle, "--no-trace")["notes"]
+        (note,) = (each["text"] for each in self.run_json(idle, "--no-trace")["advisories"] if each["kind"] != "mostly_heartbeats")
         self.assertRegex(note, r"about \d+ times as fast: it ends when all work has settled\. ")
         named = self.run_json(idle, "--no-trace", "--set", "edition=1")
-        self.assertEqual(["events_after_work"], [each["kind"] for each in named["advisories"]])
+        self.assertCountEqual(["events_after_work", "mostly_heartbeats"], [each["kind"] for each in named["advisories"]])
 
     def test_a_large_trace_gets_a_note_that_is_no_part_of_the_results(self):
         def printed(requests):
