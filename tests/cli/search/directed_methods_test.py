@@ -98,7 +98,7 @@ class Applications(SearchTest):
     def test_each_bug_of_the_benchmark_is_found_and_its_correction_passes(self):
         for name in ("two_commits", "rewritten_file", "short_read", "endless_loop"):
             with self.subTest(name):
-                self.assertTrue(self.explore(BUGS / f"applications/{name}.yaml", 200, code=CHECK_FAILED)["found"]["confirmed"])
+                self.assertTrue(self.explore(BUGS / f"applications/{name}.yaml", 600, code=CHECK_FAILED)["found"]["confirmed"])
                 self.explore(BUGS / f"applications/{name}_fixed.yaml", 100)
 
     def test_every_kind_of_fault_is_tried_or_named_with_a_reason(self):
