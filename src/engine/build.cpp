@@ -332,31 +332,6 @@ void derive_options(const std::vector<sg::Host*>& hosts, const std::vector<std::
   simulation.options = options;
 }
 
-struct BuiltStack {
-  std::unique_ptr<Protocol> whole;
-  Protocol* counts_votes;  ///< the part that may get batches of votes
-};
-
-/// A counted vote has no effect and reads no clock, so it can skip the layers of a disk and of a clock. Requires that a
-/// stack with `only_host_layers` never restarts.
-BuiltStack build_stack(const std::shared_ptr<const StackPlan>& plan, const Deployment& deployment,
-                       bool only_host_layers) {
-  if (!only_host_layers || plan->layers.empty()) {
-    std::unique_ptr<Protocol> whole = make_stack(plan, deployment);
-    Protocol* const outermost = whole.get();
-    return {std::move(whole), outermost};
-  }
-  const auto innermost = std::make_shared<Protocol*>();
-  const auto watched = std::make_shared<StackPlan>(*plan);
-  watched->protocol = [plan, innermost](const Deployment& own) {
-    CONCLAVE_ASSERT(!*innermost);
-    std::unique_ptr<Protocol> made = plan->protocol(own);
-    *innermost = made.get();
-    return made;
-  };
-  return {make_stack(watched, deployment), *innermost};
-}
-
 void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed, Simulation& simulation) {
   const Scenario& scenario = simulation.scenario;
   simulation.keys = std::make_unique<KeyRing>(scenario.crypto.signatures, scenario.seed, scenario.roster.size());
@@ -382,15 +357,12 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
       const auto [with_faults, process] = behaviours.plan(deployment, position, section, honest);
       const auto plan = clocks.plan(id, section, with_faults);
       if (process) process->set_height(static_cast<std::uint32_t>(plan->layers.size()));
-      const bool only_host_layers = !process && with_faults->layers.size() == (section.disk ? 1U : 0U) &&
-                                    simulation.outages.of_host(placed[index(id)]).empty();
-      BuiltStack built = build_stack(plan, deployment, only_host_layers);
       simulation.agents.push_back({.id = id,
                                    .host = placed[index(id)],
                                    .group = position,
                                    .peers = group.agents,
                                    .handling = section.handling,
-                                   .protocol = std::move(built.whole),
+                                   .protocol = make_stack(plan, deployment),
                                    .process = process,
                                    .random = Random(draws.child(scenario.roster.random_key(id))),
                                    .crypto = Crypto(*simulation.keys, id, cost)});
@@ -398,8 +370,8 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
         simulation.agents.back().disk_layer = static_cast<std::uint8_t>(disk_layer_depth(*plan));
       if (process) continue;  // its votes cannot be counted ahead of a stop
       Agent& added = simulation.agents.back();
-      added.absorber = cost.verify == Duration::zero() ? dynamic_cast<Absorber*>(built.counts_votes)
-                                                       : dynamic_cast<VerifyingAbsorber*>(built.counts_votes);
+      added.absorber = cost.verify == Duration::zero() ? dynamic_cast<Absorber*>(added.protocol.get())
+                                                       : dynamic_cast<VerifyingAbsorber*>(added.protocol.get());
     }
   }
 }

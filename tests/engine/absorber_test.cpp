@@ -158,16 +158,3 @@ TEST_CASE("replicas with processing costs that take votes in batches do what the
   for (const char* protocol : {"pbft", "tendermint", "simplex"})
     for (std::uint64_t number = 0; number < test_size(3, 30); number++) compare(draw_votes(protocol, number, true));
 }
-
-TEST_CASE("votes are batched inside a disk and a clock") {
-  const std::string clock = "clock: { drift: 500ppm }, ", disk = "disk: { sync: 1ms }, ";
-  CHECK(compare("seed: 1\nplatform: { star: { hosts: 30 } }\nstop_at: 1s\nagents: [{ " + clock +
-                "group: g, count: 30, stack: [test_counter] }]\n") > 1);
-  std::uint64_t number = 0;
-  for (const char* protocol : {"pbft", "tendermint", "simplex"})
-    for (const std::string& keys : {clock, disk, clock + disk}) {
-      number++;
-      std::string yaml = draw_votes(protocol, number, number % 2 == 0);
-      compare(yaml.insert(yaml.find("handling:"), keys));
-    }
-}
