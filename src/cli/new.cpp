@@ -33,7 +33,7 @@ constexpr std::string_view kStarters = "starters";
 constexpr std::string_view kFindInstalled = "find_package(Conclave REQUIRED)\n";
 constexpr std::string_view kWorkflowSource = "${{ vars.CONCLAVE_REPOSITORY }}";
 /// The commit that the templates' workflows name. A new project gets the commit of this build instead.
-constexpr std::string_view kTemplateCommit = "d116b4c75fd9d184327a056feefd583a2fbe7f3f";
+constexpr std::string_view kTemplateCommit = "8079929c47aa853db844773d6758cddefe613978";
 /// Python's `sys.stdlib_module_names`, from 3.10 on, each between spaces. Creating a project needs no interpreter.
 constexpr std::string_view kStandardPythonModules =
     " abc aifc annotationlib antigravity argparse array ast asynchat asyncio asyncore atexit audioop base64 bdb "

@@ -4,7 +4,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: d116b4c75fd9d184327a056feefd583a2fbe7f3f
+  CONCLAVE_VERSION: 8079929c47aa853db844773d6758cddefe613978
 jobs:
   test:
     runs-on: ubuntu-latest
