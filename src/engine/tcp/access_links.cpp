@@ -107,15 +107,17 @@ void TcpTransport::receive(Agent& to, Burst&& burst, Reception reception) {
     const auto waited = std::chrono::round<std::chrono::microseconds>(burst.queued).count();
     counters().core_wait_us += static_cast<std::uint64_t>(waited) * burst.messages.size();
   }
+  const bool is_acknowledged = stream && burst.connection != Burst::kBypassing;
   if (!burst.messages.empty()) {
+    QueueEntry entry = tcp_entry(TcpEvent::delivery, burst.tail, to.id, index(burst.from), burst.number);
+    if (reception.ends_with_link) entry.what = Occurrence::ready;  // as for a message that bypasses its connection
+    if (!is_acknowledged) return driver_.post(entry, std::move(burst));
     Burst delivery{.from = burst.from, .to = burst.to, .receiver_outages = burst.receiver_outages, .lost = burst.lost};
     delivery.connection = burst.connection;
     delivery.messages.swap(burst.messages);
-    QueueEntry entry = tcp_entry(TcpEvent::delivery, burst.tail, to.id, index(burst.from), burst.number);
-    if (reception.ends_with_link) entry.what = Occurrence::ready;  // as for a message that bypasses its connection
     driver_.post(entry, std::move(delivery));
   }
-  if (!stream || burst.connection == Burst::kBypassing) return;
+  if (!is_acknowledged) return;
   burst.head = reception.acknowledged;
   burst.queued += reception.waited;
   const Duration back = simulation_.routes.latency(to.host, simulation_.destinations[index(burst.from)].host);

@@ -130,6 +130,12 @@ struct Burst {
     return hops_left > 0 ? tcp_entry(TcpEvent::at_core, head, kNobody, index(from), number)
                          : tcp_entry(TcpEvent::at_receiver, head, to, index(from), number);
   }
+  /// Prefetches the burst, which has usually left the cache while in flight.
+  [[gnu::always_inline]] void fetch_ahead() const {  // GCC 12 drops a call that only prefetches
+    constexpr std::size_t kCacheLine = 64;
+    const auto* start = reinterpret_cast<const char*>(this);
+    for (std::size_t line = 0; line < sizeof(Burst) + kCacheLine; line += kCacheLine) __builtin_prefetch(start + line);
+  }
 };
 
 /// The bursts that the entries of one event queue refer to.
@@ -147,12 +153,9 @@ class BurstStore {
     pool_.give_back(entry.slot);
     return std::move(pool_[entry.slot]);
   }
-  /// Prefetches the entry's burst, which has usually left the cache while in flight. Requires a TCP entry.
-  [[gnu::always_inline]] void fetch_ahead(const QueueEntry& entry) const {  // GCC 12 drops a call that only prefetches
-    if (tcp_event_of(entry) >= TcpEvent::timer) return;
-    constexpr std::size_t kCacheLine = 64;
-    const auto* burst = reinterpret_cast<const char*>(&pool_[entry.slot]);
-    for (std::size_t line = 0; line < sizeof(Burst) + kCacheLine; line += kCacheLine) __builtin_prefetch(burst + line);
+  /// Prefetches the entry's burst. Requires a TCP entry.
+  [[gnu::always_inline]] void fetch_ahead(const QueueEntry& entry) const {
+    if (tcp_event_of(entry) < TcpEvent::timer) pool_[entry.slot].fetch_ahead();
   }
 
  private:

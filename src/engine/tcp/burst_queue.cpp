@@ -27,11 +27,6 @@ void BurstQueue::occupy(const Grant& grant, const Burst& burst, Duration takes) 
   fair_->serving_until = ends;
 }
 
-std::optional<Time> BurstQueue::claim_turn(Time now) {
-  if (!fair_ || fair_->turns.empty() || fair_->turn_at != kNever) return std::nullopt;
-  return fair_->turn_at = std::max(now, free_);
-}
-
 std::optional<BurstQueue::Grant> BurstQueue::take_turn(Time now, Burst& burst) {
   if (fair_->turn_at != now) return std::nullopt;
   fair_->turn_at = kNever;

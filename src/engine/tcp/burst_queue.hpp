@@ -4,6 +4,7 @@
 // in turn, one burst each, and lets the single segments of sparse connections overtake, as Linux's fq_codel does.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -37,7 +38,10 @@ class BurstQueue {
   void occupy(const Grant& grant, const Burst& burst, Duration takes);
 
   /// When the next turn is due, if bursts wait and no event has been scheduled for it. The caller schedules one.
-  std::optional<Time> claim_turn(Time now);
+  [[gnu::always_inline]] std::optional<Time> claim_turn(Time now) {  // each burst asks at each link
+    if (!fair_ || fair_->turns.empty() || fair_->turn_at != kNever) return std::nullopt;
+    return fair_->turn_at = std::max(now, free_);
+  }
   /// Moves the burst whose turn it is out of the queue. Returns nothing if the event is obsolete.
   std::optional<Grant> take_turn(Time now, Burst& burst);
   /// Empties the queue and frees the link.

@@ -14,7 +14,8 @@ namespace {
 /// The offset that the message model must add to a copy's time, so that it arrives with its first segment, as a burst
 /// does. Returns nothing if the receiver's link could have to wait for segments, because a direct copy keeps that link
 /// busy until it is delivered.
-std::optional<Duration> first_segment_offset(SerialisationRate up, SerialisationRate down, std::uint64_t bytes) {
+[[gnu::always_inline]] inline std::optional<Duration> first_segment_offset(SerialisationRate up, SerialisationRate down,
+                                                                           std::uint64_t bytes) {
   const std::uint64_t first = std::min(bytes, with_segment_headers(kSegmentBytes));
   if (up.of(first) == Duration::zero() || down.of(first) == Duration::zero()) return std::nullopt;
   if (down.of(bytes) - down.of(first) < up.of(bytes) - up.of(first)) return std::nullopt;

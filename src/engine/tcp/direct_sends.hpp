@@ -97,7 +97,8 @@ class DirectSends {
 
  private:
   /// Nothing if the peer gets no copy. Requires that it is between `first` and `last`.
-  static std::optional<std::int64_t> copies_ahead(const Copies& copies, AgentId sender, AgentId peer) {
+  [[gnu::always_inline]] static std::optional<std::int64_t> copies_ahead(const Copies& copies, AgentId sender,
+                                                                         AgentId peer) {
     const bool passes_sender = copies.first < sender && sender < peer;
     const auto& list = copies.to.as_list();
     if (!list) return std::int64_t{index(peer)} - index(copies.first) - (passes_sender ? 1 : 0);

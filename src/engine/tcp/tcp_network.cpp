@@ -24,6 +24,16 @@ std::vector<AgentId> agents_without_direct_path(const Simulation& simulation) {
   return agents;
 }
 
+/// As TcpPath::pace. `slowest` is the rate of the slowest link between the two zones.
+SerialisationRate pace_of(const RouteTable& routes, std::uint32_t from_host, std::span<const CoreHop> hops,
+                          SerialisationRate slowest) {
+  SerialisationRate queued = routes.has_access_link(from_host) ? routes.access[from_host].up : SerialisationRate();
+  if (slower(queued, slowest) == queued) return SerialisationRate::instant();
+  for (const CoreHop& hop : hops)
+    queued = slower(queued, SerialisationRate(routes.trunks[hop.trunk].bytes_per_second * 8));
+  return slower(queued, slowest) == queued ? SerialisationRate::instant() : slowest;
+}
+
 }  // namespace
 
 TcpNetwork::TcpNetwork(Simulation& simulation)
@@ -66,15 +76,9 @@ TcpPath TcpNetwork::path(const Agent& from, AgentId to) {
     if (!routes.looked_up.contains(RouteTable::pair(there.zone, zone)))
       simulation_.look_up_route(there.host, from.host);
   }
-  TcpPath path{routes.latency(from.host, there.host), routes.latency(there.host, from.host),
-               core_.hops(zone, there.zone)};
-  const SerialisationRate slowest = routes.between_zones(zone, there.zone).rate;
-  SerialisationRate queued = routes.has_access_link(from.host) ? routes.access[from.host].up : SerialisationRate();
-  if (slower(queued, slowest) == queued) return path;
-  for (const CoreHop& hop : path.hops)
-    queued = slower(queued, SerialisationRate(routes.trunks[hop.trunk].bytes_per_second * 8));
-  if (slower(queued, slowest) != queued) path.pace = slowest;
-  return path;
+  const std::span<const CoreHop> hops = core_.hops(zone, there.zone);
+  return {routes.latency(from.host, there.host), routes.latency(there.host, from.host), hops,
+          pace_of(routes, from.host, hops, routes.between_zones(zone, there.zone).rate)};
 }
 
 void TcpNetwork::note_crossed(const Burst& burst, TcpScheduler& scheduler) {

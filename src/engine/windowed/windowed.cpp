@@ -184,20 +184,15 @@ void WindowedExecutor::merge() {
 void WindowedExecutor::hand_on_bursts(Time ends) {
   const std::size_t share = workers_.front()->size();
   bool any = false;
-  const auto hand_on = [&](std::vector<PostedBurst>& posted) {
-    for (PostedBurst& each : posted) {
-      if (each.entry.agent == kNobody) {
-        core_->post(each.entry, std::move(each.burst));
-      } else {
-        workers_[index(each.entry.agent) / share]->accept(std::move(each));
-        any = true;
-      }
-    }
-    posted.clear();
+  const auto hand_on = [&](PostedBurst&& event) {
+    workers_[index(event.entry.agent) / share]->accept(std::move(event));
+    any = true;
   };
-  for (WindowWorker* worker : ran_) hand_on(worker->posted);
-  core_->run(ends);
-  hand_on(core_->posted);
+  for (WindowWorker* worker : ran_)
+    for (PostedBurst& each : worker->posted)
+      each.entry.agent == kNobody ? core_->accept(each) : hand_on(std::move(each));
+  core_->run(ends, hand_on);
+  for (WindowWorker* worker : ran_) worker->posted.clear();
   for (std::size_t i = 0; any && i < workers_.size(); i++) workers_[i]->accepted();
 }
 
