@@ -94,7 +94,7 @@ void ExactExecutor::switch_at(Time at, WorldRequest&& request) {
 void ExactExecutor::on_arrival(const QueueEntry& entry) {
   Flight& flight = flights_[entry.slot];
   CONCLAVE_ASSERT(flight.next < flight.arrivals.size());
-  const Flight::Arrival arrival = flight.arrivals[flight.next++];
+  const Flight::Arrival& arrival = flight.arrivals[flight.next++];
   const bool last = flight.next == flight.arrivals.size();
   last ? queue_.pop() : queue_.replace_top(flight.entry(entry.slot));
   Agent& to = agent(arrival.to);
@@ -136,9 +136,17 @@ void ExactExecutor::launch_messages(Agent& from, const Departure& departure) {
     const Fate by_distance = simulation_.mobility ? simulation_.mobility->fate(id) : Fate{};
     Wire::Copy first = wire.next(id, by_distance.delay);
     const float slack = simulation_.mobility ? simulation_.mobility->latest_slack() : 0;
-    flight.arrivals.push_back(
-        {first.tail, id, 0, first.lost, by_distance.lost, slack, wire.leaves_at(), wire.left_at()});
-    first.lost = either_loss(first.lost, by_distance.lost);
+    Flight::Arrival& arrival = flight.arrivals.emplace_back();  // copying one that was just written stalls the CPU
+    arrival.tail = first.tail;
+    arrival.to = id;
+    arrival.slack = slack;
+    arrival.leaves = wire.leaves_at();
+    arrival.left = wire.left_at();
+    if (first.lost || by_distance.lost) {
+      arrival.lost = first.lost;
+      arrival.by_distance = by_distance.lost;
+      first.lost = either_loss(first.lost, by_distance.lost);
+    }
     if (traffic && !first.lost) note_coming(departure.bytes, first.tail, from, agent(id));
     each_further_copy(first, [&](std::uint32_t copy, Time tail) {
       metrics_.messages_duplicated++;
