@@ -5,6 +5,7 @@
 #include "core/user_error.hpp"
 #include "process/shell_word.hpp"
 #include "scenario/files/file_kind.hpp"
+#include "scenario/files/input_files.hpp"
 
 namespace conclave {
 
@@ -19,6 +20,10 @@ void require_scenario(const std::filesystem::path& file) {
     case FileKind::journal: return refuse("a journal of a sweep", "sweep merge");
     case FileKind::other: return;
   }
+}
+
+ScenarioText GivenScenario::parsed() const {
+  return file_ == "-" ? ScenarioText(text_, "stdin") : ScenarioText(*read_input(file_, InputKind::yaml).text, file_);
 }
 
 }  // namespace conclave

@@ -7,6 +7,7 @@
 
 #include "scenario/document/yaml.hpp"
 #include "scenario/load.hpp"
+#include "scenario/scenario_text.hpp"
 
 namespace conclave {
 
@@ -26,6 +27,8 @@ class GivenScenario {
   Loaded load(const Overrides& overrides = {}) const {
     return file_ == "-" ? load_scenario_text(text_, "stdin", overrides) : load_scenario(file_, overrides);
   }
+  /// For loading it many times. Throws InputError.
+  ScenarioText parsed() const;
   /// What was read from the standard input; empty for a file.
   const std::string& input() const { return text_; }
 

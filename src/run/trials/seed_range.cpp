@@ -47,12 +47,13 @@ bool SeedResults::all_equal() const {
 SeedResults run_seed_range(const GivenScenario& given, const Overrides& first, std::uint64_t count, unsigned jobs,
                            Duration time_limit, const std::function<void(std::uint64_t)>& progress) {
   const std::uint64_t first_seed = first.seed.value();
+  const ScenarioText text = given.parsed();
   const auto job = [&](std::size_t offset) {
     const Overrides overrides{.set = first.set, .seed = first_seed + offset, .swarm = first.swarm};
     nlohmann::json results;
     TrialOptions options{.results = &results};
     options.recording.detail.omit_unread();
-    RunVerdict verdict = run_trial(admit_to_process(given.load(overrides)), std::move(options));
+    RunVerdict verdict = run_trial(admit_to_process(text.load(overrides)), std::move(options));
     SeedNumbers numbers = verdict.has_result() ? numbers_in(results) : SeedNumbers();
     return trial_output(std::move(verdict), std::move(numbers));
   };
