@@ -62,12 +62,14 @@ std::string start_runtime() {
   api.PyList_Insert(api.PySys_GetObject("path"), 0, to_python(package.parent_path().string()).get());
   struct sigaction before {};
   ::sigaction(SIGINT, nullptr, &before);
+  const bool collects = api.PyGC_Disable() != 0;  // nearly all that the package's imports create stays
   try {
     runtime("start")();
   } catch (const Raised&) {
     throw UserError(fmt::format("cannot import {}: {}", package.string(),
                                 Object::own(api.PyObject_Str(take_exception().get())).as<std::string>()));
   }
+  if (collects) api.PyGC_Enable();
   ::sigaction(SIGINT, &before, nullptr);  // importing `signal` has replaced it
   return hash_of_package(package);
 }

@@ -55,6 +55,8 @@ struct PyTypeSpec {
   F(PyErr_SetObject, void(Py, Py))                                     \
   F(PyErr_Restore, void(Py, Py, Py))                                   \
   F(PyException_SetTraceback, int(Py, Py))                             \
+  F(PyGC_Disable, int())                                               \
+  F(PyGC_Enable, int())                                                \
   F(PyImport_AddModule, Py(const char*))                               \
   F(PyImport_ImportModule, Py(const char*))                            \
   F(PySys_GetObject, Py(const char*))                                  \
