@@ -22,6 +22,7 @@ MessageWork::MessageWork(const RunFacts& facts)
 }
 
 void MessageWork::observe(const Event& event) {
+  all_submitted_at_.reset();
   const bool fault = timeline_.observe(event);
   offers_.observe(event);
   if (fault || event.kind != EventKind::emitted) return;
@@ -115,9 +116,13 @@ void MessageWork::list_units(Time end, const WorkAccount::Visit& visit) const {
     }
     visit(resumed_unit_of(message, to, copy));
   });
+  if (all_submitted_at_ == end) return;
+  bool any = false;
   each_unsubmitted(end, [&](const WorkUnit& unit) {
+    any = true;
     if (roster_.truthful(unit.owner)) visit(unit);
   });
+  if (!any) all_submitted_at_ = end;
 }
 
 }  // namespace conclave

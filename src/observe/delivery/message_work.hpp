@@ -63,6 +63,9 @@ class MessageWork final : public Observer {
   CopyBook<Copy> book_;
   std::optional<Copy> before_;
   Duration longest_{};  ///< from a submission to its receipt
+  /// An end at which no copy is unsubmitted. The results list the units many times, and finding that out visits every
+  /// request. Each event resets it.
+  mutable std::optional<Time> all_submitted_at_;
   WorkAccount account_;
 };
 

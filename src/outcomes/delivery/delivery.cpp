@@ -118,6 +118,7 @@ class DeliveryOutcome final : public Outcome {
 
   OrderedJson value(const RunEnd& end) const override {
     if (copies_ == 0 && dead_lettered_ + expired_ + retransmissions_ + refused_ == 0 && violations_.empty()) return {};
+    const CopyCounts counts = copy_counts();
     return {{"messages", messages_},
             {"sent", copies_},
             {"delivered", delivered_},
@@ -127,8 +128,8 @@ class DeliveryOutcome final : public Outcome {
             {"expired", expired_},
             {"confirmed", confirmed_},
             {"given_up", given_up_},
-            {"given_up_but_delivered", given_up_but_delivered()},
-            {"unsettled", unsettled()},
+            {"given_up_but_delivered", counts.given_up_but_delivered},
+            {"unsettled", counts.unsettled},
             {"refused", refused_},
             {"violations", violations_},
             {"held", held_},
@@ -137,7 +138,7 @@ class DeliveryOutcome final : public Outcome {
             {"buffer_high_water", buffers_},
             {"latency_ns", latency_value(end.at)},
             {"complete_ns", complete().value()},
-            {"attempts", attempts_value()},
+            {"attempts", attempts_value(counts.silent)},
             {"retry_schedules", schedules_value()},
             {"durable", durable_value()},
             {"asked", asked_},
@@ -168,7 +169,7 @@ class DeliveryOutcome final : public Outcome {
       figures.add_key(fmt::format("{} lost and {} repeated by restarts", restarts_.lost(), restarts_.repeated()));
     if (retransmissions_ == 0) return figures;
     figures.new_line();
-    if (const AttemptCounts counts = attempt_counts(); !counts.empty())
+    if (const AttemptCounts counts = attempt_counts(copy_counts().silent); !counts.empty())
       figures.add(fmt::format("at most {} per copy", counted(counts.rbegin()->first, "attempt")));
     for (const RetrySchedule& schedule : schedules_)
       if (retrying_groups_.contains(schedule.group)) figures.add(schedule.summary());
@@ -188,6 +189,12 @@ class DeliveryOutcome final : public Outcome {
  private:
   using Copy = MessageWork::Copy;
   using AttemptCounts = std::map<std::uint32_t, std::int64_t>;  ///< copies by their number of attempts
+  struct CopyCounts {
+    std::uint64_t silent = 0;  ///< no event reports their attempts
+    /// Neither given up nor confirmed. If their sender asks for no confirmations, receipt settles them.
+    std::uint64_t unsettled = 0;
+    std::uint64_t given_up_but_delivered = 0;
+  };
   /// `ended`: received or given up, whatever came first.
   enum Kind : std::size_t { kWritten, kReceived, kRepeated, kGivenUp, kEnded, kKinds };
 
@@ -259,19 +266,21 @@ class DeliveryOutcome final : public Outcome {
     }
   }
 
-  /// The copies whose attempts no event reports.
-  std::uint64_t silent_copies() const {
-    std::uint64_t count = 0;
+  CopyCounts copy_counts() const {
+    CopyCounts counts;
     work_->book().each([&](const MessageName& message, AgentId, const Copy& copy) {
-      count += stacks_[index(message.author)].silent && !copy.given_up;
+      const SenderStack& sender = stacks_[index(message.author)];
+      counts.silent += sender.silent && !copy.given_up;
+      counts.unsettled += !copy.given_up && !copy.confirmed && (!copy.received || sender.confirms);
+      counts.given_up_but_delivered += copy.given_up && copy.received;
     });
-    return count;
+    return counts;
   }
 
-  AttemptCounts attempt_counts() const {
+  AttemptCounts attempt_counts(std::uint64_t silent) const {
     AttemptCounts counts = settled_attempts_;
     // The highest counts are assigned first, so that the total is right even if other messages were retransmitted too.
-    auto left = static_cast<std::int64_t>(silent_copies());
+    auto left = static_cast<std::int64_t>(silent);
     for (auto moved = moved_attempts_.rbegin(); moved != moved_attempts_.rend() && moved->first > 1; ++moved) {
       const std::int64_t copies = std::clamp<std::int64_t>(moved->second, 0, left);
       if (copies > 0) counts[moved->first] += copies;
@@ -281,11 +290,11 @@ class DeliveryOutcome final : public Outcome {
     return counts;
   }
 
-  OrderedJson attempts_value() const {
+  OrderedJson attempts_value(std::uint64_t silent) const {
     OrderedJson distribution = OrderedJson::array();
-    for (const auto& [number, copies] : attempt_counts())
+    for (const auto& [number, copies] : attempt_counts(silent))
       distribution.push_back({{"attempts", number}, {"copies", copies}});
-    OrderedJson all = attempts().value();
+    OrderedJson all = attempts(silent).value();
     all["distribution"] = std::move(distribution);
     return all;
   }
@@ -305,23 +314,13 @@ class DeliveryOutcome final : public Outcome {
   }
 
   /// Without `confirm` no event reports an acknowledgement, so the attempts follow from the retransmissions.
-  Moments attempts() const {
-    const std::uint64_t count = silent_copies();
+  Moments attempts(std::uint64_t silent) const {
     const auto with = [&](std::int64_t more) {
-      return count + static_cast<std::uint64_t>(std::max<std::int64_t>(more, 0));
+      return silent + static_cast<std::uint64_t>(std::max<std::int64_t>(more, 0));
     };
     Moments all = attempts_;
-    if (count > 0) all.add(count, with(further_attempts_), with(further_squares_));
+    if (silent > 0) all.add(silent, with(further_attempts_), with(further_squares_));
     return all;
-  }
-
-  /// Copies that are neither given up nor confirmed. If their sender asks for no confirmations, receipt settles them.
-  std::uint64_t unsettled() const {
-    std::uint64_t count = 0;
-    work_->book().each([&](const MessageName& message, AgentId, const Copy& copy) {
-      count += !copy.given_up && !copy.confirmed && (!copy.received || stacks_[index(message.author)].confirms);
-    });
-    return count;
   }
 
   /// The results and the summary both need it, and it takes several passes over all copies.
@@ -340,13 +339,6 @@ class DeliveryOutcome final : public Outcome {
     const DurationSummary latency = latency_until(end);
     return {{"moments", moments.value()}, {"median", latency.p50.count()}, {"p90", latency.p90.count()},
             {"p99", latency.p99.count()}, {"worst", latency.max.count()},  {"quantiles_within", "0 %"}};
-  }
-
-  std::uint64_t given_up_but_delivered() const {
-    if (given_up_ == 0) return 0;
-    std::uint64_t count = 0;
-    work_->book().each([&](const MessageName&, AgentId, const Copy& copy) { count += copy.given_up && copy.received; });
-    return count;
   }
 
   /// How long messages took until all their receivers had them; of those that came to all.
