@@ -91,8 +91,7 @@ std::string AuctionLedger::cause_of_failure(const WorkUnit& task, const Setback&
     case TaskSetback::unknown: return first_reason_.empty() ? "" : "had no result, first because: " + first_reason_;
     case TaskSetback::infeasible:
       if (setback.missed.contains(BidLimit::due))
-        return "had no acceptable bid" + options_of(setback.missed) +
-               ": a bidder promises `slack` times its computing time, plus `margin`";
+        return "had no acceptable bid" + options_of(setback.missed) + ": no idle bidder could finish in the time left";
       return "had no acceptable bid" + options_of(setback.missed) + (setback.due ? retries : "");
     case TaskSetback::not_worth: return "had no bid that is worth its price (`must_buy`)";
     case TaskSetback::lot_too_large: return "had no bidder left, because each bidder gets one task of a `lot`";

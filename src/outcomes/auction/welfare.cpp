@@ -103,17 +103,19 @@ std::optional<MarketWelfare::Ability> MarketWelfare::ability(AgentId auctioneer,
   return Ability{done.cost, done.quality, declared.performance};
 }
 
-bool MarketWelfare::is_eligible(const AuctionTerms& terms, const AuctionTask& task, AgentId bidder,
+bool MarketWelfare::is_eligible(const TaskPlan& plan, const AuctionTask& task, AgentId bidder,
                                 const Ability& own) const {
   const auto excludes = [&](const Criterion& criterion) {
     if (criterion.of == Measure::quality) return own.quality < criterion.least || own.quality > criterion.most;
     return criterion.of == Measure::performance &&
            (criterion.better == Better::higher ? own.performance < criterion.least : own.performance > criterion.most);
   };
-  if (own.quality < task.quality_least || std::ranges::any_of(terms.criteria, excludes)) return false;
+  if (own.quality < task.quality_least || std::ranges::any_of(plan.terms.criteria, excludes)) return false;
   if (own.performance <= 0) return true;
   const double computing_s =
       static_cast<double>(task.operations) / std::max(1U, task.needed().cores) / static_cast<double>(own.performance);
+  const std::vector<Duration>& until_due = plan.times_until_due;
+  if (!until_due.empty() && computing_s > seconds(until_due[(task.number - 1) % until_due.size()])) return false;
   const auto known = bidders_.find(bidder);
   return known == bidders_.end() ? computing_s <= seconds(task.within)
                                  : computing_s * known->second.slack <= seconds(task.within - known->second.margin);
@@ -148,7 +150,7 @@ void MarketWelfare::add_lot(AgentId auctioneer, const std::vector<std::uint64_t>
     balance.optimum_of_bids |= task.calls.has_value();
     const auto consider = [&](AgentId bidder) {
       const std::optional<Ability> own = ability(auctioneer, plan.terms, task, account, bidder);
-      if (!own || !is_eligible(plan.terms, task, bidder, *own)) return;
+      if (!own || !is_eligible(plan, task, bidder, *own)) return;
       pairings.push_back({index(bidder), at, worth(plan.terms, *rule, task, *own) - own->cost});
       best = std::max(best, pairings.back().gain);
       if (state == WorkState::failed && pairings.back().gain > 0) balance.missed[key]++;

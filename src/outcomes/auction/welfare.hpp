@@ -73,7 +73,7 @@ class MarketWelfare {
   /// Nothing if the bidder cannot do the task.
   std::optional<Ability> ability(AgentId auctioneer, const AuctionTerms& terms, const AuctionTask& task,
                                  const Task& account, AgentId bidder) const;
-  bool is_eligible(const AuctionTerms& terms, const AuctionTask& task, AgentId bidder, const Ability& own) const;
+  bool is_eligible(const TaskPlan& plan, const AuctionTask& task, AgentId bidder, const Ability& own) const;
   /// The task's value by a scoring rule that is quasi-linear, and otherwise its reserve.
   static Millionths worth(const AuctionTerms& terms, const ScoringRule& rule, const AuctionTask& task,
                           const Ability& own);

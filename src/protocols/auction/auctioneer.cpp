@@ -67,6 +67,7 @@ Auctioneer::Auctioneer(const Options& options, const Deployment& deployment)
       bidding_most_(options.bidding_most()),
       thinking_(longest_thinking(options, deployment.estimate)),
       contract_most_(options.contract_most()),
+      sale_times_(sale_times(options, deployment)),
       limits_(options, deployment),
       model_tasks_(options, deployment),
       history_(options.learning()),
@@ -266,7 +267,9 @@ void Auctioneer::call_errands(const View& view, std::vector<AuctionTask> tasks, 
     wanted.within = time_limit(wanted);
     if (!errand.due) continue;
     const Duration bidding = bidding_allowed(view.now, wanted, *errand.due);
-    wanted.within = std::min(wanted.within, *errand.due - view.now - bidding - options_.answer_within);
+    wanted.within = is_rushed(view.now, errand)
+                        ? rushed_limit(view.now, wanted, *errand.due)
+                        : std::min(wanted.within, *errand.due - view.now - bidding - options_.answer_within);
   }
   open(view, std::move(tasks), out);
 }
@@ -303,6 +306,7 @@ void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, Outbox& 
   for (std::size_t at = 0; at < session.tasks.size(); at++)
     if (const auto errand = errands_.find(session.tasks[at].number); errand != errands_.end()) {
       session.states[at].due = errand->second.due;
+      session.states[at].rushed = is_rushed(view.now, errand->second);
       session.due = std::max(session.due, errand->second.due);
     }
   if (const auto errand = errands_.find(session.tasks.front().number); errand != errands_.end()) {
@@ -412,12 +416,7 @@ void Auctioneer::on_declined(const View& view, AgentId from, const BidDeclined& 
 void Auctioneer::close_if_all_answered(const View& view, Session& session, Outbox& out) {
   if (session.settled || mechanism_->in_rounds()) return;
   session.slowest_answer = view.now - session.opened;
-  if (session.bids.size() + session.declined.size() + session.excluded.size() < asked()) return;
-  if (!options_.close_early.value_or(is_short_of_time(view.now, session))) return;
-  for (const AgentRange group : bidders_)  // the sum counts a bidder twice if it has both bid and declined
-    for (const AgentId bidder : group)
-      if (!session.bids.contains(bidder) && !session.declined.contains(bidder) && !session.excluded.contains(bidder))
-        return;
+  if (!session.all_answered(bidders_) || !options_.close_early.value_or(is_short_of_time(view.now, session))) return;
   out.cancel_timer({.name = kDeadline, .id = session.number});
   close_bidding(view, session, out);
 }
@@ -509,6 +508,7 @@ bool Auctioneer::put_off(const View& view, Session& session, std::size_t at, con
   const std::uint64_t task = session.tasks[at].number;
   const bool due = session.states[at].due.has_value();
   std::optional<Time> again = next_call_with_longer_limit(view.now, session, at);
+  if (!again) again = next_call_without_slack(view.now, session, at);
   if (!again) again = next_call_without_slow_bidders(view.now, session, at);
   if (!again) again = wait_for_bidders(view, session, at);
   if (!again) again = due ? next_call_until_due(view.now, session, at) : next_call_after_failure(view.now, session, at);
@@ -523,11 +523,12 @@ bool Auctioneer::put_off(const View& view, Session& session, std::size_t at, con
                       .setback = session.states[at].setback});
   // After a later award, the auction has no bidders to release, and its bids say nothing about the present.
   if (waiting_->contains(task) && !reserving_.contains(session.number)) note_free_capacity(view, out);
+  if (due) close_answered_auctions(view.now, out);
   return true;
 }
 
 void Auctioneer::schedule_call(Time now, Errand& errand, Time latest, Outbox& out) const {
-  errand.call_at = errand.due ? std::min(latest, last_call(errand.task, *errand.due)) : latest;
+  errand.call_at = errand.due ? std::min(latest, next_forced_call(now, errand.task, *errand.due)) : latest;
   out.set_timer({.name = kCall, .id = errand.task.number}, errand.call_at - now);
 }
 

@@ -19,6 +19,7 @@
 #include "protocols/auction/session.hpp"
 #include "protocols/auction/task_limits.hpp"
 #include "protocols/auction/testimony.hpp"
+#include "protocols/auction/timers.hpp"
 #include "words/auction/follow_up.hpp"
 
 namespace conclave {
@@ -115,11 +116,24 @@ class Auctioneer final : public Protocol {
   // Tasks with `due`.
   Duration least_bidding() const;
   Duration bidding_allowed(Time now, const AuctionTask& task, Time due) const;
+  Time last_plain_call(const AuctionTask& task, Time due) const;
   Time last_call(const AuctionTask& task, Time due) const;
+  /// The first of these two calls that lies ahead.
+  Time next_forced_call(Time now, const AuctionTask& task, Time due) const;
+  Duration rushed_handover(const AuctionTask& task) const;
+  /// The shortest bid window of a rushed call.
+  Duration rushed_bidding() const;
+  Duration rushed_window(Time now, const AuctionTask& task, Time due) const;
+  /// The `within` of a rushed call, or 0 if the task can have none at this time.
+  Duration rushed_limit(Time now, const AuctionTask& task, Time due) const;
+  std::set<AgentId> too_slow_bidders(Time now, const Session& session, std::size_t at) const;
+  std::optional<Time> next_call_without_slack(Time now, const Session& session, std::size_t at);
   bool cannot_meet_due(Time now, const Session& session, std::size_t at) const;
   std::optional<Time> next_call_without_slow_bidders(Time now, const Session& session, std::size_t at);
   std::optional<Time> next_call_until_due(Time now, const Session& session, std::size_t at) const;
   bool is_short_of_time(Time now, const Session& session) const;
+  void close_answered_auctions(Time now, Outbox& out) const;
+  Duration longest_backoff(const AuctionTask& task) const;
   Duration bid_window(const Session& session) const;
   void measure_answers(Time now, const Session& session);
   /// A bid window that suffices for the bidders that answer at all.
@@ -140,7 +154,9 @@ class Auctioneer final : public Protocol {
     std::uint32_t busy_retries = 0;
     Time waits_since = kNever;    ///< when it first waited for bidders
     std::set<AgentId> skipped{};  ///< busy bidders that are left out of its next auction only
+    bool rushed = false;          ///< an idle bidder could finish it, but only without `slack`
   };
+  bool is_rushed(Time now, const Errand& errand) const;
   Errand& errand_of(const AuctionTask& task);
   void schedule_call(Time now, Errand& errand, Time latest, Outbox& out) const;
 
@@ -173,6 +189,7 @@ class Auctioneer final : public Protocol {
   const Duration bidding_most_;
   const Duration thinking_;       ///< of the slowest bidder
   const Duration contract_most_;  ///< of the plans
+  const SaleTimes sale_times_;
   TaskLimits limits_;
   const ModelTasks model_tasks_;
   History history_;
@@ -191,6 +208,7 @@ class Auctioneer final : public Protocol {
   const std::unique_ptr<WaitingTasks> waiting_;
   const std::unique_ptr<ShortestPromise> shortest_promise_;
   MeasuredWindow measured_window_;
+  Duration extra_round_trip_{};  ///< by which the latest answers to a call exceeded `sale_times_`
 };
 
 }  // namespace conclave

@@ -8,6 +8,7 @@
 #include "core/assert.hpp"
 #include "protocols/auction/announcements.hpp"
 #include "protocols/auction/auctioneer.hpp"
+#include "protocols/auction/shortest_promise.hpp"
 #include "protocols/auction/waiting_tasks.hpp"
 
 namespace conclave {
@@ -70,6 +71,7 @@ void finish(Session& session, std::size_t at, AgentId bidder, std::string reason
 bool in_time(const Session& session, std::size_t at, Time now, Duration answer_within) {
   const TaskState& state = session.states[at];
   const Time begin = state.attempts == 0 ? std::max(session.deadline, now - answer_within) : now;
+  if (state.rushed && begin <= session.deadline) return true;
   return !state.due || begin + answer_within + session.tasks[at].within <= *state.due;
 }
 
@@ -203,6 +205,9 @@ void Auctioneer::start(const View& view, Session& session, std::size_t at, Outbo
   contract.until = view.now + (session.tasks[at].calls ? session.tasks[at].within : contract.offer.duration);
   contract.cut_short = due && contract.until > *due;
   if (contract.cut_short) contract.until = *due;
+  // Most rushed contracts end at `due`. If that excused them all, a bidder that never delivers would keep winning.
+  if (contract.cut_short && session.states[at].rushed)
+    contract.cut_short = shortest_promise_->computing_time(contract.offer.duration) > *due - view.now;
   contract.vacated = deadlines_.passed_by(view, contract.bidder, contract.until);
   if (options_.acknowledge || session.tasks[at].input_bytes > 0) {
     ContractStart start;

@@ -19,12 +19,14 @@ std::optional<TaskPlan> plan_of_auctioneers(const RunFacts& facts, const Group& 
     const TaskOptions& plan = options.plan(number);
     AuctionTask task = options.task(number, draws);
     task.within = plan.given_within.value_or(Duration::max());  // the default excludes no bidder
-    if (plan.due) task.within = std::min(task.within, *plan.due - plan.earliest);
     if (plan.calls) task.calls.emplace();
     return task;
   };
   const bool sold_at_once = found->busy_wait == Duration::zero() && std::ranges::none_of(found->tasks, waits);
-  return TaskPlan{found->terms(), found->asked(facts.roster.whole()), sold_at_once ? found->lot : 1, describe};
+  TaskPlan all{found->terms(), found->asked(facts.roster.whole()), sold_at_once ? found->lot : 1, describe};
+  for (const TaskOptions& plan : found->tasks)
+    all.times_until_due.push_back(plan.due ? *plan.due - plan.earliest : Duration::max());
+  return all;
 }
 
 const bool registered = declare_task_plan("auctioneer", &plan_of_auctioneers);

@@ -89,11 +89,14 @@ Duration Auctioneer::longest_turn() const {
 }
 
 /// Returns the latest time of the task's next call. A task with `due` is called out of turn if only `call_again` is
-/// left for its work, and at its last call.
+/// left for its work, at its last plain call, and at its last call.
 Time Auctioneer::enqueue(Time now, Errand& errand, std::set<AgentId> unsuitable) {
   errand.waits_since = std::min(now, errand.waits_since);
-  waiting_->add(errand.task.number, errand.task.needed().priority, std::move(unsuitable), opened_);
-  if (errand.due) {
+  const bool rushed = is_rushed(now, errand);
+  const std::uint64_t task = errand.task.number;
+  waiting_->add({errand.task.needed().priority, rushed, (task - 1) / options_.lot, task}, std::move(unsuitable),
+                opened_);
+  if (errand.due && !rushed) {
     const Time urgent = *errand.due - options_.answer_within - bidding_most_ - options_.call_again;
     if (now < urgent) return urgent;
   }
@@ -135,6 +138,7 @@ bool Auctioneer::queue_behind_others(const View& view, const std::vector<Auction
     schedule_call(view.now, errand, latest, out);
     out.emit(TaskQueued{.task = task.number, .called_by = true_time_at(view, latest)});
   }
+  if (errands_.at(tasks.front().number).due) close_answered_auctions(view.now, out);
   if (!waiting_->turn_is_over(reserving_)) return true;
   if (const WaitingTasks::Next next = waiting_->next(); next.task == tasks.front().number)
     schedule_turn(view, view.peers.count > 1, out);
@@ -208,7 +212,8 @@ void Auctioneer::schedule_turn(const View& view, bool jitter, Outbox& out) {
   if (next.delay == WaitingTasks::Delay::poll) {
     delay = longest;  // a bidder may also come back after a failure
   } else if (next.delay == WaitingTasks::Delay::backoff || jitter) {
-    const Duration window = std::min(backed_off(usual_bidding(), blocked_calls_), longest);
+    Duration window = std::min(backed_off(usual_bidding(), blocked_calls_), longest);
+    if (errand.due) window = std::min(window, longest_backoff(errand.task));
     delay =
         Duration(static_cast<std::int64_t>(draw_below(view.random.next(), static_cast<std::uint64_t>(window.count()))));
   }

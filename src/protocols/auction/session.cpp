@@ -34,6 +34,16 @@ std::size_t Session::busy_bidders() const {
   return static_cast<std::size_t>(std::ranges::count_if(declined, is_busy));
 }
 
+bool Session::all_answered(const std::vector<AgentRange>& bidders) const {
+  std::size_t asked = 0;
+  for (const AgentRange group : bidders) asked += group.count;
+  if (bids.size() + declined.size() + excluded.size() < asked) return false;
+  for (const AgentRange group : bidders)  // the sum counts a bidder twice if it has both bid and declined
+    for (const AgentId bidder : group)
+      if (!bids.contains(bidder) && !declined.contains(bidder) && !excluded.contains(bidder)) return false;
+  return true;
+}
+
 bool Session::holds_contract(AgentId bidder) const {
   return std::any_of(states.begin(), states.end(),
                      [&](const TaskState& state) { return state.contract && state.contract->bidder == bidder; });

@@ -39,6 +39,7 @@ struct TaskState {
   std::set<AgentId> busy{};  ///< of those tried, the ones that had no room; empty unless the task waits for workers
   TaskSetback setback{};
   bool withdrawn = false;  ///< its seller no longer wants it
+  bool rushed = false;     ///< its call leaves no time for `slack` and `margin` (auctioneer_due.cpp)
 };
 
 struct Session {
@@ -74,6 +75,8 @@ struct Session {
   std::string why_no_bids(std::size_t asked) const;
   /// That have declined for lack of room.
   std::size_t busy_bidders() const;
+  /// True if each of these bidders has bid, has declined or is excluded.
+  bool all_answered(const std::vector<AgentRange>& bidders) const;
   bool holds_contract(AgentId bidder) const;
   /// Whether every task is under way or over: then the losers need wait no longer.
   bool nothing_to_award() const;

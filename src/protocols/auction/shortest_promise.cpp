@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/assert.hpp"
 #include "core/group_stack.hpp"
 #include "protocols/auction/bidder_options.hpp"
 
@@ -30,7 +31,10 @@ ShortestPromise::ShortestPromise(const AuctioneerOptions& options, const Deploym
     }
     if (!bidders.speeds.empty()) groups.push_back(std::move(bidders));
   }
+  if (groups.empty()) return;
   groups_ = std::move(groups);
+  least_slack_ = std::max(kOne, millionths(std::ranges::min_element(groups_, {}, &Bidders::slack)->slack));
+  least_margin_ = std::ranges::min_element(groups_, {}, &Bidders::margin)->margin;
 }
 
 void ShortestPromise::note_speed(AgentId bidder, Millionths declared) {
@@ -51,6 +55,17 @@ Duration ShortestPromise::of(const AuctionTask& task) const {
     shortest = std::min(shortest, std::min(work, kLongestDuration) + group.margin);
   }
   return shortest;
+}
+
+Duration ShortestPromise::computing_time(Duration promise) const {
+  CONCLAVE_ASSERT(is_known());
+  const Duration work = std::clamp(promise, least_margin_, least_margin_ + kLongestDuration) - least_margin_;
+  return Duration(scaled(work.count(), kOne, least_slack_) + 1);  // rounded up
+}
+
+Duration ShortestPromise::promise_for(Duration computing) const {
+  CONCLAVE_ASSERT(is_known());
+  return std::min(Duration(scaled(computing.count(), least_slack_, kOne)), kLongestDuration) + least_margin_;
 }
 
 }  // namespace conclave

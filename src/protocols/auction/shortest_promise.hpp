@@ -21,6 +21,12 @@ class ShortestPromise {
   void note_speed(AgentId bidder, Millionths declared);
   /// A lower bound, which is 0 if some bidders run another protocol than `bidder`.
   Duration of(const AuctionTask& task) const;
+  /// False if the scenario does not declare how all bidders make their promises.
+  bool is_known() const { return !groups_.empty(); }
+  /// The longest computation that a promise can stand for, without `slack` and `margin`. Requires is_known().
+  Duration computing_time(Duration promise) const;
+  /// The longest promise that stands for at most this computing time. Requires is_known().
+  Duration promise_for(Duration computing) const;
 
  private:
   struct Bidders {
@@ -31,6 +37,8 @@ class ShortestPromise {
     std::multiset<std::uint64_t> sorted_speeds{};
   };
   std::vector<Bidders> groups_;
+  Millionths least_slack_ = kOne;  ///< of all groups, and at least 1
+  Duration least_margin_{};
 };
 
 }  // namespace conclave

@@ -106,12 +106,22 @@ Duration publishing_time(const AuctioneerOptions& options, const PathEstimate& p
   return path.broadcast(results) - path.message(results);
 }
 
+/// The time until the first bid of every bidder is processed.
+Duration first_bids_time(const AuctioneerOptions& options, const PathEstimate& path) {
+  const std::uint32_t offers = options.make_mechanism()->in_rounds() ? 1 : options.lot;
+  return polling_time(path, call_size(options), bid_size(offers)) + publishing_time(options, path);
+}
+
+/// The time until the answers to all awards of a lot have arrived.
+Duration awards_time(const AuctioneerOptions& options, const PathEstimate& path) {
+  return path.broadcast(kContractMessage, options.lot) + path.reversed().message(kContractMessage);
+}
+
 void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Duration queue, Duration thinking,
                     Derivation& derivation) {
   const std::string reason = fmt::format("the bids of {} bidders take that long to arrive", path.receivers.count);
   const bool in_rounds = options.make_mechanism()->in_rounds();
-  const Duration first =
-      polling_time(path, call_size(options), bid_size(in_rounds ? 1 : options.lot)) + publishing_time(options, path);
+  const Duration first = first_bids_time(options, path);
   if (in_rounds) {
     const Duration round = polling_time(path, quote_size(options.lot), bid_size(1));
     derivation.at_least("round", options.round, 2 * (round + queue), round, reason);
@@ -127,7 +137,7 @@ void derive_contracts(AuctioneerOptions& options, const Deployment& deployment, 
                       Duration queue, Derivation& derivation) {
   const Duration queueing = queueing_time(path, call_size(options), bid_size(options.lot)) + queue;
   const Duration round_trip = path.round_trip(kContractMessage, kContractMessage);
-  const Duration all_awards = path.broadcast(kContractMessage, options.lot) + path.reversed().message(kContractMessage);
+  const Duration all_awards = awards_time(options, path);
   const Duration consensus = contract_commit_delay(deployment) + leader_change_allowance(options, deployment);
   derivation.at_least("answer_within", options.answer_within, 2 * (all_awards + queueing + consensus),
                       options.acknowledge ? round_trip : Duration(), "an award and its answer take that long");
@@ -195,6 +205,18 @@ void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Der
   options.bid_window = plain.bid_window;
   options.round = plain.round;
   options.answer_within = plain.answer_within;
+}
+
+SaleTimes sale_times(const AuctioneerOptions& options, const Deployment& deployment) {
+  if (!any_task_has_due(options)) return {};
+  const PathEstimate path = path_to_bidders(options, deployment);
+  const Duration queue = offered_queue(deployment.estimate, deployment.group.agents, path.receivers.count);
+  const Duration queueing = queueing_time(path, call_size(options), bid_size(options.lot)) + queue;
+  const Duration start = path.message(kContractMessage) + contract_commit_delay(deployment);
+  const Duration bidding = first_bids_time(options, path) + queue;
+  const Duration handover = (options.acknowledge ? awards_time(options, path) : Duration()) + queueing + start;
+  return {.bidding = bidding + bidding / 4 + longest_thinking(options, deployment.estimate),
+          .handover = handover + handover / 4};
 }
 
 Duration longest_thinking(const AuctioneerOptions& options, const NetworkEstimate& estimate) {

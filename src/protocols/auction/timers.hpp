@@ -11,6 +11,14 @@ namespace conclave {
 void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Derivation& derivation);
 void derive_timers(BidderOptions& options, const Deployment& deployment, Derivation& derivation);
 
+/// The time that the steps of a sale take on the fault-free network, plus 25%.
+struct SaleTimes {
+  Duration bidding{};   ///< from the call to the last bid
+  Duration handover{};  ///< from the award to the start of the work, without a transfer of the input
+};
+/// Both are 0 unless a task has `due`.
+SaleTimes sale_times(const AuctioneerOptions& options, const Deployment& deployment);
+
 /// The longest `thinking` of the bidders that are asked.
 Duration longest_thinking(const AuctioneerOptions& options, const NetworkEstimate& estimate);
 

@@ -5,19 +5,19 @@
 
 namespace conclave {
 
-void WaitingTasks::add(std::uint64_t task, std::uint32_t priority, std::set<AgentId> unsuitable,
-                       std::uint64_t last_auction) {
+void WaitingTasks::add(Rank rank, std::set<AgentId> unsuitable, std::uint64_t last_auction) {
   if (!in_use()) {  // the auctions that are open form the first turn
     results_ = {};
     in_turn_ = true;
     last_auction_ = last_auction;
   }
-  priorities_[task] = priority;
-  tasks_[{priority, task}] = std::move(unsuitable);
+  remove(rank.task);
+  ranks_.emplace(rank.task, rank);
+  tasks_.emplace(rank, std::move(unsuitable));
 }
 
 void WaitingTasks::remove(std::uint64_t task) {
-  if (const auto entry = priorities_.extract(task)) tasks_.erase({entry.mapped(), task});
+  if (const auto entry = ranks_.extract(task)) tasks_.erase(entry.mapped());
 }
 
 bool WaitingTasks::turn_is_over(const std::set<std::uint64_t>& reserving) const {

@@ -1,6 +1,7 @@
 // The queue of an auctioneer's tasks that wait for busy bidders, and the choice of the next ones to call.
 //
-// The order is by priority, then by arrival.
+// The order is by priority, then by arrival. Rushed tasks (auctioneer_due.cpp) follow the others of their priority,
+// the newest lot first, because an overload would otherwise serve only tasks that have no time to spare.
 //
 // Tasks are called in turns. A turn calls the first tasks of the queue, and ends when their auctions have released the
 // bidders. Its results decide the next turn:
@@ -39,13 +40,25 @@ class WaitingTasks {
     Delay delay = Delay::none;
   };
 
+  struct Rank {
+    std::uint32_t priority;
+    bool rushed;
+    std::uint64_t lot;
+    std::uint64_t task;
+    bool operator<(const Rank& other) const {
+      if (priority != other.priority) return priority > other.priority;
+      if (rushed != other.rushed) return other.rushed;
+      return rushed && lot != other.lot ? lot > other.lot : task < other.task;
+    }
+  };
+
   /// True while a new task must queue: older ones wait, or are being called.
   bool in_use() const { return !tasks_.empty() || in_turn_; }
-  bool contains(std::uint64_t task) const { return priorities_.contains(task); }
+  bool contains(std::uint64_t task) const { return ranks_.contains(task); }
   std::size_t size() const { return tasks_.size(); }
 
   /// `unsuitable` are the idle bidders that did not take the task. `last_auction` is the latest that was opened.
-  void add(std::uint64_t task, std::uint32_t priority, std::set<AgentId> unsuitable, std::uint64_t last_auction);
+  void add(Rank rank, std::set<AgentId> unsuitable, std::uint64_t last_auction);
   void remove(std::uint64_t task);
 
   /// True if none of these auctions, which still hold their bidders, belongs to the current turn.
@@ -59,13 +72,6 @@ class WaitingTasks {
   Next next();
 
  private:
-  struct Rank {
-    std::uint32_t priority;
-    std::uint64_t task;
-    bool operator<(const Rank& other) const {
-      return priority != other.priority ? priority > other.priority : task < other.task;
-    }
-  };
   /// Since the current turn began.
   struct Results {
     std::size_t calls = 0;
@@ -81,8 +87,8 @@ class WaitingTasks {
   /// The first tasks that a bidder may take now, by the results of the turn.
   std::vector<std::uint64_t> promising(std::size_t count) const;
 
-  std::map<Rank, std::set<AgentId>> tasks_;            ///< with the bidders that are unsuitable for each
-  std::map<std::uint64_t, std::uint32_t> priorities_;  ///< by task
+  std::map<Rank, std::set<AgentId>> tasks_;  ///< with the bidders that are unsuitable for each
+  std::map<std::uint64_t, Rank> ranks_;      ///< by task
   Results results_;
   bool in_turn_ = false;
   std::uint64_t last_auction_ = 0;  ///< of the current turn

@@ -18,8 +18,10 @@ struct TaskPlan {
   std::vector<AgentRange> bidders;
   /// A bidder can win only one of this many successive tasks. It is 1 if the tasks of a lot can wait for each other.
   std::uint64_t lot = 1;
-  /// By number, from 1. Its `within` is the most time that the scenario allows for it.
+  /// By number, from 1. Its `within` is the longest promise that the scenario allows for it.
   std::function<AuctionTask(std::uint64_t number)> task;
+  /// The time from the first possible call of each task until it is due, in a cycle. Empty if it is not known.
+  std::vector<Duration> times_until_due{};
 };
 
 using MakeTaskPlan = std::optional<TaskPlan> (*)(const RunFacts& facts, const Group& auctioneers);

@@ -1,7 +1,9 @@
 """Auctions with deadlines under overload, compared with an ideal queue, and the mark on the pipeline's prediction."""
 
 import itertools
+import csv
 import json
+import random
 import unittest
 
 import sizes
@@ -15,14 +17,33 @@ def market(tasks, speeds, workload, **options):
     return auction({"tasks": tasks, **options}, [{"speed": f"{speed}Gf"} for speed in speeds], workload) | {"checks": CHECKS}
 
 
-def completed_by_queue(arrivals, servers, work, due):
-    """A FIFO queue without overhead, which drops the tasks that would be late."""
-    free, completed = [0.0] * servers, 0
-    for at in arrivals:
+def served_by_queue(tasks, servers, due):
+    """A FIFO queue without overhead, which drops the tasks that would be late. A task is its arrival and its work."""
+    free, served = [0.0] * servers, []
+    for at, work in sorted(tasks):
         end = max(at, free[0]) + work
         if end <= at + due:
-            free, completed = sorted([*free[1:], end]), completed + 1
-    return completed
+            free = sorted([*free[1:], end])
+            served.append(work)
+    return served
+
+
+def completed_by_queue(arrivals, servers, work, due):
+    return len(served_by_queue([(at, work) for at in arrivals], servers, due))
+
+
+def random_market(seed):
+    """Returns the scenario, its number of bidders and its `due` in seconds."""
+    stream = random.Random(seed)
+    bidders, sellers, work = stream.choice([2, 4, 8, 20]), stream.choice([1, 1, 3]), stream.choice([0.25, 1, 5, 30])
+    due, rate = work * stream.choice([1.3, 1.5, 2, 4, 10]), stream.choice([0.6, 1.2, 2, 3]) * bidders / work
+    task = {"operations": f"{work}Gf", "spread": stream.choice(["0%", "50%"]), "due": f"{due:.3f}s"}
+    workload = {"rate": f"{rate / sellers:.6f}/s", "duration": f"{max(15 * work, 150 / rate):.3f}s",
+                "arrivals": stream.choice(["periodic", "poisson"])}
+    document = market([task], [1] * bidders, workload, mechanism=stream.choice(MECHANISMS[:3]))
+    document["agents"][0]["count"], document["agents"][1]["bidder"]["capacity"] = sellers, stream.choice([1, 1, 3])
+    document["platform"]["star"]["hosts"] = bidders + sellers
+    return document | {"seed": seed, "stop_at": "3h"}, bidders, due
 
 
 def calls(report):
@@ -42,6 +63,43 @@ class Overload(AllocationTest):
                 done = self.run_document(document)["work"]["auctioned_tasks"]
                 self.assertTrue(0.9 * ideal <= done["completed"] <= ideal and done["open"] == 0, (ideal, done))
 
+    @sizes.in_both_sizes
+    def test_random_markets_with_tight_deadlines_complete_90_percent_of_the_work_of_a_queue(self):
+        for seed in sizes.sample(range(40), 5):
+            with self.subTest(seed=seed):
+                document, bidders, due = random_market(seed)
+                report = self.run_document(document, "--out", self.folder / f"run{seed}")
+                work = {(each["auctioneer"], task["task"]): task["requirements"]["operations"] / 1e9
+                        for each in report["outcome"]["auction"]["auctions"] for task in each["tasks"]}
+                with open(self.folder / f"run{seed}" / "work_units.csv", newline="") as file:
+                    units = [(unit, work[unit["owner"], int(unit["number"])]) for unit in csv.DictReader(file)]
+                ideal = served_by_queue([(int(unit["offered_ns"]) / 1e9, size) for unit, size in units], bidders, due)
+                self.assertGreater(sum(size for unit, size in units if unit["state"] == "completed"), 0.9 * sum(ideal))
+
+    def test_a_task_is_done_if_its_computation_fits_before_due(self):
+        for due, done in ("10050ms", 1), ("9990ms", 0):
+            with self.subTest(due=due):
+                document = market([{"operations": "10Gf", "due": due}], [1, 1], None) | {"checks": ["auction_bids"]}
+                outcome = self.run_document(document)["outcome"]["auction"]
+                self.assertEqual((done, done, bool(done)), (outcome["done"], len(outcome["executions"]), outcome["optimum"] > 0))
+
+    def test_an_idle_bidder_takes_a_task_that_it_can_finish_only_without_slack(self):
+        # The fast bidder promises 15.1 s and is busy with the first task until 10 s. The other one promises 18.85 s.
+        document = market([{"operations": "10Gf", "due": "16s"}], [1, 0.8], {"requests": 2, "every": "1s"})
+        self.assertEqual(2, self.run_document(document)["outcome"]["auction"]["done"])
+
+    def test_rushed_tasks_leave_the_bidders_to_tasks_that_have_slack(self):
+        # The bidders are 30% slower than they declare, so a contract without slack fails.
+        document = market([{"operations": "1Gf", "due": "4s"}], [1.3] * 4, {"requests": 300, "every": "125ms"})
+        ideal = completed_by_queue([n / 8 for n in range(300)], 4, 1, 4)
+        self.assertGreater(self.run_document(document)["outcome"]["auction"]["done"], 0.9 * ideal)
+
+    def test_a_bidder_that_breaks_rushed_contracts_loses_its_reputation(self):
+        document = auction({"tasks": [{"operations": "1Gf", "due": "1200ms"}]}, [{"cost": 20}, {"cost": 21}],
+                           {"requests": 20, "every": "2s"}, faults=[{"behaviour": "no_show", "agents": "bidder[0]"}])
+        document["agents"][1]["bidder"] |= {"quality_least": 0.8, "quality_most": 0.8}
+        self.assertIn(self.run_document(document)["outcome"]["auction"]["done"], (18, 19))
+
     def test_a_silent_bidder_does_not_limit_the_rate_of_auctions(self):
         document = market([{"operations": "500Mf", "due": "2s"}], [1] * 9, {"requests": 500, "every": "40ms"})
         document |= {"faults": [{"behaviour": "crash", "agents": "bidder[0]", "at": "1ms"}], "checks": [*CHECKS, "auction_trust"]}
@@ -52,7 +110,7 @@ class Overload(AllocationTest):
         report = self.run_document(market([{"operations": "30Gf", "due": "20s"}], [1, 1], None) | {"checks": ["auction_bids"]})
         (task,) = calls(report)
         self.assertIn("no bidder can finish it in time", task["why"])
-        self.assertIn("(`due`): a bidder promises `slack`", str(report["causes"]))
+        self.assertIn("(`due`): no idle bidder could finish", str(report["causes"]))
 
     def test_the_long_window_of_rounds_does_not_end_a_wait_early(self):
         document = market([{"operations": "1Gf", "due": "14s"}], [1], {"requests": 12, "every": "10ms"}, mechanism="bertsekas")

@@ -46,12 +46,13 @@ def offered_lots(run, tasks):
 
 def gains(run, bids, abilities, seller, number, task, row):
     """By eligible bidder. The trace has a sampled cost only if its bidder has bid, so the others give a range."""
-    limit = min([math.inf] + [nanoseconds(row[key]) for key in ("within", "due") if key in row])
+    within, due = (nanoseconds(row[key]) if key in row else math.inf for key in ("within", "due"))
     for asked in task["call"].bidders:
         for bidder in abilities.keys() & range(asked["first"], asked["first"] + asked["count"]):
             own, options = bids.get((seller, number, bidder), abilities[bidder]), run.group(bidder)["bidder"]
-            promise = task["operations"] * 1e9 / own.performance * options["slack"] + nanoseconds(options["margin"])
-            if own.quality < task["quality_least"] or promise > limit:
+            computing = task["operations"] * 1e9 / own.performance
+            promise = computing * options["slack"] + nanoseconds(options["margin"])
+            if own.quality < task["quality_least"] or promise > within or computing > due:
                 continue
             if "cost" in own:
                 costs = own.cost, own.cost
