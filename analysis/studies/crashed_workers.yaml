@@ -2,20 +2,16 @@
 # as its root, which never crashes, as the auctioneer does not.
 title: an auction against a hierarchy under crashes
 scenario:
-  edition: 2
-  seed: 1
-  platform: { star: { hosts: 10, latency: 5ms } }
+  edition: 3
+  platform: { star: { latency: 5ms } }
   agents:
     - group: owner
-      count: 1
       stack: [auctioneer]
       auctioneer: { bidders: worker, mechanism: confirmed_contract_net, tasks: [{ name: task, operations: 200Mf, reserve: 100 }] }
       workload: { arrivals: poisson, rate: 10/s, requests: 100 }
     - { group: worker, count: 8, stack: [bidder] }
   faults:
     - { behaviour: crash, agents: worker, count: 1, at: 3s }
-  stop_at: 60s
-  checks: [auction_holders]
 designs:
   auction: {}
   hierarchy:
@@ -23,7 +19,6 @@ designs:
     agents.owner.job_owner: { members: worker, job: { tasks: 1, work: 200Mf } }
     agents.worker: { group: worker, count: 9, stack: [hierarchy_member] }
     faults[0].agents: "worker[1..8]"
-    checks: [tree]
 parameters:
   - grid: { "faults[0].count": [0, 1, 2, 4] }
 repetitions: 20

@@ -2,10 +2,8 @@
 # requests keep that cheap to simulate. The search tries about 13 of the 99 rates for each protocol.
 title: the highest load of consensus under a target for the 99th percentile
 scenario:
-  edition: 2
-  seed: 1
-  platform: { star: { hosts: 8, latency: 10ms, bandwidth: 10Mbps } }
-  crypto: { signatures: modelled }
+  edition: 3
+  platform: { star: { latency: 10ms, bandwidth: 10Mbps } }
   agents:
     - { group: replica, count: 4, stack: [pbft] }
     - group: client
@@ -13,7 +11,7 @@ scenario:
       stack: [consensus_client]
       workload: { arrivals: poisson, rate: 10/s, start: 3s, duration: 10s, payload: 8kB }
   stop_at: 20s
-  checks: [agreement]
+  checks: [agreement]  # overloaded runs would miss the deadline of `progress`
 designs:
   PBFT: { agents.replica.stack: [pbft] }
   HotStuff: { agents.replica.stack: [hotstuff] }
@@ -23,11 +21,10 @@ designs:
   Raft: { agents.replica.stack: [raft] }
 parameters:
   - grid: { agents.client.workload.rate: { range: 4/s..200/s, step: 2/s } }
-limit: { highest: rate, target: { p99: "< 1s", completed: ">= 100%" }, share: 50% }
+limit: { highest: rate, target: { p99: "< 1s" }, share: 50% }
 repetitions: 10
 metrics:
   p99: { path: performance.latency_ns.p99, summary: median }
-  completed: performance.completed_share
 labels: { rate: offered load, p99: 99th percentile }
 figures:
   - x: { of: rate, unit: requests/s, log: false }

@@ -1,10 +1,8 @@
 # What happens when the leader crashes for good? Six consensus protocols at their default options, at 20 requests per second.
 title: consensus around a crashed leader
 scenario:
-  edition: 2
-  seed: 1
-  platform: { star: { hosts: 8, latency: 10ms, bandwidth: 10Mbps } }
-  crypto: { signatures: modelled }
+  edition: 3
+  platform: { star: { latency: 10ms, bandwidth: 10Mbps } }
   agents:
     - { group: replica, count: 4, stack: [pbft] }
     - group: client
@@ -14,7 +12,6 @@ scenario:
   faults: [{ behaviour: crash, agents: "replica[leader]", at: 8s }]
   over_time: { every: 500ms, after: 3s }
   stop_at: 20s
-  checks: [agreement]
 designs:
   PBFT: { agents.replica.stack: [pbft] }
   HotStuff: { agents.replica.stack: [hotstuff] }

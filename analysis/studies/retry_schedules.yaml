@@ -1,19 +1,15 @@
 # Four retransmission schedules on a lossy path with a round trip of 20 ms.
 title: retry schedules against loss
 scenario:
-  edition: 2
-  seed: 1
-  platform: { star: { hosts: 2, latency: 5ms } }
+  edition: 3
+  platform: { star: { latency: 5ms } }
   agents:
     - group: sender
-      count: 1
       stack: [at_least_once, traffic]
       traffic: { to: receiver }
       workload: { arrivals: poisson, rate: 10/s, requests: 300, payload: 100B }
-    - { group: receiver, count: 1, stack: [at_least_once, traffic] }
+    - { group: receiver, stack: [at_least_once, traffic] }
   faults: [{ link: loss, probability: 10% }]
-  stop_at: 10min
-  checks: [delivery_integrity]
 designs:
   every 100 ms: { agents.sender.at_least_once: { timeout: 100ms, factor: 1, jitter: none } }
   every 15 ms: { agents.sender.at_least_once: { timeout: 15ms, factor: 1, jitter: none } }

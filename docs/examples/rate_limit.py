@@ -41,17 +41,15 @@ class Assistant(ModelAgent):
 MODEL = {"name": "small", "first_token": "1s", "per_token": "10ms",
          "prices": {"input": 1, "output": 10}}
 SCENARIO = {
-    "edition": 2, "seed": 1, "python": [__file__], "platform": {"star": {"hosts": 18}},
-    "stop_at": "1h",
+    "edition": 3, "python": [__file__], "stop_at": "1h",
     "agents": [
-        {"group": "provider", "count": 1, "stack": ["model_provider"],
+        {"group": "provider", "stack": ["model_provider"],
          "model_provider": {"models": [MODEL], "limits": {"requests": 60}, "retry_after": True}},
-        {"group": "gateway", "count": 1, "stack": ["chat_gateway"],
+        {"group": "gateway", "stack": ["chat_gateway"],
          "chat_gateway": {"calls": {"input_tokens": 1000, "output_tokens": 100}}},
         {"group": "user", "count": 10, "stack": ["assistant"],
          "workload": {"requests": 30, "every": "20s"}},
     ],
-    "checks": ["model_limits", "model_accounting"],
 }
 
 if __name__ == "__main__":

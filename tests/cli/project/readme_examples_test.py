@@ -41,6 +41,14 @@ class Examples(PythonTest):
         self.assertIn("no_exceptions", self.failed(shop, "faults[+]=" + re.search(r"^    (\{\w+: .*\})$", README, re.MULTILINE)[1]))
         self.assertIn("application_states", self.failed(shop, "faults[+]={behaviour: crash, agents: service, at: 1s}"))
 
+    def test_what_users_copy_has_the_edition_of_the_readme(self):
+        edition = re.search(r"^edition: (\d+)", README, re.MULTILINE)[1]
+        for pattern in ("analysis/studies/*.yaml", "docs/templates/**/*.yaml", "docs/examples/*.py", "docs/tutorial*.md"):
+            files = list(PROJECT.glob(pattern))
+            self.assertTrue(files, pattern)
+            for file in files:
+                self.assertEqual({edition}, set(re.findall(r'edition"?: (\d+)', file.read_text())), file)
+
 
 if __name__ == "__main__":
     unittest.main()
