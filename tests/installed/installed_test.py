@@ -3,6 +3,7 @@
 installed_test.py CMAKE BUILD_FOLDER SOURCE_FOLDER
 """
 
+import importlib.util
 import json
 import os
 import pathlib
@@ -86,6 +87,11 @@ class Installed(Prefix):
         self.assertRegex(shown, rf"fingerprint +{expected}")
         self.assertTrue((self.home / "results/pbft_4-7/verdict.json").exists())
 
+    def test_finds_the_examples_of_the_readme(self):
+        examples = re.findall(r"^\$ conclave run (docs/\S+)", pathlib.Path(SOURCE, "README.md").read_text(), re.MULTILINE)
+        self.assertTrue(examples)
+        call(self.program, "validate", *examples, cwd=self.home)
+
     def test_has_its_platforms_for_scenarios_of_others(self):
         (self.home / "mine.yaml").write_text(SCENARIO)
         self.assertIn("PASS", call(self.program, "run", "mine.yaml", cwd=self.home))
@@ -122,6 +128,14 @@ class Installed(Prefix):
     def test_brings_the_module_for_python(self):
         module, = self.prefix.glob("lib/python3*/*-packages/conclave_results.py")
         self.assertEqual(pathlib.Path(SOURCE, "analysis/conclave_results.py").read_bytes(), module.read_bytes())
+
+    def test_brings_bytecode_that_stays_valid_when_times_change(self):
+        packages = [*self.prefix.glob("lib/python3*/*-packages/conclave"), self.prefix / "share/conclave/src/python/conclave"]
+        self.assertEqual(2, len(packages))
+        for package in packages:
+            for source in (package / "__init__.py", *package.glob("*/*.py")):
+                compiled, = (source.parent / "__pycache__").glob(f"{source.stem}.*.pyc")
+                self.assertEqual(importlib.util.source_hash(source.read_bytes()), compiled.read_bytes()[8:16], source)
 
     def test_runs_components_in_python_and_is_found_by_its_package(self):
         packages, = self.prefix.glob("lib/python3*/*-packages")
