@@ -6,7 +6,7 @@ import textwrap
 import unittest
 
 from sizes import in_both_sizes, sample
-from support import OK, PROJECT, USAGE, CliTest
+from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
 STARTERS = PROJECT / "docs/templates/starters"
 RAFT = """edition: 3
@@ -102,6 +102,22 @@ class FirstInputs(CliTest):
     def test_a_fault_after_the_work_is_named(self):
         crash = PBFT + 'faults: [{ behaviour: crash, agents: "replica[3]", at: %s }]\n'
         self.assertEqual([0, 1], [len(self.notes(crash % at, "fault_after_work")) for at in ("1s", "3s")])
+
+    def test_lost_electors_are_named_as_the_cause(self):
+        self.write("s.yaml", """edition: 3
+agents:
+  - { group: member, count: 10, stack: [hierarchy_member] }
+  - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 4 } }, workload: { rate: 2/s, duration: 5s } }
+faults: [{ behaviour: crash, agents: "member[1..2]", at: 3s }]
+""")
+        self.assertRegex(self.expect(CHECK_FAILED, self.conclave("run", "s.yaml")).stdout, "cause: no root .*`electors`")
+        for remedy in ('faults[0].agents="member[3..4]"', "agents.member.hierarchy_member.electors=5"):
+            self.said("run", "s.yaml", "--set", remedy)
+
+    def test_a_pass_counts_its_excused_cases_if_they_are_the_majority(self):
+        crash = PBFT + "faults: [{ behaviour: crash, agents: client, at: %s }]\n"
+        self.assertRegex(self.said("run", self.write("s.yaml", crash % "275ms")), "✔ progress .* 6 cases held, 34 excused")
+        self.assertNotIn("excused", self.said("run", self.write("s.yaml", crash % "1775ms")))
 
 
 if __name__ == "__main__":
