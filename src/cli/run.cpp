@@ -273,8 +273,8 @@ void add_run(const Command& app) {
   run.option("--out", command->out, "the run folder (default: results/NAME-SEED, plus a hash of any --set)").of("DIR");
   run.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   run.flag("--json", command->json, "print one JSON object instead of the summary");
-  run.flag("--verbose", command->verbose, "print every result; the default for one seed without `edition: 2`");
-  run.flag("--trace", command->with_trace, "write the trace even if it is large; the default without `edition: 2`");
+  run.flag("--verbose", command->verbose, "print every result; the default for one seed in edition 1");
+  run.flag("--trace", command->with_trace, "write the trace even if it is large; the default in edition 1");
   run.flag("--no-trace", command->no_trace, "do not write the trace; the fingerprint is the same");
   run.flag("--tables", command->tables,
            "keep every list in the results whole, and write work_units.csv even without a trace");
