@@ -49,6 +49,7 @@ class AuctionOutcome final : public StreamedOutcome, public ComputationReader, p
   EventKinds interests() const override { return AuctionLedger::kInterests; }
   std::vector<const WorkAccount*> work_accounts() const override { return {&ledger_.account()}; }
   std::vector<std::string> causes(const RunEnd& end) const override { return ledger_.causes(end); }
+  std::vector<Advisory> notes(const RunEnd&) const override { return ledger_.notes(); }
 
   void observe(const Event& event) override {
     ledger_.observe(event);

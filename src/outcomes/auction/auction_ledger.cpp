@@ -42,10 +42,15 @@ void AuctionLedger::observe(const Event& event) {
   work_.observe(event);
   if (event.kind != EventKind::emitted) return;
   const auto not_done = [&](const auto& said) {
-    setbacks_[{event.agent, said.task}] = {said.setback, said.auction};
+    Setback& known = setbacks_[{event.agent, said.task}];
+    const bool blocked = said.setback.busy > 0 && said.setback.busy == said.setback.asked &&
+                         2 * awards_ < 2 * contracts_ended_ + said.setback.asked;
+    known = {said.setback, said.auction, blocked ? known.blocked + 1 : 0};
+    blocked_calls_ += blocked;
+    blocked_most_ = std::max(blocked_most_, known.blocked);
     if (said.setback.cause == TaskSetback::unknown && first_reason_.empty()) first_reason_ = said.reason;
   };
-  dispatch<AuctionOpened, BidTaken, BidRefused, TaskPutOff, TaskClosed, ContractEnded, PricesCutOff>(
+  dispatch<AuctionOpened, BidTaken, BidRefused, TaskPutOff, TaskClosed, TaskAwarded, ContractEnded, PricesCutOff>(
       *event.record, Overload{
                          [&](const AuctionOpened& opened) {
                            auctions_.try_emplace({event.agent, opened.auction});
@@ -60,7 +65,8 @@ void AuctionLedger::observe(const Event& event) {
                            if (!closed.done && !closed.withdrawn) not_done(closed);
                            withdrawals_ += closed.withdrawn;
                          },
-                         [&](const ContractEnded& ended) { ends_[ended.end]++; },
+                         [&](const TaskAwarded&) { awards_++; },
+                         [&](const ContractEnded& ended) { ends_[ended.end]++, contracts_ended_++; },
                          [&](const PricesCutOff&) { cut_off_++; },
                      });
 }
@@ -118,6 +124,17 @@ std::string AuctionLedger::cause_of(const WorkUnit& task, Time end) const {
   return setback == setbacks_.end() ? "" : cause_of_failure(task, setback->second);
 }
 
+/// Each blocked call doubles the backoff, so a series of them dominates the task's latency.
+std::vector<Advisory> AuctionLedger::notes() const {
+  constexpr std::uint64_t kSeriesLeast = 5;
+  if (blocked_most_ < kSeriesLeast) return {};
+  return {{"reserved_bidders",
+           fmt::format("{} calls found all bidders reserved by other auctions although most were idle, and one task "
+                       "was put off {} times in a row (`close_early`, `capacity`, `mechanism: confirmed_contract_net`)",
+                       blocked_calls_, blocked_most_),
+           {{"calls", blocked_calls_}, {"most_in_a_row", blocked_most_}}}};
+}
+
 std::vector<std::string> AuctionLedger::causes(const RunEnd& end) const {
   std::vector<std::string> all;
   if (late_ > 0) all.push_back(fmt::format("{} of {} bids arrived after `bid_window`", late_, late_ + timely_));
@@ -133,11 +150,9 @@ std::vector<std::string> AuctionLedger::causes(const RunEnd& end) const {
               : "still waited for the first call (`earliest`, or older tasks that wait for `capacity`)"] += unit.count;
   });
   for (const auto& [cause, count] : tasks) all.push_back(fmt::format("{} {}", counted(count, "task"), cause));
-  std::uint64_t contracts = 0;
-  for (const auto& [how, count] : ends_) contracts += count;
   for (const auto& [how, count] : ends_)
     if (!contract_cause(how).empty())
-      all.push_back(fmt::format("{} of {} contracts {}", count, contracts, contract_cause(how)) +
+      all.push_back(fmt::format("{} of {} contracts {}", count, contracts_ended_, contract_cause(how)) +
                     (how == ContractEnd::called_off && withdrawals_ > 0 ? " or withdrawn" : ""));
   return all;
 }

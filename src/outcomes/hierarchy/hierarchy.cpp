@@ -298,6 +298,7 @@ class HierarchyOutcome final : public Outcome,
     return {&progress_.jobs(), &progress_.tasks(), &executions_.account()};
   }
   std::vector<std::string> causes(const RunEnd& end) const override { return progress_.causes(end); }
+  std::vector<Advisory> notes(const RunEnd&) const override { return progress_.notes(); }
 
  private:
   struct TaskRun {

@@ -86,6 +86,13 @@ void JobProgress::on_stopped(const Event& event, std::uint64_t id) {
   const auto known = jobs_.find(id);
   if (known == jobs_.end() || std::exchange(known->second.accepted, true)) return;
   if (!std::exchange(known->second.finished, true) && known->second.began) open_jobs_--;
+  const auto began_in_turn = [](const Task& task) {
+    return task.state == WorkState::open && task.started != kNever && !task.overtaken;
+  };
+  const std::vector<Task>& tasks = known->second.tasks;
+  passed_over_ += work_->job(id).state == WorkState::expired && work_->job(id).offered < newest_completed_ &&
+                  std::ranges::count(tasks, WorkState::open, &Task::state) > 0 &&
+                  std::ranges::none_of(tasks, began_in_turn);
   for (Task& task : known->second.tasks) {
     if (task.state != WorkState::open) continue;
     task.state = work_->job(id).state;
@@ -153,7 +160,10 @@ void JobProgress::note_job_event(const Event& event) {
     on_submitted(*submitted);
   } else if (const auto* started = record.as<TaskStarted>()) {
     Task* task = find_task(started->job, started->task);
-    if (task && task->state == WorkState::open) task->started = std::min(task->started, event.time);
+    if (task && task->state == WorkState::open && task->started == kNever) {
+      task->started = event.time;
+      task->overtaken = work_->job(started->job).offered < newest_completed_;
+    }
     unplaceable_.erase({started->job, started->task});
   } else if (const auto* settled = record.as<TaskSettled>()) {
     if (roster_.truthful(event.agent)) on_settled(event, *settled);
@@ -181,6 +191,7 @@ void JobProgress::note_job_event(const Event& event) {
     job->second.accepted = true;
     job->second.failed = accepted->sound ? accepted->failed : job->second.tasks.size();
     apply_report(job->second, event.time);
+    if (job->second.failed == 0) newest_completed_ = std::max(newest_completed_, work_->job(accepted->job).offered);
   }
 }
 
@@ -252,6 +263,18 @@ std::vector<std::string> JobProgress::causes(const RunEnd& end) const {
   explain_open_jobs(end, causes);
   explain_organisation(end, causes);
   return causes;
+}
+
+/// Expiry is no failure, so it has no causes. But an overload delays all jobs, and these were singled out.
+std::vector<Advisory> JobProgress::notes() const {
+  constexpr std::uint64_t kJobsLeast = 3;
+  if (passed_over_ < kJobsLeast) return {};
+  return {{"passed_over_jobs",
+           fmt::format("{} jobs expired with tasks that had not even started when a later job completed. Unless that "
+                       "job was shorter or had precedence, a member that hangs or is down may have held them "
+                       "(`enforce_deadlines`, `task_timeout`, `timeout`)",
+                       passed_over_),
+           {{"jobs", passed_over_}}}};
 }
 
 void JobProgress::explain_failures(std::vector<std::string>& causes) const {

@@ -35,6 +35,7 @@ class JobProgress {
   std::string deadline_summary(Time end) const;
   std::uint64_t results_lost() const { return results_lost_; }
   std::vector<std::string> causes(const RunEnd& end) const;
+  std::vector<Advisory> notes() const;
 
  private:
   struct Task {
@@ -45,6 +46,7 @@ class JobProgress {
     std::uint32_t number = 0;  ///< of its first attempt
     std::uint32_t latest = 0;  ///< the number of its latest attempt
     Time created = kNever;     ///< if its owner has not written it
+    bool overtaken = false;    ///< a later job had completed before it started
   };
   struct Job {
     std::vector<Task> tasks{};
@@ -95,6 +97,8 @@ class JobProgress {
   std::uint64_t results_lost_ = 0;
   std::uint64_t open_jobs_ = 0;  ///< that a root has begun and not finished
   std::uint64_t open_jobs_most_ = 0;
+  std::uint64_t passed_over_ = 0;  ///< expired jobs whose open tasks were all overtaken
+  Time newest_completed_;          ///< the latest offer of a job that has completed
   bool designed_ = false;
   AgentId root_ = kNobody;
   std::optional<Time> electing_since_;
