@@ -83,7 +83,9 @@ class Welfare(AuditTest):
         for faults in ([], [{"link": "loss", "probability": "50%"}], [{"behaviour": "crash", "agents": "buyer", "at": "450ms"}]):
             outcome = self.outcome("auction", market({"operations": "2Gf", "due": "5s"}, 20, "100ms"), faults)
             self.assertEqual((20 * 90, True), (outcome["optimum"], outcome["optimum_is_bound"]))
-            self.assertGreater(outcome["gap"], 0.7)
+            # Each bidder can finish at most three tasks of 2 s until the last one is due, at 6.9 s.
+            self.assertLessEqual(outcome["welfare"], 3 * (90 + 60 + 40 + 20))
+            self.assertAlmostEqual(1 - outcome["welfare"] / (20 * 90), outcome["gap"], places=5)
             self.assertNotIn("optimum", self.summary)
 
     def test_the_bound_has_bidders_that_never_start(self):
