@@ -27,7 +27,7 @@ std::vector<ResultKeys> consensus_result_keys() {
       {"rounds_total rounds_decided rounds_listed highest_view", "slots and views"},
       {"leader_slots{committed{total direct indirect} skipped{total direct indirect}} rounds[]{skipped}",
        "leaders of a DAG that were committed or skipped"},
-      {summary_keys("round_latency_ns"), "time from a slot's proposal to its decision"},
+      {summary_keys("round_latency_ns"), "time from a slot's oldest request, or its proposal, to its decision"},
       {"rounds[]{round_id group proposal proposer proposed_at_ns view requests participants[] phases{NAME} "
        "refused[]{reason replicas} consensus_reached decision latency_ns confidence% failed_in reason "
        "decisions[]{decision by[]} " +

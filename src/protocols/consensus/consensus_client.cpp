@@ -192,7 +192,7 @@ class ConsensusClient final : public Protocol {
               .add("outstanding", &Options::outstanding,
                    "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
                    "If not set, 1; but each request is sent at once if the workload has `rate`, `arrivals`, "
-                   "`phase`, `burst`, `profile` or `replay`",
+                   "`phase`, `burst`, `profile` or `replay`, and from edition 3 on if it has `every`",
                    {.least = 1, .most = kSessionsMax})
               .add("closed_loop", &Options::closed_loop,
                    "whether a request counts as offered only when the client issues it, so that its wait for a free "
