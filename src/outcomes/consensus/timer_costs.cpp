@@ -20,6 +20,8 @@ namespace {
 /// A timer gets a note from this many stalls on, if they make up this share of the time with open requests.
 constexpr std::uint64_t kStallsForNote = 3;
 constexpr double kStalledPercentForNote = 20;
+/// Fewer stalls, such as the one after a leader's crash, get the note if they alone make up this share.
+constexpr double kStalledPercentOfFew = 80;
 
 std::string timer_path(const Group& group, std::string_view option) {
   return fmt::format("agents.{}.{}.{}", group.name, group.protocol, option);
@@ -173,18 +175,22 @@ std::optional<Advisory> TimerCosts::note(Time end) const {
       for (const auto& [option, cost] : costs.by_option) {
         if (of_retries != costs.is_retry(option)) continue;
         const Blame each = blame(costs, option, cost);
-        if (each.stalls < kStallsForNote) continue;
+        if (each.stalls == 0 || (each.stalls < kStallsForNote && percent(each.waited) < kStalledPercentOfFew)) continue;
         together += each.waited;
         if (each.waited > most.waited) most = each;
       }
       if (most.stalls == 0 || percent(together) < kStalledPercentForNote) continue;
       const std::string path = timer_path(*costs.group, most.option);
-      Advisory note("costly_timer",
-                    fmt::format("requests waited {} times for `{}`, {} in all, which is {:.0f}% of the time in "
-                                "which any was open; the results depend on this timer",
-                                most.stalls, path, rounded(most.waited), percent(most.waited)),
-                    {{"option", path}, {"stalls", most.stalls}, {"waited_ns", most.waited}, {"busy_ns", busy}});
-      if (!of_retries && disturbed_) suggest_skipping(estimate_, *costs.group, note);
+      Advisory note(
+          "costly_timer",
+          fmt::format("requests waited {} time{} for `{}`, {} in all, which is {:.0f}% of the time in "
+                      "which any was open; the results depend on this timer",
+                      most.stalls, most.stalls == 1 ? "" : "s", path, rounded(most.waited), percent(most.waited)),
+          {{"option", path}, {"stalls", most.stalls}, {"waited_ns", most.waited}, {"busy_ns", busy}});
+      if (most.stalls < kStallsForNote)
+        note.values.emplace_back("bottleneck", fmt::format("the wait for `{}`", path));
+      else if (!of_retries && disturbed_)
+        suggest_skipping(estimate_, *costs.group, note);
       return note;
     }
   return std::nullopt;
