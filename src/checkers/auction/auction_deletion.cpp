@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "checkers/auction/open_auctions.hpp"
 #include "checkers/auction_replay.hpp"
@@ -57,6 +58,20 @@ class AuctionDeletion final : public Checker {
     return all;
   }
 
+  /// A mechanism that minimises the sum of the prices may give tasks to the same winners in any order with that sum.
+  static bool is_tie(const AuctionReplay& replay, const Winners& one, const Winners& other) {
+    const auto summary = [&replay](const Winners& all) {
+      std::pair<std::multiset<AgentId>, Millionths> won;
+      for (const ConsideredBid& bid : replay.considered())
+        if (const auto winner = all.find(replay.position(*bid)); winner != all.end() && winner->second == bid->bidder) {
+          won.first.insert(bid->bidder);
+          won.second += bid->price - replay.tasks()[winner->first].reserve;
+        }
+      return won;
+    };
+    return !replay.mechanism().by_score() && summary(one) == summary(other);
+  }
+
   void judge(const AuctionName& name, const AuctionBook::Auction& auction) {
     violation_.judging(name);
     const AuctionReplay replay(auction);
@@ -74,7 +89,7 @@ class AuctionDeletion final : public Checker {
       std::vector<ConsideredBid> left = replay.considered();
       std::erase_if(left, [&](const ConsideredBid& bid) { return bid->bidder == losers[i]; });
       deletions_++;
-      if (winners(replay, left) == before) continue;
+      if (const Winners after = winners(replay, left); after == before || is_tie(replay, after, before)) continue;
       violation_.note(fmt::format("auction {} of {}: {} lost, but had it not bid another bidder would have won",
                                   name.second, roster_.name(name.first), roster_.name(losers[i])),
                       {{losers[i], name.first}, {{"auction", name.second}}, auction.shown()});

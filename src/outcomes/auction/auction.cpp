@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "core/derived_end.hpp"
 #include "core/percentile.hpp"
 #include "core/result_detail.hpp"
 #include "core/streamed_outcome.hpp"
@@ -37,7 +38,10 @@ constexpr std::size_t kBidsListed = 50;
 
 using Name = std::pair<AgentId, std::uint64_t>;
 
-class AuctionOutcome final : public StreamedOutcome, public ComputationReader, public ComputationBorrower {
+class AuctionOutcome final : public StreamedOutcome,
+                             public ComputationReader,
+                             public ComputationBorrower,
+                             public OwnDeadlines {
  public:
   AuctionOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -50,6 +54,15 @@ class AuctionOutcome final : public StreamedOutcome, public ComputationReader, p
   std::vector<const WorkAccount*> work_accounts() const override { return {&ledger_.account()}; }
   std::vector<std::string> causes(const RunEnd& end) const override { return ledger_.causes(end); }
   std::vector<Advisory> notes(const RunEnd&) const override { return ledger_.notes(); }
+  /// No call announces a task that waits for its `earliest`, so no checker knows that the run must go on.
+  Time latest_deadline(Time now) const override {
+    Time latest = kStartOfRun;
+    if (const Duration delay = welfare_.planned_delay(); delay > Duration::zero())
+      ledger_.account().each_listed(now, [&](const WorkUnit& task) {
+        if (task.state == WorkState::open) latest = std::max(latest, task.offered + delay);
+      });
+    return latest;
+  }
 
   void observe(const Event& event) override {
     ledger_.observe(event);

@@ -103,6 +103,7 @@ std::string AuctionLedger::cause_of_failure(const WorkUnit& task, const Setback&
     case TaskSetback::lot_too_large: return "had no bidder left, because each bidder gets one task of a `lot`";
     case TaskSetback::all_failed: return "had a failed contract with every bidder";
     case TaskSetback::contracts_failed: return "had only failed contracts" + retries;
+    case TaskSetback::link_busy: return "found the auctioneer's link busy with other inputs (`input`, `bandwidth`)";
     case TaskSetback::no_bids: break;
   }
   if (late_bids(task.owner, setback.auction) > 0) return "got bids only after `bid_window`" + retries;

@@ -61,6 +61,12 @@ void MarketWelfare::observe(const Event& event) {
   }
 }
 
+Duration MarketWelfare::planned_delay() const {
+  Duration longest{};
+  for (const auto& [auctioneer, plan] : plans_) longest = std::max(longest, plan->planned_delay);
+  return longest;
+}
+
 void MarketWelfare::on_opened(const Event& event) {
   const auto& call = *event.record->as<AuctionOpened>();
   std::shared_ptr<const TaskPlan> plan = plan_of({event.agent, 0});
@@ -133,7 +139,8 @@ Millionths MarketWelfare::worth(const AuctionTerms& terms, const ScoringRule& ru
   return checked_scores(terms, rule, measured).total(0) + own.cost;
 }
 
-void MarketWelfare::add_lot(AgentId auctioneer, const std::vector<std::uint64_t>& numbers, Balance& balance) const {
+void MarketWelfare::add_lot(AgentId auctioneer, const std::vector<std::uint64_t>& numbers, Balance& balance,
+                            const States& offered) const {
   constexpr std::size_t kPairingsMax = 20'000;
   const Millionths welfare_before = balance.welfare();
   std::vector<Pairing> pairings;
@@ -142,7 +149,7 @@ void MarketWelfare::add_lot(AgentId auctioneer, const std::vector<std::uint64_t>
     const Key key{auctioneer, numbers[at]};
     const Task account = tasks_.contains(key) ? tasks_.at(key) : Task{.plan = plan_of(key)};
     balance.worth += account.worth, balance.paid += account.paid, balance.cost += account.cost;
-    const WorkState state = work_.called().contains(key) ? work_.called().at(key).state : WorkState::open;
+    const WorkState state = offered.contains(key) ? offered.at(key) : work_.called().at(key).state;
     if (state == WorkState::cancelled) continue;
     const TaskPlan& plan = *account.plan;
     const AuctionTask task = plan.task(key.second);
@@ -169,23 +176,25 @@ void MarketWelfare::add_lot(AgentId auctioneer, const std::vector<std::uint64_t>
 
 const MarketWelfare::Balance& MarketWelfare::total(Time end) const {
   if (total_ && total_->first == end) return total_->second;
-  std::set<Key> offered;
+  States offered;
   work_.account().each_listed(end, [&](const WorkUnit& unit) {
     if (!plan_of({unit.owner, unit.number}) || unit.deferred) return;
-    for (std::uint64_t i = 0; i < unit.count; i++) offered.emplace(unit.owner, unit.number + i);
+    const bool lost = unit.state == WorkState::open && lost_by_owner(unit, work_.timeline(), end);
+    for (std::uint64_t i = 0; i < unit.count; i++)
+      offered[{unit.owner, unit.number + i}] = lost ? WorkState::failed : unit.state;
   });
   Balance balance;
   for (auto next = offered.begin(); next != offered.end();) {
-    const Key first = *next;
+    const Key first = next->first;
     const std::shared_ptr<const TaskPlan> plan = plan_of(first);
     // Whether the tasks that a lot has beyond its bidders are called again depends on the run, so a bound counts them.
     std::uint64_t bidders = 0;
     for (const AgentRange group : plan->bidders) bidders += group.count;
     const std::uint64_t size = plan->lot > bidders && offered.size() > plan->lot ? 1 : plan->lot;
     std::vector<std::uint64_t> lot;
-    for (; next != offered.end() && lot.size() < size && next->first == first.first && plan_of(*next) == plan; ++next)
-      lot.push_back(next->second);
-    add_lot(first.first, lot, balance);
+    const auto joins = [&](const Key& task) { return task.first == first.first && plan_of(task) == plan; };
+    for (; next != offered.end() && lot.size() < size && joins(next->first); ++next) lot.push_back(next->first.second);
+    add_lot(first.first, lot, balance, offered);
   }
   return total_.emplace(end, std::move(balance)).second;
 }

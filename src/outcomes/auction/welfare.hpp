@@ -40,11 +40,15 @@ class MarketWelfare {
 
   /// Requires an emitted event.
   void observe(const Event& event);
+  /// The longest of all plans.
+  Duration planned_delay() const;
 
   /// Of all offered tasks.
   const Balance& total(Time end) const;
-  /// Adds tasks that are sold as one lot. Requires that each is planned or had a call.
-  void add_lot(AgentId auctioneer, const std::vector<std::uint64_t>& numbers, Balance& balance) const;
+  using States = std::map<std::pair<AgentId, std::uint64_t>, WorkState>;
+  /// Adds tasks that are sold as one lot. Requires that each is in `offered` or had a call.
+  void add_lot(AgentId auctioneer, const std::vector<std::uint64_t>& numbers, Balance& balance,
+               const States& offered = {}) const;
   /// The profit of each bidder that has worked or was paid.
   const std::map<AgentId, Millionths>& earned() const { return earned_; }
 

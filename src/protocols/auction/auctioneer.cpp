@@ -39,6 +39,7 @@
 #include "core/estimate.hpp"
 #include "core/offered_tokens.hpp"
 #include "protocols/auction/announcements.hpp"
+#include "protocols/auction/input_link.hpp"
 #include "protocols/auction/shortest_promise.hpp"
 #include "protocols/auction/timers.hpp"
 #include "protocols/auction/waiting_tasks.hpp"
@@ -72,7 +73,8 @@ Auctioneer::Auctioneer(const Options& options, const Deployment& deployment)
       model_tasks_(options, deployment),
       history_(options.learning()),
       waiting_(std::make_unique<WaitingTasks>()),
-      shortest_promise_(std::make_unique<ShortestPromise>(options, deployment)) {}
+      shortest_promise_(std::make_unique<ShortestPromise>(options, deployment)),
+      input_link_(std::make_unique<InputLink>(deployment.estimate.of({deployment.self, 1}))) {}
 
 Auctioneer::~Auctioneer() = default;
 
@@ -508,6 +510,7 @@ bool Auctioneer::put_off(const View& view, Session& session, std::size_t at, con
   const std::uint64_t task = session.tasks[at].number;
   const bool due = session.states[at].due.has_value();
   std::optional<Time> again = next_call_with_longer_limit(view.now, session, at);
+  if (!again) again = wait_for_link(view.now, session, at);
   if (!again) again = next_call_without_slack(view.now, session, at);
   if (!again) again = next_call_without_slow_bidders(view.now, session, at);
   if (!again) again = wait_for_bidders(view, session, at);

@@ -30,6 +30,7 @@ inline std::uint64_t numbering_base(bool restarted, Time start) {
   return restarted ? static_cast<std::uint64_t>(nanoseconds(start) / 1000) : 0;
 }
 
+class InputLink;
 class ShortestPromise;
 class WaitingTasks;
 
@@ -128,6 +129,10 @@ class Auctioneer final : public Protocol {
   Duration rushed_limit(Time now, const AuctionTask& task, Time due) const;
   std::set<AgentId> too_slow_bidders(Time now, const Session& session, std::size_t at) const;
   std::optional<Time> next_call_without_slack(Time now, const Session& session, std::size_t at);
+  /// When the input must have arrived for a bidder that makes this promise.
+  Time input_needed_by(Time due, Duration promise) const;
+  bool admit_input(Time now, Session& session, std::size_t at);
+  std::optional<Time> wait_for_link(Time now, const Session& session, std::size_t at);
   bool cannot_meet_due(Time now, const Session& session, std::size_t at) const;
   std::optional<Time> next_call_without_slow_bidders(Time now, const Session& session, std::size_t at);
   std::optional<Time> next_call_until_due(Time now, const Session& session, std::size_t at) const;
@@ -207,6 +212,7 @@ class Auctioneer final : public Protocol {
   std::uint64_t contracts_ended_ = 0;  ///< of tasks that wait for workers
   const std::unique_ptr<WaitingTasks> waiting_;
   const std::unique_ptr<ShortestPromise> shortest_promise_;
+  const std::unique_ptr<InputLink> input_link_;
   MeasuredWindow measured_window_;
   Duration extra_round_trip_{};  ///< by which the latest answers to a call exceeded `sale_times_`
 };

@@ -8,6 +8,7 @@
 #include "core/assert.hpp"
 #include "protocols/auction/announcements.hpp"
 #include "protocols/auction/auctioneer.hpp"
+#include "protocols/auction/input_link.hpp"
 #include "protocols/auction/shortest_promise.hpp"
 #include "protocols/auction/waiting_tasks.hpp"
 
@@ -106,7 +107,7 @@ void Auctioneer::award(const View& view, Session& session, const std::vector<std
   for (const std::size_t at : open) CONCLAVE_ASSERT(!session.states[at].contract);
   for (const std::size_t at : open)
     if (session.states[at].attempts + earlier_attempts(session.tasks[at].number) <= options_.reawards &&
-        in_time(session, at, view.now, options_.answer_within))
+        in_time(session, at, view.now, options_.answer_within) && admit_input(view.now, session, at))
       may_be.push_back(at);
   for (auto& [at, contract] : session.settle(terms_, *mechanism_, may_be)) {
     awarded.insert(at);
@@ -129,6 +130,9 @@ void Auctioneer::offer_contract(const View& view, Session& session, std::size_t 
   contract.answer_by = view.now + options_.answer_within;
   state.contract = std::move(contract);
   const bool data = session.tasks[at].input_bytes > 0;
+  if (data)
+    input_link_->add(view.now, session.tasks[at].input_bytes,
+                     state.due ? input_needed_by(*state.due, state.contract->offer.duration) : kNever);
   if (options_.acknowledge || data) out.send(state.contract->bidder, award_of(view, session, at, options_.acknowledge));
   if (!options_.acknowledge) return hand_out(view, session, at, out);
   out.set_timer({.name = kAnswer, .id = session.tasks[at].number}, options_.answer_within);
@@ -334,6 +338,7 @@ std::pair<TaskSetback, std::string> Auctioneer::why_failed(Time now, const Sessi
   using enum TaskSetback::Cause;
   const std::uint32_t attempts = session.states[at].attempts;
   if (attempts > options_.reawards) return {{contracts_failed}, fmt::format("awarded {} times in vain", attempts)};
+  if (session.states[at].link_busy) return {{link_busy}, "its input would be late, because the link is busy"};
   if (attempts > 0 && !in_time(session, at, now, options_.answer_within))
     return {{.cause = contracts_failed, .due = true},
             fmt::format("no time is left until it is due, after {} awards", attempts)};

@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "protocols/auction/auctioneer.hpp"
+#include "protocols/auction/input_link.hpp"
 #include "protocols/auction/shortest_promise.hpp"
 #include "protocols/auction/waiting_tasks.hpp"
 
@@ -24,7 +25,10 @@ Duration Auctioneer::bidding_allowed(Time now, const AuctionTask& task, Time due
 }
 
 Time Auctioneer::last_plain_call(const AuctionTask& task, Time due) const {
-  return due - std::max(shortest_promise_->of(task), Duration(1)) - options_.answer_within - least_bidding();
+  Duration promise = std::max(shortest_promise_->of(task), Duration(1));
+  if (task.input_bytes > 0 && shortest_promise_->is_known() && !task.calls)  // the input can take more than the slack
+    promise = std::max(promise, shortest_promise_->computing_time(promise) + limits_.transmission(task.input_bytes));
+  return due - promise - options_.answer_within - least_bidding();
 }
 
 /// The time of a conversation with a model is random, so such a task has no rushed call.
@@ -47,7 +51,8 @@ bool Auctioneer::is_rushed(Time now, const Errand& errand) const {
 
 Duration Auctioneer::rushed_handover(const AuctionTask& task) const {
   // The award, its answer and the start take one and a half round trips.
-  return sale_times_.handover + extra_round_trip_ * 3 / 2 + repeated(limits_.transmission(task.input_bytes), 2);
+  const Duration input = limits_.transmission(task.input_bytes);
+  return sale_times_.handover + extra_round_trip_ * 3 / 2 + input + input / 4;
 }
 
 Duration Auctioneer::rushed_bidding() const {
@@ -94,6 +99,26 @@ std::optional<Time> Auctioneer::next_call_without_slack(Time now, const Session&
   Errand& errand = errands_.at(task.number);
   errand.rushed = true;
   return enqueue(now, errand, {});
+}
+
+Time Auctioneer::input_needed_by(Time due, Duration promise) const {
+  const Duration computing = shortest_promise_->is_known() ? shortest_promise_->computing_time(promise) : promise;
+  return due - computing - sale_times_.handover - extra_round_trip_ * 3 / 2;
+}
+
+/// False if the task has a bid, but must wait for the inputs of other tasks.
+bool Auctioneer::admit_input(Time now, Session& session, std::size_t at) {
+  const AuctionTask& task = session.tasks[at];
+  TaskState& state = session.states[at];
+  state.link_busy =
+      state.due && task.input_bytes > 0 && session.has_untried_bid(at) &&
+      !input_link_->admit(now, task.input_bytes, input_needed_by(*state.due, shortest_promise_->of(task)));
+  return !state.link_busy;
+}
+
+std::optional<Time> Auctioneer::wait_for_link(Time now, const Session& session, std::size_t at) {
+  if (!session.states[at].link_busy) return std::nullopt;
+  return enqueue(now, errands_.at(session.tasks[at].number), {});
 }
 
 bool Auctioneer::cannot_meet_due(Time now, const Session& session, std::size_t at) const {

@@ -24,8 +24,13 @@ std::optional<TaskPlan> plan_of_auctioneers(const RunFacts& facts, const Group& 
   };
   const bool sold_at_once = found->busy_wait == Duration::zero() && std::ranges::none_of(found->tasks, waits);
   TaskPlan all{found->terms(), found->asked(facts.roster.whole()), sold_at_once ? found->lot : 1, describe};
-  for (const TaskOptions& plan : found->tasks)
-    all.times_until_due.push_back(plan.due ? *plan.due - plan.earliest : Duration::max());
+  const AgentsEstimate link = facts.estimate.of(group.agents);
+  for (const TaskOptions& plan : found->tasks) {
+    const Duration start = plan.earliest + link.transmission(plan.input.bytes);
+    all.times_until_due.push_back(plan.due ? *plan.due - start : Duration::max());
+    if (plan.earliest > Duration::zero())
+      all.planned_delay = std::max(all.planned_delay, start + found->bidding_most() + found->contract_most());
+  }
   return all;
 }
 

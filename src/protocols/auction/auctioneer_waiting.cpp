@@ -16,6 +16,7 @@
 #include "core/distribution.hpp"
 #include "core/estimate.hpp"
 #include "protocols/auction/auctioneer.hpp"
+#include "protocols/auction/input_link.hpp"
 #include "protocols/auction/waiting_tasks.hpp"
 #include "words/auction/task_queued.hpp"
 
@@ -217,6 +218,7 @@ void Auctioneer::schedule_turn(const View& view, bool jitter, Outbox& out) {
     delay =
         Duration(static_cast<std::int64_t>(draw_below(view.random.next(), static_cast<std::uint64_t>(window.count()))));
   }
+  if (errand.due && errand.task.input_bytes > 0) delay = std::max(delay, input_link_->busy_until() - view.now);
   errand.call_at = std::min(errand.call_at, view.now + delay);
   out.set_timer({.name = kCall, .id = next.task}, std::max(Duration::zero(), errand.call_at - view.now));
 }

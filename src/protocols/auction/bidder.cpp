@@ -407,7 +407,7 @@ class Bidder final : public Protocol {
     const Duration work = work_on(task), ahead = commitments_.ahead(view.now);
     const Duration allowed = task.within - options_.margin - work;
     if (allowed < Duration::zero()) return work + options_.margin;
-    if (allowed < ahead) return std::nullopt;
+    if (allowed < ahead) return commitments_.has_free_core() ? std::optional(task.within) : std::nullopt;
     if (earliest) return work + ahead + options_.margin;
     const Duration others = work * (static_cast<std::int64_t>(options_.capacity) - 1) / options_.at_once();
     return work + std::max(ahead, std::min(allowed, others)) + options_.margin;
@@ -518,7 +518,8 @@ class Bidder final : public Protocol {
   /// Whether it can still do in time what it has offered and kept no room for.
   bool has_room(const View& view, const AuctionTask& task, Duration offered) const {
     const Duration work = work_on(task);
-    return used() < options_.capacity && commitments_.ahead(view.now) <= offered - work - options_.margin &&
+    const Duration ahead = commitments_.has_free_core() ? Duration() : commitments_.ahead(view.now);
+    return used() < options_.capacity && ahead <= offered - work - options_.margin &&
            commitments_.bears(view.now, work) && has_resources(task.needed());
   }
 

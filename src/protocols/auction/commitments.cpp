@@ -46,7 +46,7 @@ Duration Commitments::all_work(Time now) const {
 }
 
 bool Commitments::bears(Time now, Duration work) const {
-  return most_.empty() || all_work(now) + work <= *most_.begin();
+  return most_.empty() || has_free_core() || all_work(now) + work <= *most_.begin();
 }
 
 }  // namespace conclave

@@ -29,6 +29,8 @@ class Commitments {
 
   /// How long a further task may have to wait.
   Duration ahead(Time now) const { return all_work(now) / cores_; }
+  /// Whether a further task, and each that is promised, has a core to itself.
+  bool has_free_core() const { return all_.size() < cores_; }
   /// Whether everything that has not begun can wait for so much more work.
   bool bears(Time now, Duration work) const;
 

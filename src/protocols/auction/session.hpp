@@ -40,6 +40,7 @@ struct TaskState {
   TaskSetback setback{};
   bool withdrawn = false;  ///< its seller no longer wants it
   bool rushed = false;     ///< its call leaves no time for `slack` and `margin` (auctioneer_due.cpp)
+  bool link_busy = false;  ///< it had no award, because its input would have been late or made another one late
 };
 
 struct Session {

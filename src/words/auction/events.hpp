@@ -275,7 +275,16 @@ struct BidderPaid : RecordOf<BidderPaid> {
 
 /// Why an auction has ended without its task being done: the facts behind an event's `reason`. It is not encoded.
 struct TaskSetback {
-  enum Cause : std::uint8_t { unknown, no_bids, infeasible, not_worth, lot_too_large, all_failed, contracts_failed };
+  enum Cause : std::uint8_t {
+    unknown,
+    no_bids,
+    infeasible,
+    not_worth,
+    lot_too_large,
+    all_failed,
+    contracts_failed,
+    link_busy
+  };
   Cause cause = unknown;
   std::size_t asked = 0, busy = 0, silent = 0, too_expensive = 0;  ///< bidders, with `no_bids`
   bool recalled = false;                                           ///< the task has failed after several auctions

@@ -20,8 +20,10 @@ struct TaskPlan {
   std::uint64_t lot = 1;
   /// By number, from 1. Its `within` is the longest promise that the scenario allows for it.
   std::function<AuctionTask(std::uint64_t number)> task;
-  /// The time from the first possible call of each task until it is due, in a cycle. Empty if it is not known.
+  /// The most time in which each task can compute before it is due, in a cycle. Empty if it is not known.
   std::vector<Duration> times_until_due{};
+  /// From a request to the end of the first contract of a task that must wait for its `earliest`; 0 if none must.
+  Duration planned_delay{};
 };
 
 using MakeTaskPlan = std::optional<TaskPlan> (*)(const RunFacts& facts, const Group& auctioneers);

@@ -100,6 +100,37 @@ class Overload(AllocationTest):
         document["agents"][1]["bidder"] |= {"quality_least": 0.8, "quality_most": 0.8}
         self.assertIn(self.run_document(document)["outcome"]["auction"]["done"], (18, 19))
 
+    def test_a_free_core_takes_a_task_with_a_tight_deadline(self):
+        for mechanism, due in itertools.product(MECHANISMS[:2], ("1200ms", "2s")):
+            with self.subTest(mechanism, due=due):
+                document = market([{"operations": "1Gf", "due": due}], [1], {"requests": 20, "every": "300ms"}, mechanism=mechanism)
+                document["platform"]["star"]["cores"] = document["agents"][1]["bidder"]["capacity"] = 4
+                self.assertEqual(20, self.run_document(document)["outcome"]["auction"]["done"])
+
+    def test_inputs_that_overload_the_link_do_not_make_each_other_late(self):
+        for work, due in (0.5, 1), (0.05, 2):
+            with self.subTest(due=due):
+                document = market([{"operations": f"{work}Gf", "due": f"{due}s", "input": "20MB"}], [1] * 12,
+                                  {"requests": 100, "every": "100ms"})
+                report = self.run_document(document)
+                ideal = completed_by_queue([n / 10 for n in range(100)], 1, 0.16, due - work)  # the link is the server
+                self.assertGreater(report["outcome"]["auction"]["done"], 0.9 * ideal)
+                self.assertIn("link busy with other inputs", str(report["causes"]))
+
+    def test_a_run_waits_for_a_task_whose_earliest_call_is_far_away(self):
+        for checks in ["auction_holders"], ["auction_progress"]:
+            with self.subTest(checks[0]):
+                document = market([{"operations": "1Gf"}, {"operations": "1Gf", "earliest": "1h"}], [1],
+                                  {"requests": 2, "every": "2s"}) | {"checks": checks}
+                del document["stop_at"]
+                self.assertEqual(2, self.run_document(document)["outcome"]["auction"]["done"])
+
+    def test_the_order_of_equal_tasks_among_the_winners_is_no_effect_of_a_losing_bid(self):
+        document = auction({"mechanism": "vcg", "lot": 4}, [{"cost": cost} for cost in (10, 13, 16, 19, 22)],
+                           {"requests": 10, "every": "2s"}) | {"checks": ["auction_deletion"]}
+        (check,) = self.run_document(document)["checks"]
+        self.assertEqual(10, check["judged"])
+
     def test_a_silent_bidder_does_not_limit_the_rate_of_auctions(self):
         document = market([{"operations": "500Mf", "due": "2s"}], [1] * 9, {"requests": 500, "every": "40ms"})
         document |= {"faults": [{"behaviour": "crash", "agents": "bidder[0]", "at": "1ms"}], "checks": [*CHECKS, "auction_trust"]}

@@ -78,10 +78,13 @@ def benchmark(run, tasks, welfare):
     bids, abilities = last(run.events("bid_placed"), "auctioneer", "task", "by"), last(run.events("bidder_ability"), "by")
     lots = [{each[:2]: dict(gains(run, bids, abilities, *each)) for each in lot} for lot in offered_lots(run, tasks)]
     failed = {(each.by, each.task) for each in run.events("task_closed") if not each.done}
+    # After a fault, a task without an end may be lost or still open.
+    stopped = run.scenario.get("faults") or run.scenario.get("outages")
+    lost = {key for lot in lots for key in lot if stopped} - {(each.by, each.task) for each in run.events("task_closed")}
     bounds = [max(welfare, sum(best_assignment(lot.values(), side) for lot in lots) / MILLION) for side in (0, 1)]
     found = {"optimum": Between(*bounds), "shortfall": Between(*(bound - welfare for bound in bounds)),
-             "missed": Between(*(sum(best_assignment([lot[key]], side) > 0 for lot in lots for key in lot.keys() & failed)
-                                 for side in (0, 1)))}
+             "missed": Between(*(sum(best_assignment([lot[key]], side) > 0 for lot in lots for key in lot.keys() & missed)
+                                 for side, missed in enumerate((failed, failed | lost))))}
     if bounds[1] > 0:
         found["gap"] = Between(*sorted(1 - welfare / max(bound, 1 / MILLION) for bound in bounds))
     return found

@@ -88,6 +88,10 @@ class Welfare(AuditTest):
             self.assertAlmostEqual(1 - outcome["welfare"] / (20 * 90), outcome["gap"], places=5)
             self.assertNotIn("optimum", self.summary)
 
+    def test_tasks_that_reach_a_crashed_auctioneer_are_missed(self):
+        outcome = self.outcome("auction", market({}, 5, "1s"), [{"behaviour": "crash", "agents": "buyer", "at": "1500ms"}])
+        self.assertEqual((2, 3), (outcome["done"], outcome["missed"]))
+
     def test_the_bound_has_bidders_that_never_start(self):
         for agents, welfare in (("bidder[0]", 2 * 60), ("bidder", 0)):
             crash = {"behaviour": "crash", "agents": agents, "at": "0s"}
