@@ -10,6 +10,7 @@
 #include "core/component.hpp"
 #include "core/fault_events.hpp"
 #include "core/units.hpp"
+#include "core/wording.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 
@@ -21,7 +22,7 @@ namespace {
 constexpr std::uint64_t kStallsForNote = 3;
 constexpr double kStalledPercentForNote = 20;
 /// Fewer stalls, such as the one after a leader's crash, get the note if they alone make up this share.
-constexpr double kStalledPercentOfFew = 80;
+constexpr double kStalledPercentOfFew = 50;
 
 std::string timer_path(const Group& group, std::string_view option) {
   return fmt::format("agents.{}.{}.{}", group.name, group.protocol, option);
@@ -181,12 +182,11 @@ std::optional<Advisory> TimerCosts::note(Time end) const {
       }
       if (most.stalls == 0 || percent(together) < kStalledPercentForNote) continue;
       const std::string path = timer_path(*costs.group, most.option);
-      Advisory note(
-          "costly_timer",
-          fmt::format("requests waited {} time{} for `{}`, {} in all, which is {:.0f}% of the time in "
-                      "which any was open; the results depend on this timer",
-                      most.stalls, most.stalls == 1 ? "" : "s", path, rounded(most.waited), percent(most.waited)),
-          {{"option", path}, {"stalls", most.stalls}, {"waited_ns", most.waited}, {"busy_ns", busy}});
+      Advisory note("costly_timer",
+                    fmt::format("requests waited {} for `{}`, {} in all, which is {:.0f}% of the time in "
+                                "which any was open; the results depend on this timer",
+                                counted(most.stalls, "time"), path, rounded(most.waited), percent(most.waited)),
+                    {{"option", path}, {"stalls", most.stalls}, {"waited_ns", most.waited}, {"busy_ns", busy}});
       if (most.stalls < kStallsForNote)
         note.values.emplace_back("bottleneck", fmt::format("the wait for `{}`", path));
       else if (!of_retries && disturbed_)
