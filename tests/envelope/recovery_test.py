@@ -23,6 +23,13 @@ class Collapses(unittest.TestCase):
         self.assertRegex(trial.title, "^hotstuff.* wan, tcp, loss.* outage")
         self.assertIsNone(complaint(trial))
 
+    def test_a_hierarchy_whose_members_never_resume_breaks_the_law(self) -> None:
+        trial = RecoveryTrial("hierarchy", 11, 10, 10)
+        self.assertRegex(trial.title, "^hybrid, deadlines, size.* hang")
+        self.assertIsNone(complaint(trial))
+        del trial.faults[0]["until"]
+        self.assertIn("of the work completes instead of 100%", complaint(trial) or "")
+
     def test_retries_without_backoff_turn_a_burst_into_a_collapse(self) -> None:
         trial = RecoveryTrial("delivery", 4, 5, 5)
         layer = trial.served.agents[-1]["exactly_once"] = {}
