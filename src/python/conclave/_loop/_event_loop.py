@@ -306,9 +306,11 @@ async def sleep(delay: float, result: Any = None) -> Any:
     """Completes after `delay` seconds of simulated time. It equals asyncio's own function, but needs no handle."""
     loop = native.running_loop()
     if not isinstance(loop, AgentLoop) or not delay > 0:
-        if delay <= 0 and (waits := _busy_waits.owing()):
-            with waits.paying() as seconds:
-                return await sleep(seconds, result)
+        if delay <= 0:
+            waits, seconds = _busy_waits.delay_of_yield(sys._getframe().f_back, awaits=True)
+            if seconds:
+                with waits.paying():
+                    return await sleep(seconds, result)
         return await asyncio.tasks.sleep(delay, result)
     number, future = loop.begin_sleep(delay)
     try:
