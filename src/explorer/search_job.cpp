@@ -37,7 +37,8 @@ class JobRun {
         run_(variant_.quick),
         runner_(variant_, run_, context.adversary.layered),
         clock_draws_(job.draws.child(kClockDraws)),
-        target_draws_(job.draws.child(kClockDraws + 1)) {
+        target_draws_(job.draws.child(kClockDraws + 1)),
+        restart_draws_(job.draws.child(kClockDraws + 2)) {
     runner_.end_when_quiet(context.adversary.timeouts);
     runner_.limit_events(job.execution_events);
     runner_.stop_when([&control = context.control] { return control.should_stop(); });
@@ -126,8 +127,19 @@ class JobRun {
         const GeneratorInput input{parent, part ? *part : execution, variant_.quick.roster, target, runner_.hop(),
                                    random};
         Generated generated = with_clocks(generate(mix(target), input));
-        try_out(generated);
+        const Execution tried = try_out(generated);
+        if (job_.method == SearchMethod::writes && !done()) try_second_kill(generated, tried, target);
       }
+    }
+  }
+
+  /// The writes of a recovery exist only in an execution with a kill, and the corpus may keep none of those.
+  void try_second_kill(const Generated& first, const Execution& execution, const Adversary& target) {
+    if (first.generator.empty()) return;
+    const GeneratorInput input{first.schedule, execution, variant_.quick.roster, target, runner_.hop(), restart_draws_};
+    if (std::optional<Schedule> schedule = with_kill_after_restart(input)) {
+      Generated second{std::move(*schedule), first.generator};
+      try_out(second);
     }
   }
 
@@ -233,6 +245,7 @@ class JobRun {
   ScheduleRunner runner_;
   Random clock_draws_;
   Random target_draws_;
+  Random restart_draws_;
   std::uint64_t events_ = 0;
   std::set<std::uint64_t> kinds_;  ///< that this job has found
   std::set<std::uint32_t> examined_;

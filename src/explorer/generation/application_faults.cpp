@@ -16,7 +16,18 @@ namespace {
 constexpr std::size_t kListedKillsMax = 256;
 constexpr std::int64_t kListedKillHops = 3;
 // The chances of `kill_at_write`.
-constexpr Chance kKillLastsLonger = 70;
+constexpr Chance kKillLastsLonger = 70, kKillsRecovery = 75;
+
+Schedule with_kill(Schedule schedule, Deviation kill) {
+  // The fault model drops a stop that touches another one, but a recovery writes at the very instant of its restart.
+  for (const Deviation& stop : schedule)
+    if (stop.timed() && stop.agent == kill.agent && stop.at < kill.at && kill.at <= stop.at + stop.by)
+      kill.at = stop.at + stop.by + Duration(1);
+  // Later faults were aimed at steps that will not happen now.
+  std::erase_if(schedule, [&](const Deviation& deviation) { return deviation.at > kill.at; });
+  schedule.push_back(kill);
+  return schedule;
+}
 
 }  // namespace
 
@@ -51,11 +62,24 @@ std::optional<Schedule> with_kill_at_write(const GeneratorInput& input) {
   Sampler sampler(input.random);
   Deviation chosen = sampler.any(kills);
   if (sampler.chance(kKillLastsLonger)) chosen.by = TimedFaults(input).draw_wait(chosen.at);
-  Schedule schedule = input.parent;
-  // Later faults were aimed at steps that will not happen now.
-  std::erase_if(schedule, [&](const Deviation& deviation) { return deviation.at > chosen.at; });
-  schedule.push_back(chosen);
-  return schedule;
+  return with_kill(input.parent, chosen);
+}
+
+std::optional<Schedule> with_kill_after_restart(const GeneratorInput& input) {
+  const auto last =
+      std::ranges::find(input.parent.rbegin(), input.parent.rend(), Deviation::Act::kill_at_write, &Deviation::act);
+  if (last == input.parent.rend()) return std::nullopt;
+  Execution restarted;
+  for (const WritePoint& point : input.execution.write_points)
+    if (point.agent == last->agent && point.write > last->nth.number) restarted.write_points.push_back(point);
+  std::vector<Deviation> kills = single_kills_at_writes(restarted, input.adversary, input.hop);
+  if (kills.empty()) return std::nullopt;
+  Sampler sampler(input.random);
+  if (sampler.chance(kKillsRecovery)) {
+    const Time first = std::ranges::min(kills, {}, &Deviation::at).at;
+    std::erase_if(kills, [first](const Deviation& kill) { return kill.at > first; });
+  }
+  return with_kill(input.parent, sampler.any(kills));
 }
 
 std::optional<Schedule> with_segmentation(const GeneratorInput& input) {

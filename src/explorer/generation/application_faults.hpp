@@ -15,6 +15,10 @@ std::vector<Deviation> single_kills_at_writes(const Execution& execution, const 
 /// Adds a kill of any length after a write of the parent, which may belong to a retry or a recovery.
 std::optional<Schedule> with_kill_at_write(const GeneratorInput& input);
 
+/// Adds a kill at a write that follows the restart from the parent's last kill at a write. It prefers the first instant
+/// with such writes, where a recovery usually is.
+std::optional<Schedule> with_kill_after_restart(const GeneratorInput& input);
+
 /// Lets all agents send their streams in small segments.
 std::optional<Schedule> with_segmentation(const GeneratorInput& input);
 
