@@ -30,6 +30,7 @@ PARTS = ("published", "compiled", "python", "services", "applications", "public"
 SAFETY_CHECKS = ("agreement", "belief", "certificates", "durability", "integrity", "total_order", "validity")
 SLOW_FACTOR = 100
 QUORUM_SCHEDULES = 600
+SEARCH_TITLES = ("schedules", "budget", "found by", "faults", "longest time")
 # The bugs that a few thousand schedules find, for the parts `robustness` and `generators`.
 NOT_QUICK = "FaB|hBFT|stale_acknowledgement|stale_accepted|promise_not_raised|Raft, Python"
 # Those that the part `generators` adds, for the attacks that need walks or twins.
@@ -93,6 +94,7 @@ class Result:
     alarm: bool = False  # the control fails too
     generator: str | None = None
     faults: int = 0
+    budget: int = 0  # a value of `--schedules` that finds it
 
 
 def cpu_s() -> float:
@@ -115,7 +117,8 @@ def explore(case: Case, seed: int, bounds: list[str], more: tuple[str, ...] = ()
             report = call([*case.command("explore", *more), f"--seed={seed}", *bounds, f"--out={found}"])
             result = Result("found" in report, report["schedules"], cpu_s() - started,
                             generator=report.get("found", {}).get("generator"),
-                            faults=len(report.get("found", {}).get("faults", [])))
+                            faults=len(report.get("found", {}).get("faults", [])),
+                            budget=report.get("found", {}).get("budget", 0))
         except RuntimeError as error:  # a mutant that skips a validation may not survive a malformed message
             crash = re.search(r"an execution crashed after (\d+) schedules", str(error))
             if not (crash and case.control and found.exists()):
@@ -299,11 +302,12 @@ class Benchmark:
         finders = ", ".join(dict.fromkeys(f"`{result.generator}`" for result in results if result.generator)) or "–"
         faults = str(max(result.faults for result in results) or "–")
         longest = f"{max(result.cpu_s for result in results):.1f} s"
-        return [title, summary(results), finders, faults, longest, *slow, self.swarm(case)]
+        budget = max(result.budget for result in results)
+        return [title, summary(results), f"{budget:,}" if budget else "–", finders, faults, longest, *slow, self.swarm(case)]
 
     def published(self) -> Iterator[str]:
         cases = self.chosen(published(self.options.build, "original"))
-        yield from table(["bug", "schedules", "found by", "faults", "longest time", "`swarm` seeds"], self.each(self.row, cases))
+        yield from table(["bug", *SEARCH_TITLES, "`swarm` seeds"], self.each(self.row, cases))
 
     def compiled(self) -> Iterator[str]:
         return self.planted("C++")
@@ -313,7 +317,7 @@ class Benchmark:
 
     def planted(self, language: str) -> Iterator[str]:
         cases = [case for case in self.chosen(planted(self.options.build, repaired=False)) if language in case.title]
-        titles = ["bug", "schedules", "found by", "faults", "longest time", f"timers × {SLOW_FACTOR}", "`swarm` seeds"]
+        titles = ["bug", *SEARCH_TITLES, f"timers × {SLOW_FACTOR}", "`swarm` seeds"]
         yield from table(titles, self.each(self.row, cases))
 
     def services(self) -> Iterator[str]:
@@ -330,23 +334,24 @@ class Benchmark:
                   if not self.options.at_bound or q - (n + f) // 2 in (0, 1)}
         cases = self.chosen(iter(unsafe))
         results = dict(zip(cases, self.each(search_vote, cases)))
-        found = [result.executions for result in results.values() if result.found]
+        found = [result for result in results.values() if result.found]
         wrong = [case.title for case in cases if results[case].found != unsafe[case]]
         self.alarms += len(wrong)
-        return ["remote objects" if remote else "messages", str(f), str(len(cases)), str(len(found)), str(max(found, default=0)),
-                "; ".join(wrong) or "none"]
+        return ["remote objects" if remote else "messages", str(f), str(len(cases)), str(len(found)),
+                str(max((result.executions for result in found), default=0)),
+                str(max((result.budget for result in found), default=0)), "; ".join(wrong) or "none"]
 
     def quorums(self) -> Iterator[str]:
         rows = itertools.starmap(self.quorum_row, itertools.product((False, True), (1, 2)))
-        return table(["form", "f", "votes", "failed", "most schedules", "against the theory"], rows)
+        return table(["form", "f", "votes", "failed", "most schedules", "largest budget", "against the theory"], rows)
 
     def without_swarm(self, cases: Iterator[Case]) -> Iterator[str]:
         rows = self.each(self.row, self.chosen(cases))
-        yield from table(["bug", "schedules", "found by", "faults", "longest time"], (row[:-1] for row in rows))
+        yield from table(["bug", *SEARCH_TITLES], (row[:-1] for row in rows))
 
     def mutants(self) -> Iterator[str]:
         rows = self.each(self.row, self.chosen(mutants(self.options.build)))
-        for line in table(["mutant", "schedules", "found by", "faults", "longest time", "`swarm` seeds"], rows):
+        for line in table(["mutant", *SEARCH_TITLES, "`swarm` seeds"], rows):
             self.alarms += ALARM in line
             yield line
 
@@ -378,7 +383,7 @@ class Benchmark:
 
     def finder_row(self, case: Case) -> list[str]:
         """The second search lacks the generator that found the bug, and gets 4 times the schedules of the first."""
-        most = 5000 if case.control else 15_000
+        most = 5000 if case.control else 1500 if case.file.parent.name == "services" else 15_000
         first = explore(case, 1, [f"--schedules={most}"])
         if not first.generator:
             return [case.title, summary([first]), "–", "–"]
@@ -390,6 +395,7 @@ class Benchmark:
         build = self.options.build
         cases = self.chosen(published(build, "original")) + self.chosen(planted(build, repaired=False))
         cases = [case for case in cases if not re.search("FaB|stale_acknowledgement|Python", case.title)]
+        cases += self.chosen(services(build, repaired=False))
         cases += [case for case in self.chosen(mutants(build)) if re.search(QUICK_MUTANTS, case.title)]
         return table(["bug", "schedules", "found by", "schedules without it"], self.each(self.finder_row, cases))
 

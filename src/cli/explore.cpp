@@ -96,6 +96,7 @@ Json finding_json(const Finding& found, const std::string& out) {
   for (const Value& fault : faults_in(found.document)) json["faults"].push_back(flow_text(fault));
   if (!found.reworded.empty()) json["reworded"] = found.reworded;
   if (found.seed) json["seed"] = *found.seed;
+  if (found.budget) json["budget"] = *found.budget;
   if (found.further_searches > 0) json["further_searches"] = found.further_searches;
   if (!found.exact || !found.exact->no_return) return json;
   const auto& [at, last_good, good] = *found.exact->no_return;
@@ -214,9 +215,13 @@ void print_reached(const SearchState& state) {
 }
 
 void print_search(const ExplorationResult& result) {
-  const auto& [adversary, state, relaxed, changed, search_s, warnings, found, advisories, missed] = result;
+  const auto& [adversary, state, relaxed, changed, search_s, warnings, found, advisories, missed, tried_nothing] =
+      result;
   fmt::print("{} schedules in {:.1f} s: {}{} with one deviation, the others random with up to {}\n", state.schedules,
              search_s, state.all_single ? "all " : "", state.single, kDeviationsMax);
+  if (found && found->budget > state.schedules)
+    fmt::print("to find it again, allow --schedules {}: a lower limit leaves out some of these schedules\n",
+               *found->budget);
   fmt::print("{} distinct executions; {}\n{}\n", state.entries.size(), model_text(adversary),
              time_text(adversary, state.longest_outage));
   if (!found) fmt::print("{}\n", not_tried_text(result));
@@ -259,7 +264,7 @@ void print_seen_advisory(const SeenAdvisory& seen, const Style& style) {
 
 void print(const ExploreCommand& command, const ExplorationResult& result) {
   const Style style(colour_allowed(stdout));
-  const bool as_written = result.found && !result.found->origin, searched = result.state.schedules != 0;
+  const bool as_written = result.found && !result.found->origin, searched = !result.tried_nothing;
   as_written ? fmt::print("the scenario fails as it is written, without a search\n") : print_search(result);
   for (const std::string& warning : result.warnings) fmt::print("{} warning: {}\n", style.red("!"), warning);
   if (result.found) return print_finding(*result.found, command.out);
@@ -270,7 +275,7 @@ void print(const ExploreCommand& command, const ExplorationResult& result) {
   if (interrupt_asked) return fmt::print("{} interrupted; {}\n", style.red("!"), summary);
   if (command.strict && !result.warnings.empty())
     return fmt::print("{} {}; --strict fails on the warnings\n", style.red("✘"), summary);
-  fmt::print("{} {}\n", searched ? style.green("✔") : style.red("!"), summary);
+  fmt::print("{} {}\n", searched ? style.green("✔") : style.red("✘"), summary);
 }
 
 int execute(ExploreCommand& command) {
@@ -298,7 +303,9 @@ int execute(ExploreCommand& command) {
   command.json ? fmt::print("{}\n", json_line(exploration_json(command, *report))) : print(command, *report);
   if (report->found) return kExitCheckFailed;
   if (interrupt_asked) return kExitInterrupted;
-  return command.strict && !report->warnings.empty() ? kExitCheckFailed : kExitOk;
+  if (command.strict && !report->warnings.empty()) return kExitCheckFailed;
+  if (report->tried_nothing) throw UserError("--seconds ended the search before it had tried a fault; allow more time");
+  return kExitOk;
 }
 
 }  // namespace

@@ -277,8 +277,10 @@ class Exploration {
     ExplorationResult result{adversary, outcome.state, searched.relaxed, searched.changed, control.elapsed_s()};
     if (outcome.found) {
       result.found = best_finding(request_, inputs_, context, options, *outcome.found, outcome.state.schedules);
+      result.found->budget = outcome.budget;
       outcome.found = result.found->origin;
     }
+    result.tried_nothing = outcome.tried_nothing;
     result.warnings = search_warnings(scenario, survey, adversary, outcome);
     if (searched.losses_removed) result.warnings.push_back(removed_losses_warning(searched));
     if (!unsaved.empty()) result.warnings.push_back(unsaved);

@@ -46,6 +46,7 @@ struct Finding : FailingScenario {
   std::optional<Value> good;                 ///< the closest scenario that passes
   std::uint64_t further_searches = 0;        ///< that it took to replace the first finding
   std::string doubt{};                       ///< why it is not confirmed, unless a limit was the reason
+  std::optional<std::uint64_t> budget{};     ///< of the first finding; see SearchResult
 };
 
 struct ExplorationResult {
@@ -57,6 +58,7 @@ struct ExplorationResult {
   std::optional<Finding> found{};
   SeenAdvisories advisories{};  ///< those of the executions, and the notes of the scenario as written
   std::vector<ExpectationResult> missed_expectations{};  ///< by the scenario as written
+  bool tried_nothing = false;                            ///< see SearchResult
 };
 
 /// The file for Finding::good.

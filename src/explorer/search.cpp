@@ -72,6 +72,22 @@ std::span<const SearchMethod> portfolio(bool early, bool has_views, bool byzanti
   return early ? kEarly : has_views ? kViews : kPlain;
 }
 
+/// The schedules that a generation needs, so that Search::fit_budget() gives the job at `position` its first `count`.
+std::uint64_t budget_to_reach(std::span<const SearchJob> jobs, std::size_t position, std::uint64_t count,
+                              std::uint64_t turn) {
+  const std::uint64_t rounds = (count - 1) / turn;
+  std::uint64_t budget = count;
+  for (std::size_t i = 0; i < jobs.size(); i++)
+    if (i != position) budget += std::min(jobs[i].schedules, (i < position ? rounds + 1 : rounds) * turn);
+  return budget;
+}
+
+std::uint64_t schedules_of(std::span<const SearchJob> jobs) {
+  std::uint64_t sum = 0;
+  for (const SearchJob& job : jobs) sum += job.schedules;
+  return sum;
+}
+
 class Search {
  public:
   Search(const SearchContext& context, const SearchOptions& options)
@@ -88,8 +104,11 @@ class Search {
   SearchResult run() {
     begin();
     control_.schedules() = state_.schedules;
+    const std::uint64_t before = state_.schedules;
     while (!over()) run_generation();
     if (!cut_short_) remember();
+    result_.tried_nothing = state_.schedules == before && !finished();
+    if (result_.found && !options_.known) result_.budget = std::min(budget_needed_, options_.schedules);
     result_.state = std::move(state_);
     return std::move(result_);
   }
@@ -109,10 +128,14 @@ class Search {
     result_.found = std::move(results.front().failing);
   }
 
-  bool over() const {
-    return result_.found || result_.crash || state_.schedules >= options_.schedules || control_.should_stop() ||
+  bool finished() const {
+    return result_.found || result_.crash || state_.schedules >= options_.schedules ||
            (options_.method == SearchMethod::single && state_.all_single);
   }
+
+  bool over() const { return finished() || control_.should_stop(); }
+
+  std::uint64_t turn_size() const { return kTurn * state_.instances; }
 
   void remember() const {
     if (options_.remember) options_.remember(state_);
@@ -127,7 +150,9 @@ class Search {
 
   /// Plans the jobs of one generation, executes them, and merges their results in the planned order.
   void run_generation() {
-    std::vector<SearchJob> jobs = plan();
+    const std::vector<SearchJob> whole = plan();
+    const std::uint64_t before = state_.schedules;
+    std::vector<SearchJob> jobs = whole;
     fit_budget(jobs);
     std::vector<SearchJobResult> results = execute_jobs(jobs);
     // The state is saved without an incomplete generation, so that it does not depend on when the search stopped.
@@ -138,7 +163,12 @@ class Search {
     state_.generation++;
     for (const SearchJob& job : jobs)
       for (const std::size_t parent : job.parents) state_.entries[parent].chosen += feeds_corpus(job.method);
-    for (std::size_t i = 0; i < results.size() && !result_.found; i++) merge_result(jobs[i], std::move(results[i]));
+    std::uint64_t needed = schedules_of(whole);
+    for (std::size_t i = 0; i < results.size() && !result_.found; i++) {
+      if (results[i].failing) needed = budget_to_reach(whole, i, results[i].executions, turn_size());
+      merge_result(jobs[i], std::move(results[i]));
+    }
+    budget_needed_ = std::max(budget_needed_, before + needed);
   }
 
   std::vector<SearchJob> plan() const {
@@ -244,15 +274,15 @@ class Search {
     return job;
   }
 
-  /// Shortens all jobs, so that even a small budget has every method. Each executes a prefix of its schedules.
+  /// Shortens all jobs, so that even a small budget has every method. Each executes a prefix of its schedules, and a
+  /// larger budget only lengthens those prefixes. The jobs that remain keep their positions.
   void fit_budget(std::vector<SearchJob>& jobs) {
-    std::uint64_t left = options_.schedules - state_.schedules, wanted = 0;
-    for (const SearchJob& job : jobs) wanted += job.schedules;
-    if (wanted <= left) return;
+    std::uint64_t left = options_.schedules - state_.schedules;
+    if (schedules_of(jobs) <= left) return;
     cut_short();
     std::vector<std::uint64_t> shares(jobs.size());
     for (std::size_t i = 0; left > 0; i = (i + 1) % jobs.size()) {
-      const std::uint64_t more = std::min({kTurn * state_.instances, left, jobs[i].schedules - shares[i]});
+      const std::uint64_t more = std::min({turn_size(), left, jobs[i].schedules - shares[i]});
       shares[i] += more;
       left -= more;
     }
@@ -338,7 +368,8 @@ class Search {
   const SearchControl& control_;
   SearchState state_;
   Corpus corpus_;
-  std::uint64_t singles_ = 0;  ///< the number of schedules with one deviation
+  std::uint64_t singles_ = 0;        ///< the number of schedules with one deviation
+  std::uint64_t budget_needed_ = 1;  ///< see SearchResult::budget
   bool cut_short_ = false;
   bool ran_generation_ = false;  ///< this call has run a generation
   SearchResult result_;

@@ -45,6 +45,11 @@ struct SearchResult {
   std::uint64_t cut = 0;             ///< executions of this call that reached kExecutionEventsMax
   std::optional<SearchCrash> crash;
   SeenAdvisories advisories;  ///< of the executions of this call
+  /// It was stopped with work left, before this call had completed a schedule with faults.
+  bool tried_nothing = false;
+  /// With this limit of schedules, a new search still reaches `found`. It can exceed the number of executed schedules,
+  /// because the jobs of the last generation share a limit. Nothing for a resumed search.
+  std::optional<std::uint64_t> budget;
 };
 
 /// Runs the search. When `context.control` asks it to stop, it returns about a second after the running steps have

@@ -217,7 +217,9 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
         last >= adversary.heal_at)
       warnings.push_back(fmt::format("no fault was tried during the change of `{}` at {}; set a later `heal_at`",
                                      group.name, rounded(last - kStartOfRun)));
-  if (result.state.schedules == 0) warnings.emplace_back("the search ended before its first schedule");
+  if (result.tried_nothing)
+    warnings.push_back(fmt::format("the search ended before its first schedule{}",
+                                   result.state.schedules == 0 ? "" : " with new faults"));
   if (result.state.schedules >= kManySchedules && result.state.entries.size() == 1)
     warnings.push_back(fmt::format(
         "{} schedules gave one distinct execution, so their faults had no effect on the protocol{}",

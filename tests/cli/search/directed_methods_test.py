@@ -76,6 +76,20 @@ class Splits(SearchTest):
         self.assertIn("on both sides", self.expect(USAGE, self.conclave("run", VOTE, f"--set=faults=[{fault}]")).stderr)
 
 
+class Budget(SearchTest):
+    def test_the_reported_budget_finds_the_violation_and_one_less_does_not(self):
+        """One bug comes late in an early job, and the other early in a late one."""
+        for file, needs_more, *options in (("planted/commit.yaml", True, "--set=agents.node.commit.bug=inquiry_presumes_abort"),
+                                           ("services/vote.yaml", False, "--set=agents.node.vote.bug=majority", "--byzantine=1")):
+            with self.subTest(file):
+                report = self.explore(BUGS / file, 600, *options, code=CHECK_FAILED)
+                budget = report["found"]["budget"]
+                self.assertEqual(needs_more, budget > report["schedules"])
+                again = self.conclave("explore", BUGS / file, "--jobs=1", f"--schedules={budget}", *options)
+                self.assertEqual(needs_more, f"allow --schedules {budget}:" in self.expect(CHECK_FAILED, again).stdout)
+                self.explore(BUGS / file, budget - 1, *options)
+
+
 class Applications(SearchTest):
     def test_a_kill_falls_between_two_commits_and_names_their_lines(self):
         found = self.explore(BUGS / "public/applied_index.yaml", 14, code=CHECK_FAILED)["found"]

@@ -166,7 +166,12 @@ class Warnings(ExploreTest):
             open("begun", "w").close()
 """))
         self.write("s.yaml", Crashes.SCENARIO)
-        for code, *options in ((OK,), (CHECK_FAILED, "--strict")):
+        resumed = ("--state=state", "--without=duplicates")
+        self.write("late", "")
+        self.explore(self.folder / "s.yaml", "--schedules=3", *resumed)
+        for code, schedules, *options in ((USAGE, 0), (CHECK_FAILED, 0, "--strict"), (USAGE, 1, *resumed)):
+            for name in ("begun", "late"):
+                (self.folder / name).unlink()
             search = subprocess.Popen([PROGRAM, "explore", "s.yaml", "--seconds=1", *options], cwd=self.folder,
                                       env=clean_environment(), stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
             self.addCleanup(end, search)
@@ -175,9 +180,7 @@ class Warnings(ExploreTest):
             self.write("late", "")
             printed = search.communicate(timeout=STOPS_WITHIN_S)[0]
             self.assertEqual(code, search.returncode)
-            self.assertRegex(printed, r"(?s)^0 schedules.*ended before its first schedule.*nothing was searched")
-            for name in ("begun", "late"):
-                (self.folder / name).unlink()
+            self.assertRegex(printed, f"(?s)^{schedules} schedules.*ended before its first schedule.*✘ nothing was searched")
 
     def test_strict_passes_without_a_warning(self):
         self.explore(SMALL, "--schedules", 60, "--method", "by_view", "--strict")
@@ -223,9 +226,11 @@ class Stopping(ExploreTest):
     @only_in_full
     def test_seconds_with_external_programs_and_progress_is_saved(self):
         began = time.monotonic()
-        report = self.explore(PROGRAMS, "--reliable", "--seconds", 4, "--state", "state",
-                              "--set", "agents.c.maelstrom_client.time_limit=500ms", "--set", "checks=[programs]")
+        result = self.conclave("explore", PROGRAMS, "--json", "--jobs=1", "--reliable", "--seconds=4", "--state=state",
+                               "--set=agents.c.maelstrom_client.time_limit=500ms", "--set=checks=[programs]")
         self.assertLess(time.monotonic() - began, 4 + STOPS_WITHIN_S)
+        report = json.loads(result.stdout)
+        self.expect(OK if report["schedules"] > 1 else USAGE, result)  # a busy machine may complete no schedule with faults
         self.assertEqual(report["schedules"], json.loads((self.folder / "state").read_text())["schedules"])
 
     def test_seconds_while_shrinking(self):
