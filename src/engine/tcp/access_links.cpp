@@ -49,8 +49,8 @@ void TcpTransport::enter_downlink(Agent& to, Burst&& burst) {
 }
 
 void TcpTransport::ask_for_turn(const Agent& agent, bool outwards) {
-  if (const auto due = queue_of(agent, outwards).claim_turn(now_))
-    driver_.remind(tcp_entry(outwards ? TcpEvent::uplink_turn : TcpEvent::downlink_turn, *due, agent.id, 0));
+  if (const Time due = queue_of(agent, outwards).claim_turn(now_); due != kNever)
+    driver_.remind(tcp_entry(outwards ? TcpEvent::uplink_turn : TcpEvent::downlink_turn, due, agent.id, 0));
 }
 
 void TcpTransport::on_turn(Agent& agent, bool outwards) {

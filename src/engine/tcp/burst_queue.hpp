@@ -38,8 +38,9 @@ class BurstQueue {
   void occupy(const Grant& grant, const Burst& burst, Duration takes);
 
   /// When the next turn is due, if bursts wait and no event has been scheduled for it. The caller schedules one.
-  [[gnu::always_inline]] std::optional<Time> claim_turn(Time now) {  // each burst asks at each link
-    if (!fair_ || fair_->turns.empty() || fair_->turn_at != kNever) return std::nullopt;
+  /// Otherwise kNever.
+  Time claim_turn(Time now) {
+    if (!fair_ || fair_->turns.empty() || fair_->turn_at != kNever) return kNever;
     return fair_->turn_at = std::max(now, free_);
   }
   /// Moves the burst whose turn it is out of the queue. Returns nothing if the event is obsolete.

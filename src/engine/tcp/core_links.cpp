@@ -63,8 +63,8 @@ void TcpCoreLinks::handle(const QueueEntry& entry, Burst&& burst, TcpScheduler& 
   BurstQueue& queue = links_[trunk].queue;
   if (const auto grant = turn ? queue.take_turn(entry.time, burst) : queue.admit(burst))
     carry(trunk, entry.time, *grant, std::move(burst), scheduler);
-  if (const auto due = queue.claim_turn(entry.time))
-    scheduler.remind(tcp_entry(TcpEvent::core_turn, *due, kNobody, trunk));
+  if (const Time due = queue.claim_turn(entry.time); due != kNever)
+    scheduler.remind(tcp_entry(TcpEvent::core_turn, due, kNobody, trunk));
 }
 
 void TcpCoreLinks::carry(std::uint32_t trunk, Time now, const BurstQueue::Grant& grant, Burst&& burst,

@@ -15,6 +15,8 @@ namespace conclave {
 
 /// An event of the transport for another worker.
 struct PostedBurst {
+  PostedBurst(const QueueEntry& its_entry, Burst&& its_burst) : entry(its_entry), burst(std::move(its_burst)) {}
+
   QueueEntry entry;
   Burst burst;
 };
@@ -49,8 +51,8 @@ class CoreWorker final : public TcpScheduler {
   }
 
   void post(const QueueEntry& entry, Burst&& burst) override {
-    entry.agent == kNobody ? queue_.push(bursts_.put(entry, std::move(burst)))
-                           : posted_.push_back({entry, std::move(burst)});
+    if (entry.agent == kNobody) return queue_.push(bursts_.put(entry, std::move(burst)));
+    posted_.emplace_back(entry, std::move(burst));
   }
   void remind(const QueueEntry& entry) override { queue_.push(entry); }
 

@@ -625,8 +625,8 @@ class WindowWorker : public Mechanics<WindowWorker> {
   }
 
   void post(const QueueEntry& entry, Burst&& burst) {
-    if (entry.agent == kNobody || !agents_.contains(entry.agent)) return posted.push_back({entry, std::move(burst)});
-    schedule(bursts_.put(entry, std::move(burst)));
+    if (entry.agent != kNobody && agents_.contains(entry.agent)) return schedule(bursts_.put(entry, std::move(burst)));
+    posted.emplace_back(entry, std::move(burst));
   }
 
   /// In this window, at the agent that runs.
