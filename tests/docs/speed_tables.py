@@ -113,6 +113,17 @@ def loaded(rows: Rows) -> str:
     return table.text()
 
 
+def comparisons(rows: Rows) -> str:
+    table = Table(rows, "comparison | ratio of CPU time", "---|--:")
+    sizes = "loaded/hierarchy_size"
+    table.add("a hierarchy of 3,000 members against 100, per message",
+              f"{number(table.rate(sizes, '100 members') / table.rate(sizes, '3000 members'))} ×")
+    table.add("the pipeline with `causal` against `fifo`", table.ratio("loaded/pipeline_causal", "conclave", "fifo"))
+    table.add("`atomic_broadcast` among 300 members against Raft under `exactly_once`",
+              table.ratio("loaded/atomic_broadcast", "conclave", "raft"))
+    return table.text()
+
+
 def large(rows: Rows) -> str:
     table = Table(rows, "run | work | CPU time | memory", "---|---|--:|--:")
     for label, work, row, case in (
@@ -157,6 +168,25 @@ def tcp(rows: Rows) -> str:
                        ("PBFT with 3,000 replicas, three requests, no processing costs", "tcp/pbft"),
                        ("GossipSub with 100,000 peers", "tcp/gossipsub")):
         table.add(label, table.time(row), table.memory(row), table.ratio(row, "conclave", "without TCP"))
+    return table.text()
+
+
+def tcp_voting(rows: Rows) -> str:
+    table = Table(rows, "row | relative to the time without TCP | cause", "---|--:|---")
+    for row, cause in (
+            ("tcp/short_fault", "The fault is evaluated for each copy of a broadcast."),
+            ("tcp/regions", "Each copy for the other region queues at a core link."),
+            ("tcp/loss", "Under 1% loss, broadcasts become single copies, and a pair that has lost a segment keeps its "
+                         "connection.")):
+        table.add(f"`{row}`", table.ratio(row, "conclave", "without TCP"), cause)
+    return table.text()
+
+
+def short_runs(rows: Rows) -> str:
+    table = Table(rows, "each run | sweep | `--seeds`", "---|--:|--:")
+    for label, family in (("100 auctions", "auction"), ("100 PBFT requests", "consensus"),
+                          ("1,000 delivered messages", "delivery"), ("one job in a hierarchy of 21", "hierarchy")):
+        table.add(label, *(table.ratio(f"sweep/{family}", case, "one run") for case in ("conclave", "with --seeds")))
     return table.text()
 
 
@@ -212,5 +242,5 @@ def baselines(rows: Rows) -> str:
 
 
 BLOCKS: dict[str, Callable[[Rows], str]] = {
-    block.__name__: block for block in (readme, peers, thousands, loaded, large, search, steady, allocation, tcp, sweep,
-                                        coroutines, reports, decisions, layers, baselines)}
+    block.__name__: block for block in (readme, peers, thousands, loaded, comparisons, large, search, steady, allocation, tcp,
+                                        tcp_voting, sweep, short_runs, coroutines, reports, decisions, layers, baselines)}
