@@ -158,6 +158,16 @@ def delay_of_yield(caller: FrameType | None, awaits: bool) -> tuple[BusyWaits, f
     return waits, waits.examine_yield(caller)
 
 
+def sleep(seconds: float) -> None:
+    """time.sleep() for the code of an agent."""
+    if seconds == 0:
+        waits, delay = delay_of_yield(sys._getframe().f_back, awaits=False)
+        if delay:
+            with waits.paying():
+                return _threads.sleep(delay)
+    _threads.sleep(seconds)
+
+
 @functools.cache
 def _is_runtime(file: str) -> bool:
     return file.startswith(PACKAGE_FOLDER + os.sep) or is_standard(file)

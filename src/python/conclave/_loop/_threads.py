@@ -253,11 +253,6 @@ def sleep(seconds: float) -> None:
         raise ValueError(f"expected a time of 0 or more seconds, found {seconds}")
     wait = Wait("time.sleep()")
     if seconds == 0:
-        from ._busy_waits import delay_of_yield  # that module needs this one
         note_poll()
-        waits, delay = delay_of_yield(sys._getframe().f_back, awaits=False)
-        if delay:
-            with waits.paying():
-                return sleep(delay)
         wait.wake()
     wait.block(seconds or None)

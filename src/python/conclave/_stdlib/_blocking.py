@@ -10,13 +10,13 @@ from typing import Any
 
 from .._interpreter._descriptors import FIRST_PIPE_DESCRIPTOR
 from .._interpreter._imports import after_import
-from .._loop import _threads
+from .._loop import _busy_waits, _threads
 from .._native import native
 
 
 def install() -> None:
     real_sleep = time.sleep
-    setattr(time, "sleep", lambda seconds: (_threads.sleep if native.in_run() or _threads.can_wait() else real_sleep)(seconds))
+    setattr(time, "sleep", lambda seconds: (_busy_waits.sleep if native.in_run() or _threads.can_wait() else real_sleep)(seconds))
     after_import("threading", lambda module: _own("_threading").install())
     after_import("queue", _patch_queue)
     after_import("concurrent.futures.thread", lambda module: _own("_executors").patch_thread_pool(module.ThreadPoolExecutor))
