@@ -21,7 +21,7 @@ namespace {
 /// A timer gets a note from this many stalls on, if they make up this share of the time with open requests.
 constexpr std::uint64_t kStallsForNote = 3;
 constexpr double kStalledPercentForNote = 20;
-/// A leader timeout gets it for fewer stalls, such as the one after a crash, if they alone make up this share.
+/// After a fault, a leader timeout gets it for fewer stalls if they alone make up this share.
 constexpr double kStalledPercentOfFew = 50;
 
 std::string timer_path(const Group& group, std::string_view option) {
@@ -176,7 +176,8 @@ std::optional<Advisory> TimerCosts::note(Time end) const {
       for (const auto& [option, cost] : costs.by_option) {
         if (of_retries != costs.is_retry(option)) continue;
         const Blame each = blame(costs, option, cost);
-        const bool dominates = !of_retries && each.stalls > 0 && percent(each.waited) >= kStalledPercentOfFew;
+        const bool dominates =
+            disturbed_ && !of_retries && each.stalls > 0 && percent(each.waited) >= kStalledPercentOfFew;
         if (each.stalls < kStallsForNote && !dominates) continue;
         together += each.waited;
         if (each.waited > most.waited) most = each;
