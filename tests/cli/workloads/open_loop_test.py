@@ -35,7 +35,8 @@ class OpenLoop(WorkloadTest):
                 few, many = (self.report(idle_sessions(protocol, count), "--no-trace") for count in (100, 10_000))
                 self.assertEqual(default, self.recorded(option))
                 self.assertEqual(few["fingerprint"], many["fingerprint"])
-                self.assertEqual(["shortened_workload"], [each["kind"] for each in many["advisories"] if each["level"] == "note"])
+                notes = [each["kind"] for each in many["advisories"] if each["level"] == "note"]
+                self.assertEqual(["shortened_workload"] + ["costly_timer"] * (protocol == "pbft"), notes)  # its view change
 
     def test_the_settings_of_etcd_get_no_warning(self):
         self.assertEqual([], self.report(idle_sessions("raft", 10_000, options=ETCD), "--no-trace")["warnings"])
