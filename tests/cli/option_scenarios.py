@@ -477,6 +477,7 @@ VALUES = {
     "keeps": [0, "all"],
     "hierarchy_member.calm": ["1h"],
     "hysteresis": ["100%"],
+    "hierarchy_member.single_computation": "it needs `all_cores`, so hierarchy_adaptation_test.py shows it",
     "reorganisations.calm": ["1h"],
     "reorganisations.per": ["1us"],
     "profiles.abilities": [[10, 10, 10]],

@@ -213,7 +213,9 @@ class Scheduling(AdaptationTest):
                  "one host": {**plain, "platform": {"star": {"hosts": 1, "cores": 6}}}}
         for name, document in cases.items():
             with self.subTest(name):
-                pieces, single = (self.outcome(document, single_computation=each) for each in (False, True))
+                runs = [self.results(document, single_computation=each) for each in (False, True)]
+                self.assertNotEqual(runs[0]["fingerprint"], runs[1]["fingerprint"])
+                pieces, single = (run["outcome"]["hierarchy"] for run in runs)
                 self.assertAlmostEqual(makespans(pieces)[0], makespans(single)[0], delta=1e-4)
                 self.assertAlmostEqual(pieces["busy_ns"], single["busy_ns"], delta=1e5)
 
