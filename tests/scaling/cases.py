@@ -148,7 +148,7 @@ add_behaviours("consensus", "consensus/tendermint", "replica", {"silent_views": 
 add_behaviours("any", "consensus/pbft", "replica", {
     "corrupt_bytes": {}, "crash_recover": {"at": "300ms", "until": "600ms", "state": "lost"},
     "churn": {"up": "300ms", "down": "100ms", "until": "900ms"},
-    "delay": {"by": "20ms", "spread": "20ms"}, "silent": {}, "slow": {"by": "200us"}, "small_segments": {},
+    "delay": {"by": "20ms", "spread": "20ms"}, "silent": {}, "slow": {"by": "200us"},
     "equivocate": {}, "forge_signature": {}, "omit": {"sends": "30%", "receives": "30%"}, "replay": {"probability": "30%"},
     "second_self": {"misses": [{"agents": ["replica[2]"]}], "tells": [{"agents": ["replica[3]"]}]},
     "isolate": {"from": "300ms", "until": "600ms"},
@@ -167,7 +167,6 @@ for fault, settings in {"clock_drift": {"rate": 0.5, "from": "100ms"}, "clock_fr
 for rule, settings in {"bandwidth": {"limit": "100Mbps"}, "burst_loss": {"good": "500ms", "bad": "10ms"},
                        "duplicate": {"probability": "20%"}, "jitter": {"mean": "2ms"}, "slow": {"by": "5ms"}}.items():
     add_fault(f"link/{rule}", "consensus/pbft", lambda *_, rule=rule, settings=settings: {"link": rule, **settings})
-add_fault("link/reset", "consensus/pbft", lambda *_: {"link": "reset", "at": "100ms"})
 add_fault("link/partition", "consensus/pbft", lambda size, length: {
     "link": "partition", "agents": tenth("replica", size), "from": "100ms", "until": f"{500 * length}ms"})
 

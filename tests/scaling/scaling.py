@@ -99,7 +99,8 @@ class Survey:
 def without_case(program: str) -> list[str]:
     listed = json.loads(subprocess.run([program, "list", "--json"], check=True, capture_output=True, text=True).stdout)
     covered = set().union(*(cases.components(case.scenario(case.sizes[0], 1)) for case in cases.CASES.values()))
-    covered.add(("protocol", "python_application"))  # its cost is that of the user's program
+    # The cost of an application is that of the user's program, and the two faults apply only to its streams.
+    covered |= {("protocol", "python_application"), ("behaviour", "small_segments"), ("link", "reset")}
     return [f"{each['kind']} `{each['name']}`" for each in listed
             if each["kind"] in KINDS and (each["kind"].replace("layer", "protocol"), each["name"]) not in covered]
 

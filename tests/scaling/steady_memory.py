@@ -26,6 +26,7 @@ class Need:
 # By checker, case or family. docs/reference/benchmarks.md states each of these needs.
 REQUESTS = Need(1200, "The outcome keeps the times of each request, and replicas fill their `history`.")
 WAITING = "The fault makes messages wait, and their number grows with its length."
+HISTORY = "Members fill their `history` of 65,536 bundles."
 NEEDS: dict[str, Need] = {
     **dict.fromkeys(("consensus/", "any/", "link/", "engine/"), REQUESTS),
     "disk/": Need(600, "A disk keeps its busy periods, to compare them with the periods of open work."),
@@ -38,7 +39,8 @@ NEEDS: dict[str, Need] = {
     **dict.fromkeys(("belief", "durability"), Need(1200, "It judges the history of each request at the end.")),
     "reliable_broadcast": Need(600, "It keeps the times and receivers of each broadcast."),
     "delivery/": Need(40, "Exact percentiles need the times of each copy."),
-    "delivery/atomic_broadcast": Need(200, "Members fill their `history` of 65,536 bundles."),
+    "delivery/atomic_broadcast": Need(200, HISTORY),
+    "delivery/atomic_broadcast_sparse": Need(400, f"{HISTORY} Here a bundle has few messages."),
     **dict.fromkeys(("delivery_integrity", "no_duplication", "sender_belief", "conservation", "fifo_order", "key_order",
                      "dependency_order", "causal_order", "common_order"), Need(25, "Any copy can still arrive again.")),
     "auction/": Need(4000, "The outcome keeps each task, and the bids of an auction that a late bid can still change."),
@@ -50,6 +52,13 @@ NEEDS: dict[str, Need] = {
     **dict.fromkeys(("gossip/", "coverage"), Need(250_000, "It keeps each receipt, and a message has up to 2,000.")),
     **dict.fromkeys(("maelstrom/", "operations", "echoes", "unique_ids", "set_full", "counter", "linearizable", "logs",
                      "transactions"), Need(1000, "It keeps the history of operations.")),
+    **dict.fromkeys(("maelstrom/txn-list-append", "transactions"), Need(3000, "Each read in the history has its whole list.")),
+    "coded/": Need(40_000, "It keeps each receipt, and the members' buffers fill."),
+    "models/": Need(450, "The outcome keeps the times of each call."),
+    **dict.fromkeys(("models/own_samples", "models/jobs"), Need(1500, "The outcomes keep each poll or task, and its calls.")),
+    **dict.fromkeys(("models/voters", "models/wrong_answer"), Need(16_000, "The outcomes keep each voter's answer and call.")),
+    "models/bidders": Need(4000, "It has the needs of auctions and of model calls."),
+    "result_support": Need(120, "It keeps each poll."),
     "pipeline/": Need(300, "It has the needs of all four families."),
 }
 
