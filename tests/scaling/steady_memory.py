@@ -52,13 +52,13 @@ NEEDS: dict[str, Need] = {
     **dict.fromkeys(("gossip/", "coverage"), Need(250_000, "It keeps each receipt, and a message has up to 2,000.")),
     **dict.fromkeys(("maelstrom/", "operations", "echoes", "unique_ids", "set_full", "counter", "linearizable", "logs",
                      "transactions"), Need(1000, "It keeps the history of operations.")),
-    **dict.fromkeys(("maelstrom/txn-list-append", "transactions"), Need(3000, "Each read in the history has its whole list.")),
+    **dict.fromkeys(("maelstrom/txn-list-append", "transactions"), Need(4000, "Each read in the history has its whole list.")),
     "coded/": Need(40_000, "It keeps each receipt, and the members' buffers fill."),
     "models/": Need(450, "The outcome keeps the times of each call."),
     **dict.fromkeys(("models/own_samples", "models/jobs"), Need(1500, "The outcomes keep each poll or task, and its calls.")),
     **dict.fromkeys(("models/voters", "models/wrong_answer"), Need(16_000, "The outcomes keep each voter's answer and call.")),
     "models/bidders": Need(4000, "It has the needs of auctions and of model calls."),
-    "result_support": Need(120, "It keeps each poll."),
+    "result_support": Need(250, "It keeps each poll."),
     "pipeline/": Need(300, "It has the needs of all four families."),
 }
 
