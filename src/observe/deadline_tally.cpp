@@ -1,8 +1,12 @@
 #include "observe/deadline_tally.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
+#include "core/units.hpp"
+#include "core/wording.hpp"
 #include "observe/deadline_clock.hpp"
 #include "observe/service_stop.hpp"
 
@@ -67,6 +71,26 @@ Timeliness DeadlineTally::add(const WorkUnit& unit, Time due, Time end) {
   return timeliness;
 }
 
+Timeliness DeadlineTally::add(const WorkUnit& unit, Time due, Time end, std::optional<Duration> within) {
+  const Timeliness timeliness = add(unit, due, end);
+  if (within && timeliness == Timeliness::on_time && unit.offered < heal_at_ && unit.ended - unit.offered > *within) {
+    held_by_healing_ += unit.count;
+    bound_ = *within;
+  }
+  return timeliness;
+}
+
+Advisories DeadlineTally::advisories() const {
+  Advisories advisories;
+  if (cases_.violated == 0 && 2 * held_by_healing_ > cases_.held)
+    advisories.note(
+        "bound_from_heal_at",
+        fmt::format("{} of {} took longer than {}, and held because the bound counts from `heal_at`, at {}",
+                    held_by_healing_, counted(cases_.held, "case"), rounded(bound_), rounded(heal_at_ - kStartOfRun)),
+        {{"cases", held_by_healing_}, {"within_ns", bound_}});
+  return advisories;
+}
+
 void DeadlineTally::look_for_stop(const WorkAccount::Source& units, Time end) {
   if (cases_.violated > 0 || (cases_.undecided == 0 && !has_shed_)) return;
   if (has_shed_) cases_.decided_at = kStartOfRun;  // the open units may be shed too, which decides nothing
@@ -93,10 +117,11 @@ std::optional<Time> DeadlineTally::last_fault(Time end) const {
   return last;
 }
 
-void BroadcastTally::add_broadcast(Time offered, Time received, std::optional<Time> pending, Time end) {
+void BroadcastTally::add_broadcast(Time offered, Time received, std::optional<Time> pending, Time end,
+                                   std::optional<Duration> within) {
   if (!pending && received == kNever) return add_excused();
   until_receipt_.push_back({offered, received});
-  add(unit_lasting({offered, pending ? kNever : received}), pending.value_or(received), end);
+  add(unit_lasting({offered, pending ? kNever : received}), pending.value_or(received), end, within);
 }
 
 void BroadcastTally::look_for_stop(Time end) {

@@ -44,6 +44,8 @@ class DeadlineTally {
 
   /// `due` is kNever for a unit without a deadline. `end` is that of the run, and matters only for an open unit.
   Timeliness add(const WorkUnit& unit, Time due, Time end);
+  /// The same, if `due` follows from a bound that the scenario can state. The bound is used only for advisories().
+  Timeliness add(const WorkUnit& unit, Time due, Time end, std::optional<Duration> within);
   /// For units that the checker decides by a rule of its own.
   void add_violated(std::uint64_t count = 1) { cases_.violated += count; }
   void add_excused(std::uint64_t count = 1) { cases_.excused += count; }
@@ -58,6 +60,8 @@ class DeadlineTally {
   }
 
   const CaseCounts& cases() const { return cases_; }
+  /// A note if most cases held only because their bound counts from `heal_at`.
+  Advisories advisories() const;
 
  private:
   /// The later of the last cut and the last start of a downtime that lasts until `end`.
@@ -68,6 +72,8 @@ class DeadlineTally {
   const FaultTimeline* faults_;
   std::optional<Time> last_cut_;
   CaseCounts cases_;
+  std::uint64_t held_by_healing_ = 0;  ///< of the cases that held: they began before `heal_at`, and exceeded `bound_`
+  Duration bound_{};
   bool has_shed_ = false;  ///< a unit has expired or was refused
   TimeWindow last_completed_{kStartOfRun, kStartOfRun};
 };
@@ -78,8 +84,9 @@ class BroadcastTally : public DeadlineTally {
   using DeadlineTally::DeadlineTally;
 
   /// Takes a broadcast that has missed no deadline. `received` is kNever if it has reached nobody, and `pending` the
-  /// latest deadline of the receivers that still need it.
-  void add_broadcast(Time offered, Time received, std::optional<Time> pending, Time end);
+  /// latest deadline of the receivers that still need it. `within` is used only for advisories().
+  void add_broadcast(Time offered, Time received, std::optional<Time> pending, Time end,
+                     std::optional<Duration> within = std::nullopt);
   void look_for_stop(Time end);
 
  private:

@@ -74,6 +74,8 @@ class AuctionProgress final : public Checker, public OwnDeadlines {
     return latest;
   }
 
+  Advisories advisories() const override { return tally_.advisories(); }
+
   Verdict conclude(const RunEnd& end) override {
     std::uint64_t waiting = 0, excused = 0;
     for (const auto& [task, due] : due_) {
@@ -145,7 +147,7 @@ class AuctionProgress final : public Checker, public OwnDeadlines {
     if (options_.within && !closed.done)
       tally_.add_violated();
     else
-      tally_.add(unit, std::min(at, deadline(unit)), event.time);
+      tally_.add(unit, std::min(at, deadline(unit)), event.time, options_.within);
     if (event.time > at)
       fail(fmt::format("task {} of {} ended only at {:.6f} s, due at {:.6f} s", closed.task, roster_.name(event.agent),
                        seconds(event.time), seconds(at)),

@@ -88,6 +88,8 @@ class Progress final : public Checker {
     if (bundled_) bundled_->observe(event);
   }
 
+  Advisories advisories() const override { return tally_.advisories(); }
+
   Verdict conclude(const RunEnd& end) override {
     const std::string kinds = judge_all(end.at);
     return with_cases(worded_verdict(kinds), tally_.cases());
@@ -164,7 +166,7 @@ class Progress final : public Checker {
   /// A unit that its owner has refused has its answer too.
   void judge(std::string_view kind, const WorkUnit& unit, Time end) {
     const Time due = tally_.deadline(unit, within_);
-    const Timeliness timeliness = tally_.add(unit, due, end);
+    const Timeliness timeliness = tally_.add(unit, due, end, within_);
     if (due == kNever) return;
     if (timeliness == Timeliness::not_due) return void(unjudged_ += unit.count);
     const bool open = timeliness == Timeliness::overdue;
@@ -203,11 +205,10 @@ class Progress final : public Checker {
 
   void report(std::string_view kind, const WorkUnit& unit, Time due) {
     const bool open = unit.state == WorkState::open, has_event = unit.event.agent != kNobody;
-    const std::string fate =
-        unit.taken_up || has_event
-            ? fmt::format("{}, {} by {:.6f} s", history(unit), open ? "never completed, due" : "had not completed",
-                          seconds(due))
-            : fmt::format("offered at {:.6f} s, was never taken up", seconds(unit.offered));
+    const std::string fate = unit.taken_up || has_event
+                                 ? fmt::format("{}, {} by {:.6f} s", history(unit),
+                                               open ? "never completed, due" : "had not completed", seconds(due))
+                                 : fmt::format("offered at {:.6f} s, was never taken up", seconds(unit.offered));
     Subject subject{{unit.owner}, {{"request", unit.number}}, {}};
     if (has_event) subject.events.push_back(unit.event);
     const std::string_view unfinished = has_event ? kUnfinishedWork : kUnstartedWork;
@@ -232,7 +233,7 @@ class Progress final : public Checker {
   std::vector<bool> bundling_;  ///< by agent: its requests are bundles of its own workload
   std::set<std::string_view> bundled_kinds_;
   std::optional<WorkView<UserWork>> bundled_;  ///< has those kinds
-  Duration slowest_{};  ///< the longest delay of a message since heal_at, where Δ is given
+  Duration slowest_{};                         ///< the longest delay of a message since heal_at, where Δ is given
   AgentId slowest_to_ = kNobody;
   Duration worst_{};  ///< the longest that a request took of its bound
   std::uint64_t judged_ = 0;

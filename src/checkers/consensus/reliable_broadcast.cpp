@@ -65,6 +65,8 @@ class ReliableBroadcast final : public Checker {
     }
   }
 
+  Advisories advisories() const override { return tally_.advisories(); }
+
   Verdict conclude(const RunEnd& end) override {
     for (const auto& [name, broadcast] : broadcasts_) judge(name, broadcast, end.at);
     offers_->each_unstarted(end.at, [&](const WorkUnit& unit) { judge_unstarted(unit, end.at); });
@@ -91,10 +93,10 @@ class ReliableBroadcast final : public Checker {
     EventPlace at;
   };
   struct Broadcast {
-    std::optional<Said> started;  ///< by an honest origin
-    std::optional<Said> first;    ///< delivery
-    VoteSet delivered;            ///< by whom
-    Time last{};                  ///< when the last of them did that had never been down
+    std::optional<Said> started;           ///< by an honest origin
+    std::optional<Said> first;             ///< delivery
+    VoteSet delivered;                     ///< by whom
+    Time last{};                           ///< when the last of them did that had never been down
     std::map<AgentId, Time> delivered_at;  ///< of agents that have been down or can lose their state
     VoteSet repeated;                      ///< those that delivered it again after losing their state
 
@@ -192,7 +194,7 @@ class ReliableBroadcast final : public Checker {
     if (missing > 0 || (late > due && !pending))
       tally_.add_violated();
     else
-      tally_.add_broadcast(begun.time, broadcast.first ? broadcast.first->at.time : kNever, pending, end);
+      tally_.add_broadcast(begun.time, broadcast.first ? broadcast.first->at.time : kNever, pending, end, within_);
     if (missing == 0 && pending) return void(unjudged_++);
     judged_++;
     if (missing > 0)

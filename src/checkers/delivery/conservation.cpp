@@ -71,6 +71,8 @@ class Conservation final : public DeliveryChecker {
       check_time(event, {event.agent, settled->life, settled->number}, settled->to, "given up");
   }
 
+  Advisories advisories() const override { return tally_.advisories(); }
+
   Verdict conclude(const RunEnd& end) override {
     Totals totals;
     work_->book().each([&](const MessageName& message, AgentId to, const MessageWork::Copy& copy) {
@@ -219,7 +221,7 @@ class Conservation final : public DeliveryChecker {
     } else if (mark.received) {
       totals.received++;
       // One that was given up in time may still arrive at any time.
-      tally_.add(copy, mark.given_up && copy.ended > due ? kNever : due, end);
+      tally_.add(copy, mark.given_up && copy.ended > due ? kNever : due, end, within_);
     } else if (mark.given_up) {
       totals.given_up++;
       // A held copy can be given up at any time, when its receiver stops answering.

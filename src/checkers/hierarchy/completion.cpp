@@ -136,6 +136,8 @@ class Completion final : public Checker, public OwnDeadlines {
     return latest;
   }
 
+  Advisories advisories() const override { return tally_.advisories(); }
+
   Verdict conclude(const RunEnd& end) override {
     for (const auto& [id, job] : jobs_) {
       if (job.accepted || violation_) continue;
@@ -183,7 +185,7 @@ class Completion final : public Checker, public OwnDeadlines {
     Duration calls_before{};
     std::size_t position = 0;  ///< in `submitted_`
     Time ended = kNever;
-    Time progressed{};  ///< when one of its tasks was last settled
+    Time progressed{};                        ///< when one of its tasks was last settled
     std::map<std::uint32_t, Time> running{};  ///< by task: since when
     Duration longest_run{};                   ///< of the tasks that run no more
 
@@ -361,7 +363,7 @@ class Completion final : public Checker, public OwnDeadlines {
     note_end(job->second, event.time);
     WorkUnit unit = work_->job(accepted.job);
     if (accepted.completed > 0) unit.state = WorkState::completed;  // it shows service even if other tasks have failed
-    if (tally_.add(unit, due, event.time) != Timeliness::late) return;
+    if (tally_.add(unit, due, event.time, within_) != Timeliness::late) return;
     violation_.note(roster_, event,
                     fmt::format("hears of the end of {}, {} at {:.6f} s, too late", job_name(roster_, accepted.job),
                                 unit.event.time - unit.offered < std::chrono::milliseconds(1) ? "submitted" : "offered",

@@ -43,6 +43,8 @@ class ModelProgress final : public Checker {
   EventKinds interests() const override { return work_->interests(); }
   void observe(const Event& event) override { work_.observe(event); }
 
+  Advisories advisories() const override { return tally_.advisories(); }
+
   Verdict conclude(const RunEnd& end) override {
     const auto requests = [this](Time at, const WorkAccount::Visit& visit) {
       work_->requests().each_listed(at, [&](const WorkUnit& request) {
@@ -79,7 +81,7 @@ class ModelProgress final : public Checker {
       tally_.add_violated(request.count);
       return miss(request, kFailedWork, fmt::format("failed at {:.6f} s", seconds(request.ended)));
     }
-    const Timeliness timeliness = tally_.add(request, due, end);
+    const Timeliness timeliness = tally_.add(request, due, end, options_.within);
     if (timeliness == Timeliness::not_due) return;
     (timeliness == Timeliness::excused && request.state == WorkState::open ? lost_ : judged_) += request.count;
     if (failed) failed_ += request.count;
