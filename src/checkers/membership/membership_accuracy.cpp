@@ -1,6 +1,7 @@
 // Accuracy of a failure detector. Eventual: no live member stays listed as dead by another live member beyond a bound.
 // Strict: in addition, no member is declared dead unless it was down.
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <vector>
@@ -55,10 +56,15 @@ class MembershipAccuracy final : public MembershipChecker {
     report_extension(detail);
     // The outcome warns of these, as open rejoins.
     if (pending > 0) detail += fmt::format("; {} still listed as dead when the run ended before the deadline", pending);
-    std::uint64_t observed = 0;
-    for (const Cluster& cluster : clusters()) observed += observed_members(cluster);
-    return with_cases({.detail = detail, .judged = members},
-                      {.held = observed - pending, .excused = members - observed, .undecided = pending});
+    CaseCounts cases{.undecided = pending};
+    for (const Cluster& cluster : clusters()) {
+      if (end.at - kStartOfRun <= cluster.options.probe_interval) continue;  // no probe can have failed yet
+      const std::uint64_t observed = observed_members(cluster);
+      cases.held += observed;
+      cases.excused += cluster.agents.count - observed;
+    }
+    cases.held -= std::min(cases.held, pending);
+    return with_cases({.detail = detail, .judged = members}, cases);
   }
 
  private:
@@ -211,7 +217,8 @@ const bool registered = CheckerCatalog::add<MembershipAccuracy>(
               "deadline. That counts from the latest of the declaration, the restart of either member and `heal_at`. "
               "Without `within`, a partition that cuts the messages of either also extends it, with a warning. "
               "`strict` fits runs with crashes and light loss. A long partition or a "
-              "Byzantine member can break it. A case is a member that is live at the end, if another has observed it.",
+              "Byzantine member can break it. A case is a member that is live at the end, if another has observed it. "
+              "A run that ends within the first `probe_interval` has none.",
      .example = "checks: [{ membership_accuracy: { mode: strict } }]",
      .traits = {.checker = {.property = PropertyKind::liveness, .search_options = "mode: eventual"},
                 .idle_when_silent = true}});
