@@ -81,12 +81,24 @@ std::optional<Advisory> fault_after_work_note(const WorkLedger& ledger, const Re
   return {};
 }
 
+/// A deadline or an admission limit improves the latency by dropping work, which is no failure of the run.
+std::optional<Advisory> dropped_work_note(const WorkCount& work) {
+  const std::uint64_t dropped = work.expired + work.refused;
+  if (dropped == 0) return {};
+  return Advisory("dropped_work",
+                  fmt::format("{} of {} {} expired or were refused, so the latency omits them", dropped, work.offered,
+                              kind_in_words(work.kind)),
+                  {{"work", work.kind}, {"dropped", dropped}, {"offered", work.offered}});
+}
+
 }  // namespace
 
 std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& report) {
   std::vector<Advisory> notes;
   if (report.result.end.interrupted) return notes;
   if (auto note = fault_after_work_note(ledger, report)) notes.push_back(std::move(*note));
+  for (const WorkCount& work : report.work)
+    if (auto note = dropped_work_note(work)) notes.push_back(std::move(*note));
   const auto rate = report.performance.find("completed_per_s");
   if (report.scenario.over_time || rate == report.performance.end() || !rate->is_number()) return notes;
   for (const WorkLedger::Entry& entry : ledger.entries())

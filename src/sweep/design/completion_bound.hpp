@@ -1,15 +1,10 @@
 // Recognises the targets of a limit that say how much work may be lost. Any other target tolerates no loss.
 #pragma once
 
-#include <string_view>
-
 namespace conclave {
 
 struct MetricSpec;
 struct Scenario;
-
-/// The kind of a sweep's note about work that has expired or was refused, which is no failure of the run.
-inline constexpr std::string_view kDroppedWork = "dropped_work";
 
 /// True for a path that ends in `completed_share`, and for arithmetic on only the completed and the offered work.
 bool is_completed_share(const MetricSpec& metric);

@@ -15,7 +15,6 @@
 #include "run/results/advisory_json.hpp"
 #include "run/trials/pooled_runs.hpp"
 #include "run/trials/trial.hpp"
-#include "sweep/design/completion_bound.hpp"
 #include "sweep/statistics/verdict_metrics.hpp"
 #include "sweep/storage/named_inputs.hpp"
 #include "sweep/storage/program_files.hpp"
@@ -125,22 +124,6 @@ std::string key_of_scenario(const Campaign& campaign, const Scenario& scenario, 
   return resolved_key(campaign.plan.provenance, scenario.resolved, hashes + given_options(scenario));
 }
 
-/// A deadline or an admission limit improves the latency by dropping work, which a comparison must show.
-std::vector<Advisory> dropped_work_notes(const SortedJson& results) {
-  std::vector<Advisory> notes;
-  const SortedJson work = results.value("work", SortedJson::object());
-  for (const auto& [kind, counts] : work.items()) {
-    const std::uint64_t dropped = counts.value("expired", std::uint64_t{0}) + counts.value("refused", std::uint64_t{0});
-    const auto offered = counts.at("offered").get<std::uint64_t>();
-    if (dropped == 0) continue;
-    notes.push_back(
-        {kDroppedWork,
-         fmt::format("{} of {} {} expired or were refused, so the latency omits them", dropped, offered, kind),
-         {{"work", kind}, {"dropped", dropped}, {"offered", offered}}});
-  }
-  return notes;
-}
-
 /// `used` gets the files that programs have read.
 RunVerdict simulate_point(const Campaign& campaign, const Scenario& scenario, const InputRecord& files,
                           std::map<std::filesystem::path, std::string>& used, PointFigures& figures) try {
@@ -167,10 +150,6 @@ RunVerdict simulate_point(const Campaign& campaign, const Scenario& scenario, co
         {{"file", path}});
     add_advisory(verdict.advisories, AdvisoryLevel::warning, warning);
     advisories.emplace_back(advisories_json({warning}, {}).front());
-  }
-  for (const Advisory& note : dropped_work_notes(results)) {
-    add_advisory(verdict.advisories, AdvisoryLevel::note, note);
-    advisories.emplace_back(advisories_json({}, {note}).front());
   }
   for (SortedJson& advisory : advisories) advisory["text"] = table_line(advisory.at("text"));
   if (!advisories.empty()) figures.advisories = json_line(advisories);

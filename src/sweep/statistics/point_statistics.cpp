@@ -5,7 +5,6 @@
 #include <nlohmann/json.hpp>
 
 #include "core/json.hpp"
-#include "sweep/design/completion_bound.hpp"
 #include "sweep/design/paths.hpp"
 
 namespace conclave {
@@ -84,7 +83,7 @@ void PointCaveats::add(const RunVerdict& verdict) {
   failed += verdict.status != RunStatus::passed;
   saturated += verdict.has_advisory(AdvisoryLevel::note, "saturated");
   incomplete += verdict.has_advisory(AdvisoryLevel::warning, "incomplete_work") ||
-                verdict.has_advisory(AdvisoryLevel::note, kDroppedWork);
+                verdict.has_advisory(AdvisoryLevel::note, "dropped_work");
   session_limited += verdict.has_advisory(AdvisoryLevel::note, "session_limit");
 }
 
