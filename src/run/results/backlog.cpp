@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <cmath>
+#include <optional>
 #include <set>
 #include <span>
 #include <vector>
@@ -122,6 +124,43 @@ double overload_per_s(const WorkAccount& account, Time end, std::span<const Back
   return overloaded ? (whole > 0 ? whole : 2 * second_half) / (0.75 * seconds(length)) : 0;
 }
 
+/// The start of the longest sequence of steps in which no unit ended.
+Time start_of_longest_gap(std::span<const BacklogStep> steps, TimeWindow offers) {
+  std::size_t start = 0, longest = 0, length = 0;
+  for (std::size_t i = 0; i < steps.size(); i++) {
+    length = steps[i].ended > 0 ? 0 : length + 1;
+    if (length <= longest) continue;
+    longest = length;
+    start = i + 1 - length;
+  }
+  const double share = static_cast<double>(start) / static_cast<double>(steps.size());
+  return offers.from + std::chrono::duration_cast<Duration>((offers.until - offers.from) * share);
+}
+
+/// The period from `from` in which nothing completed, if it is a stall and no overload: it lasted twice as long as any
+/// earlier unit, and the units that were offered in it were then served much faster than they had arrived.
+std::optional<TimeWindow> cleared_stall(const WorkAccount& account, Time end, Time from) {
+  constexpr int kLatenciesLeast = 2, kSpeedUpLeast = 2;
+  TimeWindow stall{from, kNever};
+  std::optional<Duration> worst_before;
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.state != WorkState::completed) return;
+    if (unit.ended >= from)
+      stall.until = std::min(stall.until, unit.ended);
+    else
+      worst_before = std::max(worst_before.value_or(Duration()), unit.ended - unit.offered);
+  });
+  if (!worst_before || stall.until == kNever || stall.until - from < kLatenciesLeast * *worst_before) return {};
+  Time last_offer = from, cleared = stall.until;
+  account.each(end, [&](const WorkUnit& unit) {
+    if (unit.deferred || !stall.contains(unit.offered)) return;
+    last_offer = std::max(last_offer, unit.offered);
+    cleared = std::max(cleared, unit.ended);
+  });
+  if (cleared - stall.until > (last_offer - from) / kSpeedUpLeast) return {};
+  return stall;
+}
+
 /// Such a unit waits for its receiver to return, and not for capacity. One that was offered before the receiver went
 /// down has waited for capacity until then.
 bool awaits_dead_receiver(const WorkUnit& unit, const FaultTimeline& faults, Time end) {
@@ -129,10 +168,10 @@ bool awaits_dead_receiver(const WorkUnit& unit, const FaultTimeline& faults, Tim
          faults.down(unit.peer, std::min(unit.ended, end));
 }
 
-/// Leaves out the open units that were offered before `lost_before`, unless they wait unstarted while their owner
-/// starts later ones.
+/// Leaves out the units that were offered in `stall`. So it does with the open units that were offered before
+/// `lost_before`, unless they wait unstarted while their owner starts later ones.
 std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, TimeWindow offers, Time lost_before,
-                                       Time oldest_open) {
+                                       Time oldest_open, std::optional<TimeWindow> stall) {
   std::set<AgentId> active;  // the owners that have started a recent unit
   if (oldest_open < lost_before)
     account.each(end, [&](const WorkUnit& unit) {
@@ -146,6 +185,7 @@ std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, Tim
   };
   account.each(end, [&](const WorkUnit& unit) {
     if (unit.deferred || !offers.contains(unit.offered) || awaits_dead_receiver(unit, account.faults(), end)) return;
+    if (stall && stall->contains(unit.offered)) return;
     const bool is_old = unit.state == WorkState::open && unit.offered < lost_before;
     if (is_old && (unit.started != kNever || !unit.taken_up || !active.contains(unit.owner))) return;
     const auto count = static_cast<double>(unit.count);
@@ -184,12 +224,16 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end) {
   const Duration usual = 2 * worst;
   BacklogTrend trend{.loaded = last - offers.from};
   const bool has_period = offers.until > offers.from && units >= kOfferingStepsLeast;
-  const auto steps =
-      has_period ? backlog_steps(account, end, offers, last - usual, oldest_open) : std::vector<BacklogStep>();
-  if (has_enough_offers(steps)) {
-    trend.growth_per_s = overload_per_s(account, end, steps, offers);
-    trend.saturated = trend.growth_per_s > 0;
-  }
+  const auto judge_without = [&](std::optional<TimeWindow> stall) {
+    std::vector<BacklogStep> steps = backlog_steps(account, end, offers, last - usual, oldest_open, stall);
+    const bool can_tell = has_enough_offers(steps);
+    trend.growth_per_s = can_tell ? overload_per_s(account, end, steps, offers) : 0;
+    trend.saturated = can_tell ? std::optional(trend.growth_per_s > 0) : std::nullopt;
+    return steps;
+  };
+  if (has_period)
+    if (const auto steps = judge_without(std::nullopt); trend.saturated == true)
+      if (const auto stall = cleared_stall(account, end, start_of_longest_gap(steps, offers))) judge_without(stall);
   if (oldest_open == kNever) return trend;
   // A few events without a workload, such as failures to detect, have no usual number in flight.
   const bool is_flow = trend.saturated ? !*trend.saturated : account.kind().declared.has_value();
