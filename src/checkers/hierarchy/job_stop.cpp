@@ -19,7 +19,6 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/hierarchy/electorate.hpp"
 #include "checkers/job_name.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -29,6 +28,7 @@
 #include "core/wording.hpp"
 #include "observe/deadline_clock.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/hierarchy/electorate.hpp"
 #include "words/auction/events.hpp"
 #include "words/auction/task_queued.hpp"
 #include "words/hierarchy/events.hpp"

@@ -20,7 +20,6 @@
 #include <set>
 #include <vector>
 
-#include "checkers/hierarchy/electorate.hpp"
 #include "checkers/tcp_stalls.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -29,6 +28,7 @@
 #include "core/run_end.hpp"
 #include "observe/deadline_tally.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/hierarchy/electorate.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {

@@ -10,6 +10,7 @@
 #include "core/params.hpp"
 #include "core/units.hpp"
 #include "core/wording.hpp"
+#include "observe/hierarchy/electorate.hpp"
 #include "words/hierarchy/replayed_jobs.hpp"
 #include "words/hierarchy/stop_events.hpp"
 
@@ -355,6 +356,16 @@ void JobProgress::explain_organisation(const RunEnd& end, std::vector<std::strin
   if (electing_since_ && !rooted)
     causes.push_back(fmt::format("no root has been elected since {} (`electors`, `election`, `answer_within`)",
                                  rounded(*electing_since_ - kStartOfRun)));
+  for (const Group& group : roster_.groups()) {
+    const std::optional<Electorate> electors = Electorate::of(group, estimate_);
+    if (!electors) continue;
+    const TimeWindow gap = electors->longest_shortage(timeline(), end.at);
+    if (gap.until - gap.from > std::chrono::seconds(1))
+      causes.push_back(fmt::format(
+          "too few electors of `{}` were up from {} until {}, because a root needs {} of {} (`electors`)", group.name,
+          rounded(gap.from - kStartOfRun), gap.until == end.at ? "the end" : rounded(gap.until - kStartOfRun),
+          electors->needed, electors->agents.count));
+  }
   if (live_suspects_ > 0)
     causes.push_back(fmt::format("{} of {} concerned members that were up (`timeout`, `heartbeat`)", live_suspects_,
                                  counted(suspicions_, "suspicion")));

@@ -3,12 +3,14 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
 #include "core/estimate.hpp"
 #include "core/params.hpp"
 #include "core/roster.hpp"
+#include "observe/fault_timeline.hpp"
 
 namespace conclave {
 
@@ -35,6 +37,30 @@ struct Electorate {
     for (const AgentId elector : agents) times.push_back(up_from(elector));
     std::ranges::sort(times);
     return times.at(needed - 1);
+  }
+
+  /// The longest period before `end` in which too few electors were up; empty if there is none.
+  TimeWindow longest_shortage(const FaultTimeline& faults, Time end) const {
+    std::map<Time, std::int64_t> changes;  // of the number of electors that are down
+    for (const AgentId elector : agents) {
+      Time counted_until = kStartOfRun;  // its downtimes can overlap
+      for (const Downtime& downtime : faults.downtimes(elector)) {
+        const TimeWindow rest{std::max(downtime.window.from, counted_until), std::min(downtime.window.until, end)};
+        if (rest.until <= rest.from) continue;
+        changes[rest.from]++;
+        changes[rest.until]--;
+        counted_until = rest.until;
+      }
+    }
+    TimeWindow longest{kStartOfRun, kStartOfRun};
+    std::optional<Time> since;
+    std::int64_t down = 0;
+    for (const auto& [at, change] : changes) {
+      if (since && at - *since > longest.until - longest.from) longest = {*since, at};
+      down += change;
+      since = agents.count - down < needed ? std::optional(since.value_or(at)) : std::nullopt;
+    }
+    return longest;
   }
 };
 
