@@ -43,8 +43,10 @@
 #include "outcomes/consensus/issued_requests.hpp"
 #include "outcomes/consensus/leader_slots.hpp"
 #include "outcomes/consensus/request_summary.hpp"
+#include "outcomes/consensus/retried_requests.hpp"
 #include "outcomes/consensus/stake_results.hpp"
 #include "outcomes/consensus/timer_costs.hpp"
+#include "outcomes/consensus/twin_proposals.hpp"
 #include "outcomes/values.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
@@ -68,7 +70,9 @@ class ConsensusOutcome final : public StreamedOutcome {
         workload_(facts),
         changes_(facts),
         diagnosis_(facts, workload_.timeline(), *changes_),
-        timers_(facts) {}
+        timers_(facts),
+        retries_(facts, workload_.timeline()),
+        twins_(facts.roster) {}
 
   EventKinds interests() const override {
     return RequestLedger::kInterests | EventKinds{EventKind::dropped} |
@@ -76,17 +80,20 @@ class ConsensusOutcome final : public StreamedOutcome {
   }
 
   void observe(const Event& event) override {
+    if (event.kind == EventKind::dropped) retries_.note_drop(event);
     if (event.kind == EventKind::timer || event.kind == EventKind::dropped) return timers_.observe(event);
     workload_.observe(event);
     changes_.observe(event);
     if (event.kind != EventKind::emitted) return;
+    twins_.observe(event);
     const Record& record = *event.record;
     if (const auto* issued = record.as<RequestIssued>()) {
       requests_.issue(event, *issued);
     } else if (const auto* proposed = record.as<Proposed>()) {
       on_proposed(event, *proposed);
     } else if (const auto* completed = record.as<RequestCompleted>()) {
-      requests_.complete({event.agent, completed->request});
+      if (const auto ordering = requests_.complete({event.agent, completed->request}))
+        retries_.add(event.agent, {ordering->from, event.time}, ordering->until);
     } else if (roster_.truthful(event.agent)) {
       diagnosis_.observe(event);
       observe_replica(event);
@@ -179,8 +186,13 @@ class ConsensusOutcome final : public StreamedOutcome {
   }
 
   std::vector<Advisory> notes(const RunEnd& end) const override {
-    if (std::optional<Advisory> note = timers_.note(end.at)) return {std::move(*note)};
-    return {};
+    std::vector<Advisory> notes;
+    std::optional<Advisory> timer = timers_.note(end.at);
+    if (!timer && timers_.is_disturbed()) timer = retries_.note();
+    if (timer) notes.push_back(std::move(*timer));
+    if (std::optional<Advisory> twins = twins_.note(); twins && caught_.empty() && rounds_split_ == 0)
+      notes.push_back(std::move(*twins));
+    return notes;
   }
 
   std::vector<std::string> delay_causes(const RunEnd& end) const override {
@@ -219,7 +231,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     std::uint64_t requests = 0;
     std::uint64_t executor = 0;  ///< the replica whose executions are counted
     bool proposed = false, reached = false, executed = false, requested = false;
-    bool split = false;  ///< honest replicas have decided more than one value
+    bool split = false;    ///< honest replicas have decided more than one value
     bool skipped = false;  ///< decided without its leader's block
     std::array<bool, 2> padding{};
 
@@ -359,7 +371,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     if (figures.executor != index(event.agent)) return;
     if (event.time > figures.executed_at) return;  // executed again after a restart without state
     figures.requests++;
-    const std::optional<Time> issued = requests_.execute(executed);
+    const std::optional<Time> issued = requests_.execute(executed, event.time);
     if (!issued) return;
     figures.requested_at = std::exchange(figures.requested, true) ? std::min(figures.requested_at, *issued) : *issued;
   }
@@ -561,6 +573,8 @@ class ConsensusOutcome final : public StreamedOutcome {
   WorkView<MemberChanges> changes_;
   ConsensusDiagnosis diagnosis_;
   TimerCosts timers_;
+  RetriedRequests retries_;
+  TwinProposals twins_;
   LeaderSlots leaders_;
   IssuedRequests requests_;
   std::map<Digest, std::string> refused_;            ///< requests that replicas would not keep, and the first reason

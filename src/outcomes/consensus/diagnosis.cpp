@@ -149,11 +149,12 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
                                  rounded(since - kStartOfRun), group.protocol,
                                  byzantine == 0 ? "" : " of honest replicas"));
   else if (faulty > tolerated(group, members))
-    causes.push_back(fmt::format("{} were {} at {}, and {} tolerates {} ({})", replicas_text(group, members, faulty),
+    causes.push_back(fmt::format("{} were {}{}, and {} tolerates {} ({})", replicas_text(group, members, faulty),
                                  byzantine == 0   ? "down"
                                  : most_down == 0 ? "Byzantine"
                                                   : "Byzantine or down",
-                                 rounded(since - kStartOfRun), group.protocol, tolerated(group, members),
+                                 most_down == 0 && since == kStartOfRun ? "" : " at " + rounded(since - kStartOfRun),
+                                 group.protocol, tolerated(group, members),
                                  group.plan    ? "`members`, `changes`"
                                  : group.stake ? "`stake`"
                                                : "`count`, `f`"));

@@ -22,23 +22,25 @@ void IssuedRequests::issue(const Event& event, const RequestIssued& issued) {
   if (replaced != unsettled_.end() && replaced->second.read_only) unsettled_.erase(replaced);
 }
 
-void IssuedRequests::complete(const Name& name) {
+std::optional<TimeWindow> IssuedRequests::complete(const Name& name) {
   const auto client = rows_.find(name.first);
   Row* const row = client == rows_.end() ? nullptr : client->second.find(name.second);
-  if (!row) return;
+  if (!row) return std::nullopt;
   completed_ += !row->completed;  // a client can complete a request again after a restart from disk
   row->completed = 1;
   const auto open = open_.extract(name);
   const auto request = open ? unsettled_.find(open.mapped()) : unsettled_.end();
-  if (request == unsettled_.end()) return;
+  if (request == unsettled_.end()) return std::nullopt;
   request->second.completed = true;
+  const Unsettled known = request->second;
   settle_if_done(request);
+  return known.executed ? std::optional(TimeWindow{known.issued, *known.executed}) : std::nullopt;
 }
 
-std::optional<Time> IssuedRequests::execute(const Executed& executed) {
+std::optional<Time> IssuedRequests::execute(const Executed& executed, Time now) {
   if (const auto request = unsettled_.find(executed.request_digest); request != unsettled_.end()) {
     const Time issued = request->second.issued;
-    request->second.executed = true;
+    request->second.executed = request->second.executed.value_or(now);
     settle_if_done(request);
     return issued;
   }
@@ -49,7 +51,7 @@ std::optional<Time> IssuedRequests::execute(const Executed& executed) {
 
 bool IssuedRequests::executed(const Digest& digest) const {
   const auto request = unsettled_.find(digest);
-  return request != unsettled_.end() && request->second.executed;
+  return request != unsettled_.end() && request->second.executed.has_value();
 }
 
 void IssuedRequests::settle_if_done(ByDigest::iterator request) {

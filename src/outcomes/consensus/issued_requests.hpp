@@ -8,6 +8,7 @@
 
 #include "core/event.hpp"
 #include "core/packed_table.hpp"
+#include "core/time_window.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -17,9 +18,10 @@ class IssuedRequests {
   using Name = std::pair<AgentId, std::uint64_t>;  ///< the client and its number for the request
 
   void issue(const Event& event, const RequestIssued& issued);
-  void complete(const Name& name);
+  /// Returns the period from its issue to its first execution, if the request was open and has been executed.
+  std::optional<TimeWindow> complete(const Name& name);
   /// Notes an honest replica's execution. Returns when the request was first issued, if a client was seen to issue it.
-  std::optional<Time> execute(const Executed& executed);
+  std::optional<Time> execute(const Executed& executed, Time now);
 
   std::uint64_t issued() const { return issued_; }
   std::uint64_t completed() const { return completed_; }
@@ -33,7 +35,7 @@ class IssuedRequests {
     Name name;
     Time issued;
     bool read_only = false;
-    bool executed = false;
+    std::optional<Time> executed{};  ///< for the first time
     bool completed = false;
   };
   using ByDigest = std::map<Digest, Unsettled>;

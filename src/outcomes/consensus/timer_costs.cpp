@@ -24,10 +24,6 @@ constexpr double kStalledPercentForNote = 20;
 /// After a fault, a leader timeout gets it for fewer stalls if they alone make up this share.
 constexpr double kStalledPercentOfFew = 50;
 
-std::string timer_path(const Group& group, std::string_view option) {
-  return fmt::format("agents.{}.{}.{}", group.name, group.protocol, option);
-}
-
 /// A protocol can have a timeout of its own for each phase, which is named after it.
 std::string option_of_phase(const NetworkEstimate& estimate, const Group& group, const std::string& phase) {
   const std::string own = "timeout_" + phase;
@@ -42,6 +38,10 @@ void suggest_skipping(const NetworkEstimate& estimate, const Group& group, Advis
 }
 
 }  // namespace
+
+std::string timer_path(const Group& group, std::string_view option) {
+  return fmt::format("agents.{}.{}.{}", group.name, group.protocol, option);
+}
 
 TimerCosts::TimerCosts(const RunFacts& facts)
     : roster_(facts.roster), estimate_(facts.estimate), executed_at_(facts.roster) {

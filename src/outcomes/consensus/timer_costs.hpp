@@ -24,6 +24,9 @@
 
 namespace conclave {
 
+/// The path of a timer of the group's protocol in the scenario.
+std::string timer_path(const Group& group, std::string_view option);
+
 class TimerCosts {
  public:
   explicit TimerCosts(const RunFacts& facts);
@@ -34,6 +37,8 @@ class TimerCosts {
   void observe(const Event& event);
   /// Whether any request is open from now on.
   void set_open(bool open, Time now);
+  /// True if a message was dropped, or a fault has acted on an agent.
+  bool is_disturbed() const { return disturbed_; }
   /// One entry for each timer that has expired at an honest agent.
   nlohmann::ordered_json value() const;
   /// A note if a timer has repeatedly held up the requests.
