@@ -1,5 +1,6 @@
 #include "scenario/edition.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/group_stack.hpp"
@@ -65,6 +66,12 @@ Value with_edition_options(Value entry, const Scenario& scenario) {
     if (options.is_map() && !options.find(option)) options.set(option, Value::scalar(value, false, options.at));
   }
   return entry;
+}
+
+bool is_edition_option(const Scenario& scenario, std::string_view option, std::string_view value) {
+  return scenario.edition >= 3 && std::ranges::any_of(kThirdEditionOptions, [&](const auto& given) {
+           return given.first == option && given.second == value;
+         });
 }
 
 bool stands_alone(const Value& document) {

@@ -26,6 +26,9 @@ void apply_edition(Draft& draft);
 /// A group's entry with the edition's defaults for the options of its protocol.
 Value with_edition_options(Value entry, const Scenario& scenario);
 
+/// True if the edition gives this value to the option, so that the user need not have written it.
+bool is_edition_option(const Scenario& scenario, std::string_view option, std::string_view value);
+
 /// Whether a document that others include is also a scenario of its own. Before edition 3, one that leaves out the
 /// seed, the platform or `stop_at` is only a part.
 bool stands_alone(const Value& document);

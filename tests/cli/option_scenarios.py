@@ -542,7 +542,6 @@ NOT_SHOWN = {
        for layer in ("at_least_once", "exactly_once")},
     "sender_belief.within": "the built-in layers confirm a message only after its delivery",
     "hierarchy_member.speed": "every member declares its own speed, which a note says",
-    "hierarchy_member.single_computation": "it needs `all_cores`, so hierarchy_adaptation_test.py shows it",
     "reorganisations.calm": "it needs two voluntary reorganisations, which only large groups make",
     "job_owner.job_model": "it names a class in Python",
     **{f"small_segments.{option}": "it needs streams, so python_write_stops_test.py shows it"

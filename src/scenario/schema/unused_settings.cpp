@@ -188,6 +188,7 @@ class UnusedSettings {
     const bool nested = section && has_conditions(*section);
     if (param.condition.empty() && !nested) return;
     if (params_detail::inline_text(*value) == (by_edition ? *by_edition : param.default_value)) return;
+    if (is_edition_option(scenario_, param.name, value->text)) return;
     const auto applies = [&param](const SettingScope* scope) {
       return param.applies ? param.applies(*scope) : scope->holds(param.condition);
     };

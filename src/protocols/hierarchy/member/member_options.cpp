@@ -31,6 +31,7 @@ void add_plan(Params<MemberOptions>& table) {
       .add("all_cores", &O::all_cores, "a worker runs one task on each core of its host, instead of one at a time")
       .add("single_computation", &O::single_computation,
            "simulate a task with several `cores` as one computation instead of up to 16 for each core, which is faster")
+      .only_if("all_cores is true")
       .add("memory", &O::memory, "memory that each member has for the tasks that it runs at once; unlimited by default")
       .add("speculate", &O::speculate,
            "give a late task to a second worker as well; false by default with a `caller`, and inside the layer "
