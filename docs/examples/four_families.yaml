@@ -1,5 +1,5 @@
 # A hierarchy divides jobs into tasks and auctions them, a PBFT board agrees on every award,
-# and delivery layers carry all messages. No timer is set.
+# and delivery layers carry all messages, which `witness` reports to their checkers. No timer is set.
 edition: 3
 title: a thousand agents in all four families
 platform:
@@ -12,20 +12,20 @@ platform:
       - [148ms, 108ms, 246ms, 4ms]
 agents:
   - group: owner
-    stack: [exactly_once, fifo, job_owner]
+    stack: [exactly_once, fifo, witness, job_owner]
     job_owner: { job: { tasks: 50, layers: 2, work: 500Mf } }
     workload: { requests: 2, every: 10s }
   - group: member
     count: 100
-    stack: [exactly_once, fifo, committed, auctioned, hierarchy_member]
+    stack: [exactly_once, fifo, witness, committed, auctioned, hierarchy_member]
     hierarchy_member: { span: 10 }
     auctioned: { auctioneer: { bidders: contractor } }
     committed: { messages: [award], consensus_client: { replicas: board } }
   - group: contractor
     count: 900
-    stack: [exactly_once, fifo, committed, bidder]
+    stack: [exactly_once, fifo, witness, committed, bidder]
     committed: { messages: [award], consensus_client: { replicas: board } }
-  - { group: board, count: 4, stack: [exactly_once, fifo, pbft] }
+  - { group: board, count: 4, stack: [exactly_once, fifo, witness, pbft] }
 faults:
   - { link: loss, probability: 1% }
   - { link: reorder, probability: 5%, spread: 20ms }

@@ -35,6 +35,14 @@ class Examples(PythonTest):
         self.assertEqual(3, result["outcome"]["hierarchy"]["structure"]["levels"])
         self.assertIn("agreement", self.failed(*example, 'faults[3].agents="board[0..1]"', "stop_at=6s"))
 
+    def test_four_families_checks_the_delivery(self):
+        example = "docs/examples/four_families.yaml"
+        smaller = "agents.contractor.count=20", "agents.member.count=10"
+        held = [check["name"] for check in self.result(example, *smaller)["checks"] if check["kind"] == "holds"]
+        self.assertIn("fifo_order", held)
+        self.write(example, (PROJECT / example).read_text().replace(" fifo,", ""))
+        self.assertIn("fifo_order", self.failed(example, *smaller, "checks=[fifo_order]", "stop_at=6s"))
+
     def test_the_shop(self):
         shop = "docs/examples/payments/shop.yaml"
         self.result(shop)
