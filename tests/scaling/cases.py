@@ -31,6 +31,7 @@ CASES: dict[str, Case] = {}
 INHERENT: dict[tuple[str, str], str] = {
     ("delivery/causal_matrix", "size"): "Up to 32 agents, the header of a unicast has an entry for each pair.",
     ("auction/cbba_stream", "size"): "Every message lists all unfinished tasks and all agents.",
+    ("membership/false_suspicion", "size"): "With more accusers, each message has more updates, and 2.5 times the bytes.",
     ("engine/flow", "size"): "SimGrid visits the other flows whenever one ends.",
     **{(f"auction/{name}", "length"): "Without a workload, a longer run has more tasks, and every message lists them all."
        for name in ("cbba", "phantom_winner", "stale_stamp")},

@@ -40,7 +40,7 @@ NEEDS: dict[str, Need] = {
     "reliable_broadcast": Need(600, "It keeps the times and receivers of each broadcast."),
     "delivery/": Need(40, "Exact percentiles need the times of each copy."),
     "delivery/atomic_broadcast": Need(200, HISTORY),
-    "delivery/atomic_broadcast_sparse": Need(400, f"{HISTORY} Here a bundle has few messages."),
+    "delivery/atomic_broadcast_sparse": Need(400, "Each message takes an entry in Raft's log, which keeps 10,000."),
     **dict.fromkeys(("delivery_integrity", "no_duplication", "sender_belief", "conservation", "fifo_order", "key_order",
                      "dependency_order", "causal_order", "common_order"), Need(25, "Any copy can still arrive again.")),
     "auction/": Need(4000, "The outcome keeps each task, and the bids of an auction that a late bid can still change."),
