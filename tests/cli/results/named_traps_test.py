@@ -1,0 +1,126 @@
+"""A run names each of these traps when it occurs, and a run without the trap stays quiet."""
+
+import csv
+import json
+import re
+import unittest
+
+from support import CHECK_FAILED, OK, CliTest
+
+
+def consensus(protocol, workload, clients=1, **sections):
+    return {"edition": 3, **sections, "agents": [
+        {"group": "replica", "count": 3 if protocol == "raft" else 4, "stack": [protocol]},
+        {"group": "client", "count": clients, "stack": ["consensus_client"], "workload": workload}]}
+
+
+def hierarchy(every, members=None, owner=None, **sections):
+    return {"edition": 3, **sections, "agents": [
+        {"group": "member", "count": 5, "stack": ["hierarchy_member"], "hierarchy_member": members or {}},
+        {"group": "owner", "stack": ["job_owner"], "workload": {"requests": 10, "every": every},
+         "job_owner": {"job": {"tasks": 4, "work": "500Mf"}, **(owner or {})}}]}
+
+
+def pause(begin, end):
+    return [{"behaviour": "pause", "agents": "replica", "at": begin, "until": end}]
+
+
+class Traps(CliTest):
+    def result(self, document, *arguments, code=OK):
+        return self.run_json(self.write("a.yaml", json.dumps(document)), "--no-trace", "--cause-runs=0", *arguments, code=code)
+
+    def notes(self, document, kind, *arguments, **options):
+        advisories = self.result(document, *arguments, **options)["advisories"]
+        return [each["values"] for each in advisories if each["kind"] == kind]
+
+    def test_a_bound_that_holds_only_because_of_heal_at(self):
+        workload = {"requests": 10, "every": "100ms"}
+        auction = {"edition": 3, "agents": [{"group": "buyer", "stack": ["auctioneer"], "workload": workload},
+                                            {"group": "bidder", "count": 4, "stack": ["bidder"]}]}
+        delivery = {"edition": 3, "agents": [
+            {"group": "peer", "count": 2, "stack": ["exactly_once", "traffic"], "workload": {**workload, "requests": 5}}]}
+        for check, document in {"progress": consensus("pbft", workload), "completion": hierarchy("1s"),
+                                "auction_progress": auction, "conservation": delivery}.items():
+            for within, cases in ("100us", [10]), ("20s", []):
+                with self.subTest(check, within=within):
+                    document = {**document, "heal_at": "30s", "stop_at": "60s", "checks": [{check: {"within": within}}]}
+                    self.assertEqual(cases, [each["cases"] for each in self.notes(document, "bound_from_heal_at")])
+
+    def test_a_failure_detector_that_has_observed_nobody(self):
+        for mode in "strict", "eventual":
+            for stop_at, held, code in ("100ms", 0, CHECK_FAILED), ("3s", 8, OK):
+                with self.subTest(mode, stop_at=stop_at):
+                    document = {"edition": 3, "agents": [{"group": "member", "count": 8, "stack": ["swim"]}],
+                                "stop_at": stop_at, "checks": [{"membership_accuracy": {"mode": mode}}]}
+                    self.assertEqual(held, self.result(document, code=code)["checks"][0]["cases"]["held"])
+
+    def test_a_short_run_does_not_fail_on_a_promised_check_of_the_failure_detector(self):
+        for stop_at in "800ms", "3s":
+            with self.subTest(stop_at):
+                document = consensus("pbft", {"requests": 3, "every": "100ms"}, stop_at=stop_at)
+                document["agents"][0]["stack"].insert(0, "swim_layer")
+                self.assertEqual([], self.result(document, "--strict")["warnings"])
+
+    def test_dropped_work_outside_a_sweep(self):
+        document = hierarchy("300ms", owner={"deadline": "1s"})
+        expired = self.result(document)["work"]["jobs"]["expired"]
+        self.assertGreater(expired, 0)
+        self.assertIn({"work": "jobs", "dropped": expired, "offered": 10}, self.notes(document, "dropped_work"))
+        self.assertRegex(self.expect(OK, self.conclave("run", "a.yaml", "--seeds", "2")).stdout, r"latency_ns.mean .* I\n")
+        self.assertEqual([], self.notes(hierarchy("1s", owner={"deadline": "1s"}), "dropped_work"))
+
+    def test_requests_that_wait_for_their_clients_retry(self):
+        document = consensus("raft", {"requests": 20, "every": "100ms", "start": "2s"},
+                             faults=[{"behaviour": "crash", "agents": "replica[leader]", "at": "3s"}])
+        note, = self.notes(document, "costly_timer", "--tables", "--out", "out")
+        with open(self.folder / "out" / "work_units.csv", newline="", encoding="utf-8") as table:
+            slow = sum(int(row["ended_ns"]) - int(row["offered_ns"]) > 10**9 for row in csv.DictReader(table))
+        self.assertEqual({"option": "agents.client.consensus_client.retry", "requests": slow, "waited_ns": slow * 10**9}, note)
+
+    def test_a_pause_that_ends_at_a_retry_is_not_blamed_on_it(self):
+        document = consensus("raft", {"requests": 8, "every": "1s", "start": "2s"}, faults=pause("2500ms", "7s"))
+        self.assertEqual([], [each for each in self.notes(document, "costly_timer") if "requests" in each])
+
+    def test_a_delay_that_equals_the_retry_is_not_blamed_on_it(self):
+        document = consensus("pbft", {"requests": 40, "every": "100ms"}, faults=[
+            {"behaviour": "crash", "agents": "replica[3]", "at": "1s"},
+            {"link": "slow", "agents": "client", "by": "500ms", "from": "500ms"}])
+        self.assertEqual([], self.notes(document, "costly_timer"))
+
+    def test_a_stall_is_no_saturation(self):
+        for requests, end in (30, "4s"), (100, "10s"):
+            with self.subTest(requests=requests):
+                document = consensus("pbft", {"requests": requests, "every": "100ms"}, faults=pause("1s", end))
+                self.assertEqual([], self.notes(document, "saturated"))
+
+    def test_an_overload_with_a_stall_is_still_saturation(self):
+        document = consensus("pbft", {"requests": 100, "every": "100ms"}, faults=pause("1s", "9500ms"), checks=[])
+        document["platform"] = {"star": {"latency": "15ms"}}  # a request takes 150 ms, and only one is sent at a time
+        document["agents"][1]["consensus_client"] = {"outstanding": 1}
+        self.assertEqual(1, len(self.notes({**document, "stop_at": "60s"}, "saturated")))
+
+    def test_two_faces_that_always_agree(self):
+        for agents, clients, notes in ("replica[0]", 1, 1), ("replica[3]", 2, 1), ("replica[0]", 2, 0):
+            with self.subTest(agents, clients=clients):
+                document = consensus("pbft", {"requests": 5, "every": "100ms"}, clients,
+                                     faults=[{"behaviour": "two_faced", "agents": agents}])
+                self.assertEqual(notes, len(self.notes(document, "no_equivocation", "--strict")))
+
+    def test_too_few_electors(self):
+        crash, restart = {"behaviour": "crash", "at": "3s"}, {"behaviour": "crash_recover", "at": "3s", "until": "9s"}
+        for fault, agents, ends in ((crash, "member[0..1]", ["the end"]), (restart, "member[1..2]", ["9 s"]),
+                                    (crash, "member[0]", [])):
+            with self.subTest(agents):
+                document = hierarchy("1s", faults=[{**fault, "agents": agents}], checks=[{"completion": {"within": "1ms"}}],
+                                     stop_at="30s")
+                causes = "\n".join(self.result(document, code=CHECK_FAILED)["causes"])
+                self.assertEqual(ends, re.findall(r"too few electors of `member` were up from 3 s until (.*), because", causes))
+
+    def test_a_single_computation_without_all_cores(self):
+        for edition, members, notes in (2, {"single_computation": True}, 1), (3, {}, 0):
+            with self.subTest(edition=edition):
+                self.assertEqual(notes, len(self.notes({**hierarchy("1s", members), "edition": edition}, "no_effect")))
+
+
+if __name__ == "__main__":
+    unittest.main()
