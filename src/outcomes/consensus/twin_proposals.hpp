@@ -1,11 +1,12 @@
-// Whether a `two_faced` replica has ever proposed two values for one slot. Its two instances are honest, so they agree
-// unless requests reach them in different orders. A run in which they always agree tests no equivocation.
+// Whether a replica with two instances has ever proposed two values for one slot. The instances are honest, so they
+// agree unless requests reach them in different orders. A run in which they always agree tests no equivocation.
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
 #include <tuple>
 
 #include "core/advisory.hpp"
@@ -28,6 +29,7 @@ class TwinProposals {
 
   const Roster& roster_;
   std::set<AgentId> twins_;
+  std::string behaviour_;                    ///< that has started them
   std::map<Slot, std::uint64_t> unmatched_;  ///< the hashes of the proposals that only one instance has made
   bool has_proposals_ = false;               ///< a protocol without leaders has none
   bool have_differed_ = false;

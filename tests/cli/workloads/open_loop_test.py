@@ -36,7 +36,7 @@ class OpenLoop(WorkloadTest):
                 self.assertEqual(default, self.recorded(option))
                 self.assertEqual(few["fingerprint"], many["fingerprint"])
                 notes = [each["kind"] for each in many["advisories"] if each["level"] == "note"]
-                self.assertEqual(["shortened_workload"] + ["costly_timer"] * (protocol == "pbft"), notes)  # its view change
+                self.assertEqual(["shortened_workload", "costly_timer"], notes)  # PBFT's view change, or the client's retry
 
     def test_the_settings_of_etcd_get_no_warning(self):
         self.assertEqual([], self.report(idle_sessions("raft", 10_000, options=ETCD), "--no-trace")["warnings"])
