@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "core/estimate.hpp"
 
@@ -235,6 +236,19 @@ void MysticetiFetcher::add_ranges(const View& view, const MysticetiDag& dag, Mys
     if (query.open(view.now) && !dag.find(ref) && !equivocators_.contains(query.peer)) exclude(ref);
 }
 
+bool MysticetiFetcher::has_trusted_descendant(const MysticetiRef& ref) const {
+  std::vector<MysticetiRef> open{ref};  // each block waits for only one parent, so none is visited twice
+  while (!open.empty()) {
+    const auto [first, last] = children_.equal_range(open.back());
+    open.pop_back();
+    for (auto child = first; child != last; ++child) {
+      if (!doubtful(suspended_.at(child->second))) return true;
+      open.push_back(child->second);
+    }
+  }
+  return false;
+}
+
 /// Asks for the gaps and all newer blocks. It replaces an open query for them.
 void MysticetiFetcher::fetch_newer(const View& view, const MysticetiDag& dag, std::uint32_t source, Outbox& out) {
   if (paused_ || view.peers[source] == view.self) return;
@@ -246,7 +260,8 @@ void MysticetiFetcher::fetch_newer(const View& view, const MysticetiDag& dag, st
     if (fetch.blocks.size() == kRequestsPerValidator * n_) break;
     if (!fetch.blocks.empty() && fetch.blocks.back() == parent) continue;
     const Suspended& waiting = suspended_.at(child);
-    if (doubtful(waiting) && waiting.source != source) continue;
+    // Only its sender is asked for the parents of a doubtful block, unless the validator is stalled and needs it.
+    if (doubtful(waiting) && waiting.source != source && (attempts_ == 0 || !has_trusted_descendant(child))) continue;
     if (!under_way(view, parent) && !requested(view, parent)) fetch.blocks.push_back(parent);
   }
   send(view, dag, source, std::move(fetch), out);

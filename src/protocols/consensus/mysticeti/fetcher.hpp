@@ -103,6 +103,8 @@ class MysticetiFetcher {
   void evict_oldest(std::uint32_t author);
   SuspendedBlocks::iterator erase(SuspendedBlocks::iterator entry);
   bool doubtful(const Suspended& child) const { return equivocators_.contains(child.source); }
+  /// True if a block that is not doubtful waits for this one, directly or through others.
+  bool has_trusted_descendant(const MysticetiRef& ref) const;
   void make_due(const MysticetiRef& ref);
   bool streaming(const View& view, std::uint32_t author) const;
   bool under_way(const View& view, const MysticetiRef& ref) const;
