@@ -141,7 +141,7 @@ class StallTimeline {
     const bool slowed = effect == FaultEffect::slowed, recovered = is_process_restart(effect);
     if (slowed || recovered || (steps.behind && !steps.ended)) steps.add_stall(steps.begun, event.time);
     steps.slowed = steps.slowed || slowed;
-    steps.ended = true;
+    steps.ended = !recovered;  // a restart is reported before the protocol has handled it
   }
 
   /// A step whose end is never seen may have been slowed if it began within the window of `slow`.
