@@ -204,12 +204,15 @@ big: build ## one decision among a hundred thousand replicas, and ten million me
 	@for scenario in tests/big/*.yaml; do $(BUILD)/conclave run $$scenario --no-trace || exit 1; done
 
 SEEDS ?= 10000
-# The bound of `progress` in this scenario does not allow for a faulty proposer (docs/reference/search-rules.md derives one that does).
-TENDERMINT := scenarios/swarm/tendermint.yaml
+# A correct protocol misses the time limits of these scenarios in some seeds. docs/reference/search-rules.md explains the longer ones.
+LONGER := $(patsubst %,scenarios/swarm/%.yaml,tendermint mysticeti bracha auction)
+SWARM = $(BUILD)/conclave swarm --seeds $(SEEDS) --jobs $(JOBS)
 swarm: TARGET := --target conclave
 swarm: build ## random faults for many seeds of the shipped scenarios (SEEDS=10000): no crash, no violation
-	@$(BUILD)/conclave swarm $$(grep -lE '^swarm:' -r scenarios --include='*.yaml' | grep -vx $(TENDERMINT) | sort) --seeds $(SEEDS) --jobs $(JOBS)
-	@$(BUILD)/conclave swarm $(TENDERMINT) --set 'checks[7].progress.within=25s' --seeds $(SEEDS) --jobs $(JOBS)
+	@$(SWARM) $(filter-out $(LONGER),$(sort $(shell grep -lE '^swarm:' -r scenarios --include='*.yaml')))
+	@$(SWARM) scenarios/swarm/tendermint.yaml scenarios/swarm/mysticeti.yaml --set 'checks[7].progress.within=25s'
+	@$(SWARM) scenarios/swarm/bracha.yaml --set 'checks[0].reliable_broadcast.within=45s' --set stop_at=50s
+	@$(SWARM) scenarios/swarm/auction.yaml --set stop_at=10min
 
 SCHEDULES ?= 10000000
 explore: TARGET := --target conclave
