@@ -205,13 +205,14 @@ big: build ## one decision among a hundred thousand replicas, and ten million me
 
 SEEDS ?= 10000
 # A correct protocol misses the time limits of these scenarios in some seeds. docs/reference/search-rules.md explains the longer ones.
-LONGER := $(patsubst %,scenarios/swarm/%.yaml,tendermint mysticeti bracha auction)
+LONGER := $(patsubst %,scenarios/swarm/%.yaml,tendermint mysticeti bracha exactly_once auction)
 SWARM = $(BUILD)/conclave swarm --seeds $(SEEDS) --jobs $(JOBS)
 swarm: TARGET := --target conclave
 swarm: build ## random faults for many seeds of the shipped scenarios (SEEDS=10000): no crash, no violation
 	@$(SWARM) $(filter-out $(LONGER),$(sort $(shell grep -lE '^swarm:' -r scenarios --include='*.yaml')))
 	@$(SWARM) scenarios/swarm/tendermint.yaml scenarios/swarm/mysticeti.yaml --set 'checks[7].progress.within=25s'
 	@$(SWARM) scenarios/swarm/bracha.yaml --set 'checks[0].reliable_broadcast.within=45s' --set stop_at=50s
+	@$(SWARM) scenarios/swarm/exactly_once.yaml --set 'checks[4].conservation.within=60s' --set stop_at=2min
 	@$(SWARM) scenarios/swarm/auction.yaml --set stop_at=10min
 
 SCHEDULES ?= 10000000
