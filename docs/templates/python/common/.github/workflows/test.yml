@@ -4,7 +4,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 4cea9c22899d6e5ca540a4df1fe710d37869cd83
+  CONCLAVE_VERSION: 439036192db27a5631dcee649f86d0509609fb56
 jobs:
   test:
     runs-on: ubuntu-latest
