@@ -3,10 +3,15 @@
 Each case runs without checks at two lengths, which are long enough to fill buffers and the capped lists of the results. The
 difference in peak memory belongs to its protocols, its faults and its family's outcome. Each checker is then added alone to
 the first case that has it. Growth is given for each additional unit of work, or for each event if a case has no more work.
+
+A checker's growth is a difference of four peaks, and varies by about 1 MiB between measurements. So a growth that exceeds its
+need is measured again several times, and the median counts.
 """
 
 import argparse
 import dataclasses
+import functools
+from collections.abc import Callable
 
 import cases
 from measure import CaseError, Cost, measure
@@ -15,6 +20,7 @@ SHORT_RUN = 10  # times the shorter run of the case
 AUCTIONS_LEAST = 1100  # the results list 1,000 auctions with their bids
 LONG_RUN = 3  # times the short run
 MEBIBYTES_LISTED = 1.0
+MEASUREMENTS = 5  # of a growth that exceeds its need
 
 
 @dataclasses.dataclass(frozen=True)
@@ -101,6 +107,24 @@ def need_of(name: str) -> Need | None:
     return NEEDS.get(name) or NEEDS.get(name.split("/")[0] + "/")
 
 
+def checker_growth(options: argparse.Namespace, name: str, case: cases.Case, check: object, bare: Growth | None = None) -> Growth:
+    bare = bare or growth_of(options, name, case, [])
+    checked = growth_of(options, name, case, [check])
+    return dataclasses.replace(checked, mebibytes=checked.mebibytes - bare.mebibytes)
+
+
+def exceeds_need(name: str, growth: Growth) -> bool:
+    need = need_of(name)
+    return growth.mebibytes >= MEBIBYTES_LISTED and not (need and growth.bytes_each <= need.bytes_most)
+
+
+def confirmed(name: str, first: Growth, measure_again: Callable[[], Growth]) -> Growth:
+    if not exceeds_need(name, first):
+        return first
+    growths = [first, *(measure_again() for _ in range(MEASUREMENTS - 1))]
+    return sorted(growths, key=lambda growth: growth.mebibytes)[MEASUREMENTS // 2]
+
+
 def survey(options: argparse.Namespace, selected: dict[str, cases.Case]) -> tuple[list[str], list[str], list[str]]:
     """Returns the explained growth, the unexplained growth and the errors."""
     print("\nThe peak memory of a long steady run, less that of a shorter one.\n")
@@ -110,13 +134,14 @@ def survey(options: argparse.Namespace, selected: dict[str, cases.Case]) -> tupl
         if (name, "length") in cases.INHERENT:  # its longer run is no steady run
             continue
         try:
-            bare = growths[name] = growth_of(options, name, case, [])
+            measure_bare = functools.partial(growth_of, options, name, case, [])
+            bare = growths[name] = confirmed(name, measure_bare(), measure_bare)
             print(f"{name:34}{bare.text()}", flush=True)
             for check in case.scenario(case.sizes[0], 1)["checks"]:
                 checker = check if isinstance(check, str) else next(iter(check))
                 if checker not in growths:
-                    checked = growth_of(options, name, case, [check])
-                    growths[checker] = dataclasses.replace(checked, mebibytes=checked.mebibytes - bare.mebibytes)
+                    measure_checker = functools.partial(checker_growth, options, name, case, check)
+                    growths[checker] = confirmed(checker, measure_checker(bare), measure_checker)
                     print(f"  {checker:32}{growths[checker].text()}", flush=True)
         except CaseError as error:
             errors.append(f"{name}: {error}")
@@ -125,7 +150,7 @@ def survey(options: argparse.Namespace, selected: dict[str, cases.Case]) -> tupl
         if growth.mebibytes < MEBIBYTES_LISTED:
             continue
         line, need = f"{name}, in a steady run: {growth.text().strip()}", need_of(name)
-        if need and growth.bytes_each <= need.bytes_most:
+        if need and not exceeds_need(name, growth):
             explained.append(f"{line}\n    {need.reason}")
         else:
             unexplained.append(line + (f"; at most {need.bytes_most} are explained" if need else ""))
