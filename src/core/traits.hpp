@@ -148,6 +148,13 @@ struct SizeOption {
   std::string_view value{};  ///< that makes it small; empty for a size or a count
 };
 
+/// The default of an option from an edition on. Earlier editions keep the default of the option's declaration.
+struct EditionOption {
+  int edition;
+  std::string_view option;
+  std::string_view value;
+};
+
 /// For which part of a run a checker or outcome is made. It sees only the events of that part.
 enum class JudgedPart : std::uint8_t {
   undeclared,  ///< `instance` for a built-in component, and `run` for a user's
@@ -206,6 +213,7 @@ struct Traits {
   /// a write that was not synced.
   bool own_files = false;
   InstanceTraits instance{};
+  std::span<const EditionOption> edition_options{};
 };
 
 }  // namespace conclave

@@ -11,11 +11,14 @@ namespace conclave {
 
 namespace {
 
-/// Each applies to the shipped protocols that have an option of that name.
-constexpr std::pair<const char*, const char*> kThirdEditionOptions[] = {{"switch_roles", "true"},
-                                                                        {"single_computation", "true"},
-                                                                        {"expected_final_state", "exited_or_listening"},
-                                                                        {"outside_changes", "refuse"}};
+/// The protocol of applications is declared in Python, which lacks the trait `edition_options`.
+constexpr EditionOption kApplicationEditionOptions[] = {{3, "expected_final_state", "exited_or_listening"},
+                                                        {3, "outside_changes", "refuse"}};
+
+std::span<const EditionOption> edition_options_of(const ComponentInfo& component) {
+  if (component.name == kPythonApplication) return kApplicationEditionOptions;
+  return component.traits.edition_options;
+}
 
 }  // namespace
 
@@ -52,26 +55,33 @@ void apply_edition(Draft& draft) {
   scenario.results = section.results.value_or(ResultsSection());
 }
 
+void add_edition_options(Value& options, const ComponentInfo& component, const Scenario& scenario) {
+  for (const auto& [edition, option, value] : edition_options_of(component))
+    if (scenario.edition >= edition && options.is_map() && !options.find(option))
+      options.set(std::string(option), Value::scalar(std::string(value), false, options.at));
+}
+
 Value with_edition_options(Value entry, const Scenario& scenario) {
   const Value* stack = entry.find("stack");
-  if (scenario.edition < 3 || !stack || stack->items.empty()) return entry;
-  const Value name = stack->items.back();
-  const ComponentInfo* protocol = find_component(ProtocolKind::kName, name.text);
-  if (!protocol || !is_shipped(*protocol)) return entry;
-  for (const auto& [option, value] : kThirdEditionOptions) {
-    if (!contains(protocol->params->names(), option)) continue;
-    if (const Value* given = entry.find(name.text); !given || given->kind == Value::Kind::null)
-      entry.set(name.text, Value::map(name.at));
-    Value& options = *entry.find(name.text);
-    if (options.is_map() && !options.find(option)) options.set(option, Value::scalar(value, false, options.at));
+  if (!stack) return entry;
+  const std::vector<Value> names = stack->items;  // a copy, because the entry grows
+  for (const Value& name : names) {
+    const bool is_protocol = &name == &names.back();
+    const ComponentInfo* component = find_component(is_protocol ? ProtocolKind::kName : LayerKind::kName, name.text);
+    if (!component || edition_options_of(*component).empty()) continue;
+    const Value* given = entry.find(name.text);
+    Value options = given && given->kind != Value::Kind::null ? *given : Value::map(name.at);
+    add_edition_options(options, *component, scenario);
+    if (!options.entries.empty()) entry.set(name.text, std::move(options));
   }
   return entry;
 }
 
 bool is_edition_option(const Scenario& scenario, std::string_view option, std::string_view value) {
-  return scenario.edition >= 3 && std::ranges::any_of(kThirdEditionOptions, [&](const auto& given) {
-           return given.first == option && given.second == value;
-         });
+  for (const ComponentInfo& component : all_components())
+    for (const EditionOption& given : edition_options_of(component))
+      if (scenario.edition >= given.edition && given.option == option && given.value == value) return true;
+  return false;
 }
 
 bool stands_alone(const Value& document) {

@@ -8,7 +8,7 @@ namespace conclave {
 
 struct Draft;
 
-inline constexpr int kLatestEdition = 3;
+inline constexpr int kLatestEdition = 4;
 
 /// The defaults that other parts of the loader apply, or compare a setting with.
 struct EditionDefaults {
@@ -23,7 +23,10 @@ EditionDefaults edition_defaults(const Scenario& scenario);
 /// Sets what the document leaves out, in the sections and in the scenario. Requires that the sections are read.
 void apply_edition(Draft& draft);
 
-/// A group's entry with the edition's defaults for the options of its protocol.
+/// Adds the component's `edition_options` that a map of its options lacks. Any other value stays as it is.
+void add_edition_options(Value& options, const ComponentInfo& component, const Scenario& scenario);
+
+/// A group's entry with the edition's defaults for the options of its layers and its protocol.
 Value with_edition_options(Value entry, const Scenario& scenario);
 
 /// True if the edition gives this value to the option, so that the user need not have written it.

@@ -346,7 +346,7 @@ const ParamTable& ScenarioSection::params() {
   static const auto table =
       Params<ScenarioSection>()
           .add("edition", &ScenarioSection::edition,
-               "selects the defaults of other keys; 3 is recommended, and a scenario without this key has edition 1",
+               "selects the defaults of other keys; 4 is recommended, and a scenario without this key has edition 1",
                {.least = 1, .most = kLatestEdition})
           .add("include", &ScenarioSection::include,
                "base scenarios, which this file overrides; maps are merged by key and agent groups by name")

@@ -309,12 +309,16 @@ void HierarchyMember::hear_elector(const View& view, const Message& message, Out
 
 namespace {
 
-const bool registered = ProtocolCatalog::add<HierarchyMember>(
-    {.name = "hierarchy_member",
-     .family = "hierarchy",
-     .summary = "a manager or worker of a hierarchy",
-     .uses_host = true,
-     .traits = {.reads = "crypto", .idle_when_silent = true, .instance = {.joins = "nothing"}}});
+constexpr EditionOption kMemberEditionOptions[] = {{3, "switch_roles", "true"}, {3, "single_computation", "true"}};
+
+const bool registered = ProtocolCatalog::add<HierarchyMember>({.name = "hierarchy_member",
+                                                               .family = "hierarchy",
+                                                               .summary = "a manager or worker of a hierarchy",
+                                                               .uses_host = true,
+                                                               .traits = {.reads = "crypto",
+                                                                          .idle_when_silent = true,
+                                                                          .instance = {.joins = "nothing"},
+                                                                          .edition_options = kMemberEditionOptions}});
 
 }  // namespace
 }  // namespace conclave
