@@ -1,5 +1,5 @@
 # An auctioneer buys the execution of tasks from bidders. Each request is one auction.
-edition: 3
+edition: 4
 platform: { star: { latency: 5ms } }
 agents:
   - group: auctioneer

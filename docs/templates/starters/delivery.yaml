@@ -1,5 +1,5 @@
 # Peers send each other messages through layers that repair what the links do to them.
-edition: 3
+edition: 4
 platform: { star: { latency: 10ms } }
 agents:
   - group: peer

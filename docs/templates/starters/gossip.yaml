@@ -1,5 +1,5 @@
 # Peers spread messages over a random graph.
-edition: 3
+edition: 4
 platform: { star: { latency: 25ms, bandwidth: 50Mbps } }
 agents:
   - group: peer

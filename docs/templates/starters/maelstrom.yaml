@@ -1,5 +1,5 @@
 # External programs speak Maelstrom's protocol. Replace the shipped program with your own.
-edition: 3
+edition: 4
 agents:
   - { group: n, count: 3, program: [tests/programs/node.py, broadcast], speaks: maelstrom }
   - group: c

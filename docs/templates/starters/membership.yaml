@@ -1,5 +1,5 @@
 # Members detect each other's failures with SWIM.
-edition: 3
+edition: 4
 agents:
   - { group: member, count: 20, stack: [swim] }
 faults:

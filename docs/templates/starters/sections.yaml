@@ -1,50 +1,50 @@
 # Complete inputs for `conclave explain`, which shows the shortest one that has the section or key.
 # The tables beside this file hold invented numbers.
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 platform: { star: { latency: 5ms } }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 platform:
   regions: { names: [east, west], round_trips: [[2ms, 70ms], [70ms, 2ms]] }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 platform: { cluster: { racks: 2, uplink_bandwidth: 10Gbps } }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 platform:
   graph: { file: docs/templates/starters/links.csv, columns: { from: source, to: target } }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 network: { transport: tcp }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 crypto: { sign: 20us, verify: 50us }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
@@ -52,7 +52,7 @@ faults:
   - { behaviour: crash, agents: "replica[leader]", at: 1s }
   - { link: loss, probability: 1% }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
@@ -60,14 +60,14 @@ faults:
   - { link: loss, probability: 20%, when: { phase: commit, slot: 2 } }
   - { behaviour: crash, agents: "replica[3]", after: { kinds: [prepare] } }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 faults:
   - { behaviour: churn, agents: "replica[3]", up: { mean: 1s }, down: { mean: 200ms }, until: 4s }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
@@ -79,14 +79,14 @@ faults:
     withholds: [{ agents: ["replica[2]"], kinds: [commit] }]
     alters: [{ agents: ["replica[3]"], field: sequence, says: next }]
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 faults:
   - { behaviour: withhold, agents: "replica[3]", when: { role: vote }, shown: { role: new_view } }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
@@ -94,33 +94,33 @@ swarm:
   of: replica
   draw: [{ behaviour: crash, at: 1s..4s }, { link: loss, probability: 1%..5% }]
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 outages: [{ host: host-3, at: 1s, until: 2s }]
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 results: { trace: always }
 over_time: { every: 1s, after: 1s }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 stop_at: 10s
 checks: [agreement, { progress: { within: 1s } }]
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 expect: { values: { performance.latency_ns.p99: "< 50ms" } }
 ---
-edition: 3
+edition: 4
 agents:
   - group: replica
     count: 4
@@ -129,7 +129,7 @@ agents:
     access_link: { upload: 10Mbps }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 ---
-edition: 3
+edition: 4
 agents:
   - group: replica
     count: 4
@@ -137,7 +137,7 @@ agents:
     disk: { sync: 1ms, jitter: { mean: 500us } }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 ---
-edition: 3
+edition: 4
 agents:
   - group: replica
     count: 4
@@ -145,7 +145,7 @@ agents:
     stake: { distribution: exponential }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 ---
-edition: 3
+edition: 4
 agents:
   - group: replica
     count: 4
@@ -153,7 +153,7 @@ agents:
     stake: { file: docs/templates/starters/stake.csv, columns: { stake: weight } }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 ---
-edition: 3
+edition: 4
 agents:
   - group: replica
     count: 4
@@ -162,7 +162,7 @@ agents:
     changes: [{ at: 2s, add: "replica[3]" }]
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - group: client
@@ -174,7 +174,7 @@ agents:
       payload: 1kB
       sizes: { distribution: exponential }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: replica, count: 4, stack: [pbft] }
   - group: client
@@ -182,7 +182,7 @@ agents:
     workload:
       replay: { file: docs/templates/starters/log.csv, columns: { time: submitted, payload: bytes } }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: member, count: 7, stack: [hierarchy_member] }
   - group: owner
@@ -190,7 +190,7 @@ agents:
     workload:
       replay: { file: docs/templates/starters/log.csv, time: submitted, jobs: { run_time: runtime } }
 ---
-edition: 3
+edition: 4
 agents:
   - group: peer
     count: 20
@@ -198,7 +198,7 @@ agents:
     gossip_peer: { messages: 3 }
     overlay: { random_regular: { degree: 4 } }
 ---
-edition: 3
+edition: 4
 agents:
   - group: peer
     count: 20
@@ -206,7 +206,7 @@ agents:
     gossip_peer: { messages: 3 }
     overlay: { k_out: { k: 3 } }
 ---
-edition: 3
+edition: 4
 agents:
   - group: peer
     count: 20
@@ -214,7 +214,7 @@ agents:
     gossip_peer: { messages: 3 }
     overlay: { small_world: { degree: 4, rewire: 10% } }
 ---
-edition: 3
+edition: 4
 agents:
   - group: peer
     count: 20
@@ -222,7 +222,7 @@ agents:
     gossip_peer: { messages: 3 }
     overlay: { scale_free: { links: 2 } }
 ---
-edition: 3
+edition: 4
 agents:
   - group: peer
     count: 20
@@ -231,7 +231,7 @@ agents:
     places: { area: [300, 300] }
 network: { range: { within: 150 } }
 ---
-edition: 3
+edition: 4
 agents:
   - group: peer
     count: 2
@@ -242,7 +242,7 @@ agents:
       columns: { agent: robot, time: t, x: east, y: north }
 network: { range: { within: 150 } }
 ---
-edition: 3
+edition: 4
 agents:
   - group: auctioneer
     stack: [auctioneer]
@@ -258,7 +258,7 @@ agents:
     bidder:
       members: [{ cost: 10, quality: 0.6 }, { cost: 20, quality: 0.9 }]
 ---
-edition: 3
+edition: 4
 agents:
   - group: robot
     count: 2
@@ -268,7 +268,7 @@ agents:
       travel: shuttle
       members: [{ x: 0, y: 0 }, { x: 1, y: 1 }]
 ---
-edition: 3
+edition: 4
 agents:
   - { group: member, count: 7, stack: [hierarchy_member] }
   - group: owner
@@ -277,7 +277,7 @@ agents:
       job: { tasks: 24, layers: 3, work: 20Mf }
     workload: { requests: 3 }
 ---
-edition: 3
+edition: 4
 agents:
   - group: member
     count: 7
@@ -287,7 +287,7 @@ agents:
       profiles: [{ first: 0, count: 7, abilities: [90, 85] }]
   - { group: owner, stack: [job_owner], workload: { requests: 3 } }
 ---
-edition: 3
+edition: 4
 agents:
   - group: member
     count: 7
@@ -296,7 +296,7 @@ agents:
       machine: { cores: 1, speed: 1Gf }
   - { group: owner, stack: [job_owner], workload: { requests: 3 } }
 ---
-edition: 3
+edition: 4
 agents:
   - { group: member, count: 7, stack: [hierarchy_member] }
   - group: owner
@@ -309,7 +309,7 @@ agents:
         types: [{ name: detail, work: 10Mf, variation: { distribution: exponential } }]
     workload: { requests: 3 }
 ---
-edition: 3
+edition: 4
 agents:
   - group: provider
     stack: [model_provider]
@@ -328,7 +328,7 @@ agents:
         tool_time: { mean: 1s }
     workload: { requests: 3 }
 ---
-edition: 3
+edition: 4
 agents:
   - group: provider
     stack: [model_provider]
@@ -343,7 +343,7 @@ agents:
       caller: { model: small, fallbacks: [{ model: large }], pace: { requests: 60 } }
     workload: { requests: 3 }
 ---
-edition: 3
+edition: 4
 agents:
   - group: provider
     stack: [model_provider]
@@ -359,7 +359,7 @@ agents:
       escalate_to: [{ model: large }]
     workload: { requests: 3 }
 ---
-edition: 3
+edition: 4
 agents:
   - group: provider
     stack: [model_provider]
@@ -377,7 +377,7 @@ agents:
       calls: { input_tokens: 2000, output_tokens: 300 }
     workload: { requests: 3 }
 ---
-edition: 3
+edition: 4
 agents:
   - group: provider
     stack: [model_provider]
