@@ -10,7 +10,7 @@ import pathlib
 import shutil
 import unittest
 
-from support import OK, USAGE, CliTest
+from support import CHECK_FAILED, OK, USAGE, CliTest
 
 EXPLORE = ("explore", "tiny.yaml", "--requests", 1)
 
@@ -66,6 +66,16 @@ class RunsOf3be71d5d(ReleasedRuns):
 
 class RunsOf27aaab5e(ReleasedRuns):
     commit, version = "27aaab5e", "0.6.0"
+
+
+class RunsOf7ec179f4(ReleasedRuns):
+    commit, version = "7ec179f4", "0.7.0"
+
+    def test_recorded_figures_are_compared(self):
+        original = (self.folder / "tiny.yaml").read_text()
+        for latency, code in ("510us", OK), ("700us", CHECK_FAILED):
+            self.write("tiny.yaml", original.replace("500us", latency))
+            self.expect(code, self.conclave("test", "tiny.yaml", "--tolerance", "10%"))
 
 
 if __name__ == "__main__":
