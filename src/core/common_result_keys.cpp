@@ -54,6 +54,7 @@ std::vector<ResultKeys> time_series_keys() {
 std::vector<ResultKeys> network_keys() {
   return {
       {"messages_sent", "messages sent; a broadcast to n receivers counts n times"},
+      {"messages_to_self", "those of `messages_sent` that an agent addressed to itself, if any; they use no link"},
       {"messages_delivered", "messages delivered"},
       {"messages_duplicated", "duplicates made by link faults"},
       {"messages_dropped", "messages dropped, for any reason"},

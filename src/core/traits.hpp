@@ -61,6 +61,7 @@ struct ReplicaTraits {
   bool changes_members = false;
   /// A stage decided in slot s applies from slot s + change_delay. With 0, it applies once it is in a replica's log.
   std::uint8_t change_delay = 0;
+  std::uint8_t honest_views = 1;  ///< how many successive views need an honest leader for a decision
 };
 
 /// What a layer does, which determines its place in a stack.
@@ -132,6 +133,8 @@ struct FaultTraits {
   std::string_view
       kept_writes{};  ///< the option that says how many unsynced writes survive: a number, `all` or `random`
   std::string_view queue_option{};  ///< the option of a crash that says whether queued messages are `sent` or `lost`
+  bool only_omits = false;  ///< a Byzantine behaviour that does nothing but drop or delay messages, as a network can
+  std::string_view link_rule{};  ///< the link rule with the same effect, under which the agent stays honest
 };
 
 /// The timer that drives the retransmissions of a consensus protocol or client. Results say what it has cost.
@@ -178,6 +181,52 @@ struct InstanceTraits {
   bool examines_faults = false;
 };
 
+/// Whether a component sends a message more than once.
+enum class Retransmissions : std::uint8_t {
+  undeclared,
+  none,      ///< it never does, so a dropped message is lost for good
+  reported,  ///< it emits `retransmitted` each time, so a run without that event had no retransmission
+};
+
+/// The order that a layer keeps across a restart from disk, if it is inside a durable reliability layer.
+enum class ResumedOrder : std::uint8_t { none, by_sender, by_key, by_dependencies };
+
+/// What the checkers and outcomes of message delivery may assume of a layer or protocol.
+struct DeliveryTraits {
+  Retransmissions retransmissions = Retransmissions::undeclared;
+  bool delivers_duplicates = false;  ///< a reliability layer whose receiver does not deduplicate
+  ResumedOrder resumes = ResumedOrder::none;
+};
+
+/// The published rule that an auction mechanism claims to follow. Checkers compare its awards with that rule.
+enum class AwardRule : std::uint8_t {
+  undeclared,
+  best_score,      ///< the best score wins, and is paid its price
+  lowest_price,    ///< the lowest price wins, and is paid
+  next_price,      ///< the lowest price wins, and is paid the second lowest
+  next_score,      ///< the best score wins, and its payment leaves the buyer the second best score
+  optimal,         ///< the optimal assignment of a lot, with the payments of Vickrey, Clarke and Groves
+  nearly_optimal,  ///< an assignment of n tasks within n epsilon of the optimum
+};
+
+/// A condition on the faults of a run.
+enum class Assumed : std::uint8_t {
+  reliable_links,    ///< no message of the group is lost, unless a layer around the component retransmits it
+  connected_group,   ///< no partition, link outage or radio range separates the members
+  live_coordinator,  ///< one fixed member is honest, stays reachable and keeps its state
+  live_members,      ///< no member goes down
+  honest_members,    ///< no member is Byzantine
+};
+
+/// Something that a protocol or layer needs for its promises. A run that fails names those that its faults broke.
+struct Assumption {
+  Assumed condition;
+  std::string_view reason{};       ///< a clause that says why the component needs it
+  std::string_view remedy{};       ///< a clause that names an option or a component that does not need it
+  std::string_view applies_if{};   ///< a condition, if it depends on the options
+  std::string_view rank_option{};  ///< the option that gives the rank of the coordinator; without it, rank 0
+};
+
 struct Traits {
   /// The shared settings that a protocol or layer reads, separated by commas: `workload`, `workload.payload`,
   /// `overlay`, `crypto` and `wall_clock`, each optionally followed by ` if CONDITION`; or `nothing`. A setting that
@@ -214,6 +263,14 @@ struct Traits {
   bool own_files = false;
   InstanceTraits instance{};
   std::span<const EditionOption> edition_options{};
+  /// A protocol or layer that exchanges messages only with its own group, and with the groups that the traits `joins`
+  /// and `receivers` connect to it. Without this trait, groups that it might connect are judged as one instance.
+  bool known_peers = false;
+  /// A protocol that makes finitely many units of work of each request, so a derived end waits for all of them.
+  bool finite_work = false;
+  DeliveryTraits delivery{};
+  AwardRule award_rule = AwardRule::undeclared;
+  std::span<const Assumption> assumptions{};
 };
 
 }  // namespace conclave

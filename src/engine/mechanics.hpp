@@ -720,6 +720,7 @@ void Mechanics<Derived>::send(Agent& from, Time done, const Send& send) {
   const CopyId id{.from = from.id, .number = from.messages++, .departed = done};
   stream_.sent(from.log, from.id, done, id.number, to, bytes, encoded_content_, send.body);
   metrics_.messages_sent += receivers;
+  if (to.is_one() && to.only() == from.id) metrics_.messages_to_self++;
   metrics_.bytes_sent += receivers * bytes;
   metrics_.sent_by_kind.add(*send.body->type, receivers);
   if (tcp_) [[unlikely]]
@@ -763,6 +764,7 @@ void Mechanics<Derived>::transfer(Agent& from, Time done, const Transfer& wanted
   stream_.sent(from.log, from.id, done, id.number, Recipients::one(wanted.to), bytes,
                hash64(wanted.body->encode().bytes), wanted.body);
   metrics_.messages_sent++;
+  if (wanted.to == from.id) metrics_.messages_to_self++;
   metrics_.transfers++;
   metrics_.bytes_sent += bytes;
   metrics_.sent_by_kind.add(*wanted.body->type, 1);

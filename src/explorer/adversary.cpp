@@ -257,8 +257,8 @@ bool may_stand_alone(const GroupSection& group, const GroupSection& first, const
   const ComponentInfo& protocol = protocol_info(group);
   if (group.count == 0 || protocol.traits.client || protocol.family != protocol_info(first).family) return false;
   if (declares_quorum(group)) return true;
-  return group.protocol.name == first.protocol.name && !protocol.built_in && protocol.traits.instance.joins.empty() &&
-         (is_consensus(group) || options.byzantine.value_or(0) > 0);
+  return group.protocol.name == first.protocol.name && !protocol.traits.known_peers && !protocol.traits.external &&
+         protocol.traits.instance.joins.empty() && (is_consensus(group) || options.byzantine.value_or(0) > 0);
 }
 
 struct AttackedInstance {

@@ -14,8 +14,9 @@ bool loses_state_in(FaultEffect restart, const Roster& roster, AgentId id, State
   if (restart != FaultEffect::restarted_from_disk) return restart == FaultEffect::restarted_without_state;
   const ComponentInfo* protocol = find_component(ProtocolKind::kName, roster.group_of(id).protocol);
   if (!protocol || !protocol->persists) return owner == StateOwner::protocol;
-  // A user's protocol may itself be the one that deduplicates and orders.
-  return owner == StateOwner::delivery_layers && protocol->built_in;
+  // A user's protocol may itself be the one that deduplicates and orders, unless it is a replica.
+  return owner == StateOwner::delivery_layers &&
+         (protocol->built_in || protocol->traits.replica.quorum != QuorumRule::undeclared);
 }
 
 FaultTimeline::FaultTimeline(const RunFacts& facts)

@@ -18,17 +18,17 @@
 #include <map>
 #include <set>
 
+#include "checkers/auction/award_rule.hpp"
 #include "checkers/auction/open_auctions.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "words/auction/amounts.hpp"
-#include "words/auction/published_name.hpp"
 
 namespace conclave {
 namespace {
 
-const std::set<std::string, std::less<>> kJudged{
-    "contract_net", "confirmed_contract_net", "first_price", "second_price", "first_score", "second_score"};
+const std::set<AwardRule> kJudged{AwardRule::best_score, AwardRule::lowest_price, AwardRule::next_price,
+                                  AwardRule::next_score};
 
 class AuctionAwards final : public Checker {
  public:
@@ -65,7 +65,7 @@ class AuctionAwards final : public Checker {
     violation_.judging(name);
     for (const auto& [task, bids] : auction.scored)
       for (const auto& bid : bids) judge_score(auction, *bid);
-    if (auction.opened->tasks.size() > 1 || !kJudged.contains(plain_name(auction.opened->terms.mechanism))) return;
+    if (auction.opened->tasks.size() > 1 || !kJudged.contains(award_rule_of(auction.opened->terms))) return;
     for (const auto& [task, awards] : auction.awarded) judge_awards(name, auction, task, awards);
     const std::uint64_t task = auction.opened->tasks.front().number;
     if (auction.declined(task)) judge_declined(name, auction, auction.scored.at(task));
@@ -104,8 +104,8 @@ class AuctionAwards final : public Checker {
 
   void judge_awards(const AuctionName& name, const AuctionBook::Auction& auction, std::uint64_t task,
                     const std::vector<AuctionBook::Award>& awards) {
-    const std::string_view mechanism = plain_name(auction.opened->terms.mechanism);
-    const bool by_price = mechanism == "first_price" || mechanism == "second_price";
+    const AwardRule rule = award_rule_of(auction.opened->terms);
+    const bool by_price = rule == AwardRule::lowest_price || rule == AwardRule::next_price;
     const auto scored = auction.scored.find(task);
     std::vector<Bid> left = scored == auction.scored.end() ? std::vector<Bid>() : scored->second;
     std::erase_if(left, [](const Bid& bid) { return !bid->infeasible.empty(); });
@@ -136,13 +136,13 @@ class AuctionAwards final : public Checker {
 
   /// What the best of these, ranked, is to be paid.
   static Millionths payment(const AuctionTerms& terms, const std::vector<Bid>& ranked, Millionths reserve) {
-    const std::string_view mechanism = plain_name(terms.mechanism);
+    const AwardRule rule = award_rule_of(terms);
     const BidScored& best = *ranked[0];
     const Millionths next = ranked.size() > 1 ? ranked[1]->score : 0;
-    if (mechanism == "second_price") return ranked.size() > 1 ? std::min(ranked[1]->price, reserve) : reserve;
-    if (mechanism == "second_score" && !terms.must_buy)
+    if (rule == AwardRule::next_price) return ranked.size() > 1 ? std::min(ranked[1]->price, reserve) : reserve;
+    if (rule == AwardRule::next_score && !terms.must_buy)
       return std::min(best.price + best.score - std::max<Millionths>(next, 0), reserve);
-    if (mechanism == "second_score")
+    if (rule == AwardRule::next_score)
       return ranked.size() > 1 ? std::min(best.price + best.score - next, reserve) : reserve;
     return best.price;
   }

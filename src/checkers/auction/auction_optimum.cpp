@@ -12,13 +12,13 @@
 #include <algorithm>
 #include <tuple>
 
+#include "checkers/auction/award_rule.hpp"
 #include "checkers/auction_book.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "observe/stall_timeline.hpp"
 #include "words/auction/amounts.hpp"
-#include "words/auction/published_name.hpp"
 
 namespace conclave {
 namespace {
@@ -47,8 +47,9 @@ class AuctionOptimum final : public Checker {
     stalls_.finish(end.at);
     for (const auto& [name, auction] : book_.auctions) {
       if (auction.opened->tasks.size() > kTasksMax || auction.awarded.empty()) continue;
-      if (plain_name(auction.opened->terms.mechanism) == "vcg") judge_exact(name, auction);
-      if (plain_name(auction.opened->terms.mechanism) == "bertsekas") judge_within(name, auction);
+      const AwardRule rule = award_rule_of(auction.opened->terms);
+      if (rule == AwardRule::optimal) judge_exact(name, auction);
+      if (rule == AwardRule::nearly_optimal) judge_within(name, auction);
     }
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return {false, "no auction of several tasks to judge", 0};

@@ -56,11 +56,11 @@ class DroppedCopies {
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
     if (!protocol || !estimate.options(group.name, group.protocol)) return false;  // the stack is not known
     const auto names_messages = [](const ComponentInfo* info) {
-      return info->built_in && info->traits.serves == kMessagesWork;
+      return info->traits.delivery.retransmissions == Retransmissions::none && info->traits.serves == kMessagesWork;
     };
     // An ordering layer can ask for a missing message.
-    const auto never_repeats = [&](const ComponentInfo* layer) {
-      return names_messages(layer) || (layer->built_in && layer->traits.stack.role == StackRole::deduplication);
+    const auto never_repeats = [](const ComponentInfo* layer) {
+      return layer->traits.delivery.retransmissions == Retransmissions::none;
     };
     const auto layers = stack_layers(estimate, group);
     return (names_messages(protocol) || std::ranges::any_of(layers, names_messages)) &&

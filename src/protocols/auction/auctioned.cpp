@@ -22,6 +22,7 @@
 #include "core/companion.hpp"
 #include "core/derivation.hpp"
 #include "core/distribution.hpp"
+#include "core/promises.hpp"
 #include "core/work_control.hpp"
 #include "protocols/auction/auctioneer.hpp"
 #include "protocols/auction/work_withdrawn.hpp"
@@ -171,18 +172,24 @@ class Auctioned final : public Companion {
   std::map<std::uint64_t, Sale> for_sale_;  ///< by task
 };
 
-const bool registered = LayerCatalog::add<Auctioned>(
-    {.name = "auctioned",
-     .family = "auction",
-     .summary = "auctions the computations of the protocol inside to bidders",
-     .about = "An embedded auctioneer sells each computation that the protocol inside starts. The computation ends "
-              "when its task is closed. See docs/pipeline.md.",
-     .example = "- { group: lead, count: 7, stack: [auctioned, hierarchy_member], auctioned: { auctioneer: { bidders: "
-                "contractor } } }",
-     .traits = {.reads = "crypto, wall_clock",
-                .serves = "auctioned_tasks",
-                .idle_when_silent = true,
-                .instance = {.joins = "nothing"}}});
+const bool registered =
+    LayerCatalog::add<Auctioned>(
+        {.name = "auctioned",
+         .family = "auction",
+         .summary = "auctions the computations of the protocol inside to bidders",
+         .about = "An embedded auctioneer sells each computation that the protocol inside starts. The computation ends "
+                  "when its task is closed. See docs/pipeline.md.",
+         .example =
+             "- { group: lead, count: 7, stack: [auctioned, hierarchy_member], auctioned: { auctioneer: { bidders: "
+             "contractor } } }",
+         .traits = {.reads = "crypto, wall_clock",
+                    .serves = "auctioned_tasks",
+                    .idle_when_silent = true,
+                    .instance = {.joins = "nothing"},
+                    .known_peers = true}}) &&
+    declare_promises("auctioned",
+                     {.checks = "auction_holders, auction_progress, auction_bids, auction_awards, auction_payments",
+                      .timers = "backoff, auctioneer.bid_window, auctioneer.call_again"});
 
 }  // namespace
 }  // namespace conclave

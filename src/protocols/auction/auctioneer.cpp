@@ -38,6 +38,7 @@
 #include "core/clock.hpp"
 #include "core/estimate.hpp"
 #include "core/offered_tokens.hpp"
+#include "core/promises.hpp"
 #include "protocols/auction/announcements.hpp"
 #include "protocols/auction/input_link.hpp"
 #include "protocols/auction/shortest_promise.hpp"
@@ -616,17 +617,24 @@ std::uint32_t Auctioneer::earlier_attempts(std::uint64_t task) const {
 
 namespace {
 
-const bool registered = ProtocolCatalog::add<Auctioneer>(
-    {.name = "auctioneer",
-     .family = "auction",
-     .summary = "calls for bids on every request, awards, supervises and pays",
-     .uses_host = true,
-     .traits = {.reads = "workload, workload.tokens, crypto, wall_clock",
-                .links = LinkAssumption::timely,
-                .links_if = "mechanism is bertsekas",
-                .serves = "auctioned_tasks",
-                .idle_when_silent = true,
-                .instance = {.joins = "bidders", .leads = true, .own_checks = "auction_holders"}}});
+const bool registered =
+    ProtocolCatalog::add<Auctioneer>(
+        {.name = "auctioneer",
+         .family = "auction",
+         .summary = "calls for bids on every request, awards, supervises and pays",
+         .uses_host = true,
+         .traits = {.reads = "workload, workload.tokens, crypto, wall_clock",
+                    .links = LinkAssumption::timely,
+                    .links_if = "mechanism is bertsekas",
+                    .serves = "auctioned_tasks",
+                    .idle_when_silent = true,
+                    .instance = {.joins = "bidders", .leads = true, .own_checks = "auction_holders"},
+                    .known_peers = true,
+                    .finite_work = true}}) &&
+    declare_promises("auctioneer", {.checks = "auction_holders, auction_progress, auction_bids, auction_awards, "
+                                              "auction_payments, auction_epsilon if mechanism is bertsekas and faults "
+                                              "is not given and outages is not given",
+                                    .timers = "bid_window, answer_within, call_again, busy_wait"});
 
 }  // namespace
 }  // namespace conclave

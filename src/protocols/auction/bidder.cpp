@@ -31,6 +31,7 @@
 #include "core/backoff.hpp"
 #include "core/distribution.hpp"
 #include "core/group_stack.hpp"
+#include "core/promises.hpp"
 #include "protocols/auction/bidder_options.hpp"
 #include "protocols/auction/commitments.hpp"
 #include "protocols/auction/deadlines.hpp"
@@ -113,8 +114,8 @@ class Bidder final : public Protocol {
     bool held = false;
     bool executed = false;
     std::optional<std::uint64_t> answer{};
-    Duration query_after{};  ///< while it waits for its input data
-    Time until{};            ///< the end of its contract
+    Duration query_after{};     ///< while it waits for its input data
+    Time until{};               ///< the end of its contract
     std::uint32_t resends = 0;  ///< of its result
   };
   struct Execution {
@@ -763,12 +764,15 @@ class Bidder final : public Protocol {
 
 const bool abilities_declared = declare_abilities("bidder", &Bidder::abilities_of);
 
-const bool registered = ProtocolCatalog::add<Bidder>(
-    {.name = "bidder",
-     .family = "auction",
-     .summary = "bids for tasks and does what it is awarded",
-     .uses_host = true,
-     .traits = {.reads = "crypto, wall_clock", .idle_when_silent = true, .instance = {.joins = "nothing"}}});
+const bool registered = ProtocolCatalog::add<Bidder>({.name = "bidder",
+                                                      .family = "auction",
+                                                      .summary = "bids for tasks and does what it is awarded",
+                                                      .uses_host = true,
+                                                      .traits = {.reads = "crypto, wall_clock",
+                                                                 .idle_when_silent = true,
+                                                                 .instance = {.joins = "nothing"},
+                                                                 .known_peers = true}}) &&
+                        declare_promises("bidder", {.timers = "thinking, patience"});
 
 }  // namespace
 }  // namespace conclave

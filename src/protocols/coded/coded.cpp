@@ -21,6 +21,7 @@
 #include "core/backoff.hpp"
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
+#include "core/promises.hpp"
 #include "protocols/coded/buffer.hpp"
 #include "protocols/coded/options.hpp"
 #include "words/coded/events.hpp"
@@ -351,7 +352,9 @@ const bool registered =
          .traits = {.reads = "crypto",
                     .replica = {.counts_stake = true},
                     .stack = {.role = StackRole::dissemination, .opaque = true},
-                    .idle_when_silent = true}});
+                    .idle_when_silent = true,
+                    .known_peers = true}}) &&
+    declare_promises("coded", {.checks = "coded_consistency", .timers = "repair_after"});
 
 }  // namespace
 }  // namespace conclave

@@ -30,6 +30,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/promises.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/bracha_messages.hpp"
 #include "words/consensus/broadcast_events.hpp"
@@ -208,16 +209,20 @@ class Bracha final : public Protocol {
 
 constexpr std::string_view kWhyBrachaHasNoStake = "its thresholds for echoes and readies count agents";
 
-const bool registered = ProtocolCatalog::add<Bracha>(
-    {.name = "bracha",
-     .family = "consensus",
-     .summary = "reliable broadcast of every request (Bracha 1987)",
-     .traits = {.reads = "workload, workload.payload",
-                .links = LinkAssumption::reliable,
-                .serves = "broadcasts",
-                .replica = {.executes_requests = false, .why_no_stake = kWhyBrachaHasNoStake},
-                .idle_when_silent = true,
-                .instance = {.joins = "nothing", .own_checks = "reliable_broadcast", .only_own_checks = true}}});
+const bool registered =
+    ProtocolCatalog::add<Bracha>(
+        {.name = "bracha",
+         .family = "consensus",
+         .summary = "reliable broadcast of every request (Bracha 1987)",
+         .traits = {.reads = "workload, workload.payload",
+                    .links = LinkAssumption::reliable,
+                    .serves = "broadcasts",
+                    .replica = {.executes_requests = false, .why_no_stake = kWhyBrachaHasNoStake},
+                    .idle_when_silent = true,
+                    .instance = {.joins = "nothing", .own_checks = "reliable_broadcast", .only_own_checks = true},
+                    .known_peers = true,
+                    .finite_work = true}}) &&
+    declare_promises("bracha", {.checks = "reliable_broadcast"});
 
 }  // namespace
 }  // namespace conclave

@@ -19,6 +19,7 @@
 #include "core/behaviour.hpp"
 #include "core/clock.hpp"
 #include "core/companion.hpp"
+#include "core/promises.hpp"
 #include "core/stake.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "protocols/consensus/fixed_members.hpp"
@@ -197,18 +198,22 @@ class Committed final : public Companion {
   std::map<std::uint64_t, Waiting> waiting_;  ///< by request
 };
 
-const bool registered = LayerCatalog::add<Committed>(
-    {.name = "committed",
-     .family = "consensus",
-     .summary = "accepts messages of chosen kinds only after a group of replicas has agreed on them",
-     .about = "The sender submits the digest of such a message to the replicas, then sends the message with their "
-              "signed replies. The receiver rejects it without them. Both need the layer. See docs/pipeline.md.",
-     .example = "- { group: lead, count: 7, stack: [committed, auctioned, hierarchy_member], committed: { messages: "
-                "[award], consensus_client: { replicas: board } } }",
-     .traits = {.reads = "crypto",
-                .serves = "requests",
-                .idle_when_silent = true,
-                .instance = {.joins = "nothing", .own_checks = "commitment"}}});
+const bool registered =
+    LayerCatalog::add<Committed>(
+        {.name = "committed",
+         .family = "consensus",
+         .summary = "accepts messages of chosen kinds only after a group of replicas has agreed on them",
+         .about = "The sender submits the digest of such a message to the replicas, then sends the message with their "
+                  "signed replies. The receiver rejects it without them. Both need the layer. See docs/pipeline.md.",
+         .example =
+             "- { group: lead, count: 7, stack: [committed, auctioned, hierarchy_member], committed: { messages: "
+             "[award], consensus_client: { replicas: board } } }",
+         .traits = {.reads = "crypto",
+                    .serves = "requests",
+                    .idle_when_silent = true,
+                    .instance = {.joins = "nothing", .own_checks = "commitment"},
+                    .known_peers = true}}) &&
+    declare_promises("committed", {.checks = "commitment, progress", .timers = "consensus_client.retry"});
 
 }  // namespace
 }  // namespace conclave

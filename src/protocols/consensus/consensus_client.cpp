@@ -34,6 +34,7 @@
 #include "core/derivation.hpp"
 #include "core/group_stake.hpp"
 #include "core/member_plan.hpp"
+#include "core/promises.hpp"
 #include "core/quorum.hpp"
 #include "core/relay_estimate.hpp"
 #include "core/stake.hpp"
@@ -441,8 +442,7 @@ class ConsensusClient final : public Protocol {
                                                                     .number = number(view, rank),
                                                                     .operation = {wanted.payload_bytes},
                                                                     .subject = wanted.subject});
-    sessions_[rank] = {
-        .wanted = wanted, .request = request, .issued_at = view.now, .sent_at = view.now, .view = view_};
+    sessions_[rank] = {.wanted = wanted, .request = request, .issued_at = view.now, .sent_at = view.now, .view = view_};
     out.emit(RequestIssued{.request = wanted.number, .digest = request->digest(), .read_only = read_only});
     send_first(view, sessions_[rank], request, out);
     pacing_.set_timer(retry_of(rank), retry_, out);
@@ -666,7 +666,10 @@ const bool registered =
                                                       .client = true,
                                                       .serves = "requests",
                                                       .idle_when_silent = true,
-                                                      .retry_timer = {"retry", 0}}});
+                                                      .retry_timer = {"retry", 0},
+                                                      .known_peers = true,
+                                                      .finite_work = true}}) &&
+    declare_promises("consensus_client", {.checks = "progress"});
 
 }  // namespace
 }  // namespace conclave

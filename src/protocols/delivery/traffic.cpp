@@ -18,6 +18,7 @@
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
 #include "core/distribution.hpp"
+#include "core/promises.hpp"
 #include "protocols/delivery/label.hpp"
 #include "words/delivery/events.hpp"
 #include "words/delivery/messages.hpp"
@@ -292,18 +293,24 @@ class Traffic final : public Protocol {
   std::deque<std::pair<std::uint64_t, AgentId>> questions_;  ///< that wait for an answer
 };
 
-const bool registered = ProtocolCatalog::add<Traffic>(
-    {.name = "traffic",
-     .family = "delivery",
-     .summary = "generates and receives test messages for delivery layers",
-     .about = "A source and sink for delivery layers. It sends messages with conversations, keys and dependencies, at "
-              "the times of the workload or of a Poisson process, and can answer those that it receives.",
-     .example = "- { group: peer, count: 5, stack: [exactly_once, traffic], traffic: { answers: 50% }, workload: { "
-                "requests: 100 } }",
-     .traits = {.reads = "workload, workload.payload",
-                .serves = "messages",
-                .stack = {.receivers = "to", .needs_reliability = "asks"},
-                .idle_when_silent = true}});
+const bool registered =
+    ProtocolCatalog::add<Traffic>(
+        {.name = "traffic",
+         .family = "delivery",
+         .summary = "generates and receives test messages for delivery layers",
+         .about =
+             "A source and sink for delivery layers. It sends messages with conversations, keys and dependencies, at "
+             "the times of the workload or of a Poisson process, and can answer those that it receives.",
+         .example = "- { group: peer, count: 5, stack: [exactly_once, traffic], traffic: { answers: 50% }, workload: { "
+                    "requests: 100 } }",
+         .traits = {.reads = "workload, workload.payload",
+                    .serves = "messages",
+                    .stack = {.receivers = "to", .needs_reliability = "asks"},
+                    .idle_when_silent = true,
+                    .known_peers = true,
+                    .finite_work = true,
+                    .delivery = {.retransmissions = Retransmissions::none}}}) &&
+    declare_promises("traffic", {.checks = "delivery_integrity", .timers = "poisson, asks"});
 
 }  // namespace
 }  // namespace conclave

@@ -5,6 +5,7 @@
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
 #include "core/hash.hpp"
+#include "core/promises.hpp"
 #include "protocols/delivery/label.hpp"
 #include "words/delivery/events.hpp"
 #include "words/delivery/messages.hpp"
@@ -79,15 +80,22 @@ class Witness final : public Layer {
   std::uint64_t number_ = 0;
 };
 
-const bool registered = LayerCatalog::add<Witness>(
-    {.name = "witness",
-     .family = "delivery",
-     .summary = "records the messages of any protocol for the delivery checkers",
-     .about = "Place it innermost, directly around the protocol. It records each message that the protocol sends or "
-              "receives under an identity that is independent of other layers. `no_duplication`, `conservation`, "
-              "`causal_order` and the other delivery checkers use these records.",
-     .example = "- { group: replica, count: 4, stack: [exactly_once, witness, pbft] }",
-     .traits = {.reads = "nothing", .serves = "messages", .idle_when_silent = true}});
+const bool registered =
+    LayerCatalog::add<Witness>(
+        {.name = "witness",
+         .family = "delivery",
+         .summary = "records the messages of any protocol for the delivery checkers",
+         .about =
+             "Place it innermost, directly around the protocol. It records each message that the protocol sends or "
+             "receives under an identity that is independent of other layers. `no_duplication`, `conservation`, "
+             "`causal_order` and the other delivery checkers use these records.",
+         .example = "- { group: replica, count: 4, stack: [exactly_once, witness, pbft] }",
+         .traits = {.reads = "nothing",
+                    .serves = "messages",
+                    .idle_when_silent = true,
+                    .known_peers = true,
+                    .delivery = {.retransmissions = Retransmissions::none}}}) &&
+    declare_promises("witness", {.checks = "delivery_integrity"});
 
 }  // namespace
 }  // namespace conclave

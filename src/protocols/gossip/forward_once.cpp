@@ -62,7 +62,8 @@ const bool registered =
                     "gossip_peer: { messages: 3 } }",
          .traits = {.reads = "overlay, crypto if sign is true",
                     .stack = {.role = StackRole::dissemination},
-                    .idle_when_silent = true}});
+                    .idle_when_silent = true,
+                    .known_peers = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -8,6 +8,7 @@
 
 #include "core/catalog.hpp"
 #include "core/overlay.hpp"
+#include "core/promises.hpp"
 #include "words/gossip/messages.hpp"
 #include "words/gossip/publishing_plan.hpp"
 
@@ -72,19 +73,33 @@ class GossipPeer final : public Protocol {
   std::uint32_t next_;  ///< the number of this agent's next message; at least `plan_.messages` if there is none
 };
 
-const bool registered = ProtocolCatalog::add<GossipPeer>(
-    {.name = "gossip_peer",
-     .family = "gossip",
-     .summary = "publishes test messages through a dissemination layer",
-     .about = "A source and sink for dissemination layers. The group publishes `messages` messages, one every `every`, "
-              "from a few evenly spaced agents. An agent also publishes one message for each request of its workload. "
-              "Messages are addressed to all members of the overlay, or to the group if there is no overlay.",
-     .example = "- { group: peer, count: 1000, stack: [flood, gossip_peer], overlay: { k_out: { k: 4 } }, "
-                "gossip_peer: { messages: 10, payload: 10kB } }",
-     .traits = {.reads = "workload, workload.payload, overlay",
-                .serves = "gossip_messages",
-                .stack = {.needs_dissemination = true},
-                .idle_when_silent = true}});
+Duration time_of_last_publication(const Value& options, std::uint32_t) {
+  PublishingPlan plan;
+  Diagnostics reported_by_component;
+  PublishingPlan::params().read(options, &plan, reported_by_component);
+  return plan.messages == 0 ? Duration() : plan.due(plan.messages - 1) - kStartOfRun;
+}
+
+const bool registered =
+    ProtocolCatalog::add<GossipPeer>(
+        {.name = "gossip_peer",
+         .family = "gossip",
+         .summary = "publishes test messages through a dissemination layer",
+         .about =
+             "A source and sink for dissemination layers. The group publishes `messages` messages, one every `every`, "
+             "from a few evenly spaced agents. An agent also publishes one message for each request of its workload. "
+             "Messages are addressed to all members of the overlay, or to the group if there is no overlay.",
+         .example = "- { group: peer, count: 1000, stack: [flood, gossip_peer], overlay: { k_out: { k: 4 } }, "
+                    "gossip_peer: { messages: 10, payload: 10kB } }",
+         .traits = {.reads = "workload, workload.payload, overlay",
+                    .serves = "gossip_messages",
+                    .stack = {.needs_dissemination = true},
+                    .idle_when_silent = true,
+                    .known_peers = true,
+                    .finite_work = true}}) &&
+    // The derived numbers of contacts reach all peers. A smaller number reaches only a share.
+    declare_promises("gossip_peer", {.checks = "coverage if forward_once.fanout is not given and rumour.k is not given",
+                                     .creates_work_until = time_of_last_publication});
 
 }  // namespace
 }  // namespace conclave

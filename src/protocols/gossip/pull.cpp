@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/promises.hpp"
 #include "protocols/gossip/open_requests.hpp"
 #include "protocols/gossip/round_layer.hpp"
 #include "protocols/gossip/sizing.hpp"
@@ -165,7 +166,9 @@ const bool registered =
          .example = "- { group: peer, count: 1000, stack: [pull, gossip_peer], gossip_peer: { messages: 3 } }",
          .traits = {.reads = "overlay, crypto if sign is true",
                     .stack = {.role = StackRole::dissemination},
-                    .idle_when_silent = true}}) &&
+                    .idle_when_silent = true,
+                    .known_peers = true}}) &&
+    declare_promises("pull", {.timers = "round, until"}) &&
     LayerCatalog::add<PushPull>(
         {.name = "push_pull",
          .family = "gossip",
@@ -176,7 +179,9 @@ const bool registered =
          .example = "- { group: peer, count: 1000, stack: [push_pull, gossip_peer], gossip_peer: { messages: 3 } }",
          .traits = {.reads = "overlay, crypto if sign is true",
                     .stack = {.role = StackRole::dissemination},
-                    .idle_when_silent = true}});
+                    .idle_when_silent = true,
+                    .known_peers = true}}) &&
+    declare_promises("push_pull", {.timers = "round, until"});
 
 }  // namespace
 }  // namespace conclave

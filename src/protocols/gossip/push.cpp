@@ -2,6 +2,7 @@
 //
 // In a group without an overlay, all n members have a message after log2 n + ln n + O(1) rounds.
 
+#include "core/promises.hpp"
 #include "protocols/gossip/round_layer.hpp"
 #include "protocols/gossip/sizing.hpp"
 
@@ -58,7 +59,9 @@ const bool registered =
          .example = "- { group: peer, count: 1000, stack: [push, gossip_peer], gossip_peer: { messages: 3 } }",
          .traits = {.reads = "overlay, crypto if sign is true",
                     .stack = {.role = StackRole::dissemination},
-                    .idle_when_silent = true}});
+                    .idle_when_silent = true,
+                    .known_peers = true}}) &&
+    declare_promises("push", {.timers = "round"});
 
 }  // namespace
 }  // namespace conclave

@@ -14,6 +14,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/promises.hpp"
 #include "protocols/gossip/round_layer.hpp"
 #include "protocols/gossip/sizing.hpp"
 
@@ -159,7 +160,9 @@ const bool registered =
                     "gossip_peer: { messages: 3 } }",
          .traits = {.reads = "overlay, crypto if sign is true",
                     .stack = {.role = StackRole::dissemination},
-                    .idle_when_silent = true}});
+                    .idle_when_silent = true,
+                    .known_peers = true}}) &&
+    declare_promises("rumour", {.timers = "round"});
 
 }  // namespace
 }  // namespace conclave

@@ -27,6 +27,7 @@
 #include <vector>
 
 #include "core/assert.hpp"
+#include "core/promises.hpp"
 #include "core/reporting.hpp"
 #include "protocols/gossipsub/mesh.hpp"
 #include "protocols/gossipsub/message_cache.hpp"
@@ -368,7 +369,9 @@ const bool registered =
                     "gossip_peer: { messages: 10, payload: 10kB } }",
          .traits = {.reads = "overlay, crypto if sign is true",
                     .stack = {.role = StackRole::dissemination},
-                    .idle_when_silent = true}});
+                    .idle_when_silent = true,
+                    .known_peers = true}}) &&
+    declare_promises("gossipsub", {.timers = "heartbeat, iwant_timeout, keep_alive"});
 
 }  // namespace
 }  // namespace conclave

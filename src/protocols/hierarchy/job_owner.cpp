@@ -21,6 +21,7 @@
 #include "core/group_stack.hpp"
 #include "core/offered_tokens.hpp"
 #include "core/offers.hpp"
+#include "core/promises.hpp"
 #include "protocols/hierarchy/election_messages.hpp"
 #include "protocols/hierarchy/job_advice.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
@@ -328,9 +329,9 @@ class JobOwner final : public Protocol {
   std::map<std::uint64_t, HierarchyJobPtr> open_;
   std::map<std::uint64_t, PlannedStop> stops_;  ///< of open jobs
   std::set<std::uint64_t> cancelling_;          ///< stopped jobs that no root has confirmed
-  std::uint64_t latest_ = 0;  ///< the last job that it has submitted
+  std::uint64_t latest_ = 0;                    ///< the last job that it has submitted
   Epoch known_;
-  BudgetKeeper budgets_;           ///< of its jobs, if their calls go to several providers
+  BudgetKeeper budgets_;          ///< of its jobs, if their calls go to several providers
   Time refusing_since_ = kNever;  ///< earlier terms, without a message from the root of the known one
 };
 
@@ -342,7 +343,10 @@ const bool registered =
                                                .submits_jobs = true,
                                                .serves = "jobs",
                                                .idle_when_silent = true,
-                                               .instance = {.joins = "members"}}});
+                                               .instance = {.joins = "members"},
+                                               .known_peers = true,
+                                               .finite_work = true}}) &&
+    declare_promises("job_owner", {.checks = "completion, job_finality, job_stop", .timers = "retry"});
 
 }  // namespace
 }  // namespace conclave

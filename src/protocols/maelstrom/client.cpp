@@ -304,8 +304,13 @@ const bool registered = ProtocolCatalog::add<MaelstromClient>(
      .family = "maelstrom",
      .summary = "runs a Maelstrom workload against programs and records the result of each operation",
      .uses_host = true,
-     .traits = {
-         .reads = "nothing", .client = true, .true_time = true, .serves = "operations", .idle_when_silent = true}});
+     .traits = {.reads = "nothing",
+                .client = true,
+                .true_time = true,
+                .serves = "operations",
+                .idle_when_silent = true,
+                .known_peers = true,
+                .finite_work = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -176,15 +176,16 @@ class TimestampService final : public Protocol {
   std::uint64_t next_ = 0;
 };
 
-const bool registered =
-    ProtocolCatalog::add<KeyValueService>({.name = "maelstrom_kv",
-                                           .family = "maelstrom",
-                                           .summary = "key-value service for programs: lin-kv, seq-kv or lww-kv",
-                                           .traits = {.reads = "nothing", .idle_when_silent = true}}) &&
-    ProtocolCatalog::add<TimestampService>({.name = "maelstrom_tso",
-                                            .family = "maelstrom",
-                                            .summary = "timestamp oracle for programs: lin-tso",
-                                            .traits = {.reads = "nothing", .idle_when_silent = true}});
+const bool registered = ProtocolCatalog::add<KeyValueService>(
+                            {.name = "maelstrom_kv",
+                             .family = "maelstrom",
+                             .summary = "key-value service for programs: lin-kv, seq-kv or lww-kv",
+                             .traits = {.reads = "nothing", .idle_when_silent = true, .known_peers = true}}) &&
+                        ProtocolCatalog::add<TimestampService>(
+                            {.name = "maelstrom_tso",
+                             .family = "maelstrom",
+                             .summary = "timestamp oracle for programs: lin-tso",
+                             .traits = {.reads = "nothing", .idle_when_silent = true, .known_peers = true}});
 
 }  // namespace
 }  // namespace conclave

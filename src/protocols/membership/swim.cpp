@@ -395,7 +395,7 @@ const bool registered = ProtocolCatalog::add<Swim>(
               "by gossip and by periodic full exchanges. Lifeguard is included. The members are the agents of the "
               "group. `swim_layer` runs the same protocol beside another one.",
      .example = "- { group: member, count: 50, stack: [swim], swim: { profile: wan } }",
-     .traits = {.reads = "nothing", .idle_when_silent = false}});
+     .traits = {.reads = "nothing", .idle_when_silent = false, .known_peers = true}});
 
 }  // namespace
 

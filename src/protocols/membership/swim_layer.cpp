@@ -62,7 +62,7 @@ const bool registered = LayerCatalog::add<SwimLayer>(
               "member becomes suspect, dead or alive again, the next element of the stack receives a "
               "`membership_notice` with the fields `member` and `state`, as a message from the agent itself.",
      .example = "- { group: replica, count: 5, stack: [swim_layer, raft] }",
-     .traits = {.reads = "nothing", .idle_when_silent = false}});
+     .traits = {.reads = "nothing", .idle_when_silent = false, .known_peers = true}});
 
 }  // namespace
 }  // namespace conclave

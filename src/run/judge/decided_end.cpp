@@ -32,10 +32,10 @@ DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts
     if (const OfferedLoad* load = offered_load(facts.estimate, group.agents))
       planned_until_ =
           std::max({planned_until_, load->last_offer(), offer_schedule(facts.estimate, group.agents.first).until});
-    // A built-in protocol makes finitely many units of a request. A user's could make them for ever.
+    // Without the trait `finite_work`, a protocol could make units of one request for ever.
     const ComponentInfo& protocol = *find_component(ProtocolKind::kName, group.protocol);
     std::uint64_t& units = planned_units_[protocol.traits.serves];
-    if (protocol.built_in) units = UINT64_MAX;
+    if (protocol.traits.finite_work) units = UINT64_MAX;
     if (units == UINT64_MAX) continue;
     for (const AgentId id : group.agents) units += offer_schedule(facts.estimate, id).requests;
   }

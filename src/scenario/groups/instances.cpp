@@ -37,8 +37,8 @@ void add_listed_checks(std::string_view list, std::set<std::string_view>& checks
 /// A group's part in one family.
 struct InstanceFinder::Member {
   bool belongs = false;
-  bool declared = false;  ///< one of its components of the family says which groups it joins
-  bool built_in = true;   ///< all its components of the family are
+  bool declared = false;    ///< one of its components of the family says which groups it joins
+  bool known_peers = true;  ///< all its components of the family have that trait, or run programs
   bool leads = false;
   bool serves = false;  ///< it has work of its own
   bool replicates = false;
@@ -124,7 +124,7 @@ InstanceFinder::Member InstanceFinder::member_of(std::size_t group, std::string_
     const bool replicates = traits.replica.quorum != QuorumRule::undeclared;
     if (traits.instance.addresses_groups && !replicates) continue;  // a guest of the instances that it addresses
     member.belongs = true;
-    member.built_in = member.built_in && info->built_in;
+    member.known_peers = member.known_peers && (traits.known_peers || traits.external);
     member.leads = member.leads || traits.instance.leads;
     member.serves = member.serves || !traits.serves.empty();
     member.replicates = member.replicates || replicates;
@@ -153,12 +153,12 @@ const Group* InstanceFinder::undeclared_user(std::string_view family, const std:
   };
   bool carries = false;
   for (std::size_t group = 0; group < members.size(); group++)
-    carries = carries || (is_open(group) && members[group].built_in);
+    carries = carries || (is_open(group) && members[group].known_peers);
   const bool has_replicas = std::ranges::any_of(members, &Member::replicates);
   for (std::size_t group = 0; group < members.size(); group++)
     for (const auto& [info, options] : stacks_[group]) {
       const bool is_open_client = is_open(group) && info->traits.client && info->family == family;
-      if (info->built_in && !info->traits.external && !is_open_client) continue;
+      if (info->traits.known_peers && !is_open_client) continue;
       if (!info->traits.instance.joins.empty()) continue;
       // A protocol of no family can be a client that the user has written.
       const bool may_request = has_replicas && info->kind == ProtocolKind::kName && info->family == "any" &&

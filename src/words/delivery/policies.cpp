@@ -30,9 +30,10 @@ std::string risk_of_volatile_group(const Roster& roster, const NetworkEstimate& 
 }  // namespace
 
 DeliveryOrder resumable_order(std::string_view layer) {
-  if (layer == "fifo") return DeliveryOrder::fifo;
-  if (layer == "per_key") return DeliveryOrder::per_key;
-  return layer == "dag" ? DeliveryOrder::dag : DeliveryOrder::none;
+  const ResumedOrder order = traits_of(LayerKind::kName, layer).delivery.resumes;
+  if (order == ResumedOrder::by_sender) return DeliveryOrder::fifo;
+  if (order == ResumedOrder::by_key) return DeliveryOrder::per_key;
+  return order == ResumedOrder::by_dependencies ? DeliveryOrder::dag : DeliveryOrder::none;
 }
 
 DeliveryPolicy DeliveryPolicy::of(const NetworkEstimate& estimate, const Group& group) {
@@ -45,7 +46,7 @@ DeliveryPolicy DeliveryPolicy::of(const NetworkEstimate& estimate, const Group& 
   }
   const ComponentInfo* reliable = layer_with(estimate, group, StackRole::reliability);
   const Value* options = reliable ? estimate.options(group.name, reliable->name) : nullptr;
-  policy.deduplicates = reliable && reliable->name != "at_least_once";
+  policy.deduplicates = reliable && !reliable->traits.delivery.delivers_duplicates;
   policy.durable = option_in<bool>(options, "durable").value_or(false);
   if (!policy.durable) return policy;
   policy.acknowledge = option_in<AcknowledgeAt>(options, "acknowledge").value_or(policy.acknowledge);

@@ -14,9 +14,8 @@ WRITERS = {"explorer/act_traits.hpp", "explorer/deviation.cpp", "explorer/shrink
            "scenario/maelstrom_scenario.cpp"}
 
 # These checkers restate the published rule of a component, independently of its code. They find the rule by the name that
-# the component's own events give: an auction mechanism, or a behaviour that only withholds messages.
-SPECIFICATIONS = {"checkers/auction/auction_awards.cpp", "checkers/auction/auction_optimum.cpp",
-                  "checkers/consensus/safety_scope.hpp"}
+# the component's own events give: a behaviour that only withholds messages.
+SPECIFICATIONS = {"checkers/consensus/safety_scope.hpp"}
 OBSERVERS = ("checkers", "observe", "outcomes")
 
 # Texts that equal the name of a component and mean something else.

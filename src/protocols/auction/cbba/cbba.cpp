@@ -20,6 +20,7 @@
 // static.cpp agrees once on a fixed set of tasks. continuous.cpp serves a workload and reallocates tasks.
 
 #include "core/catalog.hpp"
+#include "core/promises.hpp"
 #include "protocols/auction/cbba/agents.hpp"
 #include "protocols/auction/cbba/places.hpp"
 
@@ -48,21 +49,31 @@ class Cbba final : public Protocol {
   std::unique_ptr<Protocol> agent_;
 };
 
+/// CBBA knows its listed tasks from the start.
+Duration time_of_listed_tasks(const Value&, std::uint32_t) {
+  return {};
+}
+
 const bool registered =
     protocols_with_places().emplace("cbba", add_cbba_places).second &&
-    ProtocolCatalog::add<Cbba>(
-        {.name = "cbba",
-         .family = "auction",
-         .summary = "agents share out tasks without an auctioneer",
-         .uses_host = true,
-         .traits = {.reads = "overlay, workload",
-                    .links = LinkAssumption::timely,
-                    .links_if = "reallocate is not true and workload is not given",
-                    .serves = "bundle_tasks",
-                    .stack = {.suspects_after = "silence"},
-                    .idle_when_silent = true,
-                    .instance = {
-                        .joins = "nothing", .own_checks = "auction_holders, cbba_bundles", .only_own_checks = true}}});
+    ProtocolCatalog::add<Cbba>({.name = "cbba",
+                                .family = "auction",
+                                .summary = "agents share out tasks without an auctioneer",
+                                .uses_host = true,
+                                .traits = {.reads = "overlay, workload",
+                                           .links = LinkAssumption::timely,
+                                           .links_if = "reallocate is not true and workload is not given",
+                                           .serves = "bundle_tasks",
+                                           .stack = {.suspects_after = "silence"},
+                                           .idle_when_silent = true,
+                                           .instance = {.joins = "nothing",
+                                                        .own_checks = "auction_holders, cbba_bundles",
+                                                        .only_own_checks = true},
+                                           .known_peers = true,
+                                           .finite_work = true}}) &&
+    declare_promises("cbba", {.checks = "auction_holders, cbba_bundles",
+                              .timers = "round, heartbeat",
+                              .creates_work_until = time_of_listed_tasks});
 
 }  // namespace
 }  // namespace conclave

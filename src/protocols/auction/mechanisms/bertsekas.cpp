@@ -31,7 +31,8 @@ class Bertsekas final : public PublishingMechanism {
 const bool registered = MechanismCatalog::add<Bertsekas>(
     {.name = "bertsekas",
      .family = "auction",
-     .summary = "prices fall in rounds until no bid lowers one; within n epsilon of the optimal assignment"});
+     .summary = "prices fall in rounds until no bid lowers one; within n epsilon of the optimal assignment",
+     .traits = {.award_rule = AwardRule::nearly_optimal}});
 
 }  // namespace
 }  // namespace conclave

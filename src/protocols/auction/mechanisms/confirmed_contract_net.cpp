@@ -21,7 +21,8 @@ class ConfirmedContractNet final : public PublishingMechanism {
 const bool registered = MechanismCatalog::add<ConfirmedContractNet>(
     {.name = "confirmed_contract_net",
      .family = "auction",
-     .summary = "bids reserve no capacity; the best score that confirms wins and is paid its price"});
+     .summary = "bids reserve no capacity; the best score that confirms wins and is paid its price",
+     .traits = {.award_rule = AwardRule::best_score}});
 
 }  // namespace
 }  // namespace conclave

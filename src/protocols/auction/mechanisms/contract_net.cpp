@@ -17,8 +17,11 @@ class ContractNet final : public PublishingMechanism {
   }
 };
 
-const bool registered = MechanismCatalog::add<ContractNet>(
-    {.name = "contract_net", .family = "auction", .summary = "the best score wins and is paid what it asked for"});
+const bool registered =
+    MechanismCatalog::add<ContractNet>({.name = "contract_net",
+                                        .family = "auction",
+                                        .summary = "the best score wins and is paid what it asked for",
+                                        .traits = {.award_rule = AwardRule::best_score}});
 
 }  // namespace
 }  // namespace conclave

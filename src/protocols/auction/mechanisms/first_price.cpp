@@ -17,8 +17,10 @@ class FirstPrice final : public PublishingMechanism {
   }
 };
 
-const bool registered = MechanismCatalog::add<FirstPrice>(
-    {.name = "first_price", .family = "auction", .summary = "the lowest price wins and is paid"});
+const bool registered = MechanismCatalog::add<FirstPrice>({.name = "first_price",
+                                                           .family = "auction",
+                                                           .summary = "the lowest price wins and is paid",
+                                                           .traits = {.award_rule = AwardRule::lowest_price}});
 
 }  // namespace
 }  // namespace conclave

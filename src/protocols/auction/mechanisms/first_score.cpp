@@ -18,8 +18,11 @@ class FirstScore final : public PublishingMechanism {
   }
 };
 
-const bool registered = MechanismCatalog::add<FirstScore>(
-    {.name = "first_score", .family = "auction", .summary = "the best score in money wins and is paid its price"});
+const bool registered =
+    MechanismCatalog::add<FirstScore>({.name = "first_score",
+                                       .family = "auction",
+                                       .summary = "the best score in money wins and is paid its price",
+                                       .traits = {.award_rule = AwardRule::best_score}});
 
 }  // namespace
 }  // namespace conclave

@@ -25,8 +25,11 @@ class SecondPrice final : public PublishingMechanism {
   }
 };
 
-const bool registered = MechanismCatalog::add<SecondPrice>(
-    {.name = "second_price", .family = "auction", .summary = "the lowest price wins and is paid the second lowest"});
+const bool registered =
+    MechanismCatalog::add<SecondPrice>({.name = "second_price",
+                                        .family = "auction",
+                                        .summary = "the lowest price wins and is paid the second lowest",
+                                        .traits = {.award_rule = AwardRule::next_price}});
 
 }  // namespace
 }  // namespace conclave

@@ -30,7 +30,8 @@ class SecondScore final : public PublishingMechanism {
 const bool registered = MechanismCatalog::add<SecondScore>(
     {.name = "second_score",
      .family = "auction",
-     .summary = "the best score in money wins and is paid what leaves the buyer the second best"});
+     .summary = "the best score in money wins and is paid what leaves the buyer the second best",
+     .traits = {.award_rule = AwardRule::next_score}});
 
 }  // namespace
 }  // namespace conclave

@@ -68,7 +68,8 @@ class Vcg final : public PublishingMechanism {
 const bool registered = MechanismCatalog::add<Vcg>(
     {.name = "vcg",
      .family = "auction",
-     .summary = "optimal assignment of a lot; each winner is paid its price plus its marginal contribution"});
+     .summary = "optimal assignment of a lot; each winner is paid its price plus its marginal contribution",
+     .traits = {.award_rule = AwardRule::optimal}});
 
 }  // namespace
 }  // namespace conclave

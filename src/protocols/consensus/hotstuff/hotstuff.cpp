@@ -47,6 +47,7 @@
 
 #include "core/assert.hpp"
 #include "core/catalog.hpp"
+#include "core/promises.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/hotstuff/replica.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -119,7 +120,7 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
     while (leads_with_work(view)) propose(view, out);
   } while (skip_absent_leader(view, out));
   CONCLAVE_ASSERT(!sent_vote_ || sent_vote_->view <= voted_);  // or it could vote in that view again
-  send_answers(view, out);  // clients can wait, the next view cannot
+  send_answers(view, out);                                     // clients can wait, the next view cannot
   keep_time(out);
   pacing_.record(view, out);
 }
@@ -392,22 +393,27 @@ constexpr SizeOption kHotstuffSizeOptions[] = {{HotStuffProposal::kName, "propos
                                                {HotStuffNewView::kName, "certificates", "combined"},
                                                {StateChunk::kName, "state"}};
 
-const bool registered = ProtocolCatalog::add<HotStuff>({.name = "hotstuff",
-                                                        .family = "consensus",
-                                                        .summary = "chained HotStuff with a pacemaker (PODC 2019)",
-                                                        .persists = true,
-                                                        .traits = {.reads = "crypto",
-                                                                   .replica = {.quorum = QuorumRule::all_but_f,
-                                                                               .leader_timeout = "timeout",
-                                                                               .rotates_leader = true,
-                                                                               .orders_reads = true,
-                                                                               .votes = VotePattern::through_leader,
-                                                                               .phases = 3,
-                                                                               .syncs = 8,
-                                                                               .counts_stake = true},
-                                                                   .idle_when_silent = true,
-                                                                   .retry_timer = {"resend", HotStuff::kResendTimer},
-                                                                   .size_options = kHotstuffSizeOptions}});
+const bool registered =
+    ProtocolCatalog::add<HotStuff>({.name = "hotstuff",
+                                    .family = "consensus",
+                                    .summary = "chained HotStuff with a pacemaker (PODC 2019)",
+                                    .persists = true,
+                                    .traits = {.reads = "crypto",
+                                               .replica = {.quorum = QuorumRule::all_but_f,
+                                                           .leader_timeout = "timeout",
+                                                           .rotates_leader = true,
+                                                           .orders_reads = true,
+                                                           .votes = VotePattern::through_leader,
+                                                           .phases = 3,
+                                                           .syncs = 8,
+                                                           .counts_stake = true},
+                                               .idle_when_silent = true,
+                                               .retry_timer = {"resend", HotStuff::kResendTimer},
+                                               .size_options = kHotstuffSizeOptions,
+                                               .known_peers = true}}) &&
+    declare_promises(
+        "hotstuff",
+        {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, accountability"});
 const bool leads = declare_weighted_leader_order(
     "hotstuff", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {
       const auto options = resolved_options<HotStuffOptions>(written);

@@ -38,6 +38,7 @@
 #include <utility>
 
 #include "core/catalog.hpp"
+#include "core/promises.hpp"
 #include "core/reporting.hpp"
 #include "protocols/consensus/batch.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -366,7 +367,12 @@ const bool registered =
                                                             .every_replica_proposes = true},
                                                 .idle_when_silent = true,
                                                 .retry_timer = {"resend", Mysticeti::kRetry},
-                                                .size_options = kMysticetiSizeOptions}}) &&
+                                                .size_options = kMysticetiSizeOptions,
+                                                .known_peers = true,
+                                                .finite_work = true}}) &&
+    declare_promises("mysticeti", {.checks = "agreement, validity, integrity, total_order, certificates, belief, "
+                                             "durability, accountability, progress if workload is given",
+                                   .timers = "round_delay"}) &&
     declare_weighted_leader_order("mysticeti",
                                   [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {
                                     return std::make_unique<MysticetiLeaders>(

@@ -40,6 +40,7 @@
 
 #include "core/catalog.hpp"
 #include "core/leader_order.hpp"
+#include "core/promises.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/pbft/replica.hpp"
@@ -202,18 +203,23 @@ constexpr SizeOption kPbftSizeOptions[] = {{PbftNewView::kName, "certificates", 
                                            {PbftPrePrepare::kName, "batch_bytes"},
                                            {StateChunk::kName, "state"}};
 
-const bool registered = ProtocolCatalog::add<Pbft>(
-    {.name = "pbft",
-     .family = "consensus",
-     .summary = "Practical Byzantine Fault Tolerance (OSDI 1999)",
-     .persists = true,
-     .traits = {.reads = "crypto",
-                .replica = {.quorum = QuorumRule::byzantine,
-                            .leader_timeout = "view_timeout",
-                            .why_no_stake = "its certificates and its view change count replicas, as in the paper"},
-                .idle_when_silent = true,
-                .retry_timer = {"resend", kPbftResendTimer, true},
-                .size_options = kPbftSizeOptions}});
+const bool registered =
+    ProtocolCatalog::add<Pbft>(
+        {.name = "pbft",
+         .family = "consensus",
+         .summary = "Practical Byzantine Fault Tolerance (OSDI 1999)",
+         .persists = true,
+         .traits = {.reads = "crypto",
+                    .replica = {.quorum = QuorumRule::byzantine,
+                                .leader_timeout = "view_timeout",
+                                .why_no_stake = "its certificates and its view change count replicas, as in the paper"},
+                    .idle_when_silent = true,
+                    .retry_timer = {"resend", kPbftResendTimer, true},
+                    .size_options = kPbftSizeOptions,
+                    .known_peers = true}}) &&
+    declare_promises(
+        "pbft",
+        {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, accountability"});
 const bool leads =
     declare_leader_order("pbft", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       const std::uint32_t first = resolved_options<Pbft::Options>(written).first_leader.value_or(0);

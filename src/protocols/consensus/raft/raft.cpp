@@ -46,6 +46,7 @@
 //   group_rule.cpp    options that are unsafe, or that conflict with the disk, the clocks or the clients
 
 #include "core/assert.hpp"
+#include "core/promises.hpp"
 #include "protocols/consensus/raft/replica.hpp"
 #include "words/consensus/reconfiguration.hpp"
 
@@ -164,24 +165,29 @@ constexpr std::string_view kWhyRaftHasNoStake = "its elections and commits need 
 
 constexpr SizeOption kRaftSizeOptions[] = {{RaftInstallSnapshot::kName, "state"}};
 
-const bool registered = ProtocolCatalog::add<Raft>({.name = "raft",
-                                                    .family = "consensus",
-                                                    .summary = "Raft: tolerates crashes only (USENIX ATC 2014)",
-                                                    .crash_faults_only = true,
-                                                    .persists = true,
-                                                    .traits = {.reads = "crypto",
-                                                               .replica = {.quorum = QuorumRule::majority,
-                                                                           .leader_timeout = "election_timeout",
-                                                                           .leader_timeout_spread = "election_spread",
-                                                                           .orders_reads = true,
-                                                                           .votes = VotePattern::to_leader,
-                                                                           .phases = 1,
-                                                                           .syncs = 1,
-                                                                           .why_no_stake = kWhyRaftHasNoStake,
-                                                                           .sync_option = "fsync",
-                                                                           .changes_members = true},
-                                                               .idle_when_silent = true,
-                                                               .size_options = kRaftSizeOptions}});
+const bool registered =
+    ProtocolCatalog::add<Raft>({.name = "raft",
+                                .family = "consensus",
+                                .summary = "Raft: tolerates crashes only (USENIX ATC 2014)",
+                                .crash_faults_only = true,
+                                .persists = true,
+                                .traits = {.reads = "crypto",
+                                           .replica = {.quorum = QuorumRule::majority,
+                                                       .leader_timeout = "election_timeout",
+                                                       .leader_timeout_spread = "election_spread",
+                                                       .orders_reads = true,
+                                                       .votes = VotePattern::to_leader,
+                                                       .phases = 1,
+                                                       .syncs = 1,
+                                                       .why_no_stake = kWhyRaftHasNoStake,
+                                                       .sync_option = "fsync",
+                                                       .changes_members = true},
+                                           .idle_when_silent = true,
+                                           .size_options = kRaftSizeOptions,
+                                           .known_peers = true}}) &&
+    declare_promises("raft", {.checks = "agreement, validity, integrity, total_order, certificates, belief, "
+                                        "durability, configuration if members is given or changes is given",
+                              .timers = "election_spread"});
 
 }  // namespace
 }  // namespace conclave

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/catalog.hpp"
+#include "core/promises.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -119,20 +120,24 @@ constexpr SizeOption kSimplexSizeOptions[] = {{SimplexProposal::kName, "batch_by
                                               {SimplexNullification::kName, "certificates", "combined"},
                                               {StateChunk::kName, "state"}};
 
-const bool registered = ProtocolCatalog::add<Simplex>({.name = "simplex",
-                                                       .family = "consensus",
-                                                       .summary = "Simplex: a new leader for every block (2023)",
-                                                       .persists = true,
-                                                       .traits = {.reads = "crypto",
-                                                                  .replica = {.quorum = QuorumRule::two_thirds,
-                                                                              .leader_timeout = "timeout",
-                                                                              .rotates_leader = true,
-                                                                              .orders_reads = true,
-                                                                              .counts_stake = true},
-                                                                  .idle_when_silent = true,
-                                                                  .retry_timer = {"resend", Simplex::kResendTimer},
-                                                                  .size_options = kSimplexSizeOptions,
-                                                                  .instance = {.own_checks = "nullification"}}});
+const bool registered =
+    ProtocolCatalog::add<Simplex>({.name = "simplex",
+                                   .family = "consensus",
+                                   .summary = "Simplex: a new leader for every block (2023)",
+                                   .persists = true,
+                                   .traits = {.reads = "crypto",
+                                              .replica = {.quorum = QuorumRule::two_thirds,
+                                                          .leader_timeout = "timeout",
+                                                          .rotates_leader = true,
+                                                          .orders_reads = true,
+                                                          .counts_stake = true},
+                                              .idle_when_silent = true,
+                                              .retry_timer = {"resend", Simplex::kResendTimer},
+                                              .size_options = kSimplexSizeOptions,
+                                              .instance = {.own_checks = "nullification"},
+                                              .known_peers = true}}) &&
+    declare_promises("simplex", {.checks = "agreement, validity, integrity, total_order, certificates, belief, "
+                                           "durability, accountability, nullification"});
 const bool simplex_leader_order = declare_weighted_leader_order(
     "simplex", [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<SimplexOrder>(resolved_options<SimplexOptions>(written), group);

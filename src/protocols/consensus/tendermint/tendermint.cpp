@@ -42,6 +42,7 @@
 #include <array>
 
 #include "core/catalog.hpp"
+#include "core/promises.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/resilience.hpp"
@@ -294,7 +295,12 @@ const bool registered =
                                                              .change_delay = TendermintValidators::kDelay},
                                                  .idle_when_silent = true,
                                                  .retry_timer = {"gossip", Tendermint::kAsk},
-                                                 .size_options = kTendermintSizeOptions}});
+                                                 .size_options = kTendermintSizeOptions,
+                                                 .known_peers = true}}) &&
+    declare_promises("tendermint",
+                     {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, "
+                                "accountability, configuration if members is given or changes is given",
+                      .timers = "timeout_propose, timeout_prevote, timeout_precommit, timeout_commit"});
 const bool leads = declare_weighted_leader_order(
     "tendermint", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {
       if (replicas.plan) return nullptr;  // the order depends on the heights of the changes

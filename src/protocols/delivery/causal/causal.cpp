@@ -35,6 +35,7 @@
 #include <utility>
 
 #include "core/clock.hpp"
+#include "core/promises.hpp"
 #include "protocols/delivery/causal/causal_layer.hpp"
 #include "protocols/delivery/label.hpp"
 
@@ -234,19 +235,24 @@ void CausalLayer::wake(const View& view, const CausalStream& progressed, Outbox&
 
 namespace {
 
-const bool registered = LayerCatalog::add<CausalLayer>(
-    {.name = "causal",
-     .family = "delivery",
-     .summary = "delivers a message after all messages that causally precede it",
-     .about = "Each message names the undelivered messages on which it may depend, and the receiver buffers it until "
-              "they have been delivered. Dependencies are transitive, and unicasts and multicasts can be mixed. "
-              "Broadcasts need a vector clock with one count per sender. Unicasts need one count per pair with "
-              "`algorithm: matrix`; with `algorithm: acknowledged` their header is bounded, but a message may wait for "
-              "a round trip before it leaves; `algorithm: hybrid` waits only if its header is full. It does not "
-              "tolerate loss, so use it inside `exactly_once`.",
-     .example = "- { group: peer, count: 5, stack: [exactly_once, causal, traffic], traffic: { answers: 50% } }",
-     .traits = {
-         .reads = "nothing", .stack = {.role = StackRole::order, .envelope = "causal"}, .idle_when_silent = true}});
+const bool registered =
+    LayerCatalog::add<CausalLayer>(
+        {.name = "causal",
+         .family = "delivery",
+         .summary = "delivers a message after all messages that causally precede it",
+         .about =
+             "Each message names the undelivered messages on which it may depend, and the receiver buffers it until "
+             "they have been delivered. Dependencies are transitive, and unicasts and multicasts can be mixed. "
+             "Broadcasts need a vector clock with one count per sender. Unicasts need one count per pair with "
+             "`algorithm: matrix`; with `algorithm: acknowledged` their header is bounded, but a message may wait for "
+             "a round trip before it leaves; `algorithm: hybrid` waits only if its header is full. It does not "
+             "tolerate loss, so use it inside `exactly_once`.",
+         .example = "- { group: peer, count: 5, stack: [exactly_once, causal, traffic], traffic: { answers: 50% } }",
+         .traits = {.reads = "nothing",
+                    .stack = {.role = StackRole::order, .envelope = "causal"},
+                    .idle_when_silent = true,
+                    .known_peers = true}}) &&
+    declare_promises("causal", {.checks = "causal_order if stack is traffic|witness", .timers = "again, patience"});
 
 }  // namespace
 }  // namespace conclave

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/promises.hpp"
 #include "protocols/delivery/causal/causal_options.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
@@ -226,18 +227,28 @@ class Conversations final : public Layer {
   std::array<Line, kLayers.size()> lines_;
 };
 
-const bool registered = LayerCatalog::add<Conversations>(
-    {.name = "conversations",
-     .family = "delivery",
-     .summary = "gives each conversation its own order: strict, causal, partial or none",
-     .about =
-         "Sends each message through `fifo`, `causal`, `per_key`, `dag` or none of them, according to the order of its "
-         "conversation. Messages without a conversation belong to conversation 0. Use it inside `exactly_once`.",
-     .example = "- { group: peer, count: 4, stack: [exactly_once, conversations, traffic], conversations: { orders: "
-                "[strict, causal, none] }, traffic: { conversations: 3 } }",
-     .traits = {.reads = "nothing",
-                .stack = {.role = StackRole::order, .envelope = "conversations"},
-                .idle_when_silent = true}});
+const bool registered =
+    LayerCatalog::add<Conversations>(
+        {.name = "conversations",
+         .family = "delivery",
+         .summary = "gives each conversation its own order: strict, causal, partial or none",
+         .about =
+             "Sends each message through `fifo`, `causal`, `per_key`, `dag` or none of them, according to the order of "
+             "its "
+             "conversation. Messages without a conversation belong to conversation 0. Use it inside `exactly_once`.",
+         .example =
+             "- { group: peer, count: 4, stack: [exactly_once, conversations, traffic], conversations: { orders: "
+             "[strict, causal, none] }, traffic: { conversations: 3 } }",
+         .traits = {.reads = "nothing",
+                    .stack = {.role = StackRole::order, .envelope = "conversations"},
+                    .idle_when_silent = true,
+                    .known_peers = true}}) &&
+    declare_promises(
+        "conversations",
+        {.checks = "fifo_order if orders is strict and stack is traffic|witness, causal_order if orders is causal and "
+                   "stack is traffic|witness, key_order if orders is per_key and stack is traffic|witness, "
+                   "dependency_order if orders is dependencies and stack is traffic|witness",
+         .timers = "again"});
 
 }  // namespace
 }  // namespace conclave

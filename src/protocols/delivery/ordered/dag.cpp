@@ -23,6 +23,7 @@
 
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
+#include "core/promises.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/declarations.hpp"
 #include "protocols/delivery/dedup_window.hpp"
@@ -404,18 +405,23 @@ class Dag final : public Layer {
   HighWater high_water_;
 };
 
-const bool registered = LayerCatalog::add<Dag>(
-    {.name = "dag",
-     .family = "delivery",
-     .summary = "delivers a message after the messages that it names as dependencies",
-     .about = "Buffers a message until its dependencies have been delivered. A message without dependencies never "
-              "waits. A message without a label depends on all earlier ones. Use it inside `exactly_once`. By default, "
-              "a dependency that was given up is skipped.",
-     .example = "- { group: peer, count: 4, stack: [exactly_once, dag, traffic], traffic: { requires: 50% } }",
-     .traits = {.reads = "nothing",
-                .stack = {.role = StackRole::order, .envelope = "dag"},
-                .idle_when_silent = true,
-                .instance = {.own_checks = "dependency_order"}}});
+const bool registered =
+    LayerCatalog::add<Dag>(
+        {.name = "dag",
+         .family = "delivery",
+         .summary = "delivers a message after the messages that it names as dependencies",
+         .about =
+             "Buffers a message until its dependencies have been delivered. A message without dependencies never "
+             "waits. A message without a label depends on all earlier ones. Use it inside `exactly_once`. By default, "
+             "a dependency that was given up is skipped.",
+         .example = "- { group: peer, count: 4, stack: [exactly_once, dag, traffic], traffic: { requires: 50% } }",
+         .traits = {.reads = "nothing",
+                    .stack = {.role = StackRole::order, .envelope = "dag"},
+                    .idle_when_silent = true,
+                    .instance = {.own_checks = "dependency_order"},
+                    .known_peers = true,
+                    .delivery = {.resumes = ResumedOrder::by_dependencies}}}) &&
+    declare_promises("dag", {.checks = "dependency_order if stack is traffic|witness", .timers = "again"});
 
 }  // namespace
 }  // namespace conclave

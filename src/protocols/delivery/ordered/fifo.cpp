@@ -8,6 +8,7 @@
 // On a network whose delays are exponential with rate m, and with messages at rate l, a message waits for its
 // predecessors with probability 1 - (1 - e^-r) / r, r = l / m.
 
+#include "core/promises.hpp"
 #include "protocols/delivery/ordered/sequenced_layer.hpp"
 
 namespace conclave {
@@ -31,18 +32,23 @@ class Fifo final : public SequencedLayer {
   }
 };
 
-const bool registered = LayerCatalog::add<Fifo>(
-    {.name = "fifo",
-     .family = "delivery",
-     .summary = "delivers the messages of each sender in the order in which they were sent",
-     .about = "Numbers messages per conversation and receiver, and buffers those that arrive early. Without a reliable "
-              "layer outside, it requests missing messages by NAK and skips those that the sender no longer has. "
-              "Messages without a conversation share one.",
-     .example = "- { group: replica, count: 4, stack: [exactly_once, fifo, pbft] }",
-     .traits = {.reads = "nothing",
-                .links = LinkAssumption::reliable,
-                .stack = {.role = StackRole::order, .envelope = "sequenced", .per_hop = true},
-                .idle_when_silent = true}});
+const bool registered =
+    LayerCatalog::add<Fifo>(
+        {.name = "fifo",
+         .family = "delivery",
+         .summary = "delivers the messages of each sender in the order in which they were sent",
+         .about =
+             "Numbers messages per conversation and receiver, and buffers those that arrive early. Without a reliable "
+             "layer outside, it requests missing messages by NAK and skips those that the sender no longer has. "
+             "Messages without a conversation share one.",
+         .example = "- { group: replica, count: 4, stack: [exactly_once, fifo, pbft] }",
+         .traits = {.reads = "nothing",
+                    .links = LinkAssumption::reliable,
+                    .stack = {.role = StackRole::order, .envelope = "sequenced", .per_hop = true},
+                    .idle_when_silent = true,
+                    .known_peers = true,
+                    .delivery = {.resumes = ResumedOrder::by_sender}}}) &&
+    declare_promises("fifo", {.checks = "fifo_order if stack is traffic|witness", .timers = "patience, retry"});
 
 }  // namespace
 }  // namespace conclave

@@ -2,6 +2,7 @@
 // sent; those of different keys do not wait for each other. A partial order, as partitions of logs have it: what is
 // lost holds up only its own key.
 
+#include "core/promises.hpp"
 #include "protocols/delivery/ordered/sequenced_layer.hpp"
 
 namespace conclave {
@@ -24,17 +25,22 @@ class PerKey final : public SequencedLayer {
   }
 };
 
-const bool registered = LayerCatalog::add<PerKey>(
-    {.name = "per_key",
-     .family = "delivery",
-     .summary = "delivers the messages of each sender and key in the order in which they were sent",
-     .about = "Like `fifo`, but orders only messages with the same key. Messages without a key have key 0, so they are "
-              "ordered among themselves.",
-     .example = "- { group: peer, count: 4, stack: [exactly_once, per_key, traffic], traffic: { keys: 8 } }",
-     .traits = {.reads = "nothing",
-                .links = LinkAssumption::reliable,
-                .stack = {.role = StackRole::order, .envelope = "sequenced"},
-                .idle_when_silent = true}});
+const bool registered =
+    LayerCatalog::add<PerKey>(
+        {.name = "per_key",
+         .family = "delivery",
+         .summary = "delivers the messages of each sender and key in the order in which they were sent",
+         .about =
+             "Like `fifo`, but orders only messages with the same key. Messages without a key have key 0, so they are "
+             "ordered among themselves.",
+         .example = "- { group: peer, count: 4, stack: [exactly_once, per_key, traffic], traffic: { keys: 8 } }",
+         .traits = {.reads = "nothing",
+                    .links = LinkAssumption::reliable,
+                    .stack = {.role = StackRole::order, .envelope = "sequenced"},
+                    .idle_when_silent = true,
+                    .known_peers = true,
+                    .delivery = {.resumes = ResumedOrder::by_key}}}) &&
+    declare_promises("per_key", {.checks = "key_order if stack is traffic|witness", .timers = "patience, retry"});
 
 }  // namespace
 }  // namespace conclave

@@ -5,6 +5,7 @@
 // 1 / (1 - q) times. Of those that are given up after A attempts, r^A with r = 1 - (1 - p)(1 - q), all but p^A had
 // arrived: their sender believes that they were lost. Nobody can spare it that error: the last answer may be lost.
 
+#include "core/promises.hpp"
 #include "protocols/delivery/reliable/reliable_layer.hpp"
 
 namespace conclave {
@@ -22,18 +23,26 @@ class AtLeastOnce final : public ReliableLayer {
       : ReliableLayer("at_least_once", options, deployment, Repeats::delivered) {}
 };
 
-const bool registered = LayerCatalog::add<AtLeastOnce>(
-    {.name = "at_least_once",
-     .family = "delivery",
-     .summary = "retransmits messages until they are acknowledged; may deliver duplicates",
-     .about = "Like `exactly_once`, but the receiver does not deduplicate. Use it for protocols that tolerate "
-              "duplicates, as most consensus protocols do, or to test whether they do. With `durable: true` it keeps "
-              "its outbox on the group's disk.",
-     .example = "- { group: replica, count: 4, stack: [at_least_once, pbft] }",
-     .persists = true,
-     .traits = {.reads = "nothing",
-                .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
-                .idle_when_silent = true}});
+const bool registered =
+    LayerCatalog::add<AtLeastOnce>(
+        {.name = "at_least_once",
+         .family = "delivery",
+         .summary = "retransmits messages until they are acknowledged; may deliver duplicates",
+         .about =
+             "Like `exactly_once`, but the receiver does not deduplicate. Use it for protocols that tolerate "
+             "duplicates, as most consensus protocols do, or to test whether they do. With `durable: true` it keeps "
+             "its outbox on the group's disk.",
+         .example = "- { group: replica, count: 4, stack: [at_least_once, pbft] }",
+         .persists = true,
+         .traits = {.reads = "nothing",
+                    .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
+                    .idle_when_silent = true,
+                    .known_peers = true,
+                    .delivery = {.retransmissions = Retransmissions::reported, .delivers_duplicates = true}}}) &&
+    declare_promises("at_least_once",
+                     {.checks = "conservation if stack is traffic|witness, bounded_buffers if stack is "
+                                "traffic|witness, sender_belief if confirm is true and stack is traffic|witness",
+                      .timers = "timeout, cap"});
 
 }  // namespace
 }  // namespace conclave

@@ -8,6 +8,7 @@
 
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
+#include "core/promises.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/dedup_window.hpp"
 #include "protocols/delivery/reports.hpp"
@@ -90,16 +91,20 @@ class AtMostOnce final : public Layer {
   Copies<std::uint64_t> copies_;
 };
 
-const bool registered = LayerCatalog::add<AtMostOnce>(
-    {.name = "at_most_once",
-     .family = "delivery",
-     .summary = "sends each message once and discards duplicates that the network creates",
-     .about = "Numbers each message. The receiver discards duplicates and messages too old to check. There are no "
-              "acknowledgements and no retransmissions, so a lost message stays lost.",
-     .example = "- { group: replica, count: 4, stack: [at_most_once, pbft] }",
-     .traits = {.reads = "nothing",
-                .stack = {.role = StackRole::deduplication, .envelope = "numbered", .per_hop = true},
-                .idle_when_silent = true}});
+const bool registered =
+    LayerCatalog::add<AtMostOnce>(
+        {.name = "at_most_once",
+         .family = "delivery",
+         .summary = "sends each message once and discards duplicates that the network creates",
+         .about = "Numbers each message. The receiver discards duplicates and messages too old to check. There are no "
+                  "acknowledgements and no retransmissions, so a lost message stays lost.",
+         .example = "- { group: replica, count: 4, stack: [at_most_once, pbft] }",
+         .traits = {.reads = "nothing",
+                    .stack = {.role = StackRole::deduplication, .envelope = "numbered", .per_hop = true},
+                    .idle_when_silent = true,
+                    .known_peers = true,
+                    .delivery = {.retransmissions = Retransmissions::none}}}) &&
+    declare_promises("at_most_once", {.checks = "no_duplication if stack is traffic|witness"});
 
 }  // namespace
 }  // namespace conclave

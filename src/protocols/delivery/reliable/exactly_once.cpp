@@ -13,6 +13,7 @@
 //   without a disk nobody can do better; with `durable`, a restart from disk loses and repeats nothing
 // Not promised: any order. Put `fifo` or `causal` inside.
 
+#include "core/promises.hpp"
 #include "protocols/delivery/reliable/reliable_layer.hpp"
 
 namespace conclave {
@@ -33,21 +34,33 @@ class ExactlyOnce final : public ReliableLayer {
       : ReliableLayer("exactly_once", options, deployment, Repeats::suppressed) {}
 };
 
-const bool registered = LayerCatalog::add<ExactlyOnce>(
-    {.name = "exactly_once",
-     .family = "delivery",
-     .summary = "retransmits messages until they are acknowledged, and delivers each once",
-     .about =
-         "Wraps any protocol. Each message is numbered, acknowledged, retransmitted with backoff, and deduplicated by "
-         "its receiver. An undeliverable message is reported with its reason as `dead_lettered`. Both ends need the "
-         "layer. It costs a header of 40 bytes and acknowledgements, each of which may cover several messages. With "
-         "`durable: true` it keeps its outbox and inbox on the group's disk, so the guarantee survives a power "
-         "failure.",
-     .example = "- { group: replica, count: 4, stack: [exactly_once, pbft], exactly_once: { timeout: 50ms } }",
-     .persists = true,
-     .traits = {.reads = "nothing",
-                .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
-                .idle_when_silent = true}});
+const bool registered =
+    LayerCatalog::add<ExactlyOnce>(
+        {.name = "exactly_once",
+         .family = "delivery",
+         .summary = "retransmits messages until they are acknowledged, and delivers each once",
+         .about =
+             "Wraps any protocol. Each message is numbered, acknowledged, retransmitted with backoff, and deduplicated "
+             "by "
+             "its receiver. An undeliverable message is reported with its reason as `dead_lettered`. Both ends need "
+             "the "
+             "layer. It costs a header of 40 bytes and acknowledgements, each of which may cover several messages. "
+             "With "
+             "`durable: true` it keeps its outbox and inbox on the group's disk, so the guarantee survives a power "
+             "failure.",
+         .example = "- { group: replica, count: 4, stack: [exactly_once, pbft], exactly_once: { timeout: 50ms } }",
+         .persists = true,
+         .traits = {.reads = "nothing",
+                    .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
+                    .idle_when_silent = true,
+                    .known_peers = true,
+                    .delivery = {.retransmissions = Retransmissions::reported}}}) &&
+    declare_promises(
+        "exactly_once",
+        {.checks =
+             "no_duplication if stack is traffic|witness, conservation if stack is traffic|witness, bounded_buffers if "
+             "stack is traffic|witness, sender_belief if confirm is true and stack is traffic|witness",
+         .timers = "timeout, cap"});
 
 }  // namespace
 }  // namespace conclave

@@ -36,6 +36,7 @@
 #include "core/clock.hpp"
 #include "core/group_stack.hpp"
 #include "core/layer_holds.hpp"
+#include "core/promises.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/delivery/reports.hpp"
 
@@ -281,17 +282,23 @@ bool AtomicBroadcast::admits_periodic(const View& view, AgentId to) {
 
 namespace {
 
-const bool registered = LayerCatalog::add<AtomicBroadcast>(
-    {.name = "atomic_broadcast",
-     .family = "delivery",
-     .summary = "total order within a group, agreed by consensus",
-     .about =
-         "Like `sequencer`, but each member runs a Raft replica, and the replicas agree on the order. Any minority "
-         "may crash, be cut off or lose its state; such members catch up afterwards. Messages to other groups "
-         "are not carried. Use it inside `exactly_once` and `fifo`.",
-     .example = "- { group: peer, count: 5, stack: [exactly_once, fifo, atomic_broadcast, traffic], traffic: { "
-                "pattern: all } }",
-     .traits = {.reads = "crypto", .stack = {.role = StackRole::total_order}, .idle_when_silent = true}});
+const bool registered =
+    LayerCatalog::add<AtomicBroadcast>(
+        {.name = "atomic_broadcast",
+         .family = "delivery",
+         .summary = "total order within a group, agreed by consensus",
+         .about =
+             "Like `sequencer`, but each member runs a Raft replica, and the replicas agree on the order. Any minority "
+             "may crash, be cut off or lose its state; such members catch up afterwards. Messages to other groups "
+             "are not carried. Use it inside `exactly_once` and `fifo`.",
+         .example = "- { group: peer, count: 5, stack: [exactly_once, fifo, atomic_broadcast, traffic], traffic: { "
+                    "pattern: all } }",
+         .traits = {.reads = "crypto",
+                    .stack = {.role = StackRole::total_order},
+                    .idle_when_silent = true,
+                    .known_peers = true}}) &&
+    declare_promises("atomic_broadcast",
+                     {.checks = "common_order if stack is traffic|witness", .timers = "election_timeout, retry"});
 
 }  // namespace
 }  // namespace conclave::atomic

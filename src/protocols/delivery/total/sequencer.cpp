@@ -30,6 +30,7 @@
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
 #include "core/layer_holds.hpp"
+#include "core/promises.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/declarations.hpp"
 #include "protocols/delivery/gone_numbers.hpp"
@@ -454,15 +455,21 @@ const bool sequencer_holds = declare_layer_hold("sequencer", [](const Deployment
   return LayerHold{.hold = path.message(), .stall_round_trips = kRepairRoundTrips};
 });
 
-const bool registered = LayerCatalog::add<Sequencer>(
-    {.name = "sequencer",
-     .family = "delivery",
-     .summary = "total order within a group, assigned by one of its members",
-     .about = "Every message within the group goes through the member `rank`, which numbers it. All members deliver in "
-              "that order. It is cheap but not fault-tolerant: if the sequencer may fail, use `atomic_broadcast`. "
-              "Messages to other groups are not carried. Use it inside `exactly_once`.",
-     .example = "- { group: peer, count: 5, stack: [exactly_once, sequencer, traffic], traffic: { pattern: all } }",
-     .traits = {.reads = "nothing", .stack = {.role = StackRole::total_order}, .idle_when_silent = true}});
+const bool registered =
+    LayerCatalog::add<Sequencer>(
+        {.name = "sequencer",
+         .family = "delivery",
+         .summary = "total order within a group, assigned by one of its members",
+         .about =
+             "Every message within the group goes through the member `rank`, which numbers it. All members deliver in "
+             "that order. It is cheap but not fault-tolerant: if the sequencer may fail, use `atomic_broadcast`. "
+             "Messages to other groups are not carried. Use it inside `exactly_once`.",
+         .example = "- { group: peer, count: 5, stack: [exactly_once, sequencer, traffic], traffic: { pattern: all } }",
+         .traits = {.reads = "nothing",
+                    .stack = {.role = StackRole::total_order},
+                    .idle_when_silent = true,
+                    .known_peers = true}}) &&
+    declare_promises("sequencer", {.checks = "common_order if stack is traffic|witness", .timers = "again"});
 
 }  // namespace
 }  // namespace conclave

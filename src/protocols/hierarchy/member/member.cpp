@@ -44,6 +44,7 @@
 #include <algorithm>
 
 #include "core/group_stack.hpp"
+#include "core/promises.hpp"
 #include "core/work_control.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/member/amendment.hpp"
@@ -311,14 +312,18 @@ namespace {
 
 constexpr EditionOption kMemberEditionOptions[] = {{3, "switch_roles", "true"}, {3, "single_computation", "true"}};
 
-const bool registered = ProtocolCatalog::add<HierarchyMember>({.name = "hierarchy_member",
-                                                               .family = "hierarchy",
-                                                               .summary = "a manager or worker of a hierarchy",
-                                                               .uses_host = true,
-                                                               .traits = {.reads = "crypto",
-                                                                          .idle_when_silent = true,
-                                                                          .instance = {.joins = "nothing"},
-                                                                          .edition_options = kMemberEditionOptions}});
+const bool registered =
+    ProtocolCatalog::add<HierarchyMember>({.name = "hierarchy_member",
+                                           .family = "hierarchy",
+                                           .summary = "a manager or worker of a hierarchy",
+                                           .uses_host = true,
+                                           .traits = {.reads = "crypto",
+                                                      .idle_when_silent = true,
+                                                      .instance = {.joins = "nothing"},
+                                                      .edition_options = kMemberEditionOptions,
+                                                      .known_peers = true}}) &&
+    declare_promises("hierarchy_member", {.checks = "tree, role_holder, capacity, assignment_certificate, supervision",
+                                          .timers = "register_for, join_within, timeout, lease, task_timeout"});
 
 }  // namespace
 }  // namespace conclave

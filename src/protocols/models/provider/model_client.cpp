@@ -5,6 +5,8 @@
 #include <map>
 
 #include "core/catalog.hpp"
+#include "core/promises.hpp"
+#include "protocols/models/caller/longest_conversation.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "protocols/models/caller/workload_calls.hpp"
 
@@ -174,17 +176,25 @@ class ModelClient final : public Protocol {
   std::map<std::uint64_t, Cascade> cascades_;  ///< by request
 };
 
-const bool registered = ProtocolCatalog::add<ModelClient>(
-    {.name = kModelClient,
-     .family = "models",
-     .summary = "has one conversation with a language model for each request of its workload",
-     .about = "A conversation is a sequence of calls whose context grows. The client retries a refused call with "
-              "backoff, can fall back to other providers and models, and keeps its budgets. It accepts the answer of "
-              "the last call, or with `escalate_to` passes a rejected task to the next model. This is the single agent "
-              "with which teams are compared.",
-     .example = "model_client: { calls: { turns: 20, input_tokens: 2000, output_tokens: 300, growth: 500 } }",
-     .traits = {
-         .reads = "workload, workload.tokens, workload.models", .serves = "model_requests", .idle_when_silent = true}});
+const bool registered =
+    ProtocolCatalog::add<ModelClient>(
+        {.name = kModelClient,
+         .family = "models",
+         .summary = "has one conversation with a language model for each request of its workload",
+         .about =
+             "A conversation is a sequence of calls whose context grows. The client retries a refused call with "
+             "backoff, can fall back to other providers and models, and keeps its budgets. It accepts the answer of "
+             "the last call, or with `escalate_to` passes a rejected task to the next model. This is the single agent "
+             "with which teams are compared.",
+         .example = "model_client: { calls: { turns: 20, input_tokens: 2000, output_tokens: 300, growth: 500 } }",
+         .traits = {.reads = "workload, workload.tokens, workload.models",
+                    .serves = "model_requests",
+                    .idle_when_silent = true,
+                    .known_peers = true,
+                    .finite_work = true}}) &&
+    declare_promises("model_client", {.checks = "model_progress",
+                                      .timers = "caller.timeout, caller.backoff_cap, caller.retry_after_cap",
+                                      .longest_bound = longest_conversation});
 
 }  // namespace
 }  // namespace conclave

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
+#include "core/promises.hpp"
 #include "protocols/models/provider/prompt_cache.hpp"
 #include "protocols/models/provider/rate_limiter.hpp"
 #include "words/models/conversation.hpp"
@@ -342,18 +343,21 @@ class ModelProvider final : public Protocol {
   std::uint64_t numbered_ = 0;
 };
 
-const bool registered = ProtocolCatalog::add<ModelProvider>(
-    {.name = kModelProvider,
-     .family = "models",
-     .summary = "serves calls to language models, with latencies, rate limits, errors and prices",
-     .about = "A call takes `first_token` plus `per_token` for each output token, or a time that is fitted to a "
-              "`recording`. The provider admits or refuses a call when it arrives, and charges its `limits` for the "
-              "whole call at once. Prices and accuracies are inputs. Each agent of the group has its own limits and "
-              "its own `spending_limit`. It is an ordinary agent, so every fault applies to it. No real service is "
-              "called.",
-     .example = "model_provider: { models: [{ name: large, first_token: 400ms, per_token: 20ms }], limits: { "
-                "requests: 60 } }",
-     .traits = {.reads = "nothing", .idle_when_silent = true}});
+const bool registered =
+    ProtocolCatalog::add<ModelProvider>(
+        {.name = kModelProvider,
+         .family = "models",
+         .summary = "serves calls to language models, with latencies, rate limits, errors and prices",
+         .about =
+             "A call takes `first_token` plus `per_token` for each output token, or a time that is fitted to a "
+             "`recording`. The provider admits or refuses a call when it arrives, and charges its `limits` for the "
+             "whole call at once. Prices and accuracies are inputs. Each agent of the group has its own limits and "
+             "its own `spending_limit`. It is an ordinary agent, so every fault applies to it. No real service is "
+             "called.",
+         .example = "model_provider: { models: [{ name: large, first_token: 400ms, per_token: 20ms }], limits: { "
+                    "requests: 60 } }",
+         .traits = {.reads = "nothing", .idle_when_silent = true, .known_peers = true}}) &&
+    declare_promises("model_provider", {.checks = "model_accounting, model_limits, model_budgets"});
 
 }  // namespace
 }  // namespace conclave

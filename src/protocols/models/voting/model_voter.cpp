@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/promises.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "protocols/models/caller/workload_calls.hpp"
 #include "protocols/models/voting/voter_options.hpp"
@@ -113,14 +114,16 @@ class ModelVoter final : public Protocol {
   std::map<PollName, std::uint64_t> seen_;  ///< one bit for each of 64 consecutive polls
 };
 
-const bool registered = ProtocolCatalog::add<ModelVoter>(
-    {.name = "model_voter",
-     .family = "models",
-     .summary = "answers the tasks of a `vote_requester` with a language model, and votes for its answer",
-     .about = "If its conversation fails, it abstains. Voters with different models belong in different groups.",
-     .example = "- { group: voter, count: 5, stack: [model_voter], model_voter: { calls: { input_tokens: 2000, "
-                "output_tokens: 300 } } }",
-     .traits = {.reads = "crypto if consensus_client is given", .idle_when_silent = true}});
+const bool registered =
+    ProtocolCatalog::add<ModelVoter>(
+        {.name = "model_voter",
+         .family = "models",
+         .summary = "answers the tasks of a `vote_requester` with a language model, and votes for its answer",
+         .about = "If its conversation fails, it abstains. Voters with different models belong in different groups.",
+         .example = "- { group: voter, count: 5, stack: [model_voter], model_voter: { calls: { input_tokens: 2000, "
+                    "output_tokens: 300 } } }",
+         .traits = {.reads = "crypto if consensus_client is given", .idle_when_silent = true, .known_peers = true}}) &&
+    declare_promises("model_voter", {.timers = "caller.timeout, caller.backoff_cap, caller.retry_after_cap"});
 
 }  // namespace
 }  // namespace conclave

@@ -8,9 +8,11 @@
 #include <optional>
 #include <tuple>
 
+#include "core/promises.hpp"
 #include "core/stake.hpp"
 #include "protocols/consensus/fixed_members.hpp"
 #include "protocols/consensus/resilience.hpp"
+#include "protocols/models/caller/longest_conversation.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "protocols/models/caller/workload_calls.hpp"
 #include "protocols/models/voting/poll_tally.hpp"
@@ -224,17 +226,25 @@ class VoteRequester final : public Protocol {
   Polls polls_;
 };
 
-const bool registered = ProtocolCatalog::add<VoteRequester>(
-    {.name = "vote_requester",
-     .family = "models",
-     .summary = "has each task of its workload answered several times, and accepts the answer with enough votes",
-     .about = "The answers come from its own calls to a model, or from `voters`. With `consensus_client`, replicas "
-              "count the votes and agree on the result. The result is wrong if most answers are.",
-     .example = "- { group: user, stack: [vote_requester], vote_requester: { samples: 5, calls: { input_tokens: 2000, "
-                "output_tokens: 300 } }, workload: { requests: 100, every: 1s } }",
-     .traits = {.reads = "workload, workload.tokens, crypto if consensus_client is given",
-                .serves = "polls",
-                .idle_when_silent = true}});
+const bool registered =
+    ProtocolCatalog::add<VoteRequester>(
+        {.name = "vote_requester",
+         .family = "models",
+         .summary = "has each task of its workload answered several times, and accepts the answer with enough votes",
+         .about = "The answers come from its own calls to a model, or from `voters`. With `consensus_client`, replicas "
+                  "count the votes and agree on the result. The result is wrong if most answers are.",
+         .example =
+             "- { group: user, stack: [vote_requester], vote_requester: { samples: 5, calls: { input_tokens: 2000, "
+             "output_tokens: 300 } }, workload: { requests: 100, every: 1s } }",
+         .traits = {.reads = "workload, workload.tokens, crypto if consensus_client is given",
+                    .serves = "polls",
+                    .idle_when_silent = true,
+                    .known_peers = true,
+                    .finite_work = true}}) &&
+    declare_promises("vote_requester",
+                     {.checks = "result_support",
+                      .timers = "deadline, caller.timeout, caller.backoff_cap, caller.retry_after_cap",
+                      .longest_bound = longest_conversation});
 
 }  // namespace
 }  // namespace conclave

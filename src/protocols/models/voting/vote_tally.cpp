@@ -112,7 +112,7 @@ const bool registered = LayerCatalog::add<VoteTally>(
               "replica counts them in the order of the log, by the requester's rule, and reports the result. Honest "
               "replicas agree on it even if it is wrong.",
      .example = "- { group: board, count: 4, stack: [vote_tally, pbft] }",
-     .traits = {.reads = "nothing", .idle_when_silent = true}});
+     .traits = {.reads = "nothing", .idle_when_silent = true, .known_peers = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -1,0 +1,15 @@
+// Which groups an auctioneer can address.
+
+#include "core/addressed_groups.hpp"
+
+namespace conclave {
+namespace {
+
+bool is_bidder_protocol(const ComponentInfo& protocol) {
+  return protocol.name == "bidder";
+}
+
+const bool registered = declare_address_option({"bidders", "bidder", is_bidder_protocol});
+
+}  // namespace
+}  // namespace conclave

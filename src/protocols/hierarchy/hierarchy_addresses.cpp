@@ -1,0 +1,15 @@
+// Which groups the owner of a job can address.
+
+#include "core/addressed_groups.hpp"
+
+namespace conclave {
+namespace {
+
+bool is_member_protocol(const ComponentInfo& protocol) {
+  return protocol.name == "hierarchy_member";
+}
+
+const bool registered = declare_address_option({"members", "member", is_member_protocol});
+
+}  // namespace
+}  // namespace conclave
