@@ -38,8 +38,7 @@ namespace codec {
 
 // Inlined for a record without fields, it makes GCC 12 warn falsely that the empty buffer is read.
 [[gnu::noinline]] void Encoder::settle() {
-  out_.bytes.append(gathered_, size_);
-  size_ = 0;
+  out_.bytes.append(gathered_, std::exchange(size_, 0));
 }
 
 void Encoder::append_record(const Record* record, Encoding& out) {

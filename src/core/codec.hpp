@@ -67,7 +67,8 @@ class Encoder {
   Encoder(Encoding& out, bool skip_signature) : out_(out), skip_signature_(skip_signature) {}
   Encoder(const Encoder&) = delete;
   Encoder& operator=(const Encoder&) = delete;
-  ~Encoder() { settle(); }
+  /// Can throw std::bad_alloc. A failed settle() leaves nothing gathered, so it does not throw again during unwinding.
+  ~Encoder() noexcept(false) { settle(); }
 
   /// A field.
   template <class T>

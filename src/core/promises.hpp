@@ -28,6 +28,8 @@ struct Promises {
   TimeOf creates_work_until = nullptr;
   /// The longest time that its work or its detection of a fault can take, if that exceeds a few timers.
   TimeOf longest_bound = nullptr;
+  /// Replaces `longest_bound` with `derived_waits: actual`. At most `faulty` of the group's agents fail.
+  Duration (*bound_for_faults)(const Value& options, std::uint32_t agents, std::uint32_t faulty) = nullptr;
 };
 
 struct PromisedCheck {
