@@ -62,8 +62,6 @@ struct WorkKind {
   std::string alias{};  ///< a second key in `over_time`
   /// When the scenario's workloads offer it (observe/served_work.hpp); nothing if none declares that.
   std::optional<TimeWindow> declared{};
-  /// The family's own limits, which are the bottleneck of a growing backlog if no link, processor or disk is.
-  std::string limits{};
 };
 
 enum class WorkSpan : std::uint8_t { latency, wait, service };

@@ -16,9 +16,7 @@ AuctionTaskWork::AuctionTaskWork(const RunFacts& facts)
       account_({.name = std::string(kAuctionedWork),
                 .definition = "a task offered to an auctioneer, started at the first call for bids and ended when the "
                               "auctioneer closes it",
-                .declared = declared_period(facts, kAuctionedWork),
-                .limits = "the bidders' `capacity`, which bids reserve for the whole `bid_window` if a bidder is "
-                          "silent or `close_early` is off"},
+                .declared = declared_period(facts, kAuctionedWork)},
                faults_, [this](Time end, const WorkAccount::Visit& visit) {
                  for (const auto& [name, task] : tasks_) visit(task);
                  each_uncalled(end, visit);

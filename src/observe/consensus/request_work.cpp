@@ -16,8 +16,7 @@ RequestWork::RequestWork(const RunFacts& facts)
                 .definition = "a request of an honest client, started when the client sends it and completed when the "
                               "client accepts the result; in a closed loop it is offered when it is sent",
                 .alias = "offered_requests",
-                .declared = declared_period(facts, kRequestsWork),
-                .limits = "the clients' `outstanding`, the size of batches, or each leader's link in its turn"},
+                .declared = declared_period(facts, kRequestsWork)},
                clients_.timeline(), [this](Time end, const WorkAccount::Visit& visit) {
                  each(end, [&](const WorkUnit& unit) {
                    if (!is_in_running_loop(unit, end)) visit(unit);

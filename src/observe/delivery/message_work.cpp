@@ -14,8 +14,7 @@ MessageWork::MessageWork(const RunFacts& facts)
       account_({.name = std::string(kMessagesWork),
                 .definition = "a copy of a message between honest agents, started when it is submitted and completed "
                               "at its first receipt; it has failed if it was given up and never received",
-                .declared = declared_period(facts, kMessagesWork),
-                .limits = "the windows of the layers or of TCP"},
+                .declared = declared_period(facts, kMessagesWork)},
                timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
   for (const Group& group : roster_.whole().groups())
     carries_.insert(carries_.end(), group.agents.count, has_layer_serving(facts.estimate, group, kMessagesWork));

@@ -15,8 +15,7 @@ JobWork::JobWork(const RunFacts& facts)
       account_({.name = std::string(kJobsWork),
                 .definition = "a job, started with its first task and ended when the owner has the report; "
                               "it has failed if one of its tasks has",
-                .declared = declared_period(facts, kJobsWork),
-                .limits = "the number of workers"},
+                .declared = declared_period(facts, kJobsWork)},
                faults_, [this](Time end, const WorkAccount::Visit& visit) {
                  for (const auto& [id, unit] : jobs_) visit(unit);
                  each_unsubmitted(end, visit);

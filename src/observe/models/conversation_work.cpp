@@ -13,8 +13,7 @@ ConversationWork::ConversationWork(const RunFacts& facts)
       request_account_({.name = std::string(kModelRequestsWork),
                         .definition = "a task of an agent that calls models, started when its first call that gets a "
                                       "reply is sent, and completed when the agent takes its result",
-                        .declared = declared_period(facts, kModelRequestsWork),
-                        .limits = "the providers' `limits`, or the clients' `pace` or `outstanding`"},
+                        .declared = declared_period(facts, kModelRequestsWork)},
                        faults_, [this](Time end, const WorkAccount::Visit& visit) { list_requests(end, visit); }),
       conversation_account_(
           {.name = "conversations",

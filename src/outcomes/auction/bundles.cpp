@@ -40,8 +40,7 @@ class Bundles final : public Outcome, public ComputationReader, public Computati
         tasks_({.name = "bundle_tasks",
                 .definition = "a task of a group that bids for bundles, offered when the bidding begins or by its "
                               "request, and completed when an agent has executed it",
-                .declared = declared_period(facts, kBundleWork),
-                .limits = "the agents' `capacity`"},
+                .declared = declared_period(facts, kBundleWork)},
                faults_,
                [this](Time end, const WorkAccount::Visit& visit) {
                  each_task(end, [&](Fate, const WorkUnit& unit) { visit(unit); });
@@ -87,15 +86,10 @@ class Bundles final : public Outcome, public ComputationReader, public Computati
   OrderedJson value(const RunEnd& end) const override {
     if (members_.empty()) return {};
     const Totals totals = count(end.at);
-    OrderedJson out{{"tasks", totals.tasks},
-                    {"taken", totals.taken},
-                    {"taken_twice", totals.twice},
-                    {"agents", members_.size()},
-                    {"agreed", totals.agreed},
-                    {"rounds", totals.rounds},
-                    {"value", units(totals.value)},
-                    {"done", totals.done},
-                    {"done_value", units(totals.done_value)}};
+    OrderedJson out{
+        {"tasks", totals.tasks},        {"taken", totals.taken},   {"taken_twice", totals.twice},
+        {"agents", members_.size()},    {"agreed", totals.agreed}, {"rounds", totals.rounds},
+        {"value", units(totals.value)}, {"done", totals.done},     {"done_value", units(totals.done_value)}};
     if (!stream_.empty()) {
       out["reallocated"] = totals.reallocated;
       out["repeated_executions"] = totals.repeated_executions;
@@ -183,8 +177,8 @@ class Bundles final : public Outcome, public ComputationReader, public Computati
     std::shared_ptr<const BundlesBegun> begun;
     std::shared_ptr<const BundleAgreed> agreed;
     Time begun_at = kNever, agreed_at{};
-    std::set<std::size_t> done;  ///< positions of the tasks that it has executed
-    std::vector<Work> work;      ///< in order
+    std::set<std::size_t> done;      ///< positions of the tasks that it has executed
+    std::vector<Work> work;          ///< in order
     std::vector<std::uint64_t> won;  ///< the tasks, if it allocates continuously; then it has no `begun`
 
     bool has_agreed() const { return agreed || !won.empty(); }

@@ -188,7 +188,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   std::vector<Advisory> notes(const RunEnd& end) const override {
     std::vector<Advisory> notes;
     std::optional<Advisory> timer = timers_.note(end.at);
-    if (!timer && timers_.is_disturbed()) timer = retries_.note();
+    if (!timer && timers_.has_losses()) timer = retries_.note();
     if (timer) notes.push_back(std::move(*timer));
     if (std::optional<Advisory> twins = twins_.note(); twins && caught_.empty() && rounds_split_ == 0)
       notes.push_back(std::move(*twins));

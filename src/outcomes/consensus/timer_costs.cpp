@@ -60,12 +60,13 @@ void TimerCosts::observe(const Event& event) {
     const auto reason = static_cast<DropReason>(event.amount);
     if (is_cut(reason)) cut_at_ = event.time;
     if (reason != DropReason::host_off) lost_at_ = event.time;
-    disturbed_ = true;
+    disturbed_ = has_losses_ = true;
     return;
   }
-  if (event.kind == EventKind::emitted && event.record->as<FaultInjected>()) {
+  if (const auto* fault = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr) {
     disturbed_ = true;
-    lost_at_ = event.time;
+    (only_delays(fault->what) ? delayed_at_ : lost_at_) = event.time;
+    has_losses_ = has_losses_ || lost_at_;
   }
   if (!roster_.truthful(event.agent)) return;
   const auto after = groups_.upper_bound(event.agent);
@@ -116,6 +117,7 @@ void TimerCosts::charge(GroupCosts& costs, std::string_view option, Time now) co
   const Time charged_until = costs.is_retry(option) ? stall.charged.until : std::exchange(costs.timed_out_at, now);
   stall.own += now - std::max(charged_until, stalled_since);
   stall.after_loss = lost_at_ && *lost_at_ + cost.length >= stalled_since;
+  stall.delayed = delayed_at_ && *delayed_at_ + cost.length >= stalled_since;
   cost.waited += now - std::exchange(stall.charged.until, now);
   stall.cut = cut_at_ > stalled_since;
 }
@@ -156,7 +158,7 @@ TimerCosts::Blame TimerCosts::blame(const GroupCosts& costs, std::string_view op
   const bool of_replicas = costs.executed > 0;
   Blame sum{.option = option};
   for (const Stall& stall : cost.stalls) {
-    const bool missing = of_replicas ? stall.after_loss : disturbed_;
+    const bool missing = !stall.delayed && (of_replicas ? stall.after_loss : has_losses_);
     if (stall.cut || (costs.is_retry(option) && (!missing || overlaps_leader_timeout(stall.charged)))) continue;
     sum.stalls++;
     sum.waited += stall.own;

@@ -37,8 +37,8 @@ class TimerCosts {
   void observe(const Event& event);
   /// Whether any request is open from now on.
   void set_open(bool open, Time now);
-  /// True if a message was dropped, or a fault has acted on an agent.
-  bool is_disturbed() const { return disturbed_; }
+  /// True if a message was dropped, or a fault has done more than to delay one, so that a retry could help.
+  bool has_losses() const { return has_losses_; }
   /// One entry for each timer that has expired at an honest agent.
   nlohmann::ordered_json value() const;
   /// A note if a timer has repeatedly held up the requests.
@@ -49,6 +49,7 @@ class TimerCosts {
     TimeWindow charged;       ///< from its start to the timer's last expiry in it
     bool cut = false;         ///< a partition or link outage dropped a message meanwhile
     bool after_loss = false;  ///< something was lost in it, or within one timer before it
+    bool delayed = false;     ///< a fault delayed a message or a step in that time, which no retry shortens
     Duration own{};           ///< the part of `charged` that no other leader timeout was charged with before
   };
   /// The stalls that only one timer explains.
@@ -86,7 +87,9 @@ class TimerCosts {
   AgentTable<Time> executed_at_;          ///< by agent
   bool disturbed_ = false;                ///< a message was dropped, or a fault has acted on an agent
   Time cut_at_{};                         ///< when a partition or link outage last dropped a message
-  std::optional<Time> lost_at_;           ///< the last disturbance, apart from drops at a host that was off
+  std::optional<Time> lost_at_;           ///< the last loss, apart from drops at a host that was off
+  std::optional<Time> delayed_at_;
+  bool has_losses_ = false;
   bool open_ = false;
   Time open_since_{};
   Duration busy_{};  ///< the time with open requests before `open_since_`

@@ -20,8 +20,7 @@ GossipWork::GossipWork(const RunFacts& facts, const PublicationWork& source, Spr
       messages_({.name = "gossip_messages",
                  .definition = "a message of an honest origin, started when it is published and completed when all "
                                "its live receivers have it; it has failed if it stalled before",
-                 .declared = declared_period(facts, kGossipWork),
-                 .limits = "what the layer sends in one round"},
+                 .declared = declared_period(facts, kGossipWork)},
                 source.timeline(), [this](Time end, const WorkAccount::Visit& visit) { list_messages(end, visit); }),
       receipts_({.name = "gossip_receipts",
                  .definition = "a published message for one live receiver, completed at its first receipt; it fails "

@@ -23,8 +23,7 @@ JobProgress::JobProgress(const RunFacts& facts)
       task_account_({.name = "job_tasks",
                      .definition = "a task of a job, counted once, started by its first execution and ended when a "
                                    "root settles it",
-                     .declared = jobs().kind().declared,
-                     .limits = jobs().kind().limits},
+                     .declared = jobs().kind().declared},
                     timeline(), [this](Time end, const WorkAccount::Visit& visit) { list_tasks(end, visit); }) {}
 
 void JobProgress::observe(const Event& event) {

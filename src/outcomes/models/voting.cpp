@@ -30,8 +30,7 @@ class VotingOutcome final : public Outcome {
         account_({.name = "polls",
                   .definition = "the vote on one task of an honest requester. It is completed when it has a result, or "
                                 "when the voters disagree; it fails if votes or the replicas' reports are missing",
-                  .declared = declared_period(facts, kPollsWork),
-                  .limits = "the providers' `limits`"},
+                  .declared = declared_period(facts, kPollsWork)},
                  timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
     for (const Group& group : roster_.groups())
       if (served_by(group) == kPollsWork) requesters_.push_back(group.agents);

@@ -110,8 +110,8 @@ std::vector<const EventWork*> make_event_work(const Scenario& scenario, const Ru
 /// Also adds the warnings about the work of users' protocols.
 WorkLedger collect_work(const NamedOutcomes& outcomes, const UserWork& user_work,
                         std::span<const EventWork* const> event_work, std::span<const WorkAssessment> instances,
-                        Report& report) {
-  WorkLedger ledger(report);
+                        WorkResources resources, Report& report) {
+  WorkLedger ledger(report, resources);
   const auto add = [&](const WorkAccount& account) {
     const auto has_kind = [&](const WorkAssessment& instance) { return instance.timing.contains(account.kind().name); };
     ledger.add(account,
@@ -295,9 +295,14 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   FaultRecorder recorder(roster);
   WorkRecorder work;
   options.observers.insert(options.observers.begin(), {&recorder, &work});
-  const RunFacts facts{
-      roster,         scenario.seed, Time(scenario.heal_at), Time(scenario.stop_at), scenario.crypto.signatures,
-      run.estimate(), &recorder,     &work};
+  const RunFacts facts{roster,
+                       scenario.seed,
+                       Time(scenario.heal_at),
+                       Time(scenario.stop_at),
+                       scenario.crypto.signatures,
+                       run.estimate(),
+                       &recorder,
+                       &work};
   CheckerSet checkers(scenario, facts);
   const NamedOutcomes outcomes = make_outcomes(scenario, facts, detail);
   InstanceOutcomes instances(checkers.instances(), detail);
@@ -334,7 +339,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   apply_measurement_period(all_accounts(outcomes, user_work, event_work), report.result);
   const std::vector<WorkAssessment> assessed = instances.conclude(resources, report);
   add_outcomes(outcomes, files.outcome, report);
-  const WorkLedger ledger = collect_work(outcomes, user_work, event_work, assessed, report);
+  const WorkLedger ledger = collect_work(outcomes, user_work, event_work, assessed, {resources, facts}, report);
   if (disks)
     report.disk = disks->conclude(facts, report.result.last_event, end, ledger.open_periods(), report.result.metrics);
   if (scenario.over_time) report.over_time = ledger.series_value(*scenario.over_time);

@@ -58,6 +58,11 @@ double steady_rise(std::span<const BacklogStep> steps) {
   return rise > std::sqrt(variance) && 12 * least >= rise ? rise : 0;
 }
 
+/// The middles of the first and the last quarter are three quarters of the steps' `length` apart.
+double rise_per_s(double rise, Duration length) {
+  return rise / (0.75 * seconds(length));
+}
+
 /// While an empty pipeline fills, later units take no longer than earlier ones. This needs few units, but recognises
 /// only a queue that is served roughly in order.
 bool later_units_took_longer(std::span<const BacklogStep> steps) {
@@ -120,8 +125,7 @@ double overload_per_s(const WorkAccount& account, Time end, std::span<const Back
   const bool overloaded = later_units_took_longer(steps) ||
                           (whole > 0 && ended_at_capacity(account, end, steps, length, offers.until)) ||
                           (began_late && ended_at_capacity(account, end, second, length / 2, offers.until));
-  // The middles of the first and the last quarter are three quarters of the steps apart.
-  return overloaded ? (whole > 0 ? whole : 2 * second_half) / (0.75 * seconds(length)) : 0;
+  return overloaded ? rise_per_s(whole > 0 ? whole : 2 * second_half, length) : 0;
 }
 
 /// The start of the longest sequence of steps in which no unit ended.
@@ -204,9 +208,21 @@ std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, Tim
   return steps;
 }
 
+/// In a severe overload, votes or acknowledgements queue behind the new work. Almost nothing then completes until the
+/// offers stop, so the completions look like a stall or a pipeline that fills, and only the resource shows the cause.
+void add_congestion(BacklogTrend& trend, const WorkAccount& account, Time end, const WorkResources& resources) {
+  const TimeWindow offers = account.offer_period(end);
+  if (offers.until <= offers.from) return;
+  const double rise = steady_rise(backlog_steps(account, end, offers, kStartOfRun, kNever, std::nullopt));
+  if (rise > 0) trend.bottleneck = resources.congested(account, end);
+  if (!trend.bottleneck || trend.saturated == true) return;
+  trend.saturated = true;
+  trend.growth_per_s = rise_per_s(rise, offers.until - offers.from);
+}
+
 }  // namespace
 
-BacklogTrend backlog_trend(const WorkAccount& account, Time end) {
+BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResources& resources) {
   TimeWindow offers = account.offer_period(end);
   Duration worst{};
   Time last = offers.from, oldest_open = kNever;
@@ -234,6 +250,10 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end) {
   if (has_period)
     if (const auto steps = judge_without(std::nullopt); trend.saturated == true)
       if (const auto stall = cleared_stall(account, end, start_of_longest_gap(steps, offers))) judge_without(stall);
+  // This saves the sound runs a further pass over their units.
+  const bool all_were_quick = oldest_open == kNever && 16 * worst < offers.until - offers.from;
+  if (units >= kOfferingStepsLeast && !all_were_quick) add_congestion(trend, account, end, resources);
+  if (trend.saturated == true && !trend.bottleneck) trend.bottleneck = resources.rotating_uplinks(account, end);
   if (oldest_open == kNever) return trend;
   // A few events without a workload, such as failures to detect, have no usual number in flight.
   const bool is_flow = trend.saturated ? !*trend.saturated : account.kind().declared.has_value();

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "observe/work_account.hpp"
+#include "run/results/work_resources.hpp"
 
 namespace conclave {
 
@@ -17,8 +18,10 @@ struct BacklogTrend {
   Duration loaded{};
   /// The open units are those that a sound run has in flight at any time.
   bool only_in_flight = true;
+  /// Of saturated work, in case no resource was busy for the whole period of the work.
+  std::optional<Bottleneck> bottleneck{};
 };
 
-BacklogTrend backlog_trend(const WorkAccount& account, Time end);
+BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResources& resources);
 
 }  // namespace conclave

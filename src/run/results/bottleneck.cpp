@@ -64,4 +64,15 @@ ResourceUse PartResources::busiest(const Roster& roster, TimeWindow period) cons
       });
 }
 
+std::vector<HostUse> PartResources::hosts(std::span<const Group* const> groups, TimeWindow period) const {
+  if (!usage_) return {};
+  std::set<std::string_view> names;
+  for (const Group* group : groups)
+    for (const AgentId id : group->agents) names.insert(placement_.hosts[placement_.host_of_agent[index(id)]]);
+  Metrics metrics;
+  usage_->measure({period.from, std::min(period.until, usage_->end())}, metrics);
+  std::erase_if(metrics.hosts, [&](const HostUse& use) { return !names.contains(use.host); });
+  return std::move(metrics.hosts);
+}
+
 }  // namespace conclave

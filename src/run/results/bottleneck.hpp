@@ -4,8 +4,10 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/roster.hpp"
 #include "trace/metrics.hpp"
@@ -42,6 +44,8 @@ class PartResources {
 
   /// Of the resources that the roster's groups use, in a period within the run.
   ResourceUse busiest(const Roster& roster, TimeWindow period) const;
+  /// The hosts of these groups. The period is cut at the run's last event.
+  std::vector<HostUse> hosts(std::span<const Group* const> groups, TimeWindow period) const;
 
  private:
   std::shared_ptr<const UsageHistory> usage_;

@@ -117,7 +117,7 @@ WorkAssessment InstanceOutcomes::add_figures(const Entry& entry, const PartResou
   if (entry.own_work) std::ranges::copy(entry.own_work->accounts(), std::back_inserter(accounts));
   RunEnd end = report.result.end;
   end.measured = period_of_work(accounts, end.at, end.measured);
-  WorkLedger ledger(report);
+  WorkLedger ledger(report, {resources, entry.part->facts()});
   for (const WorkAccount* account : accounts)
     if (account->kind().role != WorkRole::auxiliary) ledger.add(*account);
   std::vector<const Outcome*> outcomes;

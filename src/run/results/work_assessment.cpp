@@ -10,6 +10,7 @@
 
 #include "core/join_text.hpp"
 #include "core/units.hpp"
+#include "observe/served_work.hpp"
 #include "run/results/report.hpp"
 #include "run/results/work_summary.hpp"
 #include "scenario/import/file_report.hpp"
@@ -45,33 +46,61 @@ bool has_flows(const Report& report) {
   return network.model == NetworkModel::flow || network.flow_above || report.result.metrics.transfers > 0;
 }
 
-/// An outcome that has seen a limit of its protocol at work names it in one of its notes.
-std::string protocol_limits(const WorkKind& kind, std::span<const Outcome* const> outcomes, const RunEnd& end) {
-  std::string limits = kind.limits.empty() ? "a limit of the protocol" : kind.limits;
+/// An outcome that has measured a limit of its protocol names it in one of its notes. Empty if none has.
+std::string measured_limit(std::span<const Outcome* const> outcomes, const RunEnd& end) {
+  std::string limit;
   for (const Outcome* outcome : outcomes)
     for (const Advisory& note : outcome->notes(end))
-      if (const std::string_view seen = text_named(note.values, "bottleneck"); !seen.empty()) limits = seen;
-  return limits;
+      if (const std::string_view seen = text_named(note.values, "bottleneck"); !seen.empty()) limit = seen;
+  return limit;
 }
 
-Advisory saturation_note(const WorkLedger::Entry& entry, const ResourceUse& resource, const std::string& limits,
+std::string rate_in_note(double per_s) {
+  return per_s < 100 ? fmt::format("{:.3g}", per_s) : fmt::format("{:.0f}", per_s);
+}
+
+/// A system that works at its capacity completes equally much in both halves of its time.
+void add_unsteady_throughput(const WorkAccount& account, Time end, Advisory& note) {
+  constexpr double kFactorLeast = 1.5, kDeviationsLeast = 2;
+  const Time from = account.offer_period(end).from, until = account.active_until(end);
+  const Duration half = (until - from) / 2;
+  const auto first = static_cast<double>(account.completed_in({from, from + half}, end));
+  const double second = static_cast<double>(account.count(end).completed) - first;
+  if (std::max(first, second) < kFactorLeast * std::min(first, second) ||
+      std::abs(second - first) <= kDeviationsLeast * std::sqrt(first + second))
+    return;
+  note.text += fmt::format(
+      ". The throughput depends on the end of the run too: it was {} per second until {}, and then {}",
+      rate_in_note(first / seconds(half)), rounded(from + half - kStartOfRun), rate_in_note(second / seconds(half)));
+  if (account.kind().name == kRequestsWork) note.text += ". To measure the capacity, limit the clients' `outstanding`";
+  note.values.emplace_back("first_half_per_s", first / seconds(half));
+  note.values.emplace_back("second_half_per_s", second / seconds(half));
+}
+
+Advisory saturation_note(const WorkLedger::Entry& entry, const ResourceUse& busiest, const std::string& limit,
                          const Report& report) {
-  const bool busy = resource.utilisation >= kBottleneckLeast;
-  const std::string bottleneck = busy ? resource.name() : limits;
-  const double growth = entry.backlog.growth_per_s, percent = resource.utilisation * 100;
-  std::string reason = busy ? fmt::format("The bottleneck is {}, busy for {:.0f}% of the time", bottleneck, percent)
-                            : fmt::format(
-                                  "No link, processor or disk was busy for more than {:.0f}% of the time, so the "
-                                  "bottleneck is probably {}",
-                                  std::ceil(percent), bottleneck);
-  if (!busy && has_flows(report))
-    reason += ". It can also be a link in the network's core, because the load of flows on those is not measured";
+  Bottleneck found{busiest.name(), busiest.utilisation};
+  if (busiest.utilisation < kBottleneckLeast) found = entry.backlog.bottleneck.value_or(found);
+  std::string reason =
+      fmt::format("The bottleneck is {}, busy for {:.0f}% of the time", found.name, found.utilisation * 100);
+  if (busiest.utilisation < kBottleneckLeast && !entry.backlog.bottleneck) {
+    found.name = limit.empty() ? "unknown" : limit;
+    reason =
+        fmt::format("No link, processor or disk was busy for more than {:.0f}% of the time{}. {}",
+                    std::ceil(found.utilisation * 100),
+                    has_flows(report) ? ", but the load of flows on the network's core is not measured" : "",
+                    limit.empty() ? "`conclave sweep sensitivity SCENARIO` finds the settings that limit the system"
+                                  : "The bottleneck is " + limit);
+  }
+  const double growth = entry.backlog.growth_per_s;
   return {"saturated",
           fmt::format("the backlog of {} kept growing, by {} per second, so the latencies depend on the length of "
                       "the run. {}",
-                      kind_in_words(entry.name),
-                      growth < 100 ? fmt::format("{:.3g}", growth) : fmt::format("{:.0f}", growth), reason),
-          {{"work", entry.name}, {"backlog_growth_per_s", growth}, {"bottleneck", bottleneck}}};
+                      kind_in_words(entry.name), rate_in_note(growth), reason),
+          {{"work", entry.name},
+           {"backlog_growth_per_s", growth},
+           {"bottleneck", found.name},
+           {"utilisation", found.utilisation}}};
 }
 
 std::vector<Advisory>::iterator advisory_about(std::string_view kind, std::vector<Advisory>& advisories) {
@@ -125,10 +154,9 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
     if (kind.role != WorkRole::auxiliary) found.counts.push_back(entry.count);
     if (kind.role == WorkRole::workload) require_done(entry.count, entry.stop);
     if (entry.backlog.saturated != true) continue;
-    const ResourceUse resource = find_busiest();
-    Advisory note = saturation_note(entry, resource, protocol_limits(kind, outcomes, end), report);
+    Advisory note = saturation_note(entry, find_busiest(), measured_limit(outcomes, end), report);
+    add_unsteady_throughput(*entry.account, end.at, note);
     found.timing[entry.name]["bottleneck"] = text_named(note.values, "bottleneck");
-    note.values.emplace_back("utilisation", resource.utilisation);
     found.saturated.push_back(std::move(note));
   }
   for (const Outcome* outcome : outcomes)

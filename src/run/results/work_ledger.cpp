@@ -9,9 +9,10 @@
 
 namespace conclave {
 
-WorkLedger::WorkLedger(const Report& report)
+WorkLedger::WorkLedger(const Report& report, WorkResources resources)
     : end_(report.result.end.at),
-      horizon_(report.result.end_moved && !has_derived_end(report.scenario) ? Time(report.scenario.stop_at) : end_) {}
+      horizon_(report.result.end_moved && !has_derived_end(report.scenario) ? Time(report.scenario.stop_at) : end_),
+      resources_(resources) {}
 
 void WorkLedger::add(const WorkAccount& account, Scope scope) {
   WorkCount count = account.count(end_);
@@ -24,7 +25,8 @@ void WorkLedger::add(const WorkAccount& account, Scope scope) {
   if (scope == Scope::undeclared && std::ranges::any_of(entries_, taken)) return;  // a protocol counts it already
   while (std::ranges::any_of(entries_, taken)) count.kind.insert(0, "user_");
   const bool may_stop = kind.role == WorkRole::workload && scope != Scope::divided && count.completed < count.offered;
-  entries_.push_back({count.kind, &account, count, auxiliary ? BacklogTrend() : backlog_trend(account, end_),
+  entries_.push_back({count.kind, &account, count,
+                      auxiliary ? BacklogTrend() : backlog_trend(account, end_, resources_),
                       may_stop ? service_stop(account, end_) : std::nullopt, scope});
 }
 

@@ -35,7 +35,7 @@ class WorkLedger {
   };
 
   /// Requires the report's result.
-  explicit WorkLedger(const Report& report);
+  WorkLedger(const Report& report, WorkResources resources);
 
   /// Borrows the account. A kind of which nothing was offered gets an entry only if a workload declares it.
   void add(const WorkAccount& account, Scope scope = Scope::plain);
@@ -55,6 +55,7 @@ class WorkLedger {
   Time end_;
   /// Limits the periods of rates. It stays `stop_at` if the run ends earlier because its work is done.
   Time horizon_;
+  WorkResources resources_;
   std::vector<Entry> entries_;
 };
 
