@@ -6,10 +6,14 @@
 //   exclusive     (if asked for) once a root has been elected, no root of a lower term settles tasks: there are never
 //   two
 //                 at a time. Bully and ring cannot promise this in a divided network, a lease can
+//
+// The root signs only the appointments of managers, so a Byzantine manager can invent the places below it. Such a place
+// conflicts with no other, if its epoch is one that a root has begun.
 
 #include <fmt/format.h>
 
 #include <map>
+#include <set>
 
 #include "checkers/job_name.hpp"
 #include "checkers/violation.hpp"
@@ -35,6 +39,8 @@ class RoleHolder final : public Checker {
   RoleHolder(const Options& options, const RunFacts& facts) : roster_(facts.roster), exclusive_(options.exclusive) {}
 
   void observe(const Event& event) override {
+    if (const auto* joined = event.record->as<MemberJoined>(); joined && joined->manager == kNobody)
+      begun_epochs_.insert(joined->epoch);
     if (!roster_.truthful(event.agent) || violation_) return;
     if (loses_state_in(event, roster_, StateOwner::protocol)) obeyed_.erase(event.agent), accepted_.erase(event.agent);
     dispatch<MemberJoined, LeaderElected, TaskStarted, TaskSettled, JobAccepted>(
@@ -57,14 +63,22 @@ class RoleHolder final : public Checker {
   }
 
  private:
+  struct Holding {
+    EventPlace joined;
+    bool is_misled;  ///< the charter has passed a Byzantine manager
+  };
   struct Obeyed {
     Epoch epoch;
     EventPlace joined;
   };
 
   void on_joined(const Event& event, const MemberJoined& joined) {
-    const EventPlace& holder = holders_.try_emplace({joined.epoch, joined.position}, event).first->second;
-    if (holder.agent != event.agent)
+    const bool is_misled = joined.manager != kNobody && begun_epochs_.contains(joined.epoch) &&
+                           (!roster_.truthful(joined.manager) || misled_.contains({joined.epoch.term, joined.manager}));
+    if (is_misled) misled_.insert({joined.epoch.term, event.agent});
+    Holding& holding = holders_.try_emplace({joined.epoch, joined.position}, Holding{event, is_misled}).first->second;
+    if (holding.is_misled) holding = {event, is_misled};
+    if (const EventPlace& holder = holding.joined; holder.agent != event.agent && !is_misled)
       return fail(
           event,
           fmt::format("takes place {}, which {} holds in the same epoch", joined.position, roster_.name(holder.agent)),
@@ -118,7 +132,9 @@ class RoleHolder final : public Checker {
 
   const Roster& roster_;
   const bool exclusive_;
-  std::map<std::pair<Epoch, std::uint32_t>, EventPlace> holders_;
+  std::map<std::pair<Epoch, std::uint32_t>, Holding> holders_;
+  std::set<Epoch> begun_epochs_;
+  std::set<std::pair<std::uint64_t, AgentId>> misled_;  ///< by term: the members that have had such a charter
   std::map<std::uint64_t, EventPlace> roots_;
   std::map<AgentId, Obeyed> obeyed_;
   std::map<AgentId, Epoch> accepted_;
