@@ -11,10 +11,12 @@
 #include <set>
 #include <sstream>
 
+#include "cli/advisory_kinds.hpp"
 #include "cli/commands.hpp"
 #include "cli/component_text.hpp"
 #include "cli/families.hpp"
 #include "cli/metric_text.hpp"
+#include "cli/option_paths.hpp"
 #include "cli/reference.hpp"
 #include "cli/result_topics.hpp"
 #include "cli/starters.hpp"
@@ -22,6 +24,7 @@
 #include "core/component.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
+#include "core/main_figures.hpp"
 #include "core/metric_catalogue.hpp"
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
@@ -42,6 +45,8 @@ using Param = ParamTable::Param;
 constexpr const char* kContracts = "contracts";
 /// Nor this: what a sweep can keep of a run.
 constexpr const char* kMetrics = "metrics";
+constexpr const char* kMainFigures = "main_figures";
+constexpr const char* kAdvisoriesPart = "advisories";
 
 /// "duration, default 500ms, at most 1s".
 std::string facts(const Param& param) {
@@ -158,6 +163,33 @@ void print_options_named(const std::string& name, const PrintTitle& title, const
     }
 }
 
+/// The names in a run's summary that are neither components nor options. Spaces can stand for underscores.
+void print_summary_terms(const std::string& name, const PrintTitle& title) {
+  std::string key = name;
+  std::ranges::replace(key, ' ', '_');
+  if (const std::string figures = main_figures_text(key == kMainFigures ? "" : name);
+      !figures.empty() && !name.empty()) {
+    title(key == kMainFigures ? "the results that runs, tests, sweeps and reports compare" : "main figure");
+    fmt::print("{}", figures);
+  }
+  if (const std::string outcome = outcome_of_work(key); !outcome.empty()) {
+    title(fmt::format("kind of work of the outcome `{}`", outcome));
+    for (const MainFigure& figure : figures_of_work(key)) fmt::print("  {:<50} {}\n", figure.path, figure.label);
+  }
+  for (const AdvisoryKind& kind : advisory_kinds()) {
+    if (kind.name != key && kind.name != key + "_check") continue;
+    title(fmt::format("kind of {}", kind.level_text()));
+    fmt::print("{}\n", paragraph(kind.description()));
+  }
+}
+
+void print_options_at(const std::string& path, const PrintTitle& title, const Style& style) {
+  for (const auto& [owner, param] : options_at(keys_of_option_path(path), known_sections())) {
+    title(owner);
+    param->section ? print_table(*param->section, style) : print_param(*param, style);
+  }
+}
+
 /// Prints everything that has this name; false if nothing has.
 bool explain_name(const std::string& name) {
   const Style style(colour_allowed(stdout));
@@ -188,6 +220,8 @@ bool explain_name(const std::string& name) {
   print_keys_named(name, title, style);
   const std::string metrics = name == kMetrics ? "" : metrics_named(name, !found);
   if (!found) print_options_named(name, title, style);
+  if (!found) print_options_at(name, title, style);
+  print_summary_terms(name, title);
   for (const ResultTopic* topic : result_topics_named(name)) {
     title(fmt::format("result of the family {}: {}", topic->outcome, topic->terms.front()));
     print_topic(*topic);
@@ -200,7 +234,9 @@ bool explain_name(const std::string& name) {
 }
 
 std::vector<std::string> all_names() {
-  std::set<std::string> names{kContracts, kMetrics};
+  std::set<std::string> names{kContracts, kMetrics, kMainFigures};
+  for (const AdvisoryKind& kind : advisory_kinds()) names.emplace(kind.name);
+  for (const MainFigure& figure : all_main_figures()) names.insert(figure.name);
   for (std::string& family : family_names()) names.insert(std::move(family));
   for (const MetricInfo& metric : all_metrics()) names.insert(metric.path);
   for (const BlockKind& kind : block_kinds()) names.emplace(kind.name);
@@ -218,14 +254,34 @@ std::vector<std::string> all_names() {
   return {names.begin(), names.end()};
 }
 
+/// The path with the nearest key of the component or section that it ends in, or else the nearest of all names.
+std::string nearest_explained_name(const std::string& name) {
+  const std::vector<std::string> keys = keys_of_option_path(name);
+  std::vector<std::string> options;
+  const auto add = [&](std::string_view owner, const ParamTable& table) {
+    if (keys.size() > 1 && owner == keys[keys.size() - 2])
+      for (const std::string& option : table.names()) options.push_back(option);
+  };
+  for (const ComponentInfo& component : all_components()) add(component.name, *component.params);
+  for (const SectionInfo& section : known_sections()) add(section.name, *section.params);
+  const std::string option = options.empty() ? "" : nearest(keys.back(), options);
+  return option.empty() ? nearest(name, all_names()) : name.substr(0, name.rfind('.') + 1) + option;
+}
+
 int explain(const std::string& name) {
   if (name == kContracts) {
     fmt::print("{}", contracts_text());
     return kExitOk;
   }
   if (explain_name(name)) return kExitOk;
+  // Such as `faults[2]`, `agents.replica` or `agents.replica.pbft`.
+  const std::vector<std::string> keys = keys_of_option_path(name);
+  const bool names_entry = !keys.empty() && std::ranges::count(ScenarioSection::params().names(), keys.front()) > 0 &&
+                           (keys.size() == 1 || (keys.size() == 2 && std::ranges::count(all_components(), keys[1],
+                                                                                        &ComponentInfo::name) > 0));
+  if (names_entry && explain_name(keys.back())) return kExitOk;
   fmt::print(stderr, "conclave: error: unknown name `{}`\n", name);
-  const std::string near = nearest(name, all_names());
+  const std::string near = nearest_explained_name(name);
   fmt::print(stderr, "      = {}\n", near.empty() ? "see `conclave list`" : fmt::format("did you mean `{}`?", near));
   return kExitUsage;
 }
@@ -258,7 +314,8 @@ void add_explain(const Command& app) {
   auto json = std::make_shared<bool>(false);
   auto part = std::make_shared<std::string>();
   auto python = std::make_shared<std::vector<std::string>>();
-  const Command command = app.add("explain", "describe a component, a family, a scenario or sweep key, or a metric");
+  const Command command =
+      app.add("explain", "describe a component, a family, an option, a metric, or a kind of warning");
   command
       .option(
           "NAME", *name,
@@ -266,11 +323,15 @@ void add_explain(const Command& app) {
       .such_as(all_names);
   command.flag("--all", *all, "print the whole scenario reference, in Markdown");
   command.flag("--json", *json, "print a component, a family, or with --all every component as one JSON array");
-  command.option("--reference", *part, "print one part of the reference, in Markdown: scenario, any, or a family")
+  command
+      .option("--reference", *part,
+              "print one part of the reference, in Markdown: scenario, any, a family, or advisories")
       .of("PART")
       .such_as(reference_parts);
   command.option("--python", *python, "also know the components of these Python files").of("FILE");
   command.examples(R"(conclave explain pbft                       the options of a component
+conclave explain platform.star.latency      an option, by the path that a run prints
+conclave explain incomplete_work            a kind of warning or note
 conclave explain metrics                    the numbers in results
 conclave explain 'winning bid'              where the results answer a question
 conclave explain --reference consensus      a page of the reference)");
@@ -280,7 +341,9 @@ conclave explain --reference consensus      a page of the reference)");
     if (*json && !part->empty()) throw UserError("--reference prints Markdown, so it cannot be combined with --json");
     if (*json) return explain_as_json(*all ? "" : *name);
     if (!*all && part->empty()) return explain(*name);
-    fmt::print("{}", part->empty() ? whole_reference() : reference_part(*part));
+    fmt::print("{}", part->empty()              ? whole_reference()
+                     : *part == kAdvisoriesPart ? advisory_kinds_reference()
+                                                : reference_part(*part));
     return kExitOk;
   });
 }

@@ -2,10 +2,12 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <vector>
 
 #include "cli/component_text.hpp"
 #include "core/join_text.hpp"
+#include "core/main_figures.hpp"
 #include "core/metric_catalogue.hpp"
 #include "core/result_units.hpp"
 
@@ -53,6 +55,33 @@ std::string metric_overview() {
           fmt::format("`conclave explain outcome.NAME` lists the results of a family: {}. A function reduces a list to "
                       "one number, for example `p99(outcome.consensus.rounds[].latency_ns)`.",
                       join_text(outcomes, ", "))));
+}
+
+std::string main_figures_text(const std::string& name) {
+  const auto in_words = [](std::string text) {
+    std::ranges::replace(text, '_', ' ');
+    return text;
+  };
+  std::vector<MainFigure> figures = all_main_figures();
+  for (const OutcomeKeys& outcome : declared_outcomes())
+    for (const std::string& kind : name.empty() ? std::vector<std::string>() : outcome.work)
+      for (const MainFigure& figure : figures_of_work(kind)) figures.push_back(figure);
+  const std::vector<MetricInfo> metrics = all_metrics();
+  std::string text;
+  for (const MainFigure& figure : figures) {
+    if (!name.empty() && figure.name != name && figure.label != in_words(name)) continue;
+    text += fmt::format("  {:<24} {:<32} {} is better\n", figure.name, figure.path,
+                        figure.better == BetterIf::lower ? "lower" : "higher");
+    const auto metric = std::ranges::find(metrics, look_up_result(figure.path).pattern, &MetricInfo::path);
+    if (!name.empty() && metric != metrics.end()) text += fmt::format("      {}\n", metric->meaning);
+  }
+  return text;
+}
+
+std::string outcome_of_work(const std::string& kind) {
+  for (const OutcomeKeys& each : declared_outcomes())
+    if (std::ranges::count(each.work, kind) > 0) return std::string(each.outcome);
+  return {};
 }
 
 std::string metrics_named(const std::string& name, bool widely) {

@@ -12,4 +12,10 @@ std::string metric_overview();
 /// those whose meaning has the word. Empty if there are none.
 std::string metrics_named(const std::string& name, bool widely);
 
+/// The main figures with their paths and directions, and their meanings. With a `name`, only those that have it as
+/// their name or label; the result is empty if none has.
+std::string main_figures_text(const std::string& name = {});
+/// The outcome that reports a built-in kind of work; empty if there is no such kind.
+std::string outcome_of_work(const std::string& kind);
+
 }  // namespace conclave

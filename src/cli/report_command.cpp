@@ -157,6 +157,13 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
 }
 
 int execute(const ReportCommand& command) {
+  const fs::path extension = fs::path(command.output).extension();
+  for (const char* picture : {".pdf", ".eps", ".png"})
+    if (extension == picture)
+      throw UserError(fmt::format(
+          "-o {0}: a report is HTML or SVG\n      = write -o {1}, and convert it: rsvg-convert -f {2} -o {0} {1}",
+          shell_word(command.output), shell_word(fs::path(command.output).replace_extension(".svg").string()),
+          picture + 1));
   const std::vector<SweepSource> sweeps = sweeps_named(command);
   const std::vector<RunSource> sources = command.runs.sources();
   const bool to_file = command.output != "-";
@@ -168,7 +175,6 @@ int execute(const ReportCommand& command) {
     fmt::print(stderr, "conclave: warning: --cause-runs has no effect, because no scenario is run and explained\n");
   Output out = to_file ? Output(command.output) : Output::to_standard_output();
   sweeps.empty() ? write_runs(command, sources, out) : write_sweeps(command, stored, out);
-  const fs::path extension = fs::path(command.output).extension();
   if (to_file && !is_drawing(command) && !extension.empty() && extension != ".html" && extension != ".htm")
     fmt::print(stderr, "conclave: warning: {} holds HTML, whatever its extension; use -o FILE.html or -o FILE.svg\n",
                command.output);

@@ -133,20 +133,16 @@ class SeedsPrinter {
     return lines.empty() ? lines : lines + '\n';
   }
 
-  /// The figures of the measured work, or else the latencies of each kind of work; then the traffic and the time.
+  /// The main figures, without counts that are always 0.
   std::vector<MetricSamples> short_rows() const {
     std::vector<MetricSamples> rows;
-    const auto add = [&](const std::string& path) {
-      const auto found = numbers_.find(path);
-      if (found != numbers_.end()) rows.push_back(seed_samples(path, found->second));
-    };
-    for (const char* path : kSeedPerformancePaths) add(path);
-    if (rows.empty())
-      for (const auto& [path, values] : numbers_)
-        if (path.starts_with("work_timing.") &&
-            (path.ends_with(".latency_ns.p50") || path.ends_with(".latency_ns.p99")))
-          add(path);
-    for (const char* path : {"metrics.messages_sent", "metrics.bytes_sent", "sim_time_s"}) add(path);
+    for (const FigureValue& figure : results_.figures) {
+      const std::vector<double>& values = numbers_.at(figure.path);
+      if (figure.count && figure.better == BetterIf::lower && std::ranges::max(values) == 0) continue;
+      rows.push_back(seed_samples(figure.path, values));
+      rows.back().label = figure.label;
+      rows.back().share = figure.share;
+    }
     return rows;
   }
 

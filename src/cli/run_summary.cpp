@@ -14,10 +14,12 @@
 #include "cli/instance_summary.hpp"
 #include "cli/style.hpp"
 #include "core/join_text.hpp"
+#include "core/main_figures.hpp"
 #include "core/units.hpp"
 #include "core/utf8.hpp"
 #include "core/wording.hpp"
 #include "report/wrapped_line.hpp"
+#include "run/results/inapplicable_checks.hpp"
 #include "run/results/requirement.hpp"
 #include "run/results/shown_verdict.hpp"
 #include "run/results/tcp_summary.hpp"
@@ -46,8 +48,10 @@ std::string per_second(std::uint64_t count, double wall_s) {
 constexpr double kBusy = 0.1;
 constexpr double kVeryBusy = 0.5;
 
-/// The lines of a terminal, which the short summary tries to fit.
-constexpr std::ptrdiff_t kScreenLines = 24;
+/// The lines that the short summary tries to fit.
+constexpr std::ptrdiff_t kScreenLines = 20;
+/// The executor affects only the speed of a run, so the full summary names it from this many agents on.
+constexpr std::uint32_t kAgentsForExecutor = 100;
 
 std::string queueing_text(const Metrics& metrics) {
   std::vector<std::string> waits;
@@ -88,8 +92,12 @@ SummaryFigures network_figures(const Report& report) {
   const std::uint64_t copies = metrics.messages_sent + metrics.messages_duplicated;
   const std::uint64_t ended = metrics.messages_delivered + metrics.dropped();
   std::string counts = counted(metrics.messages_sent, "message") + " sent";
+  constexpr std::uint64_t kNotableOneIn = 20;
+  if (metrics.messages_to_self > 0 && metrics.messages_to_self * kNotableOneIn >= metrics.messages_sent)
+    counts += fmt::format(" ({} by agents to themselves)", metrics.messages_to_self);
   if (metrics.messages_duplicated > 0) counts += " and " + counted(metrics.messages_duplicated, "duplicate");
-  counts += fmt::format(": {} delivered, {} dropped", metrics.messages_delivered, metrics.dropped());
+  counts += fmt::format(": {} delivered", metrics.messages_delivered);
+  if (metrics.dropped() > 0) counts += fmt::format(", {} dropped", metrics.dropped());
   if (copies > ended) counts += fmt::format(", {} in flight", copies - ended);
   SummaryFigures figures;
   figures.add_key(counts);
@@ -132,12 +140,31 @@ std::string rate_text(double per_s) {
   return per_s < kFiveDigits ? fmt::format("{:.4g}", per_s) : fmt::format("{:.0f}", per_s);
 }
 
-/// `timing` is an entry of `work_timing` or of `over_time`, and `rate` the key of its rate. Empty if nothing completed.
-std::string timing_text(const nlohmann::ordered_json& timing, const char* rate) {
+/// The main figures that are times or rates. `timing` is the kind's entry of `work_timing` or of `over_time`, and
+/// `rate` the key of its rate. Empty if nothing completed.
+std::string timing_text(const Report& report, const WorkCount& work, const nlohmann::ordered_json& timing,
+                        const char* rate) {
   const auto& latency = timing.at("latency_ns");
   if (latency.at("count") == 0 || timing.at(rate).is_null()) return {};
-  return fmt::format("{} per second · latency {} median, {} worst", rate_text(timing.at(rate).get<double>()),
-                     rounded_ns(latency.at("p50")), rounded_ns(latency.at("max")));
+  const auto gap = [&](const std::string& key) {
+    return fmt::format("{} (at {})", rounded_ns(timing.at(key + "_ns")), rounded_ns(timing.at(key + "_from_ns")));
+  };
+  std::string throughput, latencies, gaps;
+  for (const MainFigure& figure : measured_work_figures()) {
+    const std::string key = figure.path.substr(figure.path.rfind('.') + 1);
+    if (latency.contains(key))
+      latencies += fmt::format("{} {}, ", figure.text(latency.at(key).get<double>()), key == "p50" ? "median" : key);
+    else if (key == "completed_per_s")
+      throughput = figure.text(timing.at(rate).get<double>());
+    else if (key == "longest_gap_ns" && work.offered > 1 && timing.value(key, std::int64_t{0}) > 0)
+      gaps = fmt::format(" · {} {}", figure.label, gap("longest_gap"));
+  }
+  if (!gaps.empty() && !report.injected_faults.empty() && timing.at("later_gap_ns") > 0 &&
+      timing.at("later_gap_ns") < timing.at("longest_gap_ns"))
+    gaps += ", or " + gap("later_gap") + " after the first completion";
+  const std::string worst = rounded_ns(latency.at("max"));
+  return fmt::format("{} · latency {}{}", throughput,
+                     rounded_ns(latency.at("min")) == worst ? worst : latencies + worst + " worst", gaps);
 }
 
 /// If the scenario has a warm-up, the key figures are those after it.
@@ -157,13 +184,13 @@ SummaryFigures work_figures(const Report& report, const WorkCount& work) {
   if (const auto left = report.never_offered.find(work.kind); left != report.never_offered.end())
     figures.add_key(counted(left->second, "request") + " never offered");
   if (!report.work_timing.contains(work.kind)) return figures;
-  const std::string whole = timing_text(report.work_timing.at(work.kind), "completed_per_s");
+  const std::string whole = timing_text(report, work, report.work_timing.at(work.kind), "completed_per_s");
   const auto& steps = report.scenario.over_time;
   if (!steps || steps->after == Duration::zero() || !report.over_time.contains(work.kind)) {
     figures.add_key(whole);
     return figures;
   }
-  const std::string steady = timing_text(report.over_time.at(work.kind), "done_per_s");
+  const std::string steady = timing_text(report, work, report.over_time.at(work.kind), "done_per_s");
   figures.add(whole, fmt::format("from {}: {}", rounded(steps->after), steady.empty() ? "nothing to measure" : steady));
   return figures;
 }
@@ -284,11 +311,11 @@ class RunSummary {
   }
 
  private:
-  /// The compact layout names as many passing checks as fit one line, and has no empty lines above the figures.
+  /// The compact layout names as many passing checks as fit one line, and has no empty lines.
   std::string laid_out(bool compact) const {
     const std::string gap = compact ? "" : "\n";
     return heading(gap) + own_checks() + passing_checks(compact) + checks_without_case() +
-           findings_text(report_, lines_, style_) + gap + figures() + '\n' + verdict_text(report_, style_);
+           findings_text(report_, lines_, style_) + gap + figures() + gap + verdict_text(report_, style_);
   }
 
   /// A check that passes can still have something to say: that it examined little or nothing, or whom it convicts.
@@ -313,13 +340,16 @@ class RunSummary {
   /// The network model is named only if the scenario has chosen one.
   std::string setting() const {
     const RunPlan& plan = report_.plan;
-    const std::string rest =
-        full_ ? fmt::format("{} executor ({})", plan.executor, plan.executor_reason) : "--verbose prints more";
-    std::string text =
-        lines_.wrapped("", 0,
-                       fmt::format("{}, seed {}: {} on {} · {}", scenario_.file.string(), scenario_.seed,
-                                   counted(scenario_.roster.size(), "agent"), counted(plan.hosts, "host"), rest),
-                       LineBreaks::between_items);
+    std::string rest;
+    if (report_.agents_per_host_max > 1) rest = fmt::format(" (up to {} share a host)", report_.agents_per_host_max);
+    if (!full_) rest += " · more with --verbose or `conclave explain NAME`";
+    if (full_ && scenario_.roster.size() >= kAgentsForExecutor)
+      rest += fmt::format(" · {} executor ({})", plan.executor, plan.executor_reason);
+    std::string text = lines_.wrapped(
+        "", 0,
+        fmt::format("{}, seed {}: {} on {}{}", scenario_.file.string(), scenario_.seed,
+                    counted(scenario_.roster.size(), "agent"), counted(report_.hosts_in_use, "host"), rest),
+        LineBreaks::between_items);
     const NetworkSection &chosen = scenario_.network, usual;
     if (full_ && (chosen.model != usual.model || chosen.fluid != usual.fluid || chosen.flow_above || chosen.tcp()))
       text += wrapped_line("", 0, fmt::format("network: {}; SimGrid {}", plan.network, plan.simgrid_version));
@@ -386,10 +416,14 @@ class RunSummary {
   }
 
   std::string checks_without_case() const {
+    const bool is_quiet = !full_ && report_.passed() && report_.all_warnings().empty();
     std::vector<std::string> names;
-    for (const CheckResult& check : report_.checks)
-      if (check.vacuity == Vacuity::no_case && std::ranges::count(names, check.name) == 0) names.push_back(check.name);
-    return names.empty() ? "" : lines_.prose("  - no case: ", join_text(names, ", "));
+    for (const CheckResult& check : report_.checks) {
+      if (check.vacuity != Vacuity::no_case || std::ranges::count(names, check.name) > 0) continue;
+      if (!is_quiet || is_mostly_unjudged(check.verdict) || !could_not_apply(check.name, scenario_.resolved))
+        names.push_back(check.name);
+    }
+    return names.empty() ? "" : lines_.prose("  - untested: ", join_text(names, ", "));
   }
 
   /// Empty if the text is.

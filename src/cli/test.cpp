@@ -69,7 +69,8 @@ Json figure_changes_json(const std::vector<FigureChange>& figures) {
     list.push_back({{"name", figure.name},
                     {"recorded", number(figure.before)},
                     {"found", number(figure.after)},
-                    {"worse", figure.is_worse_by_more_than(0)}});
+                    {"worse", figure.is_worse_by_more_than(0)},
+                    {"noise", figure.noise.bound()}});
   return list;
 }
 
@@ -198,7 +199,8 @@ void add_test(const Command& app) {
             "record the current results in expected.txt, except checks that begin to fail");
   test.flag("--decisions", command->decisions, "compare only verdicts and decisions, not their timing");
   test.option("--tolerance", command->written_tolerance,
-              "accept a new fingerprint if the checks hold and no figure is worse by more than this, as in 10%")
+              "accept a new fingerprint if the checks hold and no main figure is worse by more than this, as in 10%, "
+              "and by more than the noise of --seeds")
       .of("SHARE");
   test.flag("--strict", command->strict, "fail on any warning that `expect` does not state");
   test.option("--seeds", command->seeds, "require the verdict and `expect` on N consecutive seeds (default: 1)")

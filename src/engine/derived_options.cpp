@@ -34,6 +34,31 @@ void record_changes(const Chosen& loaded, const Chosen& derived, Value& group) {
   group.set(derived.name, std::move(options));
 }
 
+/// The options that the user has set, and without which the timer would be shorter. `path` is that of the group.
+template <class Chosen>
+std::vector<std::string> options_behind(const DerivedTimer& timer, const Chosen& loaded, const Deployment& deployment,
+                                        const std::string& path) {
+  using Own = std::conditional_t<std::is_same_v<Chosen, LayerCatalog::Chosen>, LayerCatalog, ProtocolCatalog>;
+  std::vector<std::string> options;
+  if (!loaded.written || !Own::has(loaded.name)) return options;
+  for (const Value::Entry& option : loaded.written->entries) {
+    Value rest = *loaded.written;
+    std::erase_if(rest.entries, [&](const Value::Entry& each) { return each.key == option.key; });
+    Diagnostics errors;
+    Advisories ignored;
+    Chosen without = Own::configure(loaded.name, rest, errors);
+    if (!errors.empty()) continue;
+    try {
+      Derivation(deployment, path, ignored).apply(without.name, without);
+    } catch (const UserError&) {
+      continue;  // the other options need this one
+    }
+    for (const DerivedTimer& same : derived_timers(nullptr, without.options, path + "." + loaded.name))
+      if (same.path == timer.path && same.value < timer.value) options.push_back("`" + option.key + "`");
+  }
+  return options;
+}
+
 /// `path` is that of the group.
 template <class Chosen>
 void note_long_timers(const Chosen& loaded, const Chosen& derived, const Deployment& deployment,
@@ -52,7 +77,8 @@ void note_long_timers(const Chosen& loaded, const Chosen& derived, const Deploym
     }
     return derived_timers(&loaded.options, again.options, own);
   };
-  if (std::optional<Advisory> note = long_timer_note(timers, derive, deployment.estimate, deployment.roster))
+  const auto options = [&](const DerivedTimer& timer) { return options_behind(timer, loaded, deployment, path); };
+  if (std::optional<Advisory> note = long_timer_note(timers, derive, options, deployment.estimate, deployment.roster))
     notes.push_back(std::move(*note));
 }
 

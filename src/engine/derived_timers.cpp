@@ -113,11 +113,13 @@ std::vector<DerivedTimer> derived_timers(const Value* loaded, const Value& deriv
 }
 
 std::optional<Advisory> long_timer_note(const std::vector<DerivedTimer>& timers, const DeriveTimers& derive,
-                                        const NetworkEstimate& estimate, const Roster& roster) {
+                                        const OptionsBehindTimer& options, const NetworkEstimate& estimate,
+                                        const Roster& roster) {
   const auto first = std::ranges::find_if(timers, is_far_above_default);
   if (first == timers.end()) return std::nullopt;
   std::vector<std::string> causes = causes_of(*first, derive, estimate, roster);
-  if (causes.empty()) causes.emplace_back("the other options and the size of the group");
+  if (causes.empty()) causes = options(*first);
+  if (causes.empty()) causes.emplace_back("the sizes and options of the groups");
   std::string note = fmt::format("`{}` is {} instead of its default of {}, because of {}", first->path,
                                  text(first->value), text(*first->plain), join_text(causes, ", and "));
   for (auto other = first + 1; other != timers.end(); ++other)

@@ -24,10 +24,13 @@ std::vector<DerivedTimer> derived_timers(const Value* loaded, const Value& deriv
 
 /// Derives the timers of one component from an estimate.
 using DeriveTimers = std::function<std::vector<DerivedTimer>(const NetworkEstimate&)>;
+/// Names the stated options that make a timer long.
+using OptionsBehindTimer = std::function<std::vector<std::string>(const DerivedTimer&)>;
 
 /// A note if one of a component's `timers` is at least 1 s and 10 times its default. The reason is found by deriving
 /// them again without each property of the deployment in turn, so it holds for any component.
 std::optional<Advisory> long_timer_note(const std::vector<DerivedTimer>& timers, const DeriveTimers& derive,
-                                        const NetworkEstimate& estimate, const Roster& roster);
+                                        const OptionsBehindTimer& options, const NetworkEstimate& estimate,
+                                        const Roster& roster);
 
 }  // namespace conclave

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/main_figures.hpp"
 #include "core/metric_catalogue.hpp"
 
 namespace conclave {
@@ -308,6 +309,16 @@ const bool registered = declare_outcome_keys({
     {"models", {"model_requests"}, &models_result_keys, {"conversations"}, "cost"},
     {"voting", {"polls"}, &voting_result_keys},
 });
+
+/// What a family is judged by, beside the figures of its work and of the traffic. Its summary must show them too.
+const bool has_declared_family_figures =
+    declare_main_figures("auction", {{"welfare", BetterIf::higher}, {"paid", BetterIf::lower, "payments"}}) &&
+    declare_main_figures("bundles", {{"done_value", BetterIf::higher, "value of completed tasks"}}) &&
+    declare_main_figures("gossip", {{.key = "coverage", .better = BetterIf::higher, .share = true}}) &&
+    declare_main_figures("membership", {{"false_deaths", BetterIf::lower}}) &&
+    declare_main_figures("models",
+                         {{"cost", BetterIf::lower, "cost of model calls"},
+                          {.key = "answers.accuracy", .better = BetterIf::higher, .label = "accuracy", .share = true}});
 
 }  // namespace
 

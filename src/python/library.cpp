@@ -7,6 +7,7 @@
 #include <set>
 
 #include "core/hash.hpp"
+#include "core/main_figures.hpp"
 #include "core/reporting.hpp"
 #include "core/user_error.hpp"
 #include "python/application_states.hpp"
@@ -241,6 +242,19 @@ void Library::bind() {
   for (std::size_t i = 0; i < components_.size(); i++) components_[i].entry = std::make_shared<Entry>(entries[i]);
 }
 
+namespace {
+
+void declare_outcome_figures(const Component& outcome) {
+  std::vector<OutcomeFigure> figures;
+  for (const Object& each : elements_of(outcome.entry->described["figures"].get())) {
+    const auto texts = each.as<std::vector<std::string>>();
+    figures.push_back({texts.at(0), texts.at(1) == "lower" ? BetterIf::lower : BetterIf::higher});
+  }
+  declare_main_figures(outcome.name, std::move(figures));
+}
+
+}  // namespace
+
 void Library::declare() {
   const std::vector<Object> kinds = elements_of(described_["kinds"].get());
   for (std::size_t i = 0; i < kinds_.size(); i++) at_declaration(kinds[i], [&] { declare_record_type(kinds_[i]); });
@@ -250,6 +264,8 @@ void Library::declare() {
   for (const Component& component : components_)
     if (component.kind == ProtocolKind::kName || component.kind == LayerKind::kName)
       declare_promises(component.name, component.traits.promises());
+  for (const Component& component : components_)
+    if (component.kind == OutcomeKind::kName) declare_outcome_figures(component);
   declare_code_checks();
   if (std::ranges::any_of(components_, [](const Component& each) { return each.has_flag("application"); }))
     declare_application_observers();

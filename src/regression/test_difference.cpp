@@ -46,8 +46,8 @@ std::string first_difference(const fs::path& scenario, const std::string& expect
   fs::path then = program.empty() ? recorded_run(scenario, expected_fingerprint) : fs::path();
   if (program.empty() && then.empty())
     return fmt::format(
-        "\nthe first event that differs: {} test --against PROGRAM {}, with the program that gave what is "
-        "expected",
+        "\nthe first event that differs: {} test --against PROGRAM {}, where PROGRAM is the build that "
+        "recorded expected.txt",
         program_name(), shell_word(scenario.native()));
   const Scratch scratch;
   const fs::path now = scratch.path() / "now";

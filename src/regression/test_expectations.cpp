@@ -35,18 +35,22 @@ void read_failed_checks(const std::string& comment, Expectations& expectations) 
         name.ends_with('?') ? CheckState::vacuous : CheckState::violated;
 }
 
-/// As in `# NAME.yaml figures of 20 seeds: {"messages_sent": 29}`, which is a comment for the same reason.
-constexpr std::string_view kFiguresMark = " figures of ";
+/// As in `# NAME.yaml main figures of 1 seed: {"messages_sent": 29}`, which is a comment for the same reason. Release
+/// 0.7 wrote its partial records without the word `main`, and ignores the others.
+constexpr std::string_view figures_mark(bool partial) {
+  return partial ? " figures of " : " main figures of ";
+}
 
 /// False if the comment begins like the figures of a listed scenario, but is damaged or repeats them.
-bool read_figures(std::string_view comment, Expectations& expectations) {
-  for (std::size_t at = comment.find(kFiguresMark); at != comment.npos; at = comment.find(kFiguresMark, at + 1)) {
+bool read_figures(std::string_view comment, bool partial, Expectations& expectations) {
+  const std::string_view mark = figures_mark(partial);
+  for (std::size_t at = comment.find(mark); at != comment.npos; at = comment.find(mark, at + 1)) {
     const auto entry = expectations.find(std::string(comment.substr(0, at)));
     if (entry == expectations.end()) continue;
-    const std::string_view rest = comment.substr(at + kFiguresMark.size());
+    const std::string_view rest = comment.substr(at + mark.size());
     std::uint64_t seeds = 0;
     std::from_chars(rest.data(), rest.data() + rest.size(), seeds);
-    const std::optional<TestFigures> figures = parse_test_figures(rest.substr(rest.find(':') + 1));
+    const std::optional<TestFigures> figures = parse_test_figures(rest.substr(rest.find(':') + 1), partial);
     return seeds > 0 && figures && entry->second.figures.emplace(seeds, *figures).second;
   }
   return true;
@@ -115,9 +119,9 @@ Expectations read_expectations(const std::filesystem::path& folder, std::vector<
   }
   for (const auto& [line, comment] : comments) {
     read_failed_checks(comment, expectations);
-    if (!read_figures(comment, expectations))
+    if (!read_figures(comment, false, expectations) || !read_figures(comment, true, expectations))
       problems.push_back(
-          fmt::format("{}:{}: error: `# {}` is damaged or here twice; expected `# NAME.yaml figures of N seeds: "
+          fmt::format("{}:{}: error: `# {}` is damaged or here twice; expected `# NAME.yaml main figures of N seeds: "
                       "{{\"FIGURE\": NUMBER, ...}}`, which --update writes",
                       file.string(), line, comment));
   }
@@ -133,7 +137,8 @@ bool write_expectations(const std::filesystem::path& folder, const Expectations&
       names.push_back(check + (state == CheckState::vacuous ? "?" : ""));
     if (!names.empty()) text += fmt::format("# {}{}{}\n", name, kFailsMark, join_text(names, " "));
     for (const auto& [seeds, figures] : expectation.figures)
-      text += fmt::format("# {}{}{}: {}\n", name, kFiguresMark, counted(seeds, "seed"), stored_test_figures(figures));
+      text += fmt::format("# {}{}{}: {}\n", name, figures_mark(figures.partial), counted(seeds, "seed"),
+                          stored_test_figures(figures));
   }
   for (const auto& [name, expectation] : expectations) text += fmt::format("{} {}\n", name, expectation.text());
   std::string present = read_all(file);

@@ -3,115 +3,133 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
+#include <charconv>
 #include <cmath>
 #include <limits>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 
-#include "core/assert.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
-#include "core/units.hpp"
+#include "core/result_units.hpp"
 
 namespace conclave {
 
 namespace {
 
-struct FigureType {
-  std::string_view suffix;  ///< of the name; the kind of work comes before it
-  std::string_view label;   ///< the kind of work comes after it
-  bool is_latency = false;
-  bool more_is_worse = true;
-};
-
-constexpr std::array<FigureType, 4> kFigureTypes{{{".completed", "completed ", false, false},
-                                                  {".p50_ns", "median latency of ", true},
-                                                  {".p99_ns", "99th percentile latency of ", true},
-                                                  {"messages_sent", "messages sent"}}};
-
-const FigureType* find_figure_type(std::string_view name) {
-  for (const FigureType& type : kFigureTypes)
-    if (name.ends_with(type.suffix)) return &type;
-  return nullptr;
+/// A run describes its own figures, so the direction of a user's figure is not needed here.
+std::optional<MainFigure> recorded_figure_named(const std::string& name) {
+  for (const auto& figures : {traffic_figures(), figures_of_work(name.substr(0, name.rfind('.')))})
+    for (const MainFigure& figure : figures)
+      if (figure.name == name && !name.starts_with("outcome.")) return figure;
+  const MainFigure of_outcome{.name = name, .label = name, .path = name};
+  return of_outcome.is_of_outcome() ? std::optional(of_outcome) : std::nullopt;
 }
 
-const FigureType& figure_type(std::string_view name) {
-  const FigureType* type = find_figure_type(name);
-  CONCLAVE_ASSERT(type != nullptr);
-  return *type;
+bool is_in_partial_records(const MainFigure& figure) {
+  const std::string& name = figure.name;
+  return !figure.is_of_outcome() && (name == "messages_sent" || name.ends_with(".completed") ||
+                                     name.ends_with(".p50_ns") || name.ends_with(".p99_ns"));
+}
+
+double with_significant_digits(double value, int digits) {
+  const std::string text = fmt::format("{:.{}g}", value, digits);
+  std::from_chars(text.data(), text.data() + text.size(), value);
+  return value;
+}
+
+/// Rounds what would only lengthen the record. Requires a value.
+void summarise_figure(const std::vector<double>& values, FigureSample& sample) {
+  const auto runs = static_cast<double>(values.size());
+  double sum = 0, squares = 0;
+  for (const double value : values) sum += value;
+  const double mean = sum / runs;
+  for (const double value : values) squares += (value - mean) * (value - mean);
+  const bool is_time = unit_of_path(sample.figure.path) == "ns";
+  sample.mean = is_time ? std::round(mean) : sample.figure.count ? mean : with_significant_digits(mean, 9);
+  sample.runs = values.size();
+  if (std::ranges::min(values) < std::ranges::max(values))
+    sample.deviation = with_significant_digits(std::sqrt(squares / (runs - 1)), 4);
+}
+
+/// Nothing if the set lacks a figure that is no count.
+std::optional<FigureSample> sample_in(const TestFigures& figures, const std::string& name, const MainFigure& figure) {
+  if (const auto found = figures.samples.find(name); found != figures.samples.end()) return found->second;
+  return figure.count ? std::optional(FigureSample{figure}) : std::nullopt;
 }
 
 }  // namespace
 
-TestFigures test_figures_of(const nlohmann::json& results) {
-  TestFigures figures{{"messages_sent", results.at("metrics").at("messages_sent").get<double>()}};
-  const nlohmann::json work = results.value("work", nlohmann::json::object());
-  for (const auto& [kind, counts] : work.items()) {
-    const auto completed = counts.at("completed").get<double>();
-    figures.emplace_back(kind + ".completed", completed);
-    if (completed == 0 || !results.at("work_timing").contains(kind)) continue;
-    const nlohmann::json& latency = results.at("work_timing").at(kind).at("latency_ns");
-    for (const char* percentile : {"p50", "p99"})
-      if (latency.contains(percentile) && latency.at(percentile).is_number())
-        figures.emplace_back(fmt::format("{}.{}_ns", kind, percentile), latency.at(percentile).get<double>());
+TestFigures summarise_test_figures(const std::vector<std::vector<FigureValue>>& runs) {
+  TestFigures figures;
+  std::map<std::string, std::vector<double>> values;
+  for (const std::vector<FigureValue>& run : runs)
+    for (const FigureValue& each : run) {
+      const std::string& name = each.is_of_outcome() ? each.path : each.name;
+      figures.samples[name].figure = static_cast<const MainFigure&>(each);
+      values[name].push_back(each.value);
+    }
+  for (auto& [name, sample] : figures.samples) {
+    if (sample.figure.count) values[name].resize(runs.size());
+    summarise_figure(values[name], sample);
   }
   return figures;
 }
 
-TestFigures mean_test_figures(const std::vector<TestFigures>& runs) {
-  std::map<std::string, double> sums, counts;
-  for (const TestFigures& run : runs)
-    for (const auto& [name, value] : run) {
-      sums[name] += value;
-      counts[name]++;
-    }
-  TestFigures means;
-  for (const auto& [name, sum] : sums)
-    means.emplace_back(
-        name, figure_type(name).is_latency ? std::round(sum / counts[name]) : sum / static_cast<double>(runs.size()));
-  return means;
-}
-
 std::string stored_test_figures(const TestFigures& figures) {
   std::vector<std::string> members;
-  members.reserve(figures.size());
-  for (const auto& [name, value] : figures)
-    members.push_back(fmt::format("{}: {}", json_line(nlohmann::json(name)), value));
+  for (const auto& [name, sample] : figures.samples) {
+    const std::string key = json_line(nlohmann::json(name));
+    members.push_back(sample.runs > 1 ? fmt::format("{}: [{}, {}, {}]", key, sample.mean, sample.deviation, sample.runs)
+                                      : fmt::format("{}: {}", key, sample.mean));
+  }
   return fmt::format("{{{}}}", join_text(members, ", "));
 }
 
-std::optional<TestFigures> parse_test_figures(std::string_view text) {
+std::optional<TestFigures> parse_test_figures(std::string_view text, bool partial) {
   const auto object = parse_json<nlohmann::json>(text, BadJson::discarded);
   if (!object.is_object() || !object.contains("messages_sent")) return std::nullopt;
-  TestFigures figures;
+  TestFigures figures{.partial = partial};
   for (const auto& [name, value] : object.items()) {
-    if (!find_figure_type(name) || !value.is_number() || value.get<double>() < 0) return std::nullopt;
-    figures.emplace_back(name, value.get<double>());
+    const std::optional<MainFigure> figure = recorded_figure_named(name);
+    const nlohmann::json list = value.is_array() ? value : nlohmann::json::array({value, 0, 1U});
+    if (!figure || list.size() != 3 || !list[0].is_number() || !list[1].is_number() || !list[2].is_number_unsigned())
+      return std::nullopt;
+    const FigureSample sample{*figure, list[0].get<double>(), list[1].get<double>(), list[2].get<std::uint64_t>()};
+    if ((sample.mean < 0 && !figure->is_of_outcome()) || sample.deviation < 0 || sample.runs == 0) return std::nullopt;
+    figures.samples.emplace(name, sample);
   }
   return figures;
 }
 
 double FigureChange::relative() const {
   if (!before || !after) return 0;
-  return *before == 0 ? std::numeric_limits<double>::infinity() : (*after - *before) / *before;
+  if (*before == 0) return std::copysign(std::numeric_limits<double>::infinity(), *after);
+  return (*after - *before) / std::abs(*before);
 }
 
 bool FigureChange::is_worse_by_more_than(double share) const {
-  return (figure_type(name).more_is_worse ? relative() : -relative()) > share;
+  return figure.worsening(0, relative()) > share;
 }
 
-std::string FigureChange::label() const {
-  const FigureType& type = figure_type(name);
-  return std::string(type.label) + name.substr(0, name.size() - type.suffix.size());
+bool FigureChange::is_within_noise() const {
+  return before && after && std::abs(*after - *before) <= noise.bound();
+}
+
+std::optional<std::uint64_t> FigureChange::seeds_to_judge(double tolerance) const {
+  if (!before || !after || !is_within_noise()) return std::nullopt;
+  const double allowed = tolerance * std::abs(*before), worsening = figure.worsening(*before, *after);
+  if (noise.bound() + std::min(worsening, 0.0) <= allowed) return std::nullopt;
+  // No number of seeds lowers the noise to 0, so the change itself is then what they must resolve.
+  if (allowed == 0) return worsening > 0 ? std::optional(noise.seeds_for(worsening)) : std::nullopt;
+  return noise.seeds_for(allowed);
 }
 
 std::pair<std::string, std::string> FigureChange::shown_values() const {
-  const bool is_latency = figure_type(name).is_latency;
   const auto shown = [&](std::optional<double> value, bool exact) -> std::string {
     if (!value) return "none";
-    if (exact) return fmt::format("{}{}", *value, is_latency ? " ns" : "");
-    return is_latency ? rounded(Duration(std::llround(*value))) : fmt::format("{}", std::round(*value * 100) / 100);
+    return exact ? fmt::format("{}{}", *value, unit_of_path(figure.path) == "ns" ? " ns" : "") : figure.text(*value);
   };
   const bool look_equal = shown(before, false) == shown(after, false);
   return {shown(before, look_equal), shown(after, look_equal)};
@@ -119,10 +137,10 @@ std::pair<std::string, std::string> FigureChange::shown_values() const {
 
 std::string FigureChange::shown_change() const {
   if (!before || !after) return "not comparable";
-  const char* direction = is_worse_by_more_than(0) ? "worse" : "better";
+  const char* direction = is_within_noise() ? "within the noise" : is_worse_by_more_than(0) ? "worse" : "better";
   const double percent = 100 * relative();
   if (std::isinf(percent)) return direction;
-  if (std::abs(percent) < 0.1) return fmt::format("less than 0.1% {}", direction);
+  if (std::abs(percent) < 0.1) return fmt::format("less than 0.1%, {}", direction);
   return fmt::format("{:+}%, {}", std::round(percent * 10) / 10, direction);
 }
 
@@ -132,16 +150,24 @@ std::string FigureChange::text() const {
 }
 
 std::vector<FigureChange> changed_figures(const TestFigures& before, const TestFigures& after) {
-  std::map<std::string, FigureChange> all;
-  const auto entry = [&](const std::string& figure) -> FigureChange& {
-    const std::optional<double> absent = figure_type(figure).is_latency ? std::nullopt : std::optional(0.0);
-    return all.try_emplace(figure, FigureChange{figure, absent, absent}).first->second;
-  };
-  for (const auto& [name, value] : before) entry(name).before = value;
-  for (const auto& [name, value] : after) entry(name).after = value;
+  std::map<std::string, MainFigure> compared;
+  std::set<std::string> varying;
+  for (const TestFigures* figures : {&after, &before})
+    for (const auto& [name, sample] : figures->samples) {
+      if (before.partial && !is_in_partial_records(sample.figure)) continue;
+      compared.try_emplace(name, sample.figure);
+      if (sample.deviation > 0) varying.insert(name);
+    }
   std::vector<FigureChange> changes;
-  for (const auto& [name, change] : all)
-    if (change.before != change.after) changes.push_back(change);
+  for (const auto& [name, figure] : compared) {
+    const std::optional<FigureSample> old = sample_in(before, name, figure), now = sample_in(after, name, figure);
+    FigureChange change{name, figure};
+    if (old) change.before = old->mean;
+    if (now) change.after = now->mean;
+    if (old && now && varying.contains(name))
+      change.noise = FigureNoise({old->deviation, old->runs}, {now->deviation, now->runs}, varying.size());
+    if (change.before != change.after) changes.push_back(std::move(change));
+  }
   std::ranges::stable_sort(changes, {}, [](const FigureChange& each) { return -std::abs(each.relative()); });
   return changes;
 }

@@ -1,6 +1,8 @@
-// The few figures that a regression test records beside the fingerprints, so that it can say what got worse.
+// The main figures that a regression test records beside the fingerprints, so that it can say what got worse.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
@@ -8,33 +10,54 @@
 #include <utility>
 #include <vector>
 
+#include "regression/figure_noise.hpp"
+#include "run/results/figure_values.hpp"
+
 namespace conclave {
 
-/// Names and values: `KIND.completed`, `KIND.p50_ns` and `KIND.p99_ns` for each kind of work, and `messages_sent`.
-using TestFigures = std::vector<std::pair<std::string, double>>;
+/// One figure over the seeds of a test.
+struct FigureSample {
+  MainFigure figure;
+  double mean = 0;
+  double deviation = 0;    ///< the standard deviation of the runs
+  std::uint64_t runs = 1;  ///< It is 1 if the deviation is not known.
+  bool operator==(const FigureSample&) const = default;
+};
 
-/// Takes the object of `conclave run --json`. Work of which nothing has completed has no latencies.
-TestFigures test_figures_of(const nlohmann::json& results);
-/// A count is 0 in a run that lacks it. A latency is the mean over the runs that have it.
-TestFigures mean_test_figures(const std::vector<TestFigures>& runs);
+struct TestFigures {
+  /// By the name of the figure, or by its path if it is an outcome's.
+  std::map<std::string, FigureSample> samples{};
+  /// Release 0.7 recorded only the completed work, two latencies and the messages. Only those can be compared then.
+  bool partial = false;
+  bool operator==(const TestFigures&) const = default;
+};
 
-/// A JSON object in one line.
+/// A count is 0 in a run that lacks it. Any other figure is summarised over the runs that have it.
+TestFigures summarise_test_figures(const std::vector<std::vector<FigureValue>>& runs);
+
+/// A JSON object in one line. Each member is a number, or a list of the mean, the deviation and the number of runs.
 std::string stored_test_figures(const TestFigures& figures);
-/// Nothing unless the text is a JSON object of figures, none of which is negative.
-std::optional<TestFigures> parse_test_figures(std::string_view text);
+/// Nothing unless the text is such an object. Only an outcome's figure can be negative.
+std::optional<TestFigures> parse_test_figures(std::string_view text, bool partial);
 
 struct FigureChange {
   std::string name;
-  std::optional<double> before;  ///< only a latency can be absent
-  std::optional<double> after;
+  MainFigure figure;
+  std::optional<double> before{};  ///< A count is never absent.
+  std::optional<double> after{};
+  FigureNoise noise{};
 
-  /// The change as a share of `before`: infinite if that is 0, and 0 if a value is absent.
+  /// The change as a share of the size of `before`: infinite if that is 0, and 0 if a value is absent.
   double relative() const;
-  /// Less completed work is worse, and so is more of any other figure.
   bool is_worse_by_more_than(double share) const;
+  bool is_within_noise() const;
+  /// Whether it got worse by more than both the tolerance and the noise.
+  bool exceeds(double tolerance) const { return is_worse_by_more_than(tolerance) && !is_within_noise(); }
+  /// If the noise could hide a worsening beyond the tolerance, the number of seeds with which it could not.
+  std::optional<std::uint64_t> seeds_to_judge(double tolerance) const;
 
   /// Such as "median latency of requests".
-  std::string label() const;
+  const std::string& label() const { return figure.label; }
   /// `before` and `after` with their unit.
   std::pair<std::string, std::string> shown_values() const;
   /// Such as "+30%, worse".

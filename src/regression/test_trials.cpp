@@ -18,6 +18,8 @@ namespace fs = std::filesystem;
 
 namespace {
 
+using RunFigures = std::vector<FigureValue>;
+
 /// Runs in the child process, and returns its output. Only a run without a folder gives figures.
 std::string run_once(const fs::path& scenario, bool strict, std::uint64_t seed_offset, Recording recording) {
   Overrides overrides;
@@ -34,7 +36,8 @@ std::string run_once(const fs::path& scenario, bool strict, std::uint64_t seed_o
   RunVerdict verdict = run_trial(loaded, {.recording = std::move(recording), .results = measures ? &results : nullptr});
   // A test gives its own advice, which covers all its seeds.
   std::erase_if(verdict.advisories, [](const RunAdvisory& each) { return each.kind == kUnstatedWarnings; });
-  TestFigures figures = measures && verdict.has_result() ? test_figures_of(results) : TestFigures();
+  RunFigures figures =
+      measures && verdict.has_result() ? main_figure_values(results, ShownWork::every_kind) : RunFigures();
   return trial_output(std::move(verdict), std::move(figures));
 }
 
@@ -46,19 +49,19 @@ std::string missing_result_text(const RunVerdict& verdict, std::string_view whic
 
 /// Takes the runs of one scenario by their position: with a trace, without, and then the further seeds.
 Trial trial_of(const std::map<std::size_t, JobResult>& runs, Duration limit) {
-  Trial trial{read_trial<TestFigures>(runs.at(0)).verdict, {}};
+  Trial trial{read_trial<RunFigures>(runs.at(0)).verdict, {}};
   RunVerdict untraced;
-  std::vector<TestFigures> figures;
+  std::vector<RunFigures> figures;
   for (const auto& [position, ended] : runs) {
     trial.wall_time_s += ended.wall_time_s;
     if (position == 0) continue;
-    TrialResult<TestFigures> result = read_trial<TestFigures>(ended);
+    TrialResult<RunFigures> result = read_trial<RunFigures>(ended);
     (position == 1 ? untraced : trial.further_seeds.emplace_back()) = std::move(result.verdict);
     figures.push_back(std::move(result.figures));
   }
-  trial.figures[1] = mean_test_figures({figures.front()});
+  trial.figures[1] = summarise_test_figures({figures.front()});
   if (std::ranges::all_of(trial.further_seeds, &RunVerdict::has_result))
-    trial.figures[figures.size()] = mean_test_figures(figures);
+    trial.figures[figures.size()] = summarise_test_figures(figures);
   if (!trial.verdict.has_result()) {
     trial.failure = missing_result_text(trial.verdict, "with a trace", limit);
   } else if (!untraced.has_result()) {

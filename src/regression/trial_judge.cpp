@@ -193,6 +193,7 @@ class TrialJudge {
     std::vector<std::string> all;
     if (has_failure_for_warnings())
       all.push_back("an expected failure covers the warnings of this run; " + advice_line().substr(1));
+    if (std::string noisy = noisy_figures(); !noisy.empty()) all.push_back(std::move(noisy));
     if (options_.update) {
       if (!wanted_ || is_same_run()) return all;
       for (const auto& [seeds, figures] : wanted_->figures)
@@ -202,6 +203,8 @@ class TrialJudge {
       return all;
     }
     if (lacks_baseline()) all.push_back(missing_baseline() + "; record them with --update" + seeds_option());
+    if (options_.tolerance && has_partial_record() && !is_same_run())
+      all.push_back("the record has only some of the main figures; add the others with --update" + seeds_option());
     for (const std::string& check : checks_in_state(trial_.verdict, CheckState::violated))
       if (!wanted_ && expect_ && !expect_->names_failure_of(check))
         all.push_back(fmt::format("`{}` fails, and `expect.checks` does not name it", check));
@@ -209,6 +212,7 @@ class TrialJudge {
   }
 
   bool is_same_run() const { return wanted_ && wanted_->fingerprint == found_.fingerprint; }
+  bool has_partial_record() const { return compared_seeds_ > 0 && wanted_->figures.at(compared_seeds_).partial; }
   bool lacks_baseline() const { return options_.tolerance && compared_seeds_ != options_.seeds; }
   std::string missing_baseline() const {
     return fmt::format("--tolerance has no figures{} to compare",
@@ -227,9 +231,22 @@ class TrialJudge {
     const double tolerance = *options_.tolerance;
     std::vector<std::string> labels;
     for (const FigureChange& figure : figures_)
-      if (figure.is_worse_by_more_than(tolerance)) labels.push_back(figure.label());
+      if (figure.exceeds(tolerance)) labels.push_back(figure.label());
     if (labels.empty()) return {};
     return fmt::format("{} got more than {:g}% worse", join_text(labels, ", "), 100 * tolerance);
+  }
+
+  /// Names the figures in which the noise could hide more than the tolerance; empty if there are none.
+  std::string noisy_figures() const {
+    if (!options_.tolerance || lacks_baseline()) return {};
+    const double tolerance = *options_.tolerance;
+    std::vector<std::string> parts;
+    for (const FigureChange& figure : figures_)
+      if (const std::optional<std::uint64_t> seeds = figure.seeds_to_judge(tolerance))
+        parts.push_back(fmt::format("{} (about {} seeds would do)", figure.label(), *seeds));
+    if (parts.empty()) return {};
+    return fmt::format("too noisy to judge at {:g}% with {} seeds: {}", 100 * tolerance, options_.seeds,
+                       join_text(parts, ", "));
   }
 
   Expectation new_record() const {
@@ -249,7 +266,7 @@ class TrialJudge {
     if (compared_seeds_ == 0) return is_same_run() ? "" : "\n  the old record has no figures to compare";
     std::string lines = compared_seeds_ > 1 ? fmt::format("\n  as means of {} seeds:", compared_seeds_) : "";
     for (const FigureChange& figure : figures_) lines += "\n  " + figure.text();
-    return figures_.empty() ? lines + "\n  completed work, latency and messages are equal" : lines;
+    return figures_.empty() ? lines + "\n  the recorded figures are equal" : lines;
   }
 
   std::string finding_lines() const { return failed_check_lines(trial_.verdict) + figure_lines(); }

@@ -39,7 +39,7 @@ VerdictChange::VerdictChange(const Expectation* recorded, const Expectation& fou
 
 std::string VerdictChange::text() const {
   const auto word = [](CheckState state) {
-    return state == CheckState::holds ? "pass" : state == CheckState::vacuous ? "not tested" : "fail";
+    return state == CheckState::holds ? "pass" : state == CheckState::vacuous ? "untested" : "fail";
   };
   std::vector<std::string> parts;
   parts.reserve(changed_.size());

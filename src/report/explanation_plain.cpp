@@ -93,6 +93,13 @@ class WorkFilter {
     return auctioneer == std::to_string(owner_) && !differs(std::to_string(row.agent), bidder_);
   }
 
+  /// True for the beginning or the end of a contract for the unit's task with a bidder that did not complete it.
+  bool is_failed_contract(const CausalTraceRow& row) const {
+    const std::string& name = trace_.subject(row);
+    return (name == "task_awarded" || name == "contract_ended") && !bidder_.empty() && has_key(row) &&
+           field(row, "task") == task_ && field(row, "bidder") != bidder_;
+  }
+
  private:
   /// The messages of one request also carry the votes and decisions of other slots.
   bool belongs_to_request(std::size_t at) const {
@@ -146,8 +153,14 @@ Explanation tell_course(const CausalTrace& trace, const Course& course, std::siz
   ShortNames names;
   std::set<std::string_view> told(std::begin(kUntold), std::end(kUntold));
   told.insert(course.beginning);
+  std::size_t steps_max = Explanation::kStepsMax;
   for (std::size_t i = first + 1; i < rows.size(); i++) {
-    if (rows[i].kind != EventKind::emitted || !work.contains(i)) continue;
+    if (rows[i].kind != EventKind::emitted) continue;
+    if (work.is_failed_contract(rows[i])) {
+      story.steps.push_back({i, in_words(trace, rows[i]), trace.subject(rows[i]) == "contract_ended" ? "failed" : ""});
+      steps_max++;
+    }
+    if (!work.contains(i)) continue;
     const std::string_view subject = trace.subject(rows[i]);
     if (subject == "proposed" && names.empty()) {
       const std::string_view digest = LineFields::find_text(trace.text(rows[i]), "digest");
@@ -155,7 +168,7 @@ Explanation tell_course(const CausalTrace& trace, const Course& course, std::siz
       story.values.emplace_back("a", digest);
     }
     const bool end = subject == course.end;
-    if (end || (story.steps.size() + 1 < Explanation::kStepsMax && told.insert(subject).second))
+    if (end || (story.steps.size() + 1 < steps_max && told.insert(subject).second))
       story.steps.push_back({i, in_words(trace, rows[i], names), subject == "fault_injected" ? "fault" : ""});
     if (!end) continue;
     add_arrows(trace, work, story);

@@ -13,6 +13,7 @@
 
 #include "core/json.hpp"
 #include "core/params.hpp"
+#include "core/result_units.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
 #include "core/wording.hpp"
@@ -28,6 +29,8 @@
 #include "report/report_page.hpp"
 #include "report/space_time_svg.hpp"
 #include "report/work_plots.hpp"
+#include "run/results/figure_values.hpp"
+#include "run/results/inapplicable_checks.hpp"
 #include "run/results/requirement.hpp"
 #include "run/results/run_verdict.hpp"
 #include "run/results/shown_verdict.hpp"
@@ -178,6 +181,20 @@ std::optional<CausalTrace> trace_of(const fs::path& folder) {
   return std::nullopt;
 }
 
+/// The checks of a passing run, without those that could not apply.
+Json applicable_checks(const Json& verdict, const std::string& scenario) {
+  Diagnostics none;  // it has been read before
+  const Value resolved = parse_yaml(scenario, none).value_or(Value());
+  Json checks = Json::array();
+  for (const Json& check : verdict.at("checks")) {
+    const Json cases = check.value("cases", Json::object());
+    const bool is_idle = check.value("kind", "") == "vacuous" && verdict.value("warnings", Json()).empty() &&
+                         std::all_of(cases.begin(), cases.end(), [](const Json& count) { return count == 0; });
+    if (!is_idle || !could_not_apply(check.value("name", ""), resolved)) checks.push_back(check);
+  }
+  return checks;
+}
+
 /// What held, when nothing was broken.
 std::string sentence_of_pass(const Json& checks) {
   if (checks.empty()) return "The scenario has no checks.";
@@ -192,7 +209,7 @@ std::string sentence_of_pass(const Json& checks) {
   std::string text = held == 1 ? "The one check holds" : fmt::format("All {} checks hold", held);
   if (untested > 0) text = fmt::format("{} of {} checks {}", held, checks.size(), held == 1 ? "holds" : "hold");
   if (judged > 0) text += fmt::format(", over {} examined cases", rounded_count(judged));
-  if (untested > 0) text += fmt::format("; {} {} not tested", untested, untested == 1 ? "was" : "were");
+  if (untested > 0) text += fmt::format("; {} {} untested", untested, untested == 1 ? "was" : "were");
   return text + ".";
 }
 
@@ -262,7 +279,7 @@ ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const
     run.story.sentence = shown_detail(*check);
   }
   if (check) run.check = check->value("name", "");
-  if (!check) run.story.sentence = sentence_of_pass(verdict.at("checks"));
+  if (!check) run.story.sentence = sentence_of_pass(applicable_checks(verdict, scenario));
   return run;
 }
 
@@ -444,6 +461,10 @@ ReportPage report_of_run(const RunResults& run) {
   about["work_plots"] = work_plots(run.folder, about["verdict"], trace ? &*trace : nullptr);
   if (about["verdict"].contains("work_timing")) about["after_warm_up"] = totals_after_warm_up(run.folder);
   about["story"] = story_json(explained, trace, places);
+  for (const MainFigure& figure : known_main_figures(about["verdict"])) {
+    about["main_figures"].push_back(main_figure_json(figure));
+    about["main_figures"].back()["unit"] = unit_of_path(figure.path);
+  }
   about["map"] = map_data(run.folder);
   about["effects"] = fault_effects(resolved);
   add_console_texts(about["verdict"], resolved);

@@ -13,6 +13,7 @@
 #include "sweep/design/axis.hpp"
 #include "sweep/design/completion_bound.hpp"
 #include "sweep/design/equal_points.hpp"
+#include "sweep/design/presentation.hpp"
 #include "sweep/statistics/fault_marks.hpp"
 #include "sweep/statistics/limit_search.hpp"
 #include "sweep/statistics/pairing.hpp"
@@ -206,6 +207,7 @@ std::string load_scenario_of(Campaign& campaign) {
   const std::size_t files_of_document = campaign.inputs->files().size();
   if (std::string error = read_further_scenarios(campaign); !error.empty()) return error;
   if (std::string errors = PointSurvey(campaign).run(); !errors.empty()) return errors;
+  add_declared_figures(campaign.sweep);
   campaign.declared_inputs = hash_declared_inputs(sweep);
   for (const InputFile& file : campaign.inputs->files()) campaign.identity_files.insert(file.path);
   std::vector<InputFile> files = campaign.inputs->files();

@@ -49,7 +49,9 @@ class AuctionBids final : public Checker {
     for (const Scored& each : doubtful_) judge(each);
     if (violation_) return violation_.verdict(scored_);
     if (scored_ == 0) return {false, "no bid has been taken", 0};
-    return {true, fmt::format("{} bids, all in time, each bidder's own", scored_), scored_};
+    return {.detail = fmt::format("{} bids, all in time, each bidder's own", scored_),
+            .judged = scored_,
+            .reworded = fmt::format("{} bids accepted, none after the deadline or in another bidder's name", scored_)};
   }
 
  private:
@@ -129,7 +131,7 @@ class AuctionBids final : public Checker {
 
   const Roster& roster_;
   std::map<AuctionName, std::pair<Time, EventPlace>> deadlines_;  ///< and the call that set each
-  std::map<BidName, std::set<Millionths>> placed_;  ///< several prices where bidding goes on in rounds
+  std::map<BidName, std::set<Millionths>> placed_;                ///< several prices where bidding goes on in rounds
   std::map<std::tuple<AgentId, std::uint64_t, AgentId>, EventPlace> taken_;
   std::map<AgentId, Time> step_began_;  ///< of the latest message, by auctioneer
   OpenAuctions open_;

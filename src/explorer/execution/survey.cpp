@@ -152,15 +152,15 @@ std::optional<Survey> survey_scenario(const SearchVariant& scenario, const Writt
   survey.warnings = written.warnings;
   if (survey.fails) return survey;  // the search reports that
   if (survey.vacuous.size() == scenario.quick.checks.size())
-    throw UserError(file + ": every check is vacuous without faults, so a search could find nothing");
+    throw UserError(file + ": every check is untested without faults, so a search could find nothing");
   // The search shortens the workload, which alone can make a check vacuous. The scenario as it is written decides.
   if (!written.vacuous.empty() && !survey.vacuous.empty())
     throw UserError(fmt::format(
-        "{}: the scenario fails without a search, because a check is vacuous: `{}`\n      = give the check something "
+        "{}: the scenario fails without a search, because a check is untested: `{}`\n      = give the check something "
         "to examine, remove it, or name it under `expect: checks`",
         file, join_text(written.vacuous, "`, `")));
   for (const std::string& check : written.vacuous)
-    survey.warnings.push_back(fmt::format("`conclave run` fails the scenario, because `{}` is vacuous there", check));
+    survey.warnings.push_back(fmt::format("`conclave run` fails the scenario, because `{}` is untested there", check));
   return survey;
 }
 
@@ -231,7 +231,7 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
   for (const std::uint32_t check : survey.vacuous)
     if (!result.examined.contains(check))
       warnings.push_back(
-          fmt::format("`{}` is vacuous in every execution: it examined nothing", scenario.checks[check].name));
+          fmt::format("`{}` is untested in every execution: it examined nothing", scenario.checks[check].name));
   if (adversary.links != LinkAssumption::timely && !adversary.timeouts.empty() &&
       Time(adversary.timeouts.back()) >= adversary.heal_at && adversary.timeouts.back() >= result.state.longest_outage)
     warnings.push_back(fmt::format("no fault outlasts a timer of {}, because faults end at {}; set a later `heal_at`",

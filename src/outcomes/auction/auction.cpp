@@ -165,8 +165,8 @@ class AuctionOutcome final : public StreamedOutcome,
                                       static_cast<double>(balance.welfare()) / 1e6);
     if (balance.optimum_known) {
       const std::optional<double> share = balance.gap();
-      welfare += share ? fmt::format(", {:.2f}% below {}", 100 * *share,
-                                     balance.lots > 1 ? "a bound that ignores capacity" : "the optimum")
+      welfare += share ? fmt::format(", {:.2f}% of {}", 100 * (1 - *share),
+                                     balance.lots > 1 ? "its upper bound" : "the optimum")
                        : fmt::format(", {:.6g} below the optimum, 0", static_cast<double>(-balance.welfare()) / 1e6);
       if (balance.optimum_of_bids) welfare += " (from the bids)";
     }

@@ -157,7 +157,7 @@ OrderedJson AuctionWaste::value(Time end) const {
 
 void AuctionWaste::add_figures(SummaryFigures& figures, Time end) const {
   const Unpaid lost = unpaid(end);
-  if (lost.phantoms > 0) figures.add_key(counted(lost.phantoms, "contract") + " executed but reported as failed");
+  if (lost.phantoms > 0) figures.add_key(counted(lost.phantoms, "result") + " rejected or lost");
   if (first_call_ != kNever) {
     // Subcontracted tasks have their jobs' makespans, and this one includes the idle time between jobs.
     std::string makespan =
@@ -172,7 +172,7 @@ void AuctionWaste::add_figures(SummaryFigures& figures, Time end) const {
     if (count > 0) figures.add_key(counted(count, noun) + more);
   };
   add(accusations_, "accusation");
-  add(fallback_awards_, "fallback award");
+  add(fallback_awards_, "award", " to the next bidder");
   add(lost.repeated, "repeated execution");
   add(lost.executions, "unpaid execution",
       lost.time > Duration::zero() ? fmt::format(" ({})", rounded(lost.time)) : "");

@@ -160,9 +160,10 @@ class DeliveryOutcome final : public Outcome {
     if (copies_ == 0) return {};
     SummaryFigures figures;
     // Unlike the work, this includes the copies of Byzantine agents and those of the run's last instant.
-    figures.add(fmt::format("{} of {} delivered, counting all agents", delivered_, counted(copies_, "copy", "copies")));
+    figures.add(fmt::format("{} of {} delivered, counting all agents", delivered_, counted(copies_, "message")));
     if (duplicates_ > 0) figures.add_key(counted(duplicates_, "duplicate delivery", "duplicate deliveries"));
-    figures.add_key(fmt::format("{}, {} given up", counted(retransmissions_, "retransmission"), given_up_));
+    if (retransmissions_ > 0) figures.add_key(counted(retransmissions_, "retransmission"));
+    if (given_up_ > 0) figures.add_key(fmt::format("{} given up", given_up_));
     if (const DurationSummary latency = latency_until(end.at); latency.count > 0)
       figures.add(fmt::format("latency {} median, {} worst", rounded(latency.p50), rounded(latency.max)));
     if (restarts_.lost() + restarts_.repeated() > 0)
@@ -170,7 +171,7 @@ class DeliveryOutcome final : public Outcome {
     if (retransmissions_ == 0) return figures;
     figures.new_line();
     if (const AttemptCounts counts = attempt_counts(copy_counts().silent); !counts.empty())
-      figures.add(fmt::format("at most {} per copy", counted(counts.rbegin()->first, "attempt")));
+      figures.add(fmt::format("at most {} per message", counted(counts.rbegin()->first, "attempt")));
     for (const RetrySchedule& schedule : schedules_)
       if (retrying_groups_.contains(schedule.group)) figures.add(schedule.summary());
     return figures;

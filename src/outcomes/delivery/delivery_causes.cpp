@@ -123,9 +123,8 @@ void DeliveryCauses::add_retransmissions(std::vector<std::string>& clauses) cons
     const double share = static_cast<double>(sender.retransmissions) / static_cast<double>(all);
     if (share < kRetransmittedShare) continue;
     most = sender.retransmissions;
-    clause =
-        fmt::format("{:.0f}% of the {} envelopes that {} sent were retransmissions (`timeout`, `congestion_control`)",
-                    share * 100, all, roster_->name(agent(i)));
+    clause = fmt::format("{:.0f}% of the {} transmissions of {} were retransmissions (`timeout`, `congestion_control`)",
+                         share * 100, all, roster_->name(agent(i)));
   }
   if (!clause.empty()) clauses.push_back(std::move(clause));
 }
@@ -191,16 +190,16 @@ std::vector<std::string> DeliveryCauses::clauses(Time end) const {
   add(missing.not_submitted, "were offered by the workload, but their sender never submitted them");
   add_by_reason(missing.given_up, "message", "given up", clauses);
   // The events of a layer also count its control messages and repeated copies, so these are not called messages.
-  add_by_reason(dead_letters_, "envelope", "given up", clauses);
+  add_by_reason(dead_letters_, "transmission", "given up", clauses);
   if (gaps_matter)
     for (const std::string& reason : skipped_)
       clauses.push_back("an ordering layer skipped sequence numbers because " + reason);
   add_by_reason(refused_, "transmission", "rejected", clauses);
   add(too_old_, "were discarded because they arrived after their number had been skipped (`window`, `naks`)",
-      "envelope");
-  add(no_room_, "found no room at their receiver (`buffer`, `window`)", "envelope");
+      "transmission");
+  add(no_room_, "found no room at their receiver (`buffer`, `window`)", "transmission");
   add(held_ - std::min(held_, drained_), "arrived, but an ordering layer buffered them and never released them",
-      "envelope");
+      "transmission");
   add_retransmissions(clauses);
   return clauses;
 }

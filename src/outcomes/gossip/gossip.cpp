@@ -163,7 +163,7 @@ class GossipOutcome final : public Outcome, public TimeDemand {
       found.push_back(fmt::format("{} of {} receipts by live peers are missing, the first at {} (`overlay`, `stack`)",
                                   all.live - all.latencies.size(), all.live, roster_.name(all.first_missed)));
     if (evicted_ > 0) found.push_back(fmt::format("peers evicted {} messages from full buffers (`buffer`)", evicted_));
-    if (rejected_ > 0) found.push_back(fmt::format("peers rejected {} malformed or forged envelopes", rejected_));
+    if (rejected_ > 0) found.push_back(fmt::format("peers rejected {} malformed or forged transmissions", rejected_));
     if (!limits_.empty()) found.push_back(limits_text());
     return found;
   }

@@ -269,9 +269,9 @@ class HierarchyOutcome final : public Outcome,
     if (tasks.failed > 0) done += fmt::format(" ({} of {} failed)", tasks.failed, counted(tasks.offered, "task"));
     const StructureDesigned* design = designed_ ? designed_->as<StructureDesigned>() : nullptr;
     if (design)
-      structure = fmt::format("{}{} of {}, span {}, {}", design->structure,
-                              design->structure == "tree" ? "" : " structure", counted(design->members, "member"),
-                              design->span, counted(design->levels, "level"));
+      structure =
+          fmt::format("{}{} of {}, span {}, {}", design->structure, design->structure == "tree" ? "" : " structure",
+                      counted(design->members, "member"), design->span, counted(design->levels, "level"));
     SummaryFigures figures;
     figures.add(design ? fmt::format("{} by a {}", done, structure) : done, structure);
     figures.add_key(job_changes_.summary());
@@ -279,10 +279,10 @@ class HierarchyOutcome final : public Outcome,
     const Job& first = jobs_.begin()->second;
     if (first.predicted && first.makespan)
       figures.add_key(fmt::format(
-          "{}makespan {} predicted{}{}, {} measured", jobs_.size() > 1 ? "first " : "",
+          "the {}job took {} ({} predicted{}{})", jobs_.size() > 1 ? "first " : "", rounded(*first.makespan),
           rounded(first.predicted->as<PerformancePredicted>()->makespan),
           first.predicted->as<PerformancePredicted>()->other_choices ? " for the earliest finish times" : "",
-          first.sold ? " without the auctions" : "", rounded(*first.makespan)));
+          first.sold ? " without the auctions" : ""));
     if (const DurationSummary latency = progress_.jobs().latency(end.at); latency.count > 0)
       figures.add(fmt::format("job latency from offer to result {} median, {} worst", rounded(latency.p50),
                               rounded(latency.max)));

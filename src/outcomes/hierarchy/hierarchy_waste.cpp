@@ -126,8 +126,8 @@ OrderedJson HierarchyWaste::value(std::uint64_t unplaced, const TaskExecutions::
 void HierarchyWaste::add_figures(SummaryFigures& figures, std::uint64_t unplaced,
                                  const TaskExecutions::Totals& times) const {
   if (const std::optional<Comparison> worst = least_efficient())
-    figures.add_key(jobs_.size() > 1 ? fmt::format("makespans at most {:.2f} times their lower bounds", worst->ratio())
-                                     : fmt::format("makespan {:.2f} times its lower bound of {}", worst->ratio(),
+    figures.add_key(jobs_.size() > 1 ? fmt::format("jobs took up to {:.2f} times their minimum", worst->ratio())
+                                     : fmt::format("the job took {:.2f} times its minimum of {}", worst->ratio(),
                                                    rounded(worst->lower)));
   std::vector<std::string> losses;
   const auto add = [&](std::uint64_t count, std::string_view noun, std::string_view more = {}) {

@@ -57,8 +57,8 @@ void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vect
   if (check.at("result") == "undecided") return;
   const bool several = group.names.size() > 1;
   const std::string fail = join_text(group.names, ", ") + (!check.contains("vacuous") ? (several ? " fail" : " fails")
-                                                           : several                  ? " have nothing to check"
-                                                                                      : " has nothing to check");
+                                                           : several                  ? " are untested"
+                                                                                      : " is untested");
   if (faults.empty()) return lines.push_back(fmt::format("tested: {} without any fault; the scenario has none", fail));
   const SummaryJson& fault_free = check.at("without_faults");
   if (check.at("result") == "fails_without_faults")

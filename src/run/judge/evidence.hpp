@@ -24,7 +24,7 @@ Evidence evidence_of(const Verdict& verdict);
 std::optional<CaseCounts> cases_of(const Verdict& verdict);
 void add_cases(CaseCounts& total, const CaseCounts& part);
 
-/// Such as "12 cases held, 3 excused, 2 undecided". Empty if none is excused or undecided.
+/// Such as "12 cases checked, 2 undecided at the end". Empty if none is excused or undecided.
 std::string unjudged_cases_text(const Verdict& verdict);
 /// True if more cases are excused or undecided than have held.
 bool is_mostly_unjudged(const Verdict& verdict);

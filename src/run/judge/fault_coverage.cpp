@@ -218,8 +218,12 @@ std::vector<Advisory> FaultCoverage::idle_samples(const RunResult& result) const
 
 std::vector<std::string> FaultCoverage::injected(const RunResult& result) const {
   std::vector<std::string> all;
-  for (const auto& [first, position, name, triggered, sampled] : whole_faults(result))
-    if (triggered) all.push_back((name.empty() ? first.what : fmt::format("{} of {}", first.name, name)) + first.when);
+  for (const auto& [first, position, name, triggered, sampled] : whole_faults(result)) {
+    std::string what = name.empty() ? first.what : fmt::format("{}: {}", first.name, name);
+    // Many faults are named by a verb, which reads badly before "of".
+    if (what.starts_with(first.name + " of ")) what.replace(first.name.size(), 3, ":");
+    if (triggered) all.push_back(what + first.when);
+  }
   return all;
 }
 

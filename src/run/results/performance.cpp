@@ -84,20 +84,23 @@ void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const 
   const Time end = ledger.end(),
              after = report.scenario.over_time ? Time(report.scenario.over_time->after) : kStartOfRun;
   const bool warm_up = after > kStartOfRun;
-  std::uint64_t offered = entry->count.offered, completed = entry->count.completed;
+  std::uint64_t offered = entry->count.offered, completed = entry->count.completed, failed = entry->count.failed;
   if (warm_up)
     account.each(end, [&](const WorkUnit& unit) {
       if (unit.offered >= after) return;
       offered -= unit.count;
       if (unit.state == WorkState::completed) completed -= unit.count;
+      if (unit.state == WorkState::failed) failed -= unit.count;
     });
   const Figure& timing = (warm_up ? report.over_time : report.work_timing).at(entry->name);
   report.performance = {{"kind", entry->name},
                         {"offered", offered},
                         {"completed", completed},
+                        {"failed", failed},
                         {"completed_share", per_unit(completed, offered)},
                         {"completed_per_s", timing.at(warm_up ? "done_per_s" : "completed_per_s")},
                         {"latency_ns", timing.at("latency_ns")},
+                        {"longest_gap_ns", timing.value("longest_gap_ns", Figure())},
                         {"saturated", report.work_timing.at(entry->name).at("saturated")},
                         {"cost_per_unit", cost_ ? per_unit(*cost_, entry->count.completed) : Figure()}};
   if (report.detail.asks_for("latency_histogram"))

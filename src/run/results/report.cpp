@@ -9,6 +9,7 @@
 #include "core/units.hpp"
 #include "run/judge/streamed_run.hpp"
 #include "run/results/advisory_json.hpp"
+#include "run/results/figure_values.hpp"
 #include "run/results/movement_file.hpp"
 #include "run/results/stored_scenario.hpp"
 #include "run/results/work_summary.hpp"
@@ -102,6 +103,9 @@ Json verdict_value(const Report& report) {
            {"scenario_hash", report.scenario_hash},
            {"sim_time_s", seconds(report.result.last_event)}};
   if (!report.performance.is_null()) out["performance"] = report.performance;
+  for (const OutcomeResult& outcome : report.outcomes)
+    for (const MainFigure& figure : figures_of_users_outcome(outcome.family))
+      out[kDeclaredFigures].push_back(main_figure_json(figure));
   if (!report.instances.empty()) {
     // The names are distinct, and an insertion by key would compare each with all before it.
     auto& instances = (out["instances"] = Json::object()).get_ref<Json::object_t&>();

@@ -38,7 +38,7 @@ std::string CheckVerdict::text() const {
 }
 
 std::string CheckVerdict::shown() const {
-  return (state == CheckState::vacuous ? "not tested: " : "") + text();
+  return (state == CheckState::vacuous ? "untested: " : "") + text();
 }
 
 void add_advisory(std::vector<RunAdvisory>& list, AdvisoryLevel level, const Advisory& advisory) {

@@ -36,7 +36,7 @@ struct CheckVerdict {
 
   /// The verdict's text for people.
   std::string text() const;
-  /// The same, after "not tested: " if the check is vacuous.
+  /// The same, after "untested: " if the check is vacuous.
   std::string shown() const;
 
   bool operator==(const CheckVerdict&) const = default;

@@ -11,14 +11,19 @@ namespace conclave {
 
 namespace {
 
-using SeedNumbers = decltype(SeedRun::numbers);
+struct SeedNumbers {
+  decltype(SeedRun::numbers) all;
+  std::vector<FigureValue> main;
+  auto members() { return std::tie(all, main); }
+};
 
 SeedNumbers numbers_in(const nlohmann::json& results) {
-  std::vector<std::string> paths = number_paths(results);
-  paths.insert(paths.end(), kSeedPerformancePaths.begin(), kSeedPerformancePaths.end());
-  SeedNumbers numbers;
+  SeedNumbers numbers{{}, main_figure_values(results)};
+  const std::vector<std::string> paths = number_paths(results);
   for (const std::string& path : paths)
-    if (const std::optional<double> number = find_number(results, path)) numbers.emplace_back(path, *number);
+    if (const std::optional<double> number = find_number(results, path)) numbers.all.emplace_back(path, *number);
+  for (const FigureValue& figure : numbers.main)
+    if (!std::ranges::binary_search(paths, figure.path)) numbers.all.emplace_back(figure.path, figure.value);
   return numbers;
 }
 
@@ -58,9 +63,15 @@ SeedResults run_seed_range(const GivenScenario& given, const Overrides& first, s
     return trial_output(std::move(verdict), std::move(numbers));
   };
   SeedResults all;
+  std::uint64_t figures_offset = 0;
   run_in_pool(count, jobs, pooled_runs(job, time_limit), [&](JobResult&& ended) {
     TrialResult<SeedNumbers> trial = read_trial<SeedNumbers>(ended);
-    all.runs[first_seed + ended.tag] = {std::move(trial.verdict), std::move(trial.figures)};
+    all.runs[first_seed + ended.tag] = {std::move(trial.verdict), std::move(trial.figures.all)};
+    const std::size_t found = trial.figures.main.size();
+    if (found > all.figures.size() || (found == all.figures.size() && ended.tag < figures_offset)) {
+      all.figures = std::move(trial.figures.main);
+      figures_offset = ended.tag;
+    }
     progress(all.runs.size());
   });
   return all;

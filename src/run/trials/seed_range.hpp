@@ -1,7 +1,6 @@
 // Runs one scenario for consecutive seeds, and collects the verdicts and the numbers in the results.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -10,15 +9,11 @@
 #include <vector>
 
 #include "core/time.hpp"
+#include "run/results/figure_values.hpp"
 #include "run/results/run_verdict.hpp"
 #include "run/trials/given_scenario.hpp"
 
 namespace conclave {
-
-/// The numbers of `performance` that are kept, beside those of number_paths().
-inline constexpr std::array kSeedPerformancePaths{"performance.latency_ns.mean", "performance.latency_ns.p50",
-                                                  "performance.latency_ns.p99", "performance.completed_per_s",
-                                                  "performance.completed_share"};
 
 struct SeedRun {
   RunVerdict verdict;
@@ -27,6 +22,7 @@ struct SeedRun {
 
 struct SeedResults {
   std::map<std::uint64_t, SeedRun> runs;  ///< by seed; without those that an interrupt has prevented or killed
+  std::vector<FigureValue> figures;       ///< the main figures of the first run that has the most
 
   /// The values of each result path, in the order of the seeds. A missing metric counts as zero.
   std::map<std::string, std::vector<double>> numbers() const;

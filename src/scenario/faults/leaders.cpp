@@ -279,6 +279,8 @@ std::optional<Value> group_of_timed_leader(const Value& entry) {
 }
 
 std::vector<Value> spread_over_leaders(const Value& entry, std::size_t position, Draft& draft) {
+  // Without either key, the entry is no fault yet, and its reader reports that.
+  if (!entry.is_map() || (!entry.find("behaviour") && !entry.find("link"))) return {entry};
   const std::optional<Value> timed = group_of_timed_leader(entry);
   if (!timed) return Spreading(entry, draft).entries(position);
   note_further_leaders(timed->text, draft);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/join_text.hpp"
+#include "core/main_figures.hpp"
 #include "core/quantity.hpp"
 #include "core/result_units.hpp"
 #include "scenario/expectations/known_results.hpp"
@@ -149,17 +150,26 @@ std::vector<MetricSpec> read_metrics(const Value& written, Diagnostics& diagnost
 }
 
 std::vector<MetricSpec> default_metrics(Location at) {
-  const auto metric = [at](const std::string& name, const std::string& key) {
-    return metric_of(name, Value::scalar("performance." + key, false, at));
-  };
-  return {metric("latency", "latency_ns.mean"), metric("throughput", "completed_per_s"),
-          metric("completed", "completed_share"), metric("messages", "messages_per_unit")};
+  // Stored sweeps have the hash of these, in this order.
+  constexpr std::array<std::string_view, 4> kRequired{"latency", "throughput", "completed", "messages"};
+  std::vector<MetricSpec> metrics;
+  for (const MainFigure& figure : all_main_figures())
+    metrics.push_back({.name = figure.name,
+                       .path = figure.path,
+                       .unit = unit_of_path(figure.path),
+                       .at = at,
+                       .optional = std::ranges::count(kRequired, figure.name) == 0});
+  std::ranges::stable_sort(metrics, {}, [](const MetricSpec& metric) {
+    return !metric.optional ? 0 : metric.path.starts_with("outcome.") ? 1 : 2;
+  });
+  return metrics;
 }
 
 void MetricCheck::add(const Scenario& scenario) {
   const std::vector<std::string> kinds = measured_kinds(scenario);
   for (std::size_t i = 0; i < metrics_.size(); i++) {
     const MetricSpec& metric = metrics_[i];
+    if (metric.optional) continue;
     const bool is_verdict = metric.shape == MetricShape::verdict;
     std::optional<ResultAbsence> absence = is_verdict ? absence_of_verdict_metric(metric.path, scenario) : std::nullopt;
     for (const std::string& path : is_verdict ? std::vector<std::string>() : metric.paths()) {

@@ -39,12 +39,15 @@ struct MetricSpec {
   MetricShape shape = MetricShape::number;
   double factor = 1;    ///< the size of `unit` in the unit of the results
   bool median = false;  ///< see MetricSamples
+  /// A default metric that is kept of the runs that have it. It is no part of the sweep's identity, so a release can
+  /// add main figures without outdating stored sweeps.
+  bool optional = false;
 
   std::vector<std::string> paths() const { return arithmetic ? arithmetic->operands() : std::vector{path}; }
 };
 
 std::vector<MetricSpec> read_metrics(const Value& written, Diagnostics& diagnostics);
-/// Of a sweep with `designs` or `figures` that names none. Errors about them point to `at`.
+/// The main figures, for a sweep with `designs`, `figures` or `limit` that names no metrics. Errors point to `at`.
 std::vector<MetricSpec> default_metrics(Location at);
 
 /// Finds the metrics that no point can have, and the points at which `performance` is ambiguous.

@@ -6,8 +6,10 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "core/component.hpp"
 #include "core/json.hpp"
 #include "core/quantity.hpp"
+#include "run/results/figure_values.hpp"
 #include "sweep/design/design.hpp"
 #include "sweep/design/paths.hpp"
 #include "sweep/design/unit_conversion.hpp"
@@ -73,11 +75,26 @@ const ParamTable& FigureSection::params() {
 
 namespace {
 
-/// The short names of the default metrics would be misread.
-std::string default_label(const MetricSpec& metric) {
-  if (metric.name == "latency" && metric.path == "performance.latency_ns.mean") return "mean latency";
-  if (metric.name == "messages" && metric.path == "performance.messages_per_unit") return "messages per unit";
-  return metric.name;
+/// Nothing unless the metric has the name and the path of a main figure.
+std::optional<MainFigure> main_figure_of(const MetricSpec& metric) {
+  for (const MainFigure& figure : all_main_figures())
+    if (figure.name == metric.name && figure.path == metric.path) return figure;
+  return std::nullopt;
+}
+
+/// `label` is the sweep file's, or null.
+nlohmann::ordered_json presented_metric(const MetricSpec& metric, const Value* label) {
+  const std::optional<MainFigure> figure = main_figure_of(metric);
+  return {{"name", metric.name},
+          {"label", label    ? label->text
+                    : figure ? figure->label
+                             : metric.name},
+          {"path", metric.path},
+          {"share", is_share_metric(metric)},
+          {"median", metric.median},
+          {"shape", name_of(metric.shape)},
+          {"converted", metric.factor != 1},
+          {"optional", metric.optional}};
 }
 
 class PresentationReader {
@@ -97,16 +114,8 @@ class PresentationReader {
           path && metric(name) && (*path == name || !out["labels"].contains(*path)))
         diagnostics_.error(at, fmt::format("`{}` is both a metric and the parameter `{}`", name, *path),
                            "label the parameter by its whole path, or rename the metric");
-    for (const MetricSpec& each : sweep_.metrics) {
-      const Value* label = labels.is_map() ? labels.find(each.name) : nullptr;
-      out["metrics"].push_back({{"name", each.name},
-                                {"label", label ? label->text : default_label(each)},
-                                {"path", each.path},
-                                {"share", is_share_metric(each)},
-                                {"median", each.median},
-                                {"shape", name_of(each.shape)},
-                                {"converted", each.factor != 1}});
-    }
+    for (const MetricSpec& each : sweep_.metrics)
+      out["metrics"].push_back(presented_metric(each, labels.is_map() ? labels.find(each.name) : nullptr));
     if (!sweep_.sampled.empty()) out["sampled"] = sweep_.sampled;
     if (sweep_.limit) out["limit"] = limit_rule_json(*sweep_.limit);
     return out;
@@ -325,7 +334,23 @@ std::string read_presentation(const Value& document, const std::vector<FigureSec
   return json_line(out);
 }
 
+void add_declared_figures(Sweep& sweep) {
+  auto presentation = parse_json<nlohmann::ordered_json>(sweep.presentation);
+  for (const ComponentInfo& component : all_components())
+    if (component.kind == OutcomeKind::kName)
+      for (const MainFigure& figure : figures_of_users_outcome(component.name))
+        presentation[kDeclaredFigures].push_back(main_figure_json(figure));
+  if (std::ranges::any_of(sweep.metrics, &MetricSpec::optional))
+    for (const MetricSpec& metric : default_metrics({})) {
+      if (std::ranges::count(sweep.metrics, metric.name, &MetricSpec::name) > 0) continue;
+      sweep.metrics.push_back(metric);
+      presentation["metrics"].push_back(presented_metric(metric, nullptr));
+    }
+  sweep.presentation = json_line(presentation);
+}
+
 bool is_share_metric(const MetricSpec& metric) {
+  if (metric.optional) return main_figure_of(metric).value_or(MainFigure()).share;
   const bool flag = metric.shape == MetricShape::verdict || metric.path.ends_with(".saturated");
   return !metric.arithmetic && metric.unit == "1" && (flag || metric.path.ends_with("_share"));
 }

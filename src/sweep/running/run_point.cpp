@@ -13,6 +13,7 @@
 #include "core/result_units.hpp"
 #include "engine/platform/platform.hpp"
 #include "run/results/advisory_json.hpp"
+#include "run/results/figure_values.hpp"
 #include "run/trials/pooled_runs.hpp"
 #include "run/trials/trial.hpp"
 #include "sweep/statistics/verdict_metrics.hpp"
@@ -65,9 +66,9 @@ void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& result
   if (specs.empty()) {
     for (const std::string& path : number_paths(results))
       metrics.push_back({path, unit_of_path(path), *find_number(results, path)});
-    static const std::vector<MetricSpec> shown = default_metrics({});
-    for (const MetricSpec& spec : shown)
-      if (const auto value = find_number(results, spec.path)) metrics.push_back({spec.path, spec.unit, *value});
+    for (const FigureValue& figure : main_figure_values(results))
+      if (std::ranges::count(metrics, figure.path, &Metric::name) == 0)
+        metrics.push_back({figure.path, unit_of_path(figure.path), figure.value});
     std::ranges::sort(metrics, {}, &Metric::name);
   }
   for (const MetricSpec& spec : specs) {
@@ -78,6 +79,8 @@ void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& result
     } else if (const auto value = spec.shape == MetricShape::verdict ? verdict_metric(results, spec.path)
                                                                      : find_number(results, spec.path)) {
       metrics.push_back({spec.name, spec.unit, *value / spec.factor});
+    } else if (spec.optional) {
+      continue;
     } else if (const auto series = find_series(results, spec.path); !series.empty()) {
       for (std::size_t i = 0; i < series.size(); i++)
         if (series[i]) metrics.push_back({fmt::format("{}[{}]", spec.name, i), spec.unit, *series[i] / spec.factor});

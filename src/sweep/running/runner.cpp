@@ -63,7 +63,7 @@ class SweepRunner {
     state_.interrupted = interrupt_asked;
     if (journal_ && !state_.interrupted) state_.journal = journal_->publish();
     for (const MetricSpec& metric : campaign_.sweep.metrics)
-      if (state_.tally.runs > state_.tally.without_results && !was_found(metric.name))
+      if (state_.tally.runs > state_.tally.without_results && !metric.optional && !was_found(metric.name))
         state_.missing_metrics[metric.name] = hints_[metric.name];
     return state_;
   }

@@ -13,6 +13,7 @@
 #include "core/join_text.hpp"
 #include "core/json.hpp"
 #include "core/wording.hpp"
+#include "run/results/figure_values.hpp"
 #include "sweep/statistics/summary.hpp"
 
 namespace conclave {
@@ -101,7 +102,17 @@ class SweepComparison {
         selection_{plan_.points, plan_.paths, summary.points} {}
 
   std::string text() {
-    const std::vector<const MetricSamples*> metrics = statistics_.metrics(false);
+    std::vector<const MetricSamples*> metrics;
+    for (const MetricSamples* metric : statistics_.metrics(false)) {
+      const nlohmann::ordered_json declared = declaration_of(*metric);
+      const auto is_zero = [&](std::size_t point) { return metric->at(point).mean == 0; };
+      const bool optional = declared.value("optional", false),
+                 of_outcome = declared.value("path", "").starts_with("outcome.");
+      if (!optional || (of_outcome && metrics.size() < kComparedMetricsMax))
+        metrics.push_back(metric);
+      else if (!std::ranges::all_of(summary_.points, is_zero))
+        further_.push_back(metric);
+    }
     const auto shown = std::span(metrics).first(std::min(metrics.size(), kComparedMetricsMax));
     std::string out;
     if (plan_.limit) {
@@ -117,8 +128,8 @@ class SweepComparison {
     if (compares_offered_load_)
       out += "under an open loop that all designs keep up with, throughputs differ only by the work in flight\n";
     std::vector<std::string> omitted;
-    if (metrics.size() > kComparedMetricsMax)
-      omitted.push_back(counted(metrics.size() - kComparedMetricsMax, "metric"));
+    if (const std::size_t left = metrics.size() - shown.size() + further_.size(); left > 0)
+      omitted.push_back(counted(left, "metric"));
     if (!cells_.empty() && summary_.points.size() > cells_.size())
       omitted.push_back(counted(summary_.points.size() - cells_.size(), "point"));
     if (!omitted.empty())
@@ -145,6 +156,7 @@ class SweepComparison {
     for (const std::size_t point : summary_.points) place(point);
     std::string out;
     for (const MetricSamples* metric : metrics) out += table(*metric);
+    out += further_table();
     const bool medians = std::ranges::all_of(metrics, &MetricSamples::median);
     return out +
            fmt::format("\n{}{}\n",
@@ -214,12 +226,15 @@ class SweepComparison {
 
   static constexpr double kSimilarShare = 0.1;
 
-  bool is_throughput(const MetricSamples& metric) const {
+  nlohmann::ordered_json declaration_of(const MetricSamples& metric) const {
     const auto presentation = parse_json<nlohmann::ordered_json>(plan_.presentation);
     for (const auto& each : presentation.at("metrics"))
-      if (each.value("name", "") == metric.name)
-        return each.value("path", metric.name) == "performance.completed_per_s";
-    return false;
+      if (each.value("name", "") == metric.name) return each;
+    return nlohmann::ordered_json::object();
+  }
+
+  bool is_throughput(const MetricSamples& metric) const {
+    return declaration_of(metric).value("path", metric.name) == "performance.completed_per_s";
   }
 
   bool keeps_up(std::size_t point) const {
@@ -267,6 +282,28 @@ class SweepComparison {
     return fmt::format("\n{}\n{}", metric_heading(metric, unit), aligned_rows(rows));
   }
 
+  /// The remaining main figures share one table without differences, as far as they fit.
+  std::string further_table() {
+    constexpr std::size_t kRowsMax = 24;
+    const std::size_t rows_each = groups_.size() * designs_.size();
+    TextRows rows{{statistics_.label(across_, plan_.paths)}};
+    rows.front().insert(rows.front().end(), columns_.begin(), columns_.end());
+    for (; !further_.empty() && rows.size() + rows_each <= kRowsMax; further_.erase(further_.begin())) {
+      const MetricSamples& metric = *further_.front();
+      const auto [unit, factor] = metric.display_unit();
+      for (const std::string& group : groups_)
+        for (const std::string& design : designs_) {
+          TextRows own;
+          add_rows(metric, factor, group, design, own);
+          if (own.empty()) continue;
+          std::vector<std::string> names{metric_heading(metric, unit), group, design};
+          std::erase(names, "");
+          rows.emplace_back(std::move(own.front())).front() = join_text(names, ", ");
+        }
+    }
+    return rows.size() == 1 ? "" : "\nother main figures\n" + aligned_rows(rows);
+  }
+
   const SweepSummary& summary_;
   const SweepPlan& plan_;
   const PointStatistics& statistics_;
@@ -274,6 +311,7 @@ class SweepComparison {
   std::string design_, across_;      ///< the parameters of rows and columns; either may be empty
   std::vector<std::string> others_;  ///< each combination of their values is a group of rows
   std::vector<std::string> groups_, designs_, columns_;
+  std::vector<const MetricSamples*> further_;  ///< main figures that have no table yet
   bool has_intervals_ = false;
   bool compares_offered_load_ = false;
   std::size_t groups_max_ = 0;
@@ -304,17 +342,18 @@ std::string estimate_text(const PointEstimate& estimate, double factor, bool wit
 
 std::string comparison_text(const Store& store, const SweepPlan& plan, const Where& where) {
   if (names_its_metrics(plan)) return SweepComparison(SweepSummary(store, plan, where)).text();
-  // The sweep has stored all numbers under their paths. Messages per unit are counted only on request.
-  constexpr std::pair<std::string_view, std::string_view> kShown[] = {{"performance.latency_ns.mean", "mean latency"},
-                                                                      {"performance.completed_per_s", "throughput"},
-                                                                      {"performance.completed_share", "completed"},
-                                                                      {"metrics.messages_sent", "messages sent"}};
+  // The sweep has stored all numbers under their paths. Messages per unit are counted only on request, so their total
+  // gets a table.
   auto presentation =
       parse_json<nlohmann::ordered_json>(plan.presentation.empty() ? R"({"labels":{}})" : plan.presentation);
   std::vector<std::string> paths;
-  for (const auto& [path, label] : kShown) {
-    paths.emplace_back(path);
-    presentation["metrics"].push_back({{"name", path}, {"label", label}, {"share", path.ends_with("_share")}});
+  const std::vector<MetricSpec> defaults = default_metrics({});
+  for (const MainFigure& figure : known_main_figures(presentation)) {
+    const auto spec = std::ranges::find(defaults, figure.name, &MetricSpec::name);
+    nlohmann::ordered_json entry = main_figure_json(figure);
+    entry["name"] = paths.emplace_back(figure.path);
+    entry["optional"] = figure.name != "messages_sent" && (spec == defaults.end() || spec->optional);
+    presentation["metrics"].push_back(std::move(entry));
   }
   SweepPlan shown = plan;
   shown.presentation = json_line(presentation);

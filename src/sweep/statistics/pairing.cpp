@@ -29,8 +29,9 @@ void PairingCheck::add(const Point& point, const Roster& roster) {
     const std::uint64_t key = roster.random_key(group.agents.first);
     if (keys_.try_emplace(group.name, key).first->second == key || !note_.empty()) continue;
     note_ = fmt::format(
-        "the points are not paired: `{}` gets other random numbers when an earlier group changes its size; use "
-        "`random_streams: by_name` at all points",
+        "`{}` gets other random numbers when an earlier group changes its size, which adds noise to comparisons "
+        "between "
+        "sizes; use `random_streams: by_name` at all points",
         group.name);
   }
 }

@@ -43,7 +43,7 @@ Provenance provenance_of(const Sweep& sweep, const Value& document, std::vector<
   std::string hashes, metrics;
   for (const InputFile& file : files) hashes += fmt::format("{} {}\n", file.name, file.hash);
   for (const MetricSpec& metric : sweep.metrics)
-    metrics += fmt::format("{}\n{}\n{}\n", metric.name, metric.path, metric.unit);
+    if (!metric.optional) metrics += fmt::format("{}\n{}\n{}\n", metric.name, metric.path, metric.unit);
   return {.version = version,
           .program = hash_of_file("/proc/self/exe"),
           .scenario = sweep.scenario.string(),

@@ -47,10 +47,17 @@ const std::map<std::string, std::set<std::string>> kArrows{
 };
 
 /// Libraries that only some modules may include.
-const std::map<std::string, std::set<std::string>> kLibraries{
-    {"simgrid", {"engine"}},   {"xbt", {"engine"}},      {"yaml-cpp", {"scenario"}},      {"CLI", {"cli"}},
-    {"SQLiteCpp", {"sweep"}},  {"sqlite3.h", {"sweep"}}, {"zstd.h", {"trace", "report"}}, {"sodium.h", {"core"}},
-    {"duktape.h", {"report"}}, {"xxhash.h", {"core"}},   {"boost", {"scenario", "sweep"}}};
+const std::map<std::string, std::set<std::string>> kLibraries{{"simgrid", {"engine"}},
+                                                              {"xbt", {"engine"}},
+                                                              {"yaml-cpp", {"scenario"}},
+                                                              {"CLI", {"cli"}},
+                                                              {"SQLiteCpp", {"sweep"}},
+                                                              {"sqlite3.h", {"sweep"}},
+                                                              {"zstd.h", {"trace", "report"}},
+                                                              {"sodium.h", {"core"}},
+                                                              {"duktape.h", {"report"}},
+                                                              {"xxhash.h", {"core"}},
+                                                              {"boost", {"regression", "scenario", "sweep"}}};
 
 /// The folder under src, or an empty string. The families' folders in `observe` form one module.
 std::string module_of(const std::string& path) {

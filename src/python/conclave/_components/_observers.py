@@ -2,7 +2,7 @@
 
 import functools
 import types
-from typing import Any, Callable, Mapping, NamedTuple
+from typing import Any, Callable, Literal, Mapping, NamedTuple
 
 from .._declarations import _registry
 from .._declarations._registry import ClassT
@@ -33,9 +33,23 @@ def checker(name: str, *, family: str = "any", byzantine: bool = False,
 
 
 def outcome(name: str, *, family: str = "any", byzantine: bool = False,
-            traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
-    """Registers a subclass of Outcome. Its results appear under `outcome.NAME` in every run that has the family."""
-    return _registry.component("outcome", Outcome, name, family, traits, byzantine=byzantine)
+            traits: Traits | None = None,
+            figures: Mapping[str, Literal["lower", "higher"]] | None = None) -> Callable[[ClassT], ClassT]:
+    """Registers a subclass of Outcome. Its results appear under `outcome.NAME` in every run that has the family.
+
+    `figures` names the results that runs, tests, sweeps and reports compare, each with the direction that is better.
+    """
+    declare = functools.partial(_registry.component, "outcome", Outcome, name, family, traits, byzantine=byzantine)
+    declare()  # rejects wrong arguments, also if the decorator has no parentheses
+    main = {} if figures is None else figures
+    if not isinstance(main, Mapping) or not all(key and isinstance(key, str) and main[key] in ("lower", "higher") for key in main):
+        raise ValueError(f'figures={figures!r}: expected "lower" or "higher" for each key, as in {{"stale_reads": "lower"}}')
+
+    def declare_with_figures(cls: ClassT) -> ClassT:
+        declare()(cls)
+        setattr(cls, "_conclave_figures", dict(main))
+        return cls
+    return declare_with_figures
 
 
 class Observer(Component):
@@ -170,7 +184,8 @@ class Outcome(Observer):
     def _conclave_texts(self) -> tuple[str, str]:
         import json
         results = dict(self.results())
-        shown = [f"{key} {value:g}" for key, value in results.items() if isinstance(value, (int, float))]
+        shown = [f"{key} {value:g}" for key, value in results.items()
+                 if isinstance(value, (int, float)) and key not in getattr(self, "_conclave_figures", ())]
         return json.dumps(results, allow_nan=False, default=_plain_value), ", ".join(shown[:SUMMARY_VALUES_MAX])
 
     @classmethod
@@ -200,3 +215,4 @@ class _ObserverEntry(Entry):
     def __init__(self, cls: type[Observer], conclude: Callable[..., Any]) -> None:
         super().__init__(cls)
         self.handlers, self.conclude = _registry.handlers_of(cls), conclude
+        self.figures = [list(each) for each in getattr(cls, "_conclave_figures", {}).items()]

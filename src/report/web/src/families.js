@@ -4,7 +4,7 @@ import { coded } from "./coded.js";
 import { curve } from "./curve.js";
 import { dagFigures } from "./dag.js";
 import { h, section } from "./dom.js";
-import { EXECUTION_RECORDS, executionBars } from "./executions.js";
+import { cutOff, EXECUTION_RECORDS, executionBars } from "./executions.js";
 import { gantt } from "./gantt.js";
 import { gossip } from "./gossip.js";
 import { membership } from "./membership.js";
@@ -66,25 +66,22 @@ function holdingsChart(trace, tasks) {
   trace.eachSaid(["contract_ended"], (row, said) => said.end === BELOW_SPECIFICATION && rejected.add(`${said.bidder} ${trace.agent[row]} ${said.task}`));
   trace.eachSaid(["task_held", "task_left"], (row, said) => {
     const key = `${trace.agent[row]} ${said.auctioneer} ${said.task}`;
-    if (said.executed === undefined) held.set(key, trace.time[row]);
-    else if (held.has(key)) {
-      const name = nameOf(said.auctioneer, said.task);
-      bars.push({ agent: trace.agent[row], from: held.get(key), until: trace.time[row], name, label: `${name}, ${said.reason}`, bad: !said.executed || rejected.has(key) });
-      held.delete(key);
-    }
+    const bar = held.get(key);
+    held.delete(key);
+    if (said.executed === undefined) {
+      if (bar) cutOff(trace, bar, trace.time[row], "awarded again");
+      bars.push({ row, agent: trace.agent[row], from: trace.time[row], name: nameOf(said.auctioneer, said.task) });
+      held.set(key, bars[bars.length - 1]);
+    } else if (bar) Object.assign(bar, { until: trace.time[row], label: `${bar.name}, ${said.reason}`, bad: !said.executed || rejected.has(key) });
   });
-  for (const [key, from] of held) {
-    const [agent, auctioneer, task] = key.split(" ").map(Number);
-    const name = nameOf(auctioneer, task);
-    bars.push({ agent, from, until: trace.activeUntil, name, label: `${name}, never ended`, bad: true });
-  }
-  return gantt("Task assignment over time", trace, bars.sort((a, b) => a.from - b.from));
+  for (const bar of held.values()) cutOff(trace, bar);
+  return gantt("Task assignment over time", trace, bars);
 }
 
 /** In the words of the console. Older results do not say whether their optimum is only a bound, so they get no comparison. */
 function welfareText({ paid, welfare, gap, optimum_is_bound: isBound, optimum_of_bids: ofBids }) {
   const comparison = gap == null || isBound === undefined ? ""
-    : `, ${(100 * gap).toFixed(2)}% below ${isBound ? "a bound that ignores capacity" : "the optimum"}${ofBids ? " (from the bids)" : ""}`;
+    : `, ${(100 * (1 - gap)).toFixed(2)}% of ${isBound ? "its upper bound" : "the optimum"}${ofBids ? " (from the bids)" : ""}`;
   return `Paid ${rounded(paid, 6)}, welfare ${rounded(welfare, 6)}${comparison}.`;
 }
 
@@ -162,9 +159,14 @@ function load(bars, faults) {
   const parts = 120;
   const part = bars.reduce((end, bar) => Math.max(end, bar.until), 1) / parts;
   const busy = new Array(parts).fill(0);
-  for (const bar of bars)
-    for (let i = Math.floor(bar.from / part); i < parts && i * part < bar.until; i++)
-      busy[i] += (Math.min(bar.until, (i + 1) * part) - Math.max(bar.from, i * part)) / part;
+  const counted = new Map(); // by agent: until when, because an agent with several cores counts once
+  for (const { agent, from: start, until } of bars) {
+    const from = Math.max(start, counted.get(agent) ?? 0);
+    if (from >= until) continue;
+    counted.set(agent, until);
+    for (let i = Math.floor(from / part); i < parts && i * part < until; i++)
+      busy[i] += (Math.min(until, (i + 1) * part) - Math.max(from, i * part)) / part;
+  }
   return h("div", { class: "figures" }, curve({
     title: "Busy agents",
     x: { name: "time [s]", values: busy.map((_, i) => seconds((i + 0.5) * part)) },
@@ -210,7 +212,7 @@ function maelstrom(outcome, trace, faults, work) {
   const operations = trace?.hasAll(records) ? history(trace) : [];
   const ended = operations.filter((one) => one.until !== undefined);
   const ends = (end) => ended.filter((one) => one.end === end).map((one) => one.until).sort((a, b) => a - b);
-  const bar = (one) => ({ ...one, until: one.until ?? trace.activeUntil, label: `${one.name} ${one.argument}: ${one.end}`, bad: one.end !== "ok" });
+  const bar = (one) => ({ ...one, until: one.until ?? trace.runEnd, label: `${one.name} ${one.argument}: ${one.end}`, bad: one.end !== "ok" });
   return section("Operations",
     h("div", { class: "figures" },
       !work && points("Operation latency", "latency [ms]", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults),

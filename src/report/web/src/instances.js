@@ -3,7 +3,7 @@ import { h, section } from "./dom.js";
 import { table } from "./table.js";
 import { duration } from "./units.js";
 
-const STATES = { violated: "fails", vacuous: "not tested" };
+const STATES = { violated: "fails", vacuous: "untested" };
 
 function checksText(checks) {
   const problems = Object.entries(checks).filter(([, { state }]) => STATES[state]).map(([name, { state }]) => `${name} ${STATES[state]}`);

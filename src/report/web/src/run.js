@@ -5,7 +5,6 @@ import { failureCause, possibleCauses, stuckWork } from "./failure.js";
 import { families } from "./families.js";
 import { faultIntervals, faultTimeline } from "./fault_intervals.js";
 import { instancesSection } from "./instances.js";
-import { latencyBreakdown } from "./latency_breakdown.js";
 import { movement } from "./movement.js";
 import { legendOf, picture } from "./picture.js";
 import { SpaceTime } from "./space_time.js";
@@ -30,7 +29,7 @@ function causes(story, passed, pick) {
 
 function checksOf(checks) {
   if (!checks.length) return null;
-  const state = (check) => (check.kind === "vacuous" ? "not tested" : check.verdict);
+  const state = (check) => (check.kind === "vacuous" ? "untested" : check.verdict);
   const mark = (check) => h("span", { class: state(check) === "pass" ? "good" : "bad" }, `${{ pass: "✔", fail: "✘" }[state(check)] ?? "?"} ${state(check)}`);
   const checked = ({ cases, judged }) => (cases ? cases.held + cases.violated : judged);
   const unjudged = ["excused", "undecided"].filter((name) => checks.some((check) => check.cases?.[name] > 0));
@@ -38,7 +37,7 @@ function checksOf(checks) {
     { name: "check", value: (check) => check.name },
     { name: "verdict", value: state, show: mark },
     ...(checks.some((check) => checked(check) !== undefined) ? [{ name: "cases checked", value: checked }] : []),
-    ...unjudged.map((name) => ({ name, value: (check) => check.cases?.[name] })),
+    ...unjudged.map((name) => ({ name: name === "excused" ? "skipped" : name, value: (check) => check.cases?.[name] })),
     { name: "detail", value: (check) => check.shown },
   ], checks, "checks"));
 }
@@ -172,9 +171,7 @@ export function runReport(about) {
     trace ? h("div", {}, view.view(about.rows.share), details.element)
       : h("p", { class: "note" }, "This run was recorded without a trace, so the report has no space-time diagram. To get one, run the command above with --trace."),
     others,
-    trace && (about.rows.share > 1
-      ? h("p", { class: "note" }, "There is no latency breakdown, because it needs every message of the trace.")
-      : latencyBreakdown(trace, about.outcome)),
+    work.breakdown,
     section("Metrics", numbers(about.metrics, verdict)),
     section("Resolved scenario", h("details", {}, h("summary", {}, "Show the scenario with all defaults"), h("pre", { tabindex: 0 }, about.scenario))),
   ];

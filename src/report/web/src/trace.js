@@ -54,7 +54,16 @@ export class Trace {
     this.arrivals = Uint32Array.from(this.rowsOf((i) => this.arrival(i) && this.cause[i] !== i));
     this.slowest = this.arrivals.reduce((most, i) => Math.max(most, this.time[i] - this.time[this.cause[i]]), 0);
     this.lastArrival = this.arrivals.length ? this.time[this.arrivals[this.arrivals.length - 1]] : this.end;
+    /** What has not ended is drawn until this time. Open work can outlast the last event. */
+    this.runEnd = Math.max(this.end, ...Object.values(about.verdict.work_timing ?? {}).map((timing) => timing.active_until_ns ?? 0));
     this.activeUntil = this.endOfActivity(about);
+  }
+
+  /** When the agent of a row next crashed or lost its host; Infinity if it never did. */
+  crashAfter(row) {
+    this.crashes ??= Array.from(this.rowsOf((i) => this.is(i, "stopped") ||
+      (this.is(i, "emitted") && this.subjectOf(i) === "fault_injected" && this.record(i).what === "crashed")));
+    return this.time[this.crashes.find((crash) => crash > row && this.agent[crash] === this.agent[row])] ?? Infinity;
   }
 
   /** Timers and heartbeats can go on long after the work is done. Time axes leave that out. */

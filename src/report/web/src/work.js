@@ -37,6 +37,29 @@ function timingOf({ verdict, after_warm_up: totals }, kind) {
   return series ? { ...series, completed_per_s: series.done_per_s } : verdict.work_timing?.[kind];
 }
 
+const valueAt = (object, path) => path.split(".").reduce((inner, key) => inner?.[key], object);
+
+function figureText({ unit, share }, value) {
+  if (share) return `${rounded(100 * value, 4)}%`;
+  return unit === "ns" ? duration(value) : rounded(value, 4) + ({ "1/s": "/s", s: " s" }[unit] ?? "");
+}
+
+/** The main figures of the outcomes and of the traffic. */
+function otherFigures(about) {
+  const present = about.main_figures.filter(({ path }) => typeof valueAt(about, path) === "number");
+  return h("p", { class: "main-figures" }, present.map((figure) => `${figure.label} ${figureText(figure, valueAt(about, figure.path))}`).join(" · "));
+}
+
+/** The two parts of the latency that the work ledger measures. A kind whose units never wait has only one. */
+function latencyBreakdown({ work_timing: timings }) {
+  const rows = Object.entries(timings ?? {}).filter(([, timing]) => timing.wait_ns?.mean > 0);
+  const mean = (name, key) => ({ name, unit: "ns", value: ([, timing]) => timing[key].mean, show: ([, timing]) => duration(timing[key].mean) });
+  return rows.length > 0 && section("Latency breakdown", h("p", { class: "quiet" }, "Means of the completed units of the whole run."), table([
+    { name: "kind", value: ([kind]) => inWords(kind) },
+    mean("from offer to start", "wait_ns"), mean("from start to completion", "service_ns"), mean("latency", "latency_ns"),
+  ], rows, "latency"));
+}
+
 function workTable(about) {
   const rows = Object.entries(about.verdict.work ?? {}).map(([kind, counts]) => ({ kind, ...counts, timing: timingOf(about, kind) }));
   const units = (name) => ({ name, value: (row) => row[name] ?? 0 });
@@ -46,6 +69,8 @@ function workTable(about) {
     return { name, unit, value, show: (row) => (value(row) == null ? "–" : text(value(row))) };
   };
   const time = (name, read) => measure(name, read, duration, "ns");
+  const timed = about.main_figures.filter(({ path, unit }) => path.startsWith("performance.") && unit !== "1").map((figure) =>
+    measure(figure.label, (timing) => valueAt({ performance: timing }, figure.path), (value) => figureText(figure, value), figure.unit));
   return rows.length > 0 && table([
     { name: "kind", value: (row) => inWords(row.kind) },
     units("offered"),
@@ -53,10 +78,8 @@ function workTable(about) {
     undone("failed"),
     ...["cancelled", "expired", "refused"].filter((name) => rows.some((row) => row[name] > 0)).map(units),
     undone("open"),
-    measure("completed per second", (timing) => timing.completed_per_s, (rate) => rounded(rate, 4)),
-    time("median latency", (timing) => timing.latency_ns.p50),
-    time("99th percentile", (timing) => timing.latency_ns.p99),
-    time("maximum", (timing) => timing.latency_ns.max),
+    ...timed,
+    time("worst latency", (timing) => timing.latency_ns.max),
     time("measured from", (timing) => timing.from_ns),
     time("until", (timing) => timing.until_ns),
   ], rows, "work");
@@ -71,6 +94,10 @@ function neverOffered({ advisories = [] }) {
 /** The `main` section has the figures of all kinds and the plots of one, so that it fits on a screen. Older runs lack the figures. */
 export function workSections(about, trace, faults) {
   const [first, ...rest] = plotRows(about, trace, faults);
-  const content = [workTable(about), neverOffered(about.verdict), first];
-  return { main: content.some(Boolean) && section("Work", content), other: rest.length > 0 && section("Other work over time", rest) };
+  const content = [workTable(about), otherFigures(about), neverOffered(about.verdict), first];
+  return {
+    main: section("Work", content),
+    other: rest.length > 0 && section("Other work over time", rest),
+    breakdown: latencyBreakdown(about.verdict),
+  };
 }
