@@ -39,7 +39,7 @@ class Accountability final : public Checker {
         court_(keys_, facts.roster, facts.estimate) {}
 
   void observe(const Event& event) override {
-    if (FaultTimeline::loses_state(event)) lost_state_.insert(event.agent);
+    if (event.record->as<FaultInjected>() && FaultTimeline::loses_state(event)) lost_state_.insert(event.agent);
     any_active_ = any_active_ || (!event.record->as<FaultInjected>() && roster_.truthful(event.agent) &&
                                   may_accuse(event.agent) && !is_client(event.agent));
     const auto* accused = event.record->as<Accused>();

@@ -11,10 +11,9 @@
 #include <map>
 #include <set>
 #include <string>
-#include <tuple>
-#include <vector>
 
 #include "checkers/consensus/safety_scope.hpp"
+#include "checkers/consensus/vote_history.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -23,7 +22,6 @@
 #include "core/stake.hpp"
 #include "core/wording.hpp"
 #include "observe/consensus/member_changes.hpp"
-#include "observe/fault_timeline.hpp"
 #include "observe/work_recorder.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
@@ -59,7 +57,7 @@ class Certificates final : public Checker {
   };
 
   Certificates(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), options_(options), changes_(facts) {
+      : roster_(facts.roster), options_(options), changes_(facts), history_(facts) {
     for (const Group& group : roster_.groups())
       if (const auto f = configured_option<std::uint32_t>(facts.estimate, group, "f"))
         configured_f_[group.agents.first] = *f;
@@ -80,6 +78,7 @@ class Certificates final : public Checker {
 
   void observe(const Event& event) override {
     changes_.observe(event);
+    history_.observe(event);
     if (!scope_.covers(event.agent) || violation_) return;
     if (const auto* voted = event.record->as<Voted>()) {
       on_voted(event, *voted);
@@ -87,19 +86,14 @@ class Certificates final : public Checker {
       on_certified(event, *certified);
     } else if (const auto* checkpointed = event.record->as<Checkpointed>()) {
       checkpoints_[event.agent] = std::max(checkpoints_[event.agent], checkpointed->sequence);
-    } else if (FaultTimeline::loses_state(event)) {
-      forget_votes(event.agent);
-    } else if (recovers_from_disk(event)) {
+    } else if (event.record->as<FaultInjected>() && recovers_from_disk(event)) {
       recovered_.insert(event.agent);
     }
   }
 
   Verdict conclude(const RunEnd&) override {
     // Judged at the end: where messages take no time, a certificate can stand before a vote in the same instant.
-    for (const auto& [statement, votes] : statements_) {
-      if (violation_) break;
-      judge(statement, votes);
-    }
+    if (!violation_) judge_named_voters();
     if (violation_) return violation_.verdict(certificates_ + votes_);
     if (certificates_ + votes_ == 0)
       return {true, "nothing was judged: no honest replica has voted", certificates_ + votes_};
@@ -118,40 +112,16 @@ class Certificates final : public Checker {
   }
 
  private:
-  using Words = std::vector<std::uint64_t>;
-  using Place = std::tuple<AgentId, std::string, std::uint64_t, std::uint64_t>;  ///< group, phase, view, slot
-  using Statement = std::pair<Place, Digest>;
-  struct Votes {
-    Words cast;        ///< by honest replicas
-    Words remembered;  ///< those of them that have not lost their state since
-    Words named;       ///< by any certificate
-    EventPlace at;     ///< where the first certificate was seen
+  using UnseenVote = VoteHistory::UnseenVote;
+  struct Place {
+    std::uint64_t view, slot;
   };
 
-  void forget_votes(AgentId replica) {
-    const AgentRange group = roster_.group_of(replica).agents;
-    const std::uint32_t rank = group.rank(replica);
-    for (auto& [statement, votes] : statements_)
-      if (std::get<0>(statement.first) == group.first && has(votes.remembered, rank))
-        votes.remembered[rank / 64] ^= std::uint64_t{1} << (rank % 64);
-  }
-
   void on_voted(const Event& event, const Voted& voted) {
-    const AgentRange group = roster_.group_of(event.agent).agents;
-    const std::uint32_t rank = group.rank(event.agent);
-    const Place place{group.first, voted.phase, voted.view, voted.sequence};
-    const auto first = statements_.lower_bound({place, Digest{}});
-    const Digest* before = nullptr;
-    for (auto other = first; other != statements_.end() && other->first.first == place; ++other)
-      if (has(other->second.remembered, rank)) before = &other->first.second;
-    votes_ += !before || !recovered_.contains(event.agent);
-    if (before && *before != voted.digest)
-      return fail(
-          event, place,
-          fmt::format("voted for two values in phase {} of view {}, slot {}", voted.phase, voted.view, voted.sequence));
-    Votes& votes = statements_.try_emplace(first, {place, voted.digest})->second;
-    set(votes.cast, rank);
-    set(votes.remembered, rank);
+    votes_ += history_->latest_vote() == VoteHistory::Novelty::first || !recovered_.contains(event.agent);
+    if (history_->latest_vote() != VoteHistory::Novelty::conflicting) return;
+    fail(event, {voted.view, voted.sequence},
+         fmt::format("voted for two values in phase {} of view {}, slot {}", voted.phase, voted.view, voted.sequence));
   }
 
   void on_certified(const Event& event, const Certified& certified) {
@@ -160,19 +130,16 @@ class Certificates final : public Checker {
     std::uint32_t count = 0;
     for (const std::uint64_t word : certified.voters) count += static_cast<std::uint32_t>(std::popcount(word));
     const std::uint64_t weight = group.stake ? group.stake->weight_of(certified.voters) : count;
-    const std::uint64_t quorum = quorum_of(group);
-    const Place place{group.agents.first, certified.phase, certified.view, certified.sequence};
+    std::uint64_t& quorum = quorums_[group.agents.first];
+    if (quorum == 0) quorum = quorum_of(group);
+    const Place place{certified.view, certified.sequence};
     if (group.plan)
       check_planned_quorum(event, certified, group, place);
     else if (weight < quorum)
-      return fail(event, place,
-                  fmt::format("took {} votes{} for a quorum of {} in phase {} of view {}, slot {}", count,
-                              group.stake ? fmt::format(" with a stake of {}", weight) : "", quorum, certified.phase,
-                              certified.view, certified.sequence));
-    Votes& votes = statements_[{place, certified.digest}];
-    if (votes.at.agent == kNobody) votes.at = event;
-    votes.named.resize(std::max(votes.named.size(), certified.voters.size()));
-    for (std::size_t i = 0; i < certified.voters.size(); i++) votes.named[i] |= certified.voters[i];
+      fail(event, place,
+           fmt::format("took {} votes{} for a quorum of {} in phase {} of view {}, slot {}", count,
+                       group.stake ? fmt::format(" with a stake of {}", weight) : "", quorum, certified.phase,
+                       certified.view, certified.sequence));
   }
 
   void check_planned_quorum(const Event& event, const Certified& certified, const Group& group, const Place& place) {
@@ -209,42 +176,30 @@ class Certificates final : public Checker {
     return byzantine_quorum(n, f);
   }
 
-  void judge(const Statement& statement, const Votes& votes) {
-    const auto& [place, digest] = statement;
-    const auto& [first, phase, view, sequence] = place;
-    const AgentRange group = roster_.group_of(first).agents;
-    for (std::uint32_t rank = 0; rank < votes.named.size() * 64; rank++) {
-      if (!has(votes.named, rank)) continue;
-      if (rank >= group.count) {
-        violation_.note(fmt::format("{} counted a voter that is not of the group", roster_.name(votes.at.agent)),
-                        {{votes.at.agent}, about(place), {votes.at}});
-      } else if (scope_.covers(group[rank]) && !has(votes.cast, rank) && !in_snapshot(group[rank], place)) {
-        violation_.note(
-            fmt::format("a certificate for {} in phase {} of view {}, slot {}, first seen at {} at {:.6f} s, "
-                        "names {}, which has not cast that vote",
-                        digest.text(), phase, view, sequence, roster_.name(votes.at.agent), seconds(votes.at.time),
-                        roster_.name(group[rank])),
-            {{votes.at.agent, group[rank]}, about(place), {votes.at}});
-      }
+  void judge_named_voters() {
+    const auto unseen = history_->first_unseen_vote(
+        [this](const UnseenVote& vote) { return vote.rank >= vote.group.count || !in_snapshot(vote); });
+    if (!unseen) return;
+    const auto& [group, phase, view, slot, value, rank, at] = *unseen;
+    if (rank >= group.count) {
+      violation_.note(fmt::format("{} counted a voter that is not of the group", roster_.name(at.agent)),
+                      {{at.agent}, about({view, slot}), {at}});
+    } else {
+      violation_.note(fmt::format("a certificate for {} in phase {} of view {}, slot {}, first seen at {} at {:.6f} s, "
+                                  "names {}, which has not cast that vote",
+                                  value.text(), phase, view, slot, roster_.name(at.agent), seconds(at.time),
+                                  roster_.name(group[rank])),
+                      {{at.agent, group[rank]}, about({view, slot}), {at}});
     }
   }
 
   /// A follower of Raft acknowledges the entries of a snapshot without appending each of them.
-  bool in_snapshot(AgentId voter, const Place& place) const {
-    const auto checkpoint = checkpoints_.find(voter);
-    return std::get<1>(place) == "append" && checkpoint != checkpoints_.end() &&
-           std::get<3>(place) <= checkpoint->second;
+  bool in_snapshot(const UnseenVote& vote) const {
+    const auto checkpoint = checkpoints_.find(vote.group[vote.rank]);
+    return vote.phase == "append" && checkpoint != checkpoints_.end() && vote.slot <= checkpoint->second;
   }
 
-  static void set(Words& words, std::uint32_t rank) {
-    if (words.size() <= rank / 64) words.resize(rank / 64 + 1);
-    words[rank / 64] |= std::uint64_t{1} << (rank % 64);
-  }
-  static bool has(const Words& words, std::uint32_t rank) {
-    return rank / 64 < words.size() && (words[rank / 64] >> (rank % 64) & 1);
-  }
-
-  static Things about(const Place& place) { return {{"view", std::get<2>(place)}, {"slot", std::get<3>(place)}}; }
+  static Things about(const Place& place) { return {{"view", place.view}, {"slot", place.slot}}; }
 
   void fail(const Event& event, const Place& place, const std::string& what) {
     violation_.note(roster_, event, what, {{}, about(place), {}});
@@ -254,10 +209,11 @@ class Certificates final : public Checker {
   const SafetyScope scope_{roster_};
   const Options options_;
   WorkView<MemberChanges> changes_;
-  std::map<AgentId, std::uint32_t> configured_f_;        ///< by the first agent of each group whose protocol sets `f`
-  std::map<Statement, Votes> statements_;
-  std::map<AgentId, std::uint64_t> checkpoints_;  ///< the highest of each replica
-  std::set<AgentId> recovered_;                   ///< from disk: they may repeat their votes
+  WorkView<VoteHistory> history_;
+  std::map<AgentId, std::uint32_t> configured_f_;  ///< by the first agent of each group whose protocol sets `f`
+  std::map<AgentId, std::uint64_t> quorums_;       ///< by the first agent of each group
+  std::map<AgentId, std::uint64_t> checkpoints_;   ///< the highest of each replica
+  std::set<AgentId> recovered_;                    ///< from disk: they may repeat their votes
   std::uint64_t votes_ = 0;
   std::uint64_t certificates_ = 0;
   Violation violation_;

@@ -24,62 +24,94 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/consensus/request_history.hpp"
 #include "checkers/consensus/safety_scope.hpp"
 #include "checkers/consensus/slot_holders.hpp"
+#include "checkers/consensus/vote_history.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/estimate.hpp"
 #include "core/wording.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/work_recorder.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/recovery.hpp"
 
 namespace conclave {
 namespace {
 
+/// Deliveries show which replicas cannot have had a write. They make voting several times as expensive, so the checker
+/// asks for them only if a replica can lose a write, or if its protocol is not known to report its votes.
+bool durability_needs_deliveries(const RunFacts& facts) {
+  const auto can_lose_writes = [](const PlannedFault& planned) {
+    const FaultTraits& fault = traits_of(BehaviourKind::kName, planned.behaviour).fault;
+    return fault.kind == BenignFault::restart || fault.controls_disk;
+  };
+  for (const Group& group : facts.roster.groups()) {
+    const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
+    if (protocol && protocol->traits.client) continue;
+    if (!protocol || !protocol->built_in) return true;
+    if (protocol->family != "consensus") continue;
+    if (facts.estimate.of(group.agents).sync > Duration::zero()) return true;
+    for (const AgentId replica : group.agents)
+      if (std::ranges::any_of(facts.roster.planned_faults(replica), can_lose_writes)) return true;
+  }
+  return false;
+}
+
 class Durability final : public Checker {
  public:
-  Durability(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), timeline_(facts) {}
+  Durability(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster),
+        needs_deliveries_(durability_needs_deliveries(facts)),
+        timeline_(facts),
+        requests_(facts),
+        votes_(facts) {}
 
-  EventKinds interests() const override { return FaultTimeline::kInterests | EventKinds{EventKind::delivered}; }
+  EventKinds interests() const override {
+    return FaultTimeline::kInterests | (needs_deliveries_ ? EventKinds{EventKind::delivered} : EventKinds{});
+  }
 
   void observe(const Event& event) override {
     if (event.kind == EventKind::delivered) return holders_.note_delivery(event);
-    timeline_.observe(event);
+    const bool is_fault = timeline_.observe(event);
+    requests_.observe(event);
+    votes_.observe(event);
     if (event.kind != EventKind::emitted || !scope_.covers(event.agent)) return;
-    const Observed at{event, ++observed_};
-    holders_.note_emitted(event);
-    if (FaultTimeline::loses_state(event)) {
+    const Observed at{event, requests_->observed()};
+    if (is_fault && FaultTimeline::loses_state(event)) {
       restarts_[event.agent].push_back({at, 0});
       interrupted_.erase(event.agent);
     }
     observe_disk(at, *event.record);
-    dispatch<Decided, Executed, Checkpointed, RequestIssued, RequestCompleted, LogRecovered>(
+    dispatch<Decided, Executed, Checkpointed, LogRecovered>(
         *event.record, Overload{
                            [&](const Decided& decided) { note_value(at, decided.sequence, decided.digest); },
-                           [&](const Executed& executed) { on_executed(at, executed); },
+                           [&](const Executed& executed) {
+                             note_value(at, executed.sequence, executed.digest);
+                             note_state(at, executed.sequence);
+                           },
                            [&](const Checkpointed& checkpointed) { note_state(at, checkpointed.sequence); },
-                           [&](const RequestIssued& issued) { on_issued(event, issued); },
-                           [&](const RequestCompleted& completed) { on_completed(event, completed); },
                            [&](const LogRecovered& log) {
+                             holders_.note_reached(event.agent, log.sequence);
                              restarts_[event.agent].push_back({at, log.sequence});
                            },
                        });
   }
 
   Verdict conclude(const RunEnd& end) override {
-    for (auto& [group, log] : logs_) log.extend_states_downwards();
     std::uint64_t judged = 0;
     unknown_ = unconfirmed_ = 0;
     Violation violation;
-    for (const Acknowledgement& acknowledged : acknowledgements_) {
-      const Write& write = writes_.at(acknowledged.request);
-      const auto execution = write.executions.find(acknowledged.result);
-      if (execution == write.executions.end()) continue;  // a false result, which `belief` reports
+    requests_->completions().each([&](std::uint64_t, const Acknowledgement& acknowledged) {
+      if (acknowledged.issue.read_only) return;
+      const auto execution = requests_->execution(acknowledged.name(), acknowledged.result);
+      if (!execution) return;  // a false result, which `belief` reports
       judged++;
-      if (!violation) check_not_overwritten(acknowledged, execution->second, violation);
-      if (!violation) check_not_forgotten(acknowledged, execution->second, {write.issued, end.at}, violation);
-    }
+      if (!violation) check_not_overwritten(acknowledged, *execution, violation);
+      if (!violation) check_not_forgotten(acknowledged, *execution, {acknowledged.issue.first_at, end.at}, violation);
+    });
     if (violation) return violation.verdict(judged);
     if (judged == 0) return {true, "nothing was judged: no write was acknowledged to an honest client", judged};
     if (const std::uint64_t unjudged = unknown_ + unconfirmed_; unjudged > 0)
@@ -107,30 +139,15 @@ class Durability final : public Checker {
   }
 
  private:
-  using ClientAndNumber = std::pair<AgentId, std::uint64_t>;
+  using Execution = RequestHistory::Execution;
+  using Acknowledgement = RequestHistory::Completion;
   struct Observed {
     EventPlace place;
     std::uint64_t order = 0;  ///< in the event stream
   };
-  /// The first execution of a request with one result.
-  struct Execution {
-    Observed at;
-    std::uint64_t slot;
-    Digest value;
-  };
-  struct Write {
-    Time issued = kStartOfRun;
-    bool read_only = false;
-    std::map<Digest, Execution> executions;  ///< by result
-  };
-  struct Acknowledgement {
-    ClientAndNumber request;
-    Digest result;
-    EventPlace at;
-  };
   struct SlotValue {
     Observed at;
-    Digest value;
+    ShortDigest value;
   };
   struct Restart {
     Observed at;
@@ -148,14 +165,20 @@ class Durability final : public Checker {
     Time written_before() const { return writes.empty() ? kStartOfRun : writes.back().second + Duration(1); }
   };
   struct GroupLog {
-    std::map<std::uint64_t, std::vector<SlotValue>> values;  ///< by slot: each change of its value
-    std::map<std::uint64_t, std::uint64_t> states;           ///< by slot: the last event that shows a state after it
+    PackedTable<ShortDigest> values;                          ///< by slot: the latest
+    std::map<std::uint64_t, std::vector<SlotValue>> changes;  ///< by slot: each value after the first
+    /// The last event that shows a state after a slot, as pairs of slot and order. Such a state includes all earlier
+    /// slots, so it replaces their entries: the slots descend and the orders ascend.
+    std::vector<std::pair<std::uint64_t, std::uint64_t>> states;
 
-    /// A state after a slot includes all earlier slots.
-    void extend_states_downwards() {
-      std::uint64_t latest = 0;
-      for (auto state = states.rbegin(); state != states.rend(); ++state)
-        latest = state->second = std::max(latest, state->second);
+    void add_state(std::uint64_t slot, std::uint64_t order) {
+      while (!states.empty() && states.back().first <= slot) states.pop_back();
+      states.emplace_back(slot, order);
+    }
+    /// Requires a state after the slot.
+    std::uint64_t last_seen(std::uint64_t slot) const {
+      return (std::ranges::partition_point(states, [slot](const auto& state) { return state.first >= slot; }) - 1)
+          ->second;
     }
   };
 
@@ -176,37 +199,27 @@ class Durability final : public Checker {
     }
   }
 
-  void note_value(const Observed& at, std::uint64_t slot, const Digest& value) {
-    std::vector<SlotValue>& values = log_of(at.place.agent).values[slot];
-    if (values.empty() || values.back().value != value) values.push_back({at, value});
+  void note_value(const Observed& at, std::uint64_t slot, const Digest& digest) {
+    holders_.note_reached(at.place.agent, slot);
+    GroupLog& log = log_of(at.place.agent);
+    const ShortDigest value(digest);
+    if (std::exchange(*log.values.insert(slot, value).first, value) != value) log.changes[slot].push_back({at, value});
   }
 
-  void note_state(const Observed& at, std::uint64_t slot) { log_of(at.place.agent).states[slot] = at.order; }
-
-  void on_executed(const Observed& at, const Executed& executed) {
-    note_value(at, executed.sequence, executed.digest);
-    note_state(at, executed.sequence);
-    writes_[{executed.client, executed.request}].executions.try_emplace(
-        executed.result, Execution{at, executed.sequence, executed.digest});
-  }
-
-  void on_issued(const Event& event, const RequestIssued& issued) {
-    const auto [write, first] = writes_.try_emplace({event.agent, issued.request});
-    if (first) write->second.issued = event.time;
-    write->second.read_only = issued.read_only;
-  }
-
-  void on_completed(const Event& event, const RequestCompleted& completed) {
-    const ClientAndNumber request{event.agent, completed.request};
-    if (!writes_[request].read_only) acknowledgements_.push_back({request, completed.result, event});
+  void note_state(const Observed& at, std::uint64_t slot) {
+    holders_.note_reached(at.place.agent, slot);
+    log_of(at.place.agent).add_state(slot, at.order);
   }
 
   /// A value that is replaced before the acknowledgement counts only if the write does not return to the slot.
   void check_not_overwritten(const Acknowledgement& acknowledged, const Execution& execution, Violation& violation) {
-    const std::vector<SlotValue>& values = log_of(execution.at.place.agent).values.at(execution.slot);
+    const GroupLog& log = log_of(execution.at.place().agent);
+    const auto changed = log.changes.find(execution.slot);
+    if (changed == log.changes.end()) return;
+    const std::vector<SlotValue>& values = changed->second;
     const auto other = std::ranges::find_if(values, [&](const SlotValue& each) {
-      if (each.at.order < execution.at.order || each.value == execution.value) return false;
-      return each.at.place.time >= acknowledged.at.time || values.back().value != execution.value;
+      if (each.at.order < execution.order || each.value == execution.value) return false;
+      return each.at.place.time >= acknowledged.at.place().time || values.back().value != execution.value;
     });
     if (other == values.end()) return;
     const EventPlace& at = other->at.place;
@@ -219,8 +232,11 @@ class Durability final : public Checker {
   /// `since_request` lasts until the end of the run.
   void check_not_forgotten(const Acknowledgement& acknowledged, const Execution& execution, TimeWindow since_request,
                            Violation& violation) {
-    const AgentId executor = execution.at.place.agent;
-    const std::uint64_t last_seen = log_of(executor).states.at(execution.slot);
+    const AgentId executor = execution.at.place().agent;
+    const bool has_restarted = restarts_.contains(executor) || interrupted_.contains(executor);
+    if (!has_restarted && !down_at(executor, since_request.until)) return;
+    const VoteSet supporters = votes_->supporters(roster_.group_of(executor).agents, execution.slot, execution.value);
+    const std::uint64_t last_seen = log_of(executor).last_seen(execution.slot);
     std::vector<EventPlace> evidence;
     bool unknown = false, unconfirmed = false;
     for (const AgentId replica : roster_.group_of(executor).agents) {
@@ -228,7 +244,7 @@ class Durability final : public Checker {
       if (const auto restart = restart_without(replica, execution.slot, since_request.from, last_seen)) {
         evidence.push_back(*restart);
       } else if (!down_throughout(replica, since_request)) {
-        const auto holding = holders_.of(replica, execution.slot, execution.value, since_request.from);
+        const auto holding = holders_.of(replica, execution.slot, supporters, since_request.from);
         if (holding == SlotHolders::Holding::never) continue;
         const bool down = down_at(replica, since_request.until);
         if (!down && holding == SlotHolders::Holding::shown) return;
@@ -279,23 +295,23 @@ class Durability final : public Checker {
   /// Requires some evidence; its last event is the one that `loss` describes.
   void fail(const Acknowledgement& acknowledged, const Execution& execution, const std::vector<EventPlace>& evidence,
             const std::string& loss, Violation& violation) const {
-    const auto [client, number] = acknowledged.request;
+    const auto [client, number] = acknowledged.name();
     Subject subject{{evidence.back().agent, client},
                     {{"request", number}, {"slot", execution.slot}},
-                    {execution.at.place, acknowledged.at}};
+                    {execution.at.place(), acknowledged.at.place()}};
     subject.events.insert(subject.events.end(), evidence.begin(), evidence.end());
     violation.note(fmt::format("request {} of {} was executed at slot {} and acknowledged at {:.6f} s, but {}", number,
-                               roster_.name(client), execution.slot, seconds(acknowledged.at.time), loss),
+                               roster_.name(client), execution.slot, seconds(acknowledged.at.place().time), loss),
                    std::move(subject));
   }
 
   const Roster& roster_;
   const SafetyScope scope_{roster_};
+  const bool needs_deliveries_;
   FaultTimeline timeline_;
+  WorkView<RequestHistory> requests_;
+  WorkView<VoteHistory> votes_;
   SlotHolders holders_{roster_};
-  std::uint64_t observed_ = 0;
-  std::map<ClientAndNumber, Write> writes_;
-  std::vector<Acknowledgement> acknowledgements_;
   std::map<AgentId, GroupLog> logs_;  ///< by the first replica of the group
   std::map<AgentId, std::vector<Restart>> restarts_;
   std::map<AgentId, Restart> interrupted_;  ///< replicas that have not restarted yet

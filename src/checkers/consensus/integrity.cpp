@@ -66,6 +66,7 @@ class Integrity final : public Checker {
   void judge(const Event& event) {
     if (const auto* decided = event.record->as<Decided>()) on_decided(event, *decided);
     if (const auto* executed = event.record->as<Executed>()) on_executed(event, *executed);
+    if (!event.record->as<FaultInjected>()) return;
     if (recovers_from_disk(event)) {
       Replica& replica = replicas_[event.agent];
       add_missing(std::exchange(replica.decided, {}), replica.forgotten);

@@ -49,6 +49,8 @@ class TotalOrder final : public Checker {
       on_checkpointed(event, *checkpointed, replica);
     } else if (const auto* executed = event.record->as<Executed>()) {
       on_executed(event, *executed, replica);
+    } else if (!event.record->as<FaultInjected>()) {
+      return;
     } else if (FaultTimeline::loses_state(event)) {
       replica = {};
     } else if (recovers_from_disk(event)) {

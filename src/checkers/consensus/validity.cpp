@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -13,6 +14,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "observe/agent_table.hpp"
+#include "observe/consensus/short_digest.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/recovery.hpp"
 
@@ -25,17 +27,19 @@ class Validity final : public Checker {
 
   void observe(const Event& event) override {
     if (const auto* issued = event.record->as<RequestIssued>()) {
-      issued_.insert(issued->digest);
+      const std::uint64_t hash = digest_hash(issued->digest);
+      issued_.insert(hash);
+      recent_[hash % recent_.size()] = hash;
       exposed_ = exposed_ || SafetyScope::may_forge(roster_, event.agent);
     }
-    if (scope_.covers(event.agent)) note(event);
+    if ((event.record->as<Executed>() || event.record->as<FaultInjected>()) && scope_.covers(event.agent)) note(event);
   }
 
   Verdict conclude(const RunEnd&) override {
     std::size_t unknown = 0;
     bool has_doubt = false;  // a value that is either invented or forged, so that the run shows nothing
     for (const auto& [digest, first] : executed_) {
-      if (issued_.contains(digest)) continue;
+      if (was_issued(digest)) continue;
       unknown++;
       has_doubt = has_doubt || !first.of_byzantine_client;
       if (exposed_ || first.of_byzantine_client) continue;
@@ -63,6 +67,11 @@ class Validity final : public Checker {
     std::uint64_t replays = 0;   ///< up to this slot, after a restart from disk
   };
 
+  bool was_issued(const Digest& request) const {
+    const std::uint64_t hash = digest_hash(request);
+    return recent_[hash % recent_.size()] == hash || issued_.contains(hash);
+  }
+
   /// Judged at the end: where messages take no time, an execution can stand before its request in the same instant.
   void note(const Event& event) {
     Replica& replica = replicas_[event.agent];
@@ -74,15 +83,16 @@ class Validity final : public Checker {
     executions_ += is_new;
     of_byzantine_clients_ += is_new && byzantine;
     replica.executed = std::max(replica.executed, executed->sequence);
-    if (issued_.contains(executed->request_digest)) return;
+    if (was_issued(executed->request_digest)) return;
     executed_.try_emplace(executed->request_digest, First{executed->sequence, event, byzantine});
   }
 
   const Roster& roster_;
   const SafetyScope scope_{roster_};
   AgentTable<Replica> replicas_;
-  std::set<Digest> issued_;
-  std::map<Digest, First> executed_;  ///< before any client had issued them
+  std::set<std::uint64_t> issued_;           ///< the hashes of the requests
+  std::array<std::uint64_t, 256> recent_{};  ///< a cache of them, because most requests are executed soon
+  std::map<Digest, First> executed_;         ///< before any client had issued them
   std::uint64_t executions_ = 0;
   std::uint64_t of_byzantine_clients_ = 0;
   bool exposed_ = false;  ///< to a client that may forge requests

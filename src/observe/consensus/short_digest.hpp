@@ -23,6 +23,10 @@ class ShortDigest {
   }
 
   bool operator==(const ShortDigest&) const = default;
+  /// Digests that differ in their shown bytes keep their order.
+  bool operator<(const ShortDigest& other) const {
+    return shown_ != other.shown_ ? shown_ < other.shown_ : hash_ < other.hash_;
+  }
   /// As Digest::text().
   std::string text() const {
     std::string out;

@@ -1,0 +1,91 @@
+// The proposals, votes and certificates of the replicas within the SafetyScope. The checkers of an instance share one
+// history through a WorkView.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "checkers/consensus/safety_scope.hpp"
+#include "core/checker.hpp"
+#include "core/packed_table.hpp"
+#include "core/quorum.hpp"
+#include "observe/consensus/short_digest.hpp"
+#include "observe/number_set.hpp"
+#include "observe/packed_place.hpp"
+#include "words/consensus/events.hpp"
+
+namespace conclave {
+
+class VoteHistory final : public Observer {
+ public:
+  /// How a vote relates to those that its replica remembers for the same phase, view and slot.
+  enum class Novelty : std::uint8_t { first, repeated, conflicting };
+  /// A voter that a certificate names, and whose vote was not observed. Its rank can lie beyond the group.
+  struct UnseenVote {
+    AgentRange group;
+    std::string phase;
+    std::uint64_t view, slot;
+    ShortDigest value;
+    std::uint32_t rank;
+    EventPlace certified_at;  ///< first
+  };
+
+  explicit VoteHistory(const RunFacts& facts) : roster_(facts.roster) {}
+
+  EventKinds interests() const override { return {EventKind::emitted}; }
+  void observe(const Event& event) override;
+
+  Novelty latest_vote() const { return latest_vote_; }
+  /// The replicas that have proposed the value for the slot, or voted for it in any phase and view.
+  VoteSet supporters(AgentRange group, std::uint64_t slot, const ShortDigest& value) const;
+  /// The first unseen vote that `counts`, in the order of its fields. It leaves out members beyond the SafetyScope.
+  std::optional<UnseenVote> first_unseen_vote(const std::function<bool(const UnseenVote&)>& counts) const;
+
+ private:
+  /// A value in one phase, view and slot.
+  struct Statement {
+    std::uint64_t view;
+    ShortDigest value;
+    std::uint64_t number;  ///< within its phase
+    PackedPlace certified_at{EventPlace()};
+  };
+  /// The voters of a statement among 64 consecutive ranks.
+  struct VoterWord {
+    std::uint64_t cast = 0;
+    std::uint64_t named = 0;  ///< by any certificate
+  };
+  struct Phase {
+    PackedTable<Statement> first;  ///< by slot; most slots have no other statement
+    std::multimap<std::pair<std::uint64_t, std::uint64_t>, Statement> later;  ///< by slot and view
+    PackedTable<VoterWord> voters;                                            ///< by word_key()
+    std::map<AgentId, NumberSet> remembered;  ///< the statements of each replica since it last lost its state
+
+    /// Adds it if it is new. The reference lasts until the next call.
+    Statement& statement(std::uint64_t slot, std::uint64_t view, const Digest& digest);
+  };
+  struct GroupVotes {
+    Phase proposals;
+    std::map<std::string, Phase> phases;
+  };
+
+  /// A statement has a bit for each member, and one more for all voters beyond the group.
+  static std::uint64_t word_key(AgentRange group, const Statement& statement, std::uint32_t rank) {
+    return statement.number * (group.count / 64 + 1) + rank / 64;
+  }
+  /// Returns false if the replica remembers this vote already.
+  static bool cast(Phase& phase, AgentRange group, const Statement& statement, AgentId replica);
+  static bool remembers(const Phase& phase, AgentRange group, const Statement& statement, AgentId replica);
+  void on_voted(AgentId replica, const Voted& voted);
+  void on_certified(const Event& event, const Certified& certified);
+
+  const Roster& roster_;
+  const SafetyScope scope_{roster_};
+  std::map<AgentId, GroupVotes> groups_;  ///< by their first replicas
+  Novelty latest_vote_ = Novelty::first;
+};
+
+}  // namespace conclave
