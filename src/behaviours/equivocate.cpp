@@ -7,35 +7,44 @@
 //               └─ told the lie ────► prepare digest=¬d  signed by the liar
 //
 // It changes fields without knowing what they mean: digests, or where there are none texts, or else numbers, or else
-// flags. A proposal whose digest no longer fits its content is refused by any sound protocol; to propose two *sound*
-// values, use `twins`. A proposal that travels in another message beside its requests is changed there, and so is the
-// body of an envelope.
+// flags. A proposal that travels in another message beside its requests is changed there, and so is the body of an
+// envelope. Any sound protocol refuses a proposal whose digest no longer fits its content, so with `rival_values` a
+// replica proposes two valid values instead (consensus/rival_values.hpp).
 
 #include <algorithm>
 
+#include "behaviours/consensus/rival_values.hpp"
 #include "behaviours/field_names.hpp"
 #include "core/message_parts.hpp"
 
 namespace conclave {
 namespace {
 
-class Equivocate final : public Behaviour {
+class Equivocate final : public RivalValues {
  public:
   struct Options : MessageOptions {
     Probability share = Probability::of(0.5);
     std::vector<std::string> fields;
+    std::optional<bool> rival_values;
     static const ParamTable& params() {
       static const auto table =
           message_params<Options>()
               .add("share", &Options::share,
-                   "probability that a receiver gets the altered version, sampled once per receiver")
+                   "probability that a receiver gets the altered version, sampled once per receiver. With "
+                   "`rival_values`, the share of the honest replicas that get the second value")
               .add("fields", &Options::fields,
-                   "names of the fields to alter; by default digests, or else strings, numbers or flags");
+                   "names of the fields to alter; by default digests, or else strings, numbers or flags")
+              .add("rival_values", &Options::rival_values,
+                   "whether a consensus replica proposes two valid values, instead of altering the fields of its "
+                   "proposal. By default true from edition 4 on")
+              .only_if("fields is not given");
       return table;
     }
   };
   Equivocate(const Options& options, const Deployment& deployment)
-      : Behaviour("equivocate", deployment, options),
+      : RivalValues(
+            "equivocate", deployment, options,
+            options.rival_values == true && options.fields.empty() ? std::optional(options.share) : std::nullopt),
         share_(options.share),
         fields_(options.fields),
         named_kinds_(options.kinds.types),
@@ -47,6 +56,7 @@ class Equivocate final : public Behaviour {
 
  protected:
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
+    if (runs_two_instances()) return RivalValues::on_effect(view, wanted, out);
     const std::optional<Outgoing> message = outgoing(view, wanted);
     if (!message || !strikes(view, *message->body)) return out.put(wanted);
     std::vector<AgentId> told_truth, told_lie;
@@ -101,7 +111,7 @@ class Equivocate final : public Behaviour {
 
   /// Alters the innermost part that allows it. An envelope's own fields say nothing to the protocol, so they are
   /// altered only if `fields` names them, or if the envelope has a role.
-  RecordPtr altered_message(const View& view, const Record& message) const {
+  RecordPtr altered_message(const View& view, const Record& message) const override {
     std::vector<const Record*> parts = parts_of(message);
     const Record* content = parts.front();
     if (!fields_.empty()) prefer_kinds(parts, named_kinds_);
@@ -133,6 +143,8 @@ class Equivocate final : public Behaviour {
   const Stream camps_;  ///< the same for all liars of a run
 };
 
+constexpr EditionOption kEquivocateEditionOptions[] = {{4, "rival_values", "true"}};
+
 const bool registered = BehaviourCatalog::add<Equivocate>(
     {.name = "equivocate",
      .family = "any",
@@ -141,9 +153,12 @@ const bool registered = BehaviourCatalog::add<Equivocate>(
               "the other an altered one with a new signature. All equivocating agents of a run use the same sets "
               "and make the same alteration, so they collude. The named `fields` are altered; by default the "
               "digests, or else the strings, the numbers or the flags. In an envelope, such as that of `ask` or of a "
-              "layer, the body is altered. This is the Byzantine fault that quorums are designed for.",
+              "layer, the body is altered. An altered proposal is invalid, so it tests no quorum. With `rival_values`, "
+              "a leading replica therefore gives each set a valid value of its own, and its accomplices vote for both. "
+              "Of 3f + 1 replicas, f + 1 can then violate agreement.",
      .example = "- { behaviour: equivocate, agents: \"replica[3]\", kinds: [prepare, commit], share: 50% }",
-     .traits = {.fault = {.alters_fields = true}, .idle_when_silent = true}});
+     .traits = {
+         .fault = {.alters_fields = true}, .idle_when_silent = true, .edition_options = kEquivocateEditionOptions}});
 
 }  // namespace
 }  // namespace conclave

@@ -29,10 +29,19 @@ std::string_view family_of(std::string_view name, bool behaviour) {
   return {};
 }
 
+/// Such a behaviour runs a second replica, which must share the layers of the first.
+bool offers_rival_values(const Value& options) {
+  const Value* rivals = options.is_map() ? options.find("rival_values") : nullptr;
+  if (!rivals || rivals->text != "true") return false;
+  const Value* fields = options.find("fields");
+  return !fields || fields->items.empty();
+}
+
 /// How many layers of the stack are inside of a behaviour.
 std::size_t place_of(const BehaviourCatalog::Chosen& behaviour, const std::vector<std::string>& stack) {
   const Value* wraps = behaviour.options.is_map() ? behaviour.options.find("wraps") : nullptr;
   if (wraps && wraps->text == "protocol") return 0;
+  if (offers_rival_values(behaviour.options) && orders_client_requests(stack.back())) return 0;
   if (traits_of(BehaviourKind::kName, behaviour.name).fault.alters_fields) {
     const auto is_opaque = [](const std::string& layer) { return traits_of(LayerKind::kName, layer).stack.opaque; };
     const auto opaque = std::find_if(stack.rbegin() + 1, stack.rend(), is_opaque);
@@ -46,6 +55,11 @@ std::size_t place_of(const BehaviourCatalog::Chosen& behaviour, const std::vecto
 }
 
 }  // namespace
+
+bool orders_client_requests(std::string_view protocol) {
+  const ComponentInfo* info = find_component(ProtocolKind::kName, protocol);
+  return info && info->family == "consensus" && info->traits.replica.executes_requests && !info->traits.client;
+}
 
 StackPlan with_behaviours(const StackPlan& honest, const std::vector<std::string>& stack,
                           const std::vector<const BehaviourCatalog::Chosen*>& behaviours,

@@ -28,4 +28,7 @@ StackPlan with_behaviours(const StackPlan& honest, const std::vector<std::string
 /// more than kLayersMax layers.
 std::unique_ptr<Protocol> make_stack(const std::shared_ptr<const StackPlan>& plan, const Deployment& deployment);
 
+/// True for the protocol of a consensus replica that executes the requests of clients.
+bool orders_client_requests(std::string_view protocol);
+
 }  // namespace conclave

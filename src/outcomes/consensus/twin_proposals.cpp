@@ -2,14 +2,18 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "core/component.hpp"
 #include "core/fault_events.hpp"
-#include "observe/consensus/short_digest.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
 
 namespace {
+
+/// Bounds the memory of a long run. Honest replicas vote long before so many later slots are proposed.
+constexpr std::size_t kWatchedSlotsMax = 1024;
 
 /// A behaviour for all families can start a twin for other purposes.
 bool starts_second_face(const FaultInjected& fault) {
@@ -21,27 +25,53 @@ bool starts_second_face(const FaultInjected& fault) {
 }  // namespace
 
 void TwinProposals::observe(const Event& event) {
-  if (const auto* fault = event.record->as<FaultInjected>(); fault && starts_second_face(*fault)) {
-    twins_.insert(event.agent);
-    behaviour_ = fault->behaviour;
-  }
-  const auto* proposed = event.record->as<Proposed>();
-  has_proposals_ = has_proposals_ || proposed;
-  if (!proposed || have_differed_ || !twins_.contains(event.agent)) return;
-  const std::uint64_t value = digest_hash(proposed->digest);
-  const auto [first, added] = unmatched_.try_emplace({event.agent, proposed->view, proposed->sequence}, value);
-  if (added) return;
-  have_differed_ = first->second != value;
-  unmatched_.erase(first);
+  if (has_rivals_) return;
+  const Record& record = *event.record;
+  if (const auto* fault = record.as<FaultInjected>()) on_fault(event.agent, *fault);
+  if (const auto* proposed = record.as<Proposed>()) on_proposed(event.agent, *proposed);
+  if (slots_.empty() || !roster_.truthful(event.agent)) return;
+  if (const auto* voted = record.as<Voted>()) on_honest_vote(*voted);
+  if (const auto* accused = record.as<Accused>())
+    has_rivals_ = proposals_differ_ && accused->offence == Offence::equivocation;
+}
+
+void TwinProposals::on_fault(AgentId replica, const FaultInjected& fault) {
+  const bool is_twin = starts_second_face(fault);
+  if (!is_twin && fault.what != "equivocated") return;
+  has_twins_ = has_twins_ || is_twin;
+  if (attackers_.insert(replica).second && is_twin == has_twins_) behaviour_ = fault.behaviour;
+}
+
+void TwinProposals::on_proposed(AgentId leader, const Proposed& proposed) {
+  has_proposals_ = true;
+  if (roster_.truthful(leader)) return;
+  leaders_.insert(leader);
+  const Values& values = slots_.try_emplace({proposed.sequence, proposed.view}, Values{proposed.digest}).first->second;
+  proposals_differ_ = proposals_differ_ || values.proposed != proposed.digest;
+  if (slots_.size() > kWatchedSlotsMax) slots_.erase(slots_.begin());
+}
+
+void TwinProposals::on_honest_vote(const Voted& voted) {
+  has_votes_ = true;
+  const auto slot = slots_.find({voted.sequence, voted.view});
+  if (slot == slots_.end() || voted.digest == Digest()) return;  // zeros are a vote for no value
+  has_rivals_ = slot->second.voted.try_emplace(voted.phase, voted.digest).first->second != voted.digest;
 }
 
 std::optional<Advisory> TwinProposals::note() const {
-  if (twins_.empty() || !has_proposals_ || have_differed_) return std::nullopt;
+  const bool has_led = std::ranges::any_of(attackers_, [&](AgentId id) { return leaders_.contains(id); });
+  if (has_rivals_ || (proposals_differ_ && !has_votes_)) return std::nullopt;
+  if (!has_led && !(has_twins_ && has_proposals_)) return std::nullopt;
+  const std::string_view reason =
+      !has_led            ? "None of them was the leader"
+      : proposals_differ_ ? "Two values were proposed, but honest replicas voted only for one of them"
+      : has_twins_        ? "That needs requests of two clients at once, or `equivocate` with `rival_values`"
+                          : "That needs `rival_values`, which edition 4 sets, no `fields`, and in some protocols a "
+                            "second request while the replica leads";
   return Advisory("no_equivocation",
-                  fmt::format("no `{}` replica of `{}` proposed two values for one slot. That needs one of them as "
-                              "the leader, and requests of two clients at once",
-                              behaviour_, roster_.group_of(*twins_.begin()).name),
-                  {{"replicas", twins_.size()}});
+                  fmt::format("no `{}` replica of `{}` made honest replicas choose between two valid values. {}",
+                              behaviour_, roster_.group_of(*attackers_.begin()).name, reason),
+                  {{"replicas", attackers_.size()}});
 }
 
 }  // namespace conclave

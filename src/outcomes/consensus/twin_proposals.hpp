@@ -1,5 +1,5 @@
-// Whether a replica with two instances has ever proposed two values for one slot. The instances are honest, so they
-// agree unless requests reach them in different orders. A run in which they always agree tests no equivocation.
+// Whether an equivocating replica has ever made honest replicas choose between two valid values. If not, the run has
+// not tested their quorums. Two proposals alone do not show it, because the second one may be invalid or too late.
 #pragma once
 
 #include <cstdint>
@@ -7,11 +7,13 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <tuple>
+#include <utility>
 
 #include "core/advisory.hpp"
 #include "core/event.hpp"
+#include "core/fault_events.hpp"
 #include "core/roster.hpp"
+#include "words/consensus/events.hpp"
 
 namespace conclave {
 
@@ -25,14 +27,26 @@ class TwinProposals {
   std::optional<Advisory> note() const;
 
  private:
-  using Slot = std::tuple<AgentId, std::uint64_t, std::uint64_t>;  ///< the proposer, the view and the sequence number
+  using Slot = std::pair<std::uint64_t, std::uint64_t>;  ///< the sequence number and the view
+  struct Values {
+    Digest proposed;                                     ///< first
+    std::map<std::string, Digest, std::less<>> voted{};  ///< by phase: the first vote of an honest replica
+  };
+
+  void on_fault(AgentId replica, const FaultInjected& fault);
+  void on_proposed(AgentId leader, const Proposed& proposed);
+  void on_honest_vote(const Voted& voted);
 
   const Roster& roster_;
-  std::set<AgentId> twins_;
-  std::string behaviour_;                    ///< that has started them
-  std::map<Slot, std::uint64_t> unmatched_;  ///< the hashes of the proposals that only one instance has made
-  bool has_proposals_ = false;               ///< a protocol without leaders has none
-  bool have_differed_ = false;
+  std::set<AgentId> attackers_;   ///< that have started a second instance or equivocated
+  std::set<AgentId> leaders_;     ///< the Byzantine replicas that have proposed
+  std::string behaviour_;         ///< of the latest attacker
+  std::map<Slot, Values> slots_;  ///< the latest ones of Byzantine leaders
+  bool has_twins_ = false;        ///< they do nothing unless one of them leads
+  bool has_proposals_ = false;    ///< a protocol without leaders has none
+  bool has_votes_ = false;        ///< the protocol reports them
+  bool proposals_differ_ = false;
+  bool has_rivals_ = false;  ///< honest replicas have voted for both values, or one has proof of both
 };
 
 }  // namespace conclave

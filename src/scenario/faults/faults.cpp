@@ -10,6 +10,7 @@
 #include "core/leader_order.hpp"
 #include "host/stop.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/edition.hpp"
 #include "scenario/faults/fault_count.hpp"
 #include "scenario/faults/fault_period.hpp"
 #include "scenario/faults/leader_partition.hpp"
@@ -246,6 +247,7 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
                                         FaultSection::params().names(), options, draft.diagnostics);
   refuse_link_counts(options, draft.diagnostics);
   end_at_healing(section.behaviour, options, draft);
+  add_edition_options(options, *find_component(BehaviourKind::kName, section.behaviour), draft.scenario);
   BehaviourFault fault;
   fault.behaviour = configure<BehaviourCatalog>(draft, section.behaviour, &options, entry.at, check);
   if (controls_disk(fault.behaviour) && !only_kills(section.behaviour)) require_disks(*named, chosen, draft);
