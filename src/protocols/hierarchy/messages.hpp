@@ -128,8 +128,8 @@ struct OrgNode {
   std::uint64_t link = 0;              ///< bits a second of its link; 0 if unknown
   std::vector<std::uint32_t> paces{};  ///< at each kind of task, in thousandths of who is able; all able if empty
   // Not among the fields. The root takes both from the profile, and managers get `cores` from HierarchyCores.
-  std::uint32_t cores = 1;    ///< tasks that it runs at once, each at `speed`
-  std::uint32_t machine = 0;  ///< see Machine::number
+  std::uint32_t cores = 1;                ///< tasks that it runs at once, each at `speed`
+  std::uint32_t machine = 0;              ///< see Machine::number
   std::optional<std::uint64_t> memory{};  ///< of a worker that has a limit, in bytes
   /// Of a worker that may switch roles: those that the root has assigned. `skills` then has all that it may take.
   std::optional<std::uint32_t> assigned{};
@@ -368,6 +368,9 @@ struct OrderPosition {
   }
 };
 
+/// How much of the order of work the user has chosen, with `job_order` or with a scheduler's priorities.
+enum class StatedOrder : std::uint8_t { none, of_jobs, of_tasks };
+
 /// Manager to report: have this done.
 struct HierarchyDelegate : RecordOf<HierarchyDelegate> {
   static constexpr std::string_view kName = "hierarchy_delegate";
@@ -380,6 +383,8 @@ struct HierarchyDelegate : RecordOf<HierarchyDelegate> {
   AgentId only = kNobody;  ///< who should do it, if that is planned
   std::vector<Filler> input;
   std::optional<OrderPosition> position{};  ///< empty if it is the default
+  /// Follows from the group's options, which every member knows, so it is not among the fields.
+  StatedOrder stated_order{};
   std::uint64_t turn() const { return position ? position->turn : 0; }
   TaskName follows() const { return {name.job, position ? position->follows : kNoTask}; }
   static void fields(auto& self, auto& field) {

@@ -7,6 +7,7 @@
 // Sets of roles are bits, by the kind of their tasks.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -17,6 +18,10 @@
 #include "protocols/hierarchy/messages.hpp"
 
 namespace conclave {
+
+/// A worker keeps its role while one of this many most urgent tasks needs it. The tasks of a role with too few holders
+/// collect at the head of the queue until they fill this range, so it is the hysteresis of a change.
+inline constexpr std::size_t kRoleLookahead = 64;
 
 /// The role that a worker needs for the order; 0 if it needs none.
 std::uint32_t role_bit(const HierarchyDelegate& order);

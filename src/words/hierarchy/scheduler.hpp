@@ -96,6 +96,8 @@ struct JobSchedule {
   /// By task: its planned start, which is not before those of its predecessors. Each worker starts the job's tasks in
   /// this order, as early as it can. Requires `workers`. If empty, it starts them as they become ready.
   std::vector<Duration> starts{};
+  /// The priorities bind only across jobs. Within the job, a worker may then prefer the tasks of its present role.
+  bool orders_only_jobs = false;
 };
 
 /// A task whose predecessors are complete.

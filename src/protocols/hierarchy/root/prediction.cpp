@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <tuple>
 
 #include "protocols/hierarchy/heft.hpp"
+#include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/hierarchy/root/bounds.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 
@@ -79,6 +81,12 @@ class Forecast {
       if (queue.follows[task] != kNoTask) followers_[queue.follows[task]] = task, missing_[task]++;
   }
 
+  /// Lets workers prefer the tasks of their present roles, as Team::give_in_role() does.
+  void keep_roles(const std::vector<OrgNode>& nodes, StatedOrder stated_order) {
+    roles_.emplace(nodes, nullptr);
+    stated_order_ = stated_order;
+  }
+
   PerformancePredicted run() {
     for (std::uint32_t i = 0; i < tasks_.size(); i++) {
       for (const std::uint32_t before : tasks_[i].after) successors_[before].push_back(i);
@@ -120,9 +128,43 @@ class Forecast {
   void begin(std::uint32_t task, Duration at) {
     if (working_root_.can(root_, work_of(task, true))) return begin_at_root(task, at);
     const bool alone = depths_.begin()->second == 0;
-    if (!alone)
-      root_free_ = at = std::max(root_free_, at) + facts_.message * 2;  // it sends one message, and takes in one
-    const Workforce::Choice chosen = choose(task, at);
+    for (std::uint32_t given = kNoTask; given != task;) {
+      // The root sends one message, and takes in one.
+      const Duration sent = alone ? at : root_free_ = std::max(root_free_, at) + facts_.message * 2;
+      Workforce::Choice chosen = choose(task, sent);
+      given = roles_ ? take_in_role(task, sent, chosen) : task;
+      assign(given, chosen, sent);
+    }
+  }
+
+  std::uint32_t role_of(std::uint32_t task) const { return tasks_[task].kind < 32 ? 1U << tasks_[task].kind : 0; }
+
+  /// The ready task that the chosen worker gets instead of changing its role for `passed`, or else `passed`. Updates
+  /// `chosen` for that task.
+  std::uint32_t take_in_role(std::uint32_t passed, Duration at, Workforce::Choice& chosen) {
+    const TaskDetails& details = details_of(tasks_[passed]);
+    if (details.restricted() || roles_->holds(chosen.worker, role_of(passed)) || !roles_->has_holder(role_of(passed)))
+      return passed;
+    auto next = moments_.begin();
+    for (std::size_t ahead = 1; next != moments_.end() && ahead < kRoleLookahead; ++next, ahead++) {
+      const auto [since, ready, rank, task] = *next;
+      if (since > at || (stated_order_ == StatedOrder::of_tasks && rank_[task] != rank_[passed])) break;
+      const TaskDetails& other = details_of(tasks_[task]);
+      if (!ready || other.restricted() || other.priority < details.priority) continue;
+      if (!roles_->holds(chosen.worker, role_of(task))) continue;
+      const Workforce::Choice best = choose(task, at);
+      const Workforce::Choice own = workforce_.of(chosen.worker, work_of(task, true), best.done - best.takes);
+      if (own.takes > best.takes && !Workforce::hardly_later(own, best, chosen.free)) break;
+      chosen = own;
+      moments_.erase(next);
+      return task;
+    }
+    return passed;
+  }
+
+  void assign(std::uint32_t task, const Workforce::Choice& chosen, Duration at) {
+    const bool alone = depths_.begin()->second == 0;
+    if (roles_) roles_->note_task(chosen.worker, role_of(task) & workforce_.kind(chosen.worker).skills, chosen.done);
     const std::uint32_t depth = depths_.at(chosen.branch);
     if (const std::uint64_t bytes = bytes_to(task, chosen.branch); !alone && !facts_.direct_data && bytes > kBulkBytes)
       link_out_free_ = std::max(link_out_free_, at) + transfer(bytes);
@@ -285,7 +327,17 @@ class Forecast {
   SharedLink link_in_;
   Duration makespan_{};
   std::uint64_t messages_ = 0;
+  std::optional<ExpectedRoles> roles_;  ///< see keep_roles()
+  StatedOrder stated_order_{};
 };
+
+/// If all workers are equally able at all roles, it does not matter which of them switch.
+bool has_unequal_switching(const std::vector<OrgNode>& nodes) {
+  const auto switching = std::ranges::find_if(nodes, [](const OrgNode& node) { return node.assigned.has_value(); });
+  return switching != nodes.end() && std::ranges::any_of(nodes, [&](const OrgNode& node) {
+           return node.skills != 0 && (node.skills != switching->skills || node.paces != switching->paces);
+         });
+}
 
 }  // namespace
 
@@ -294,6 +346,14 @@ PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<J
                              const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
                              const PredictionQueue& queue) {
   PerformancePredicted predicted = Forecast(tasks, nodes, facts, plan, urgencies, queue).run();
+  if (plan.empty() && !facts.limits.any_worker && nodes.size() > 1 && has_unequal_switching(nodes)) {
+    constexpr std::int64_t kResolution = 20;  // a difference below 5% is within the error of either forecast
+    Forecast forecast(tasks, nodes, facts, plan, urgencies, queue);
+    forecast.keep_roles(nodes, queue.stated_order);
+    const PerformancePredicted in_roles = forecast.run();
+    if (std::chrono::abs(in_roles.makespan - predicted.makespan) > predicted.makespan / kResolution)
+      predicted = in_roles;
+  }
   predicted.upper = most_makespan(tasks, nodes, facts, !plan.empty(), !queue.follows.empty());
   predicted.other_choices = facts.limits.any_worker;
   predicted.epoch = epoch;

@@ -36,6 +36,7 @@ struct PredictionFacts {
 struct PredictionQueue {
   std::map<AgentId, Duration> backlog{};  ///< by worker: for which other jobs occupy it
   std::vector<std::uint32_t> follows{};   ///< by task: the one before it on its planned worker; empty if in any order
+  StatedOrder stated_order{};
 };
 
 /// A node without a speed has that of `facts`. `plan` says by task who does it, if that is fixed.

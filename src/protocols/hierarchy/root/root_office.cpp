@@ -560,6 +560,7 @@ OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32
   const bool for_manager = rules_.fallback == Fallback::manager && !details_of(order.task).constrained();
   if (uncovered(order.task.kind)) order.kind = for_manager ? OrderKind::by_manager : OrderKind::by_anyone;
   order.only = timetable_->worker(order.name);
+  order.stated_order = timetable_->stated_order(order.name.job);
   const OrderPosition position{timetable_->turn(order.name), timetable_->follows(order.name)};
   if (position != OrderPosition()) order.position = position;
   if (auto& details = order.task.details; details && details->origin == TaskOrigin::review) {

@@ -171,6 +171,7 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
   for (const auto& [id, other] : jobs_)
     if (!ledgers_.contains(id)) first_arrival = std::min(first_arrival, other.arrival);
   timetable_->add(entry->second, has_priorities, offer.arrival, first_arrival);
+  if (has_priorities && !plan.orders_only_jobs) timetable_->bind_task_order(job.job);
   stream_->note_arrival(view.now, entry->second, *timetable_, timetable_->order(has_priorities), plan);
   return plan;
 }
@@ -184,7 +185,7 @@ PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger,
   const TaskFilter ahead = [&](const TaskLedger& other, std::uint32_t task) {
     return &other != &ledger && precedence(other, task) >= least;
   };
-  PredictionQueue queue{.follows = worker_order(plan, job.tasks)};
+  PredictionQueue queue{.follows = worker_order(plan, job.tasks), .stated_order = timetable_->stated_order(job.job)};
   if (ledgers_.size() > 1) queue.backlog = backlog(nodes, progress, ahead);
   PerformancePredicted predicted = expect(epoch, job, nodes, plan.workers, ledger.urgencies(), queue);
   if (!plan.workers.empty() && plan.only_if_faster) {
@@ -195,8 +196,8 @@ PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger,
   add_queueing(predicted, ledger, nodes, progress, ahead);
   if (const std::optional<Duration> delay = stream_->delay({ledgers_, *timetable_, progress, nodes, facts_})) {
     constexpr double kResolution = 0.05;  // of the simulation, which leaves out the managers and their links
-    PerformancePredicted simulated =
-        expect(epoch, job, nodes, plan.workers, ledger.urgencies(), {.follows = queue.follows});
+    PerformancePredicted simulated = expect(epoch, job, nodes, plan.workers, ledger.urgencies(),
+                                            {.follows = queue.follows, .stated_order = queue.stated_order});
     if (*delay > Duration()) set_makespan(simulated, simulated.makespan + *delay);
     add_queueing(simulated, ledger, nodes, progress, ahead);
     if (seconds(std::chrono::abs(simulated.makespan - predicted.makespan)) > kResolution * seconds(predicted.makespan))

@@ -51,6 +51,7 @@ void Timetable::add(const TaskLedger& ledger, bool has_priorities, std::uint64_t
   for (auto& [id, other] : jobs_)
     if (other.optional) drop_schedule(other);
   Job& job = jobs_[ledger.job().job];
+  if (order_ || has_priorities) job.stated_order = StatedOrder::of_jobs;
   switch (order(has_priorities)) {
     case JobOrder::arrival: job.turns = arrival_turns(ledger, arrival, first_arrival); break;
     case JobOrder::fair_share: job.turns = fair_turns(ledger); break;
@@ -112,7 +113,7 @@ void Timetable::fix(std::uint64_t id, JobSchedule schedule, std::vector<std::uin
 
 void Timetable::drop_schedule(Job& job) {
   job.freed.insert(job.freed.end(), job.held.begin(), job.held.end());
-  job = {.turns = std::move(job.turns), .freed = std::move(job.freed)};
+  job = {.turns = std::move(job.turns), .freed = std::move(job.freed), .stated_order = job.stated_order};
 }
 
 void Timetable::drop_schedules() {

@@ -45,6 +45,9 @@ class Timetable {
 
   // These require that the job has been added.
   std::uint64_t turn(TaskName name) const;
+  /// Makes the priorities of the job's scheduler binding among its own tasks too.
+  void bind_task_order(std::uint64_t job) { jobs_.at(job).stated_order = StatedOrder::of_tasks; }
+  StatedOrder stated_order(std::uint64_t job) const { return jobs_.at(job).stated_order; }
   /// kNobody if the task is assigned online.
   AgentId worker(TaskName name) const;
   /// True if its static schedule ends when another job begins.
@@ -66,6 +69,7 @@ class Timetable {
     std::vector<bool> passed{};              ///< the task has gone to the team, or is settled
     std::set<std::uint32_t> held{};          ///< ready, and behind a task that has not passed
     std::vector<std::uint32_t> freed{};      ///< held until now
+    StatedOrder stated_order{};
   };
 
   /// The open jobs that have tasks of one priority.

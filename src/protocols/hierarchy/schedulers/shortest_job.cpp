@@ -19,7 +19,7 @@ class ShortestJobScheduler final : public Scheduler {
     const auto work = static_cast<std::uint64_t>(std::min(flops / kFlopsPerUnit, static_cast<double>(kWorkMost)));
     const std::vector<Duration> ranks = upward_ranks(problem);
     const std::int64_t step = (std::ranges::max(ranks).count() >> kRankBits) + 1;
-    JobSchedule schedule;
+    JobSchedule schedule{.orders_only_jobs = true};
     for (const Duration rank : ranks)
       schedule.priorities.push_back((kWorkMost - work) << kRankBits | static_cast<std::uint64_t>(rank.count() / step));
     return schedule;

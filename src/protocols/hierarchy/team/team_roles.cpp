@@ -1,5 +1,6 @@
 // Keeps workers in their roles when they may switch (role_switching.hpp). Before a task makes a worker change its role,
 // the manager looks for a holder that does it about as soon, and then for a waiting task of the worker's own role.
+// Neither may change an order of work that the user has chosen.
 
 #include <algorithm>
 #include <cstddef>
@@ -11,11 +12,15 @@ namespace conclave {
 
 namespace {
 
-/// A worker keeps its role while one of this many most urgent tasks needs it. The tasks of a role with too few holders
-/// collect at the head of the queue until they fill this range, so it is the hysteresis of a change.
-constexpr std::size_t kRoleLookahead = 64;
 /// A queue up to this length is unlikely to have a task for each role, so its tasks wait for a holder without room.
 constexpr std::size_t kShortQueueMax = 8;
+
+/// True if the user's order of work forbids that `later`, which is behind `first` in the queue, overtakes it.
+bool is_stated_before(const HierarchyDelegate& first, const HierarchyDelegate& later) {
+  if (first.stated_order == StatedOrder::none) return false;
+  return first.name.job != later.name.job ||
+         (first.stated_order == StatedOrder::of_tasks && first.urgency != later.urgency);
+}
 
 }  // namespace
 
@@ -32,7 +37,8 @@ Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& ord
   // A worker with several cores must end its tasks before it can change, so `best` may be later than it seems.
   const bool drains = workforce_.cores(best.worker) > 1 && loads_[best.worker].tasks > 0;
   const bool at_once = !drains && free_cores(reports_.at(agent(best.branch)), order) > 0;
-  const bool has_backlog = !at_once && 2 * (given_ + queue_.size()) > 3 * workers_;
+  const bool keeps_turn = !queue_.empty() && is_stated_before(order, *queue_.rbegin()->second);
+  const bool has_backlog = !at_once && !keeps_turn && 2 * (given_ + queue_.size()) > 3 * workers_;
   const bool may_wait = drains || (has_backlog && queue_.size() <= kShortQueueMax);
   Workforce::Choice holder{.done = kFarFuture};
   Workforce::Choice other = drains ? holder : best;
@@ -65,7 +71,7 @@ bool Team::give_in_role(const View& view, QueueEntry next, AgentId worker) {
   const Report& report = reports_.at(agent(workforce_.kind(worker).branch));
   for (std::size_t ahead = 1; ++next != queue_.end() && ahead < kRoleLookahead; ahead++) {
     const OrderPtr order = next->second;
-    if (priority_of(*order) < priority_of(passed)) break;
+    if (priority_of(*order) < priority_of(passed) || is_stated_before(passed, *order)) break;
     if (!expected_roles_->holds(worker, role_bit(*order)) || follows_plan(*order)) continue;
     if (details_of(order->task).restricted() || pausing_.contains(order->name)) continue;
     if (!report.accepts(order->name) || !has_room(report, *order)) continue;
