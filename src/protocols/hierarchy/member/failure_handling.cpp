@@ -71,6 +71,7 @@ void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
 }
 
 void HierarchyMember::on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
+  contact_.on_heartbeat(view.now, from);
   if (elector(view.self) && elector(from)) on_elector_beat(view, from, beat, out);
   team_.has(from) ? on_report_beat(view, from, beat, out) : on_stray(view, from, beat, out);
 }

@@ -54,6 +54,8 @@ class HeartbeatLog {
 class RootLease {
  public:
   bool expired(Time now) const { return now > end_; }
+  /// False for a root that needs no lease.
+  bool excludes_rivals(Time now) const { return end_ != kFarFuture && now < end_; }
   Time end() const { return end_; }
   void extend_to(Time end) { end_ = end; }
 

@@ -50,8 +50,9 @@ void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
   neighbours_changed(view, out);
 }
 
+/// No rival can have been elected while this root's lease lasts, so it ignores such a claim.
 void HierarchyMember::follow(const View& view, AgentId root, Epoch epoch, Outbox& out) {
-  if (epoch < root_epoch_ || root == view.self) return;
+  if (epoch < root_epoch_ || root == view.self || (leads_ && lease_.excludes_rivals(view.now))) return;
   root_ = root;
   root_epoch_ = epoch;
   root_said_ = {};
@@ -125,9 +126,13 @@ void HierarchyMember::keep_lease(const View& view, Outbox& out) {
 
 void HierarchyMember::on_elector_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
   if (leads_ && lease_.confirm(from, beat.echo, view.now)) keep_lease(view, out);
-  const bool leader = from == succession_.owner(beat.epoch);
-  if (!leader || beat.under != kNobody || beat.epoch < root_epoch_ || beat.epoch.term == 0) return;
+  const bool as_root = from == succession_.owner(beat.epoch) && beat.under == kNobody && beat.epoch.term > 0 &&
+                       beat.epoch.term >= root_epoch_.term;
+  // An elector that has falsely claimed to lead is never silent, so the failure detector would not suspect it.
+  if (!as_root && from == root_ && succession_.doubt_root()) suspect(view, from, out);
+  if (!as_root || beat.epoch < root_epoch_) return;
   if (from != root_ || beat.epoch.term > root_epoch_.term) follow(view, from, beat.epoch, out);
+  if (from != root_) return;
   root_epoch_ = beat.epoch;
   if (succession_.may_confirm(beat.epoch, view.now)) root_said_ = std::max(root_said_, beat.sent);
   succession_.renew(beat.epoch, view.now);

@@ -81,7 +81,7 @@ class HierarchyMember final : public Protocol {
   void on_charter(const View& view, AgentId from, const HierarchyCharter& charter, Outbox& out);
   void on_cores(const View& view, AgentId from, const HierarchyCores& envelope, Outbox& out);
   void on_amendment(const View& view, AgentId from, const HierarchyAmendment& amendment, Outbox& out);
-  bool entitled(const View& view, AgentId from, const HierarchyCharter& charter) const;
+  bool entitled(const View& view, const HierarchyCharter& charter) const;
   void take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                   std::vector<AgentId> peers, Outbox& out);
   void keep_one_window();
@@ -167,6 +167,7 @@ class HierarchyMember final : public Protocol {
 
   // retransmission.cpp
   void retransmit(const View& view, Outbox& out);
+  Duration loan_retry() const;
   void retransmit_charters(const View& view, Outbox& out);
   void retransmit_to(const View& view, AgentId report, const HierarchyBeat& beat, Outbox& out);
   void call_roll(const View& view, Outbox& out);
@@ -174,6 +175,7 @@ class HierarchyMember final : public Protocol {
 
   // trust.cpp
   void press(const View& view, Outbox& out);
+  void take_back_loans(const View& view, Outbox& out);
   void accuse(const View& view, AgentId accused, std::string offence, TaskName name, Outbox& out);
   void look_for_favours(const View& view, TaskName last, Outbox& out);
   void on_released(const View& view, AgentId from, const HierarchyReleased& released, Outbox& out);

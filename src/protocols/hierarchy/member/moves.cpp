@@ -88,12 +88,13 @@ void HierarchyMember::seek_work(Outbox& out) {
 
 void HierarchyMember::on_steal(const View& view, AgentId from, const HierarchySteal& steal, Outbox& out) {
   if (!exchange_.has(from) || steal.epoch.term != place_.epoch().term) return;
-  const auto is_new_there = [&](TaskName name) { return !exchange_.loan_to(from, name); };
+  const bool admitted = exchange_.admit(from, steal, view.now);
+  const auto may_go = [&](TaskName name) { return admitted && !exchange_.loan_to(from, name); };
   const auto suits = [&](const HierarchyDelegate& order) {
-    return Team::can_lend(order, steal.skills) && is_new_there(order.name);
+    return Team::can_lend(order, steal.skills) && may_go(order.name);
   };
   const auto share_of_kind = [&](std::uint32_t kind) { return exchange_.share_for(steal, kind); };
-  std::vector<OrderPtr> orders = team_.give_away_half(steal.skills, is_new_there, share_of_kind);
+  std::vector<OrderPtr> orders = team_.give_away_half(steal.skills, may_go, share_of_kind);
   const auto missing = [&] {
     return steal.idle - static_cast<std::uint32_t>(std::min<std::size_t>(steal.idle, orders.size()));
   };

@@ -72,7 +72,22 @@ class ManagerContact {
   /// claim.
   const HierarchyFalseAlarm& false_alarm() const { return false_alarm_; }
 
-  void on_new_manager(Time now) { contact_ = managed_since_ = now; }
+  void on_new_manager(Time now) {
+    contact_ = managed_since_ = now;
+    refused_ = kNobody;
+  }
+  /// A member without a place cannot answer an invalid charter. If the sender then reports it as silent, that alarm is
+  /// false.
+  void on_invalid_charter(Time now, AgentId sender) {
+    refused_ = sender;
+    on_heartbeat(now, sender);
+  }
+  /// Keeps that claim up to date.
+  void on_heartbeat(Time now, AgentId sender) {
+    if (sender != refused_) return;
+    false_alarm_.manager = sender;
+    false_alarm_.heard = heard_ = now;
+  }
   void on_message(Time now, Duration heartbeat) {
     if (now - contact_ > heartbeat * 5 / 2) interrupted_ = now;
     contact_ = heard_ = now;
@@ -91,6 +106,7 @@ class ManagerContact {
   Time managed_since_;               ///< when it got its current manager
   std::optional<Time> interrupted_;  ///< when a long silence of its manager last ended
   HierarchyFalseAlarm false_alarm_;
+  AgentId refused_ = kNobody;  ///< the last sender of an invalid charter, until the member has a manager
 };
 
 }  // namespace conclave

@@ -20,10 +20,15 @@ namespace {
 /// A window that never limits, because no job has more tasks.
 constexpr std::uint32_t kNoWindow = kTasksMax;
 
-bool parents_first(const std::vector<OrgNode>& nodes) {
+/// True if the charter names its sender and its receiver, and lists members with their appointed managers before them.
+/// Requires a node.
+bool is_well_formed(const View& view, AgentId from, const HierarchyCharter& charter) {
+  const std::vector<OrgNode>& nodes = charter.nodes;
   for (std::size_t i = 1; i < nodes.size(); i++)
-    if (nodes[i].parent >= i) return false;
-  return true;
+    if (nodes[i].parent >= i || !nodes[nodes[i].parent].appointment || !view.peers.contains(nodes[i].holder))
+      return false;
+  const AppointmentPtr& manager = charter.manager;
+  return nodes[0].holder == view.self && manager && manager->holder == from && manager->epoch == charter.epoch;
 }
 
 /// The subordinates that lead teams, in ascending order.
@@ -71,14 +76,18 @@ void HierarchyMember::refuse(AgentId from, Epoch sent, std::string_view message,
 }
 
 void HierarchyMember::on_charter(const View& view, AgentId from, const HierarchyCharter& charter, Outbox& out) {
-  if (charter.nodes.empty() || charter.nodes[0].holder != view.self || !parents_first(charter.nodes)) return;
+  if (charter.nodes.empty()) return;
+  const auto reject = [&] {
+    if (!placed()) contact_.on_invalid_charter(view.now, from);
+  };
+  if (!is_well_formed(view, from, charter)) return reject();
   // An elector may know a later term than that of its place. It may still confirm the place, because nothing changes.
   const bool repeated = placed() && charter.epoch == place_.epoch() && from == place_.manager();
   if (charter.epoch < known_ && !repeated) {
     refuse(from, charter.epoch, HierarchyCharter::kName, out);
     return report_later_term(charter.epoch, out);
   }
-  if (!entitled(view, from, charter)) return;
+  if (!entitled(view, charter)) return reject();
   if (leads_) resign(out);
   if (repeated) {
     if (place_.ready()) place_.revoke_ready(), in_place(view, out);  // its answer was lost
@@ -106,10 +115,9 @@ void HierarchyMember::on_amendment(const View& view, AgentId from, const Hierarc
   on_charter(view, from, *charter, out);
 }
 
-/// True if the sender holds an appointment for the charter's epoch, signed by the elector that owns the term.
-bool HierarchyMember::entitled(const View& view, AgentId from, const HierarchyCharter& charter) const {
+/// True if the elector that owns the term has signed the sender's appointment. Requires a well-formed charter.
+bool HierarchyMember::entitled(const View& view, const HierarchyCharter& charter) const {
   const AppointmentPtr& manager = charter.manager;
-  if (!manager || manager->holder != from || manager->epoch != charter.epoch) return false;
   return view.crypto.verify(*manager, succession_.owner(charter.epoch));
 }
 

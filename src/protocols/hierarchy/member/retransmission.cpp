@@ -30,7 +30,7 @@ void HierarchyMember::retransmit(const View& view, Outbox& out) {
   if (send_queue_.congested(view)) return;
   if (options_.speculate && (!teams_ || leads_team(place_.nodes()))) team_.dispatch_again(view, place_.epoch(), out);
   move_waiting_tasks(view, out);
-  exchange_.repeat(view, oversight_.beat() * kBeatsPerRetry + send_queue_.recent_delay(), place_.epoch(), out);
+  exchange_.repeat(view, loan_retry(), place_.epoch(), out);
   retransmit_charters(view, out);
   if (leads_) office_.ask_owners(view, known_, out);
   if (!heartbeats_.take_period(kBeatsPerRetry)) return;
@@ -39,6 +39,10 @@ void HierarchyMember::retransmit(const View& view, Outbox& out) {
   if (options_.data == DataPath::direct)
     for (const OrderPtr& order : labour_.queued()) request_inputs(*order, out);
   if (leads_ && staffing_.registration_closed()) call_roll(view, out);
+}
+
+Duration HierarchyMember::loan_retry() const {
+  return oversight_.beat() * kBeatsPerRetry + send_queue_.recent_delay();
 }
 
 /// To subordinates that have been silent since their charter. The others send heartbeats, which retransmit_to answers.

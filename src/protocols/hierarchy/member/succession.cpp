@@ -183,6 +183,7 @@ std::optional<Epoch> Succession::on_timer(const View& view, TimerKey key, Epoch 
 
 void Succession::renew(Epoch epoch, Time now) {
   const Time end = now + rules_.lease + drift_margin(rules_.lease);
+  denials_ = 0;
   promised_to_ = kNobody;  // while a root lives, no grant is renewed
   if (!may_confirm(epoch, now)) {
     promised_until_ = std::max(promised_until_, end);

@@ -80,6 +80,9 @@ class Succession {
 
   /// A root has been heard from: its lease is renewed here.
   void renew(Epoch epoch, Time now);
+  /// The elector that this one follows has sent a heartbeat that is not a root's. Returns true once so many have come
+  /// in a row that they cannot have been overtaken by its election.
+  bool doubt_root() { return ++denials_ >= kDenialsMost; }
   /// The elector starts. It keeps the promise that the first root assumes, or one that it has lost with its state.
   void promise_at_start(Time now);
   /// False while a candidate for a later term may still rely on this elector's grant.
@@ -91,6 +94,8 @@ class Succession {
   Time lease_end(std::vector<Time> echoes, Time now) const;
 
  private:
+  static constexpr std::uint32_t kDenialsMost = 4;
+
   std::uint32_t majority() const { return static_cast<std::uint32_t>(electors_.size()) / 2 + 1; }
   Epoch next_term(const View& view, Epoch known) const;
   TimerKey timer(Timer name) const { return {.name = first_timer_ + name}; }
@@ -104,6 +109,7 @@ class Succession {
   const std::vector<AgentId> electors_;
   const std::uint32_t first_timer_;
   std::uint64_t term_floor_ = 0;
+  std::uint32_t denials_ = 0;  ///< calls of doubt_root() since the last renew()
   bool calling_ = false;
   bool answered_ = false;  ///< bully: somebody before me lives
   Epoch candidacy_;

@@ -20,6 +20,7 @@ constexpr std::string_view kKeptTooLong = "tasks kept too long";
 /// by the number of levels in the subordinate's branch.
 void HierarchyMember::press(const View& view, Outbox& out) {
   if (options_.task_timeout.count() == 0) return;
+  take_back_loans(view, out);
   // A copy, because an accusation may change the branches.
   const std::vector<std::vector<OrgNode>> branches = place_.branches();
   for (const std::vector<OrgNode>& branch : branches) {
@@ -38,6 +39,28 @@ void HierarchyMember::press(const View& view, Outbox& out) {
       accuse(view, report, std::string(kKeptTooLong), name, out);
       break;
     }
+  }
+}
+
+/// A leader answers for the tasks that it has lent, so a hung peer would otherwise get it accused. The recall also ends
+/// that peer's excuse for its own late tasks.
+void HierarchyMember::take_back_loans(const View& view, Outbox& out) {
+  if (!exchange_.has_loans()) return;
+  // A lost loan or result must have had time for its retransmission.
+  const Duration least = std::max(2 * options_.task_timeout, 3 * loan_retry());
+  const auto allowed = [&](const HierarchyDelegate& order, std::uint64_t speed) {
+    return team_.loan_allowance(order, speed, least);
+  };
+  const auto could_start = [&](const HierarchyDelegate& order) { return team_.has_idle_core_for(order); };
+  for (const auto& [peer, orders] :
+       exchange_.take_overdue({oversight_.beat(), view.now + options_.probation, allowed, could_start})) {
+    HierarchyRecall recall;
+    recall.epoch = place_.epoch();
+    for (const OrderPtr& order : orders) {
+      recall.names.push_back(order->name);
+      team_.enqueue(order);
+    }
+    out.send(peer, share(std::move(recall)));
   }
 }
 

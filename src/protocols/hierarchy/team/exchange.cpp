@@ -118,7 +118,32 @@ void Exchange::on_beat(bool tasks_wait, Epoch epoch, Outbox& out) {
 }
 
 void Exchange::lend(const View& view, AgentId peer, const OrderPtr& order, Epoch epoch, Outbox& out) {
-  send(view, lent_.try_emplace({order->name, peer}, Loan{peer, order, view.now}).first->second, epoch, out);
+  const Loan loan{.peer = peer, .order = order, .at = view.now, .answers_before = borrowers_[peer].answers};
+  send(view, lent_.try_emplace({order->name, peer}, loan).first->second, epoch, out);
+}
+
+bool Exchange::admit(AgentId peer, const HierarchySteal& steal, Time now) {
+  Borrower& borrower = borrowers_[peer];
+  if (borrower.speed == 0 || steal.idle_speed < borrower.speed) borrower.speed = steal.idle_speed;
+  return now >= borrower.excluded_until;
+}
+
+/// A peer borrows for idle workers, so its first answer is due after about one task. Its other loans may then wait
+/// behind more urgent work. That is no excuse while this team is idle, because a sound peer returns waiting tasks then.
+std::map<AgentId, std::vector<OrderPtr>> Exchange::take_overdue(const LoanDeadlines& deadlines) {
+  std::map<AgentId, std::vector<OrderPtr>> taken;
+  for (auto& [key, loan] : lent_) {
+    Borrower& borrower = borrowers_[loan.peer];
+    const bool may_wait = borrower.answers > loan.answers_before && !deadlines.could_start_here(*loan.order);
+    loan.unexcused = may_wait || loan.transfer > 0 ? Duration() : loan.unexcused + deadlines.beat;
+    if (loan.unexcused <= deadlines.allowed(*loan.order, borrower.speed)) continue;
+    borrower.excluded_until = deadlines.excluded_until;
+    taken.try_emplace(loan.peer);
+  }
+  for (const auto& [key, loan] : lent_)
+    if (taken.contains(loan.peer)) taken[loan.peer].push_back(loan.order);
+  std::erase_if(lent_, [&](const auto& each) { return taken.contains(each.second.peer); });
+  return taken;
 }
 
 bool Exchange::lent(TaskName name) const {
@@ -188,7 +213,9 @@ void Exchange::arrived(std::uint64_t transfer, bool completed) {
 }
 
 bool Exchange::settle(AgentId peer, TaskName name) {
-  return lent_.erase({name, peer}) > 0;
+  if (lent_.erase({name, peer}) == 0) return false;
+  borrowers_[peer].answers++;
+  return true;
 }
 
 bool Exchange::borrow(AgentId peer, TaskName name) {

@@ -8,8 +8,11 @@
 // idle leaders send nothing, however many they are.
 //
 // A loan whose message was lost, or whose result was, is lent again after a while; whoever has it knows it.
+//
+// With deadlines, an overdue loan is taken back, and its borrower gets no further loans for a while.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -63,6 +66,17 @@ class Exchange {
   void lend(const View& view, AgentId peer, const OrderPtr& order, Epoch epoch, Outbox& out);
   /// At each heartbeat: lends again what was lent so long ago, or failed to get there.
   void repeat(const View& view, Duration after, Epoch epoch, Outbox& out);
+  /// Whether the peer may have loans. Also notes the speed of its idle workers, for which it asks.
+  bool admit(AgentId peer, const HierarchySteal& steal, Time now);
+  struct LoanDeadlines {
+    Duration beat;        ///< the time since the last call
+    Time excluded_until;  ///< of a peer with an overdue loan
+    /// The time that the task may take at workers of this speed.
+    std::function<Duration(const HierarchyDelegate&, std::uint64_t)> allowed;
+    std::function<bool(const HierarchyDelegate&)> could_start_here;
+  };
+  /// At each heartbeat: ends all loans to the peers that have an overdue one, and returns them by peer.
+  std::map<AgentId, std::vector<OrderPtr>> take_overdue(const LoanDeadlines& deadlines);
   /// A transfer of a loan has ended.
   void arrived(std::uint64_t transfer, bool completed);
   /// A peer says how a task that it had been lent has ended. False if it had not been lent it.
@@ -97,10 +111,17 @@ class Exchange {
   struct Loan {
     AgentId peer;
     OrderPtr order;
-    Time at;                     ///< when it was last sent
-    std::uint64_t transfer = 0;  ///< by which it is on its way; 0 if it went as a message, or is there
-    bool failed = false;         ///< that transfer has
-    bool delivered = false;      ///< the peer has the data, so a retransmission goes without them
+    Time at;                           ///< when it was last sent
+    std::uint64_t transfer = 0;        ///< by which it is on its way; 0 if it went as a message, or is there
+    bool failed = false;               ///< that transfer has
+    bool delivered = false;            ///< the peer has the data, so a retransmission goes without them
+    std::uint64_t answers_before = 0;  ///< of its borrower, when it was lent
+    Duration unexcused{};              ///< the time that counts towards its deadline
+  };
+  struct Borrower {
+    std::uint64_t speed = 0;    ///< the lowest that it has stated for its idle workers
+    std::uint64_t answers = 0;  ///< loans that it has settled
+    Time excluded_until{};
   };
   void send(const View& view, Loan& loan, Epoch epoch, Outbox& out);
 
@@ -111,6 +132,7 @@ class Exchange {
   std::vector<std::uint64_t> speeds_;  ///< see HierarchySteal
   std::uint64_t core_speed_ = 0;       ///< the mean of its team
   std::map<std::pair<TaskName, AgentId>, Loan> lent_;
+  std::map<AgentId, Borrower> borrowers_;
   std::map<TaskName, std::vector<AgentId>> borrowed_;  ///< creditors, in the order of their loans; no list is empty
   std::map<std::pair<AgentId, TaskName>, std::uint64_t> returned_;  ///< by creditor and task: `beats_` at that time
   std::uint64_t beats_ = 0;                                         ///< calls of repeat()

@@ -129,6 +129,8 @@ class Team {
   /// At each heartbeat: if the report has not answered for too long (branch_silence.hpp), returns one of its tasks.
   std::optional<TaskName> check_silence(const View& view, AgentId report, Duration most, std::uint32_t levels);
   void note_answer(AgentId report);
+  /// The time after which a task is overdue at another team, whose workers have this speed. At least `least`.
+  Duration loan_allowance(const HierarchyDelegate& order, std::uint64_t speed, Duration least) const;
   /// For deadlines: a heartbeat of the report lists these tasks, ascending.
   void note_backlog(const View& view, AgentId report, const std::vector<TaskName>& held);
   /// At most `most` of the most urgent waiting tasks of these kinds, given as bits; they are gone from here.

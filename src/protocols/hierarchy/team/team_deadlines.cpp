@@ -185,6 +185,19 @@ std::optional<TaskName> Team::check_silence(const View& view, AgentId agent, Dur
   return keeps || silence.loses_tasks(view.now, allowed, most) ? std::optional(silence.task()) : std::nullopt;
 }
 
+/// Taking a loan back discards its work, so a task of unknown size gets much longer, and one with calls has no
+/// deadline.
+Duration Team::loan_allowance(const HierarchyDelegate& order, std::uint64_t speed, Duration least) const {
+  constexpr double kTimesForUnknownSize = 16;
+  if (details_of(order.task).calls) return kLongestDuration;
+  const Duration work = std::max(longest_, work_time(order.task.flops, std::max<std::uint64_t>(speed, 1)));
+  const double factor = kTimesExpected * overrun_.most * (has_bounded_work(order.task) ? 1 : kTimesForUnknownSize);
+  const Bandwidth slowest{std::min(rules_.bandwidth.bits_per_second, slowest_link_)};
+  // Its data cross several links, which it shares with a window of tasks for each worker.
+  const double transfers = kTimesExpected * rules_.window * static_cast<double>(workers_);
+  return std::max(least, stretched(work, factor)) + stretched(transfer_time(volume(order), slowest), transfers);
+}
+
 void Team::note_answer(AgentId agent) {
   if (silences_) silences_->erase(agent);
 }
