@@ -342,6 +342,33 @@ std::uint32_t default_sessions(const Deployment& deployment, const Group& replic
   return 1;
 }
 
+std::uint64_t client_count(const Deployment& deployment, const Group& replicas) {
+  std::uint64_t count = 0;
+  for (const Group* group : deployment.estimate.groups_naming(deployment.roster, replicas))
+    if (sends_requests(deployment, *group, replicas))
+      count += std::min<std::uint64_t>(group->agents.count, deployment.estimate.of(group->agents).requests);
+  return count;
+}
+
+void derive_request_limit(std::string_view option, std::uint32_t& limit, const Deployment& deployment,
+                          const Derivation& derivation, std::uint32_t concurrent) {
+  constexpr Duration kQuarterOfPlainTimeout = std::chrono::milliseconds(250);
+  constexpr std::uint64_t kRequestsMax = 1'000'000;
+  if (derivation.given(option)) return;
+  const Group& replicas = deployment.group;
+  const PathEstimate peers = deployment.estimate.between(replicas.agents, replicas.agents);
+  Duration time =
+      std::max(kQuarterOfPlainTimeout, repeated(idle_latency(deployment, replicas, peers), kEmptyViewsPerBatchMin));
+  if (derivation.given(leader_timeout_option(deployment.estimate, replicas)))
+    time = std::min(time, leader_timeout(deployment.estimate, replicas) / 2);
+  // A replica verifies each request and signs its reply. A proposal carries at least its digest.
+  const Duration cost = std::max(
+      {peers.senders.verify + peers.senders.sign,
+       peers.senders.transmission(sizeof(Digest) * transmissions_per_request(deployment, replicas)), Duration(1)});
+  const std::uint64_t requests = std::min(static_cast<std::uint64_t>(time / cost) / concurrent, kRequestsMax);
+  limit = std::max(limit, static_cast<std::uint32_t>(two_digits_down(requests)));
+}
+
 PathEstimate without_latency(PathEstimate path) {
   path.worst = path.typical = path.hold = Duration::zero();
   return path;

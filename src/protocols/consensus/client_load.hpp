@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <string_view>
 
 #include "core/component.hpp"
 #include "core/derivation.hpp"
@@ -96,6 +97,17 @@ bool is_open_loop(const Deployment& deployment, const Group& replicas);
 
 /// The open requests of one such client that derived timers allow for, and 1 for any other client. It limits no offer.
 std::uint32_t default_sessions(const Deployment& deployment, const Group& replicas);
+
+/// The agents that send requests to these replicas.
+std::uint64_t client_count(const Deployment& deployment, const Group& replicas);
+
+/// The trait `edition_options` of a protocol with the option `derive_limits`.
+inline constexpr EditionOption kReplicaEditionOptions[] = {{4, "derive_limits", "true"}};
+
+/// Raises a limit on the requests in a batch, unless it is set, until only `batch_bytes` and the time for their
+/// signatures limit a batch. `concurrent` batches share that time.
+void derive_request_limit(std::string_view option, std::uint32_t& limit, const Deployment& deployment,
+                          const Derivation& derivation, std::uint32_t concurrent = 1);
 
 /// The same path without latency, which leaves the time spent on links and processors.
 PathEstimate without_latency(PathEstimate path);

@@ -45,6 +45,7 @@
 #include "protocols/consensus/replica_choice.hpp"
 #include "protocols/consensus/replica_queues.hpp"
 #include "protocols/consensus/resilience.hpp"
+#include "protocols/consensus/retry_backoff.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/request_queued.hpp"
@@ -156,6 +157,27 @@ Duration request_latency(const Deployment& deployment, const Group& replicas, st
   return back.reversed().broadcast(request) + proposals + voting + back.fan_in(vote, replies);
 }
 
+/// The time that the busiest replica spends if every client retries one request. A fixed leader also receives the
+/// copies that the others relay, and verifies each of them if it alone keeps the requests.
+Duration retry_round_cost(const Deployment& deployment, const Group& replicas, bool counts_link) {
+  const AgentsEstimate replica = deployment.estimate.of(replicas.agents);
+  const std::uint64_t copies = usually_asked(replicas) == Asked::leader ? replica.count : 1;
+  const std::uint64_t bytes = deployment.estimate.of(deployment.group.agents).payload_bytes + kRequestOverheadBytes;
+  const Duration processing =
+      repeated(replica.handling, copies) + repeated(replica.verify, only_leader_replies(replicas) ? copies : 1);
+  return repeated(std::max(processing, counts_link ? replica.transmission(copies * bytes) : Duration::zero()),
+                  std::max<std::uint64_t>(client_count(deployment, replicas), 1));
+}
+
+/// The longest `retry` that does not dominate a failover. It is unlimited if every replica has the request anyway, or
+/// if the protocol declares no timeout. A client that chooses its replica must outwait a leader that the group waits
+/// for.
+Duration retry_for_failover(Asked ask, const NetworkEstimate& estimate, const Group& replicas) {
+  const auto timeout = configured_option<Duration>(estimate, replicas, leader_timeout_option(estimate, replicas));
+  if (ask == Asked::all || !timeout) return kLongestDuration;
+  return ask == Asked::leader ? *timeout / 2 : *timeout;
+}
+
 class ConsensusClient final : public Protocol {
  public:
   struct Options {
@@ -170,6 +192,7 @@ class ConsensusClient final : public Protocol {
     RetransmitMode retransmit = RetransmitMode::paced;
     std::optional<bool> closed_loop;  ///< read by observe/consensus/request_ledger.hpp
     std::optional<bool> extend_retry;
+    std::optional<bool> follow_failover;
     static const ParamTable& params() {
       static const auto table = with_common_params(
           Params<Options>()
@@ -190,6 +213,10 @@ class ConsensusClient final : public Protocol {
               .add("extend_retry", &Options::extend_retry,
                    "postpone a retry while earlier requests of this client complete and no later one has, which "
                    "shows a backlog and not a loss. By default true under an open loop, unless `retry` is set")
+              .add("follow_failover", &Options::follow_failover,
+                   "shorten a `retry` that is not set to half of the replicas' leader timeout, if the latency allows "
+                   "that, and back off if the retries of all clients would load a replica's link. By default true "
+                   "from edition 4 on")
               .add("outstanding", &Options::outstanding,
                    "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
                    "If not set, 1; but each request is sent at once if the workload has `rate`, `arrivals`, "
@@ -232,6 +259,9 @@ class ConsensusClient final : public Protocol {
         probes_(extends_retry_ && options.retransmit == RetransmitMode::paced &&
                 client_load(deployment, *deployment.roster.find(options.replicas)).utilisation >= kProbingLoadMin),
         pacing_(options.retransmit, options.retry, deployment, *deployment.roster.find(options.replicas)),
+        backoff_(retry_, pacing_.paced() ? retry_round_cost(deployment, *deployment.roster.find(options.replicas),
+                                                            options.follow_failover == true)
+                                         : Duration::zero()),
         choice_(choice_of_replicas(ask_, retry_, deployment, replicas_)),
         reports_queue_(deployment.group.protocol != kConsensusClientName && !options.closed_loop.value_or(false)),
         sessions_max_(options.outstanding.value_or(1)) {
@@ -293,8 +323,13 @@ class ConsensusClient final : public Protocol {
     const Duration latency = request_latency(deployment, replicas, open) + disk_latency(deployment, replicas) +
                              commit_pause(deployment.estimate, replicas);
     const ClientLoad load = client_load(deployment, replicas);
-    derivation.at_least("retry", options.retry,
-                        retransmission_period(std::max(latency, load.latency_under_open_loops)));
+    const Duration loaded = std::max(latency, load.latency_under_open_loops);
+    if (options.follow_failover == true && !derivation.given("retry")) {
+      const Duration wanted =
+          retry_for_failover(options.ask.value_or(usually_asked(replicas)), deployment.estimate, replicas);
+      options.retry = std::min(options.retry, rounded_up(std::max({wanted, repeated(loaded, 3), Duration(1)})));
+    }
+    derivation.at_least("retry", options.retry, retransmission_period(loaded));
     if (!options.extend_retry) options.extend_retry = load.open_loop && !derivation.given("retry");
     warn_about_peers(options, deployment, derivation);
   }
@@ -344,6 +379,8 @@ class ConsensusClient final : public Protocol {
           if (rank >= sessions_.size()) return;  // of an earlier incarnation
           if (sessions_[rank].query && quorum_reads_) return order(view, rank, out);
           if (sessions_[rank].awaited() == 0) return;
+          if (const Time due = end_of_patience(sessions_[rank]); due > view.now)
+            return out.set_timer(retry_of(rank), due - view.now);
           if (!waits_in_backlog(view, sessions_[rank])) return on_overdue(view, rank, out);
           out.set_timer(retry_of(rank), *completed_at_ + retry_ - view.now);
         });
@@ -509,6 +546,12 @@ class ConsensusClient final : public Protocol {
     return !at_former_leader(session) && !overtaken(session);
   }
 
+  /// A client with few requests cannot see the queue move, so it judges by the latency of its last result.
+  Time end_of_patience(const Session& session) const {
+    const bool may_be_queued = extends_retry() && !at_former_leader(session) && !overtaken(session);
+    return may_be_queued && backoff_.patience() > retry_ ? session.sent_at + backoff_.patience() : kStartOfRun;
+  }
+
   bool at_former_leader(const Session& session) const {
     return ask_ == Asked::leader && session.retries == 0 && session.view != view_;
   }
@@ -579,6 +622,8 @@ class ConsensusClient final : public Protocol {
     if (!pacing_.fits_packet(bytes)) wait = std::max(wait, repeated(retry_, std::min(periods, kPeriodsMax)));
     // Only the probe can find a new leader, and no other session retries beside it.
     if (probe_ == rank && ask_ == Asked::leader) wait = pacing_.backoff(session.retries - 1, copies * bytes);
+    wait = std::max(wait,
+                    probe_ == rank ? backoff_.after_probe() : backoff_.after_retry(session.retries, open_requests()));
     pacing_.set_timer(retry_of(rank), wait, out);
   }
 
@@ -609,6 +654,7 @@ class ConsensusClient final : public Protocol {
   void believe(const View& view, std::uint32_t rank, const ClientReply& reply, Outbox& out) {
     if (is_stalled(view)) resumed_at_ = view.now;
     update_first_tries(view.now, sessions_[rank]);
+    backoff_.on_result(view.now - sessions_[rank].issued_at);
     view_ = reply.view;
     completed_at_ = view.now;
     latest_completed_issue_ = std::max(latest_completed_issue_, sessions_[rank].issued_at);
@@ -640,6 +686,7 @@ class ConsensusClient final : public Protocol {
   const bool extends_retry_;
   const bool probes_;
   RetransmitPacing pacing_;
+  RetryBackoff backoff_;
   std::optional<ReplicaChoice> choice_;
   std::optional<ReplicaQueues> queues_;  ///< under load, if every replica proposes
   const bool reports_queue_;             ///< it is embedded, so no workload says when its requests are offered
@@ -658,6 +705,8 @@ class ConsensusClient final : public Protocol {
   std::vector<std::uint32_t> idle_;  ///< ranks of those without a request, the next one last
 };
 
+constexpr EditionOption kConsensusClientEditionOptions[] = {{4, "follow_failover", "true"}};
+
 const bool registered =
     ProtocolCatalog::add<ConsensusClient>({.name = kConsensusClientName,
                                            .family = "consensus",
@@ -667,6 +716,7 @@ const bool registered =
                                                       .serves = "requests",
                                                       .idle_when_silent = true,
                                                       .retry_timer = {"retry", 0},
+                                                      .edition_options = kConsensusClientEditionOptions,
                                                       .known_peers = true,
                                                       .finite_work = true}}) &&
     declare_promises("consensus_client", {.checks = "progress"});

@@ -46,9 +46,13 @@ bool has_flows(const Report& report) {
   return network.model == NetworkModel::flow || network.flow_above || report.result.metrics.transfers > 0;
 }
 
-/// An outcome that has measured a limit of its protocol names it in one of its notes. Empty if none has.
-std::string measured_limit(std::span<const Outcome* const> outcomes, const RunEnd& end) {
+/// A limit of the protocol that the run has measured, or an empty text. An outcome names it in one of its notes.
+std::string measured_limit(const WorkAccount& account, std::span<const Outcome* const> outcomes, const RunEnd& end) {
   std::string limit;
+  // A request starts when a session of its client is free.
+  if (account.kind().name == kRequestsWork &&
+      account.summary(WorkSpan::wait, end.at).mean > account.latency(end.at).mean / 2)
+    limit = "the wait for a free session of the client (`outstanding`)";
   for (const Outcome* outcome : outcomes)
     for (const Advisory& note : outcome->notes(end))
       if (const std::string_view seen = text_named(note.values, "bottleneck"); !seen.empty()) limit = seen;
@@ -154,7 +158,7 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
     if (kind.role != WorkRole::auxiliary) found.counts.push_back(entry.count);
     if (kind.role == WorkRole::workload) require_done(entry.count, entry.stop);
     if (entry.backlog.saturated != true) continue;
-    Advisory note = saturation_note(entry, find_busiest(), measured_limit(outcomes, end), report);
+    Advisory note = saturation_note(entry, find_busiest(), measured_limit(*entry.account, outcomes, end), report);
     add_unsteady_throughput(*entry.account, end.at, note);
     found.timing[entry.name]["bottleneck"] = text_named(note.values, "bottleneck");
     found.saturated.push_back(std::move(note));

@@ -49,6 +49,7 @@
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
 #include "core/quorum.hpp"
+#include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/hotstuff/replica.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/resilience.hpp"
@@ -410,6 +411,7 @@ const bool registered =
                                                .idle_when_silent = true,
                                                .retry_timer = {"resend", HotStuff::kResendTimer},
                                                .size_options = kHotstuffSizeOptions,
+                                               .edition_options = kReplicaEditionOptions,
                                                .known_peers = true}}) &&
     declare_promises(
         "hotstuff",

@@ -41,6 +41,7 @@
 #include "core/promises.hpp"
 #include "core/reporting.hpp"
 #include "protocols/consensus/batch.hpp"
+#include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/mysticeti/linearizer.hpp"
 #include "protocols/consensus/mysticeti/validator.hpp"
@@ -368,6 +369,7 @@ const bool registered =
                                                 .idle_when_silent = true,
                                                 .retry_timer = {"resend", Mysticeti::kRetry},
                                                 .size_options = kMysticetiSizeOptions,
+                                                .edition_options = kReplicaEditionOptions,
                                                 .known_peers = true,
                                                 .finite_work = true}}) &&
     declare_promises("mysticeti", {.checks = "agreement, validity, integrity, total_order, certificates, belief, "

@@ -114,6 +114,7 @@ void Mysticeti::check(const Options& options, const Deployment& deployment, cons
 void Mysticeti::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
+  if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
   const MessageEstimate empty{.bytes = kMysticetiBlockOverheadBytes + kMysticetiRefBytes * peers.senders.count,
                               .signatures = 1};
   // A block holds the arrivals of the previous round, so rounds grow until they carry the load.

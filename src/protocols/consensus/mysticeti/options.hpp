@@ -27,6 +27,7 @@ struct MysticetiOptions {
   ByteCount state;
   DataContextChoice context;
   ByteCount reply;
+  std::optional<bool> derive_limits;
   static const ParamTable& params();
   /// The rounds by which a validator may lag while it replays. It gets only the spare capacity, so its lag grows until
   /// it reaches the blocks that have arrived since its return.

@@ -100,11 +100,24 @@ bool warn_of_slow_view_change(const Pbft::Options& options, const Deployment& de
   return true;
 }
 
+/// Concurrent slots hide the delay of the network. More than a replica can vote on during that delay only queue.
+void derive_pbft_limits(Pbft::Options& options, const Deployment& deployment, const Derivation& derivation) {
+  const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
+  const Duration waiting = repeated(peers.typical + peers.hold + peers.senders.sync, 3);
+  const std::uint64_t signatures = options.commits == CommitProof::macs ? 0 : 1;
+  const Duration voting = without_latency(peers).all_to_all({.bytes = 120, .signatures = 1}) +
+                          without_latency(peers).all_to_all({.bytes = 120, .signatures = signatures});
+  if (!derivation.given("pipeline") && !derivation.given("batch") && voting > Duration::zero())
+    options.pipeline = static_cast<std::uint32_t>(std::clamp<std::int64_t>(1 + waiting / voting, 2, options.pipeline));
+  derive_request_limit("batch", options.batch, deployment, derivation, options.pipeline);
+}
+
 }  // namespace
 
 void Pbft::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
+  if (options.derive_limits == true) derive_pbft_limits(options, deployment, derivation);
   const Duration prepares = peers.all_to_all({.bytes = 120, .signatures = 1});
   const std::uint32_t n = deployment.group.agents.count;
   const Duration commits = options.commits == CommitProof::macs

@@ -42,6 +42,7 @@
 #include "core/leader_order.hpp"
 #include "core/promises.hpp"
 #include "core/quorum.hpp"
+#include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/pbft/replica.hpp"
 #include "protocols/consensus/resilience.hpp"
@@ -216,6 +217,7 @@ const bool registered =
                     .idle_when_silent = true,
                     .retry_timer = {"resend", kPbftResendTimer, true},
                     .size_options = kPbftSizeOptions,
+                    .edition_options = kReplicaEditionOptions,
                     .known_peers = true}}) &&
     declare_promises(
         "pbft",

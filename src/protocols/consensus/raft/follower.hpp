@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <utility>
+#include <vector>
 
 #include "core/time.hpp"
 #include "protocols/consensus/raft/log.hpp"
@@ -22,10 +23,11 @@ struct RaftFollower {
   std::uint64_t next = 1;   ///< first entry not sent yet
   std::uint64_t match = 0;  ///< its log is the leader's up to here
   bool probing = true;
-  bool answered = true;     ///< the last probe
-  Time heard{};             ///< when it last answered
-  Time succeeded{};         ///< when it last accepted a message
-  std::uint64_t check = 0;  ///< the latest leader check that it has acknowledged
+  bool answered = true;                  ///< the last probe
+  Time heard{};                          ///< when it last answered
+  Time succeeded{};                      ///< when it last accepted a message
+  std::uint64_t check = 0;               ///< the latest leader check that it has acknowledged
+  std::vector<std::uint64_t> appends{};  ///< the first entry of each unacknowledged message, while streaming
 
   bool full(std::uint32_t window) const { return !probing && next > match + window; }
   bool wants_more(const RaftLog& log, std::uint32_t window) const {
@@ -38,16 +40,21 @@ struct RaftFollower {
       answered = false;
       return next;
     }
+    appends.push_back(next);
     return std::exchange(next, std::min(log.last_index() + 1, next + count));
   }
 
   void probe_from(std::uint64_t first) {
     next = first;
+    appends.clear();
     probing = answered = true;
   }
 
   /// It has accepted a message, and `match` is up to date.
-  void go_on() { next = std::exchange(probing, false) ? match + 1 : std::max(next, match + 1); }
+  void go_on() {
+    next = std::exchange(probing, false) ? match + 1 : std::max(next, match + 1);
+    appends.erase(appends.begin(), std::ranges::upper_bound(appends, match));
+  }
 
   /// It has refused a message: back to where the logs may agree, a whole term at a time (section 5.3, end). False if
   /// the answer is to an older question.

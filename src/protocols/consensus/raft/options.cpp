@@ -45,9 +45,30 @@ Params<Raft::Options> raft_limit_params() {
            {.least = ByteCount{1}})
       .add("entries_in_flight", &Options::entries_in_flight,
            "maximum number of unacknowledged log entries per follower", {.least = 1})
+      .add("appends_in_flight", &Options::appends_in_flight,
+           "maximum number of unacknowledged messages with entries per follower; further entries form batches. If not "
+           "set, there is no limit unless `derive_limits` chooses one",
+           {.least = 1})
       .add("history", &Options::history,
            "number of executed log entries kept for followers that have fallen behind; one that lacks more gets a "
            "snapshot of the state");
+}
+
+/// Each append costs the leader a header and a reply for every follower. The limit on appends keeps that to a quarter
+/// of its time, as far as it leaves enough of them to fill the link. A limit that the user has set may need more.
+void derive_raft_limits(Raft::Options& options, const Deployment& deployment, const Derivation& derivation) {
+  constexpr std::int64_t kAppendsMin = 3, kAppendsMax = 1024;
+  constexpr std::uint64_t kEmptyAppendBytes = 45;
+  derive_request_limit("entries_per_append", options.entries_per_append, deployment, derivation);
+  derive_request_limit("entries_in_flight", options.entries_in_flight, deployment, derivation);
+  for (const std::string_view limit : {"appends_in_flight", "entries_in_flight", "entries_per_append", "batch_bytes"})
+    if (derivation.given(limit)) return;
+  const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
+  const Duration each = std::max(
+      {peers.senders.handling, peers.senders.transmission(kEmptyAppendBytes + peers.header_bytes), Duration(1)});
+  const Duration round_trip = repeated(peers.typical + peers.hold, 2) + peers.receivers.sync;
+  options.appends_in_flight = static_cast<std::uint32_t>(std::clamp<std::int64_t>(
+      round_trip / 4 / repeated(each, std::max(peers.senders.count, 2U) - 1), kAppendsMin, kAppendsMax));
 }
 
 }  // namespace
@@ -146,6 +167,7 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   const PathEstimate peers = deployment.estimate.between(group, group);
   const PathEstimate local = without_latency(peers);
   const ClientLoad load = load_for_timers(deployment, derivation);
+  if (options.derive_limits == true) derive_raft_limits(options, deployment, derivation);
 
   const Duration plain_heartbeat = options.heartbeat;
   const Duration heartbeat_cost =

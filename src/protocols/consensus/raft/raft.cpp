@@ -47,6 +47,7 @@
 
 #include "core/assert.hpp"
 #include "core/promises.hpp"
+#include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/raft/replica.hpp"
 #include "words/consensus/reconfiguration.hpp"
 
@@ -184,6 +185,7 @@ const bool registered =
                                                        .changes_members = true},
                                            .idle_when_silent = true,
                                            .size_options = kRaftSizeOptions,
+                                           .edition_options = kReplicaEditionOptions,
                                            .known_peers = true}}) &&
     declare_promises("raft", {.checks = "agreement, validity, integrity, total_order, certificates, belief, "
                                         "durability, configuration if members is given or changes is given",

@@ -71,6 +71,8 @@ class Raft final : public Protocol {
     RaftLeaderSync leader_sync = RaftLeaderSync::parallel;
     std::optional<Duration> first_election_timeout;
     std::optional<bool> catch_up;
+    std::optional<bool> derive_limits;
+    std::optional<std::uint32_t> appends_in_flight;
     static const ParamTable& params();
 
     /// Whether a replica that hears a leader ignores requests for votes.
@@ -163,6 +165,7 @@ class Raft final : public Protocol {
   std::uint32_t entries_from(std::uint64_t next) const;
   std::uint32_t entries_for(const RaftFollower& follower, bool congested) const;
   Duration backlog_limit() const;
+  std::uint32_t window_of(const RaftFollower& follower) const;
   RecordPtr append_from(std::uint64_t next, std::uint32_t count) const;
   bool relays(const View& view, std::uint64_t bytes) const;
   void forward(const View& view, const ClientRequestPtr& request, Outbox& out) const;

@@ -84,7 +84,7 @@ void Raft::replicate(const View& view, bool heartbeat, Outbox& out) {
       follower.probe_from(log_.last_index() + 1);
       follower.answered = false;
     }
-    if (id == view.self || !(heartbeat || follower.wants_more(log_, window))) continue;
+    if (id == view.self || !(heartbeat || follower.wants_more(log_, window_of(follower)))) continue;
     const std::uint32_t count = entries_for(follower, congested);
     receivers[{count > 0 ? follower.take_turn(log_, count) : follower.next, count}].push_back(id);
   }
@@ -94,6 +94,12 @@ void Raft::replicate(const View& view, bool heartbeat, Outbox& out) {
 /// Entries wait while the link has a longer backlog, so that heartbeats behind them still arrive in time.
 Duration Raft::backlog_limit() const {
   return (options_.election_timeout - options_.heartbeat) / 2;
+}
+
+/// The entries that may be unacknowledged. While too many messages are, new entries wait and form a batch.
+std::uint32_t Raft::window_of(const RaftFollower& follower) const {
+  const bool waits = options_.appends_in_flight && follower.appends.size() >= *options_.appends_in_flight;
+  return waits ? 0 : options_.entries_in_flight;
 }
 
 /// The number of entries from `next` on that fit into one message.
@@ -109,7 +115,7 @@ std::uint32_t Raft::entries_from(std::uint64_t next) const {
 /// The number of entries in the next message to this follower. A silent follower gets empty probes: its answer to one
 /// of them tells the leader which entries to send again.
 std::uint32_t Raft::entries_for(const RaftFollower& follower, bool congested) const {
-  if (congested || follower.full(options_.entries_in_flight)) return 0;
+  if (congested || follower.full(window_of(follower))) return 0;
   const std::uint32_t count = entries_from(follower.next);
   if (!follower.probing || follower.answered) return count;
   const std::uint64_t bytes = log_.bytes(follower.next, count);
@@ -146,7 +152,7 @@ void Raft::on_append_reply(const View& view, AgentId from, const RaftAppendEntri
   }
   // A follower that catches up gets half the limit, so that it cannot keep new entries from the others.
   if (pacing_.paced() && view.backlog_to(from) > backlog_limit() / 2) return;
-  if (follower.next <= log_.base() || !follower.wants_more(log_, options_.entries_in_flight)) return;
+  if (follower.next <= log_.base() || !follower.wants_more(log_, window_of(follower))) return;
   const std::uint32_t count = entries_from(follower.next);
   out.send(from, append_from(follower.take_turn(log_, count), count));
 }

@@ -72,6 +72,7 @@ void Simplex::derive(Options& options, const Deployment& deployment, Derivation&
   constexpr std::string_view kReason = "in less time a leader cannot send its proposal and have it notarized";
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
+  if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
   const MessageEstimate certificate = certificate_estimate(options, Stake(deployment.group));
   const MessageEstimate vote{.bytes = kVoteBytes, .signatures = 1};
   // A view shares links and processors with the finalize votes and both certificates of the view before it.
@@ -135,6 +136,7 @@ const bool registered =
                                               .retry_timer = {"resend", Simplex::kResendTimer},
                                               .size_options = kSimplexSizeOptions,
                                               .instance = {.own_checks = "nullification"},
+                                              .edition_options = kReplicaEditionOptions,
                                               .known_peers = true}}) &&
     declare_promises("simplex", {.checks = "agreement, validity, integrity, total_order, certificates, belief, "
                                            "durability, accountability, nullification"});

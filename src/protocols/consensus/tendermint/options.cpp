@@ -89,6 +89,7 @@ void fit_timeout_max_to_phases(TendermintOptions& options, Derivation& derivatio
 void Tendermint::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
+  if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
   const auto proposal = [&](MessageEstimate batch) { return peers.senders.sync + load.proposing(peers, batch); };
   const Duration votes = peers.senders.sync + peers.all_to_all({.bytes = 120, .signatures = 1});
   const Duration rest_of_height = repeated(votes, 2) + options.timeout_commit;

@@ -44,6 +44,7 @@
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
 #include "core/quorum.hpp"
+#include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "protocols/consensus/tendermint/replica.hpp"
@@ -296,6 +297,7 @@ const bool registered =
                                                  .idle_when_silent = true,
                                                  .retry_timer = {"gossip", Tendermint::kAsk},
                                                  .size_options = kTendermintSizeOptions,
+                                                 .edition_options = kReplicaEditionOptions,
                                                  .known_peers = true}}) &&
     declare_promises("tendermint",
                      {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, "
