@@ -167,7 +167,9 @@ Option Command::time_limit(Duration& value) const {
     if (wrong) throw CLI::ValidationError("--time-limit", wrong->problem + "; expected " + wrong->expected);
     if (value <= Duration::zero()) throw CLI::ValidationError("--time-limit", "no run can end within " + written);
   };
-  const std::string usual = value == kNoTimeLimit ? "none" : text(value);
+  const std::string usual = value == kNoTimeLimit       ? "none"
+                            : value == Duration::zero() ? "derived from the first run"
+                                                        : text(value);
   return Option(app_->add_option_function<std::string>(
                         "--time-limit", read, fmt::format("wall-clock limit for each run (default: {})", usual))
                     ->type_name("TIME"));

@@ -18,6 +18,7 @@
 #include "sweep/design/paths.hpp"
 #include "sweep/running/precision_tally.hpp"
 #include "sweep/running/progress_tally.hpp"
+#include "sweep/sensitivity/ranking.hpp"
 #include "sweep/statistics/comparison.hpp"
 #include "sweep/statistics/point_statistics.hpp"
 #include "sweep/statistics/summary.hpp"
@@ -199,6 +200,8 @@ class SweepPages {
     about["figures"] = figures();
     about["limits"] = limits();
     about["correlations"] = correlations();
+    if (sweeps_.size() == 1)
+      about["sensitivity"] = ranking_json(Store(sweeps_[0].database, Store::Access::read), sweeps_[0].plan);
     return about;
   }
 

@@ -70,6 +70,7 @@ void add_sweep(const Command& app) {
       "conclave explain sweep                                describe the keys of a sweep file");
   add_sweep_plan(sweep);
   add_sweep_run(sweep);
+  add_sweep_sensitivity(sweep);
   add_sweep_status(sweep);
   add_sweep_export(sweep);
   add_sweep_merge(sweep);

@@ -16,8 +16,11 @@
 
 namespace conclave {
 
+struct SweepRunState;
+
 void add_sweep_plan(const Command& sweep);
 void add_sweep_run(const Command& sweep);
+void add_sweep_sensitivity(const Command& sweep);
 void add_sweep_status(const Command& sweep);
 void add_sweep_export(const Command& sweep);
 void add_sweep_merge(const Command& sweep);
@@ -59,6 +62,12 @@ bool is_confirmed(const Sweep& sweep, std::uint64_t confirmed);
 
 /// Throws UserError if the sweep searches for a limit, whose runs depend on each other.
 void require_divisible(const Sweep& sweep);
+
+/// The line of progress: the runs that are done, their rate, and the time left.
+std::string sweep_progress_text(const SweepRunState& state, double seconds);
+/// The ranking of settings if the sweep has `sensitivity`, and otherwise comparison_text(). A ranking needs all runs,
+/// so a selection gets the latter too.
+std::string sweep_answer_text(const Store& store, const SweepPlan& plan, const Where& where);
 
 void print_sweep_warning(const std::string& text);
 

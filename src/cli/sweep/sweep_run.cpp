@@ -10,7 +10,6 @@
 #include "run/results/output_guard.hpp"
 #include "sweep/cluster/sweep_shard.hpp"
 #include "sweep/running/runner.hpp"
-#include "sweep/statistics/comparison.hpp"
 
 namespace conclave {
 
@@ -55,7 +54,10 @@ class SweepConsole {
                   progress_.clear();
                   print_sweep_warning(missing_metric_text(name, " so far", hint));
                 },
-            .progress = [this](const SweepRunState& state) { progress_.show([&] { return standing(state); }); }};
+            .progress =
+                [this](const SweepRunState& state) {
+                  progress_.show([&] { return sweep_progress_text(state, progress_.seconds()); });
+                }};
   }
 
   /// Returns the exit code.
@@ -73,7 +75,7 @@ class SweepConsole {
       return kExitInterrupted;
     }
     if (!options.shard)
-      fmt::print("{}", comparison_text(Store(options.database, Store::Access::read), plan_, options.where));
+      fmt::print("{}", sweep_answer_text(Store(options.database, Store::Access::read), plan_, options.where));
     if (!state.journal.empty()) fmt::print("journal   {}\n", state.journal.string());
     if (!options.shard) fmt::print("database  {}\n", options.database.string());
     if (state.tally.without_results > 0 && !options.retry) fmt::print("`--retry` repeats the runs without results\n");
@@ -85,17 +87,6 @@ class SweepConsole {
   ~SweepConsole() { progress_.clear(); }
 
  private:
-  /// How many runs are done, how fast, how long it will take.
-  std::string standing(const SweepRunState& state) const {
-    const double rate = static_cast<double>(state.done) / progress_.seconds();
-    std::string text = fmt::format("{} runs done, {} at most to do · {:.1f} runs/s", state.done, state.left, rate);
-    if (state.done > 0) text += fmt::format(" · {} left", duration_text(static_cast<double>(state.left) / rate));
-    if (state.tally.with_failed_checks() > 0)
-      text += fmt::format(" · {} with failed checks", state.tally.with_failed_checks());
-    if (state.tally.without_results > 0) text += fmt::format(" · {} without results", state.tally.without_results);
-    return text;
-  }
-
   void show_failure(const RunRecord& run) {
     progress_.clear();
     if (++failures_ <= kFailuresShown)
@@ -139,6 +130,16 @@ int execute(const SweepRunCommand& command) {
 }
 
 }  // namespace
+
+std::string sweep_progress_text(const SweepRunState& state, double seconds) {
+  const double rate = static_cast<double>(state.done) / seconds;
+  std::string text = fmt::format("{} runs done, {} at most to do · {:.1f} runs/s", state.done, state.left, rate);
+  if (state.done > 0) text += fmt::format(" · {} left", duration_text(static_cast<double>(state.left) / rate));
+  if (state.tally.with_failed_checks() > 0)
+    text += fmt::format(" · {} with failed checks", state.tally.with_failed_checks());
+  if (state.tally.without_results > 0) text += fmt::format(" · {} without results", state.tally.without_results);
+  return text;
+}
 
 void add_sweep_run(const Command& sweep) {
   auto command = std::make_shared<SweepRunCommand>();

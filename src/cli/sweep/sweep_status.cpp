@@ -9,7 +9,7 @@
 #include "cli/sweep/sweep.hpp"
 #include "core/json.hpp"
 #include "process/shell_word.hpp"
-#include "sweep/statistics/comparison.hpp"
+#include "sweep/sensitivity/ranking.hpp"
 #include "sweep/statistics/summary.hpp"
 #include "sweep/storage/status.hpp"
 
@@ -80,7 +80,7 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const Store*
     print_precision(status.precision, plan);
     print_plan_notes(plan);
     if (status.parts) print_parts(*status.parts, command);
-    if (store) fmt::print("{}", comparison_text(*store, plan, where));
+    if (store) fmt::print("{}", sweep_answer_text(*store, plan, where));
     return;
   }
   std::map<std::string, std::uint64_t> by_check, by_vacuous_check, by_expectation;
@@ -119,6 +119,8 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const Store*
                      {"waiting", parts->waiting},
                      {parts->cancelled ? "taken_back" : "lost", parts->lost}};
   if (store && names_its_metrics(plan)) json.update(SweepSummary(*store, plan, where).json());
+  if (auto ranking = store ? ranking_json(*store, plan) : nullptr; !ranking.is_null())
+    json["sensitivity"] = std::move(ranking);
   fmt::print("{}\n", json_line(json));
 }
 

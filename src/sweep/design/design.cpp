@@ -16,6 +16,7 @@
 #include "sweep/design/equal_points.hpp"
 #include "sweep/design/presentation.hpp"
 #include "sweep/design/variant_checks.hpp"
+#include "sweep/sensitivity/ranking.hpp"
 
 namespace conclave {
 
@@ -48,6 +49,7 @@ struct SweepSection {
   Written<Part::metrics> metrics;
   Written<Part::labels> labels;
   std::vector<FigureSection> figures;
+  std::optional<SensitivitySection> sensitivity;
   Duration time_limit = std::chrono::minutes(10);
   std::optional<ByteCount> memory_limit;
 };
@@ -140,6 +142,8 @@ const ParamTable& sweep_params() {
                "all numbers, or with `designs`, `figures` or `limit`: latency, throughput, completed and messages")
           .add("labels", &SweepSection::labels, "texts for metrics and parameters in tables and figures")
           .add("figures", &SweepSection::figures, "the figures that `conclave report` draws")
+          .add("sensitivity", &SweepSection::sensitivity,
+               "rank the settings that the points change one at a time; `conclave sweep sensitivity` writes it")
           .add("time_limit", &SweepSection::time_limit, "wall-clock limit of each run", {.least = Duration(1)})
           .add("memory_limit", &SweepSection::memory_limit, "a run that uses more memory is killed");
   return table;
@@ -304,6 +308,8 @@ std::optional<Sweep> read_sweep(const Value& document, const std::filesystem::pa
   if (diagnostics.empty() && section.limit)
     sweep.limit = read_limit(*section.limit, *document.find("limit"), sweep, diagnostics);
   if (diagnostics.empty()) sweep.presentation = read_presentation(document, section.figures, sweep, diagnostics);
+  if (diagnostics.empty() && section.sensitivity)
+    present_sensitivity(*section.sensitivity, document.find("sensitivity")->at, sweep, diagnostics);
   if (diagnostics.empty()) check_until(document, sweep, diagnostics);
   if (!diagnostics.empty()) return std::nullopt;
   sweep.warnings.insert(sweep.warnings.end(), diagnostics.warnings().begin(), diagnostics.warnings().end());

@@ -20,6 +20,7 @@ class Where {
   /// `failed_check`. What is wrong goes to `problem`.
   static std::optional<Where> parse(std::string_view text, const std::vector<std::string>& paths, std::string& problem);
 
+  bool empty() const { return all_.empty(); }
   /// Whether the point may have runs that are meant: what is said about runs counts as true.
   bool has(const Point& point, std::size_t number) const;
   bool has(const Point& point, const RunRecord& run) const;

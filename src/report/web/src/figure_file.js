@@ -3,6 +3,7 @@
 import { axesOf } from "./figure/axes.js";
 import { markup } from "./figure/markup.js";
 import { PRINT_COLOURS, plot } from "./figure/plot.js";
+import { tornado } from "./figure/tornado.js";
 import { choicesOf, viewOf } from "./figure/view.js";
 
 Object.assign(Array.prototype, {
@@ -21,7 +22,9 @@ Object.assign(Array.prototype, {
 
 /** Takes and returns JSON. */
 globalThis.drawFigure = (data, figure) => {
-  const sweep = axesOf(JSON.parse(data));
+  const about = JSON.parse(data);
+  if (about.sensitivity && !about.figures.length) return JSON.stringify({ svg: markup(tornado(about.sensitivity, PRINT_COLOURS).tree), omissions: [] });
+  const sweep = axesOf(about);
   const choices = choicesOf(sweep, JSON.parse(figure));
   if (choices.problem) return JSON.stringify(choices);
   const view = viewOf(sweep, choices);

@@ -2,7 +2,7 @@
 import { commandButton } from "./command.js";
 import { h, section } from "./dom.js";
 import { axesOf } from "./figure/axes.js";
-import { declaredFigure, figureSection } from "./sweep_figure.js";
+import { declaredFigure, figureSection, rankingFigure } from "./sweep_figure.js";
 import { problemSections } from "./sweep_problems.js";
 import { table } from "./table.js";
 import { estimateText, quantity } from "./units.js";
@@ -70,9 +70,10 @@ export function sweepReport(about) {
   return [
     h('p', {class: 'title'}, about.title),
     h('h1', {}, about.sentence),
+    about.sensitivity && rankingFigure(about.sensitivity),
     ...about.limits.map(limitSection),
     ...figures.map((declared) => declaredFigure(sweep, declared)),
-    sweep.metrics.length > 0 && sweep.parameters.length > 0 && figureSection(sweep),
+    !about.sensitivity && sweep.metrics.length > 0 && sweep.parameters.length > 0 && figureSection(sweep),
     about.correlations.length > 0 && correlationSection(about.correlations),
     ...about.notes.map((note) => h('p', {class: 'note'}, note)),
     problems.failures,

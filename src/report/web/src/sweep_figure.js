@@ -5,6 +5,7 @@ import { suitsLogarithm } from "./figure/axes.js";
 import { firstPlot, linesOf } from "./figure/lines.js";
 import { markup } from "./figure/markup.js";
 import { PAGE_COLOURS, PRINT_COLOURS, plot } from "./figure/plot.js";
+import { tornado } from "./figure/tornado.js";
 import { LINES_MAX, choicesOf, viewOf } from "./figure/view.js";
 
 const LINES_AT_FIRST = 7; // one for each colour
@@ -148,6 +149,15 @@ export function declaredFigure(sweep, declared) {
   const holder = h("div", {}, savedFigure(sweep, view, picture), h("p", { class: "quiet" }, view.caption));
   holder.style.maxWidth = `${Math.max(width * PIXELS_PER_UNIT, SIZE_WITH_CONTROLS.width)}px`;
   return holder;
+}
+
+export function rankingFigure(ranking) {
+  const title = `Effect of each setting on ${ranking.label}`;
+  const rows = () => [["path", "value", "origin", "changed to", `${ranking.label} [${ranking.unit}]`, "effect", "marks"],
+    ...ranking.settings.flatMap(({ path, value, origin, changes }) =>
+      changes.map((change) => [path, value, origin, change.value, change.figure, change.effect, change.marks.join(", ")]))];
+  return figure(title, { drawing: () => markup(tornado(ranking, PRINT_COLOURS).tree), rows },
+    h("div", { class: "picture", role: "img", "aria-label": `${title}. The CSV file has the values.` }, elementOf(tornado(ranking, PAGE_COLOURS).tree)));
 }
 
 /** Requires a metric and a parameter. */

@@ -1,0 +1,260 @@
+#include "sweep/sensitivity/ranking.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "core/json.hpp"
+#include "sweep/statistics/point_statistics.hpp"
+#include "sweep/statistics/stop_rule.hpp"
+
+namespace conclave {
+
+namespace {
+
+using RankingJson = nlohmann::ordered_json;
+using RunsBySeed = std::map<std::uint64_t, RunRecord>;
+
+/// Smaller relative changes count as no effect, of the ranked metric and of the others.
+constexpr double kEffectLeast = 0.01, kSideEffectLeast = 0.05;
+/// Each leading setting has two changes, and all of them together may show a false effect in 5% of the sweeps.
+constexpr double kEffectConfidence = 1 - 0.05 / (2 * kLeadingSettingsMax);
+/// The places among the leading settings that go to improvements, even if other effects are larger.
+constexpr std::size_t kLeadingGains = 7;
+
+/// In the order of the ranking. A setting has the first effect that one of its changes has.
+enum class SettingEffect : std::uint8_t { better, worse, marked, unconfirmed, none };
+constexpr std::array kSettingEffectNames{"better", "worse", "marked", "unconfirmed", "none"};
+
+/// One metric in the pairs of runs with and without a change.
+struct PairedMetric {
+  double before = 0, after = 0;  ///< means
+  /// Each difference as a share of the sum of its pair, so that one extreme run cannot hide a consistent effect.
+  std::vector<double> differences;
+
+  PairedMetric(const std::string& name, const RunsBySeed& unchanged, const RunsBySeed& changed) {
+    for (const auto& [seed, run] : changed) {
+      if (!unchanged.contains(seed)) continue;
+      const std::vector<Metric>& others = unchanged.at(seed).metrics;
+      const auto old = std::ranges::find(others, name, &Metric::name),
+                 now = std::ranges::find(run.metrics, name, &Metric::name);
+      if (old == others.end() || now == run.metrics.end()) continue;
+      const double sum = std::abs(now->value) + std::abs(old->value);
+      differences.push_back(sum > 0 ? (now->value - old->value) / sum : 0);
+      before += (old->value - before) / static_cast<double>(differences.size());
+      after += (now->value - after) / static_cast<double>(differences.size());
+    }
+  }
+
+  bool exceeds(double share) const { return std::abs(after - before) > share * std::abs(before); }
+  bool is_significant(double confidence) const {
+    if (differences.size() < 2) return false;
+    const auto [mean, half_width] = estimate_mean(differences, confidence);
+    return (after > before ? mean : -mean) > half_width;
+  }
+  RankingJson relative() const {
+    return before == 0 ? RankingJson() : RankingJson((after - before) / std::abs(before));
+  }
+};
+
+struct ChangeRuns {
+  std::string value;
+  RunsBySeed first, fresh;
+};
+
+struct RankedSetting {
+  RankingJson entry;
+  SettingEffect effect = SettingEffect::none;
+  double size = 0;                        ///< of that effect
+  double first_gain = 0, first_size = 0;  ///< the largest on the first seeds
+};
+
+class SettingRanker {
+ public:
+  SettingRanker(const Store& store, const SweepPlan& plan)
+      : presentation_(parse_json<RankingJson>(plan.presentation)),
+        section_(presentation_.at("sensitivity")),
+        metric_(section_.at("metric")),
+        planned_(plan.points.size() * plan.repetitions) {
+    statistics_.present(plan);
+    for (const Point& point : plan.points) runs_at(point);
+    store.each_run([&](RunRecord&& run) {
+      if (!plan.includes(run)) return;
+      done_++;
+      statistics_.add(run);
+      ChangeRuns& runs = runs_at(plan.points[run.point]);
+      (plan.repetition_of(0, run.seed) ? runs.first : runs.fresh).emplace(run.seed, run);
+    });
+  }
+
+  std::vector<RankedSetting> ranked() const {
+    std::vector<RankedSetting> all;
+    for (const RankingJson& entry : section_.at("settings")) {
+      const auto changes = changes_.find(entry.at("path"));
+      if (changes == changes_.end()) continue;
+      RankedSetting& setting = all.emplace_back();
+      setting.entry = entry;
+      for (const ChangeRuns& runs : changes->second) add_change(runs, setting);
+      setting.entry["effect"] = kSettingEffectNames.at(static_cast<std::size_t>(setting.effect));
+    }
+    std::ranges::stable_sort(all, {}, [](const RankedSetting& each) { return std::pair(each.effect, -each.size); });
+    return all;
+  }
+
+  RankingJson json() const {
+    const RunsBySeed& runs = unchanged_.fresh.empty() ? unchanged_.first : unchanged_.fresh;
+    RankingJson out{{"metric", metric_}, {"label", metric_}, {"better", sign_of(metric_) > 0 ? "higher" : "lower"}};
+    for (const MetricSamples* metric : statistics_.metrics(false))
+      if (const auto [unit, factor] = metric->display_unit(); metric->name == metric_)
+        out.update({{"label", metric->label}, {"unit", metric->unit}, {"shown_unit", unit}, {"shown_factor", factor}});
+    out.update({{"figure", PairedMetric(metric_, runs, runs).before},
+                {"marks", marks_of(unchanged_)},
+                {"seeds", unchanged_.first.size()},
+                {"fresh_seeds", unchanged_.fresh.size()},
+                {"complete", done_ == planned_},
+                {"combinations_tested", false},
+                {"settings", RankingJson::array()},
+                {"not_varied", RankingJson::array()}});
+    for (RankedSetting& setting : ranked()) out["settings"].push_back(std::move(setting.entry));
+    for (const RankingJson& entry : section_.at("settings"))
+      if (!changes_.contains(entry.at("path"))) out["not_varied"].push_back(entry);
+    return out;
+  }
+
+ private:
+  ChangeRuns& runs_at(const Point& point) {
+    for (const auto& [path, value] : point.parameters) {
+      if (path == kSeedPath) continue;
+      std::vector<ChangeRuns>& changes = changes_[path];
+      const auto known = std::ranges::find(changes, value, &ChangeRuns::value);
+      return known != changes.end() ? *known : changes.emplace_back(ChangeRuns{value});
+    }
+    return unchanged_;
+  }
+
+  /// The direction in which a metric improves.
+  double sign_of(const std::string& metric) const {
+    const RankingJson& higher = section_.at("higher_is_better");
+    return std::count(higher.begin(), higher.end(), metric) > 0 ? 1 : -1;
+  }
+
+  /// The reasons why the figure of these runs cannot be taken at face value.
+  std::set<std::string> marks_of(const ChangeRuns& change) const {
+    std::set<std::string> marks;
+    RunsBySeed before = unchanged_.first, after = change.first;
+    before.insert(unchanged_.fresh.begin(), unchanged_.fresh.end());
+    after.insert(change.fresh.begin(), change.fresh.end());
+    for (const auto& [seed, run] : after) {
+      if (!run.ok())
+        marks.insert(run.status);
+      else if (std::ranges::count(run.metrics, metric_, &Metric::name) == 0)
+        marks.insert("no figure");
+      for (const CheckVerdict& check : run.failed_checks) marks.insert("fails " + check.name);
+    }
+    for (const RankingJson& metric : presentation_.at("metrics")) {
+      const std::string path = metric.value("path", "");
+      if (!path.ends_with(".completed_share") && !path.ends_with(".completed")) continue;
+      // A loss of work is excused as noise only if some seed gains work.
+      const PairedMetric share(metric.at("name"), before, after);
+      if (share.after < share.before && (std::ranges::max(share.differences) <= 0 || share.is_significant(0.9)))
+        marks.insert("completes less");
+    }
+    return marks;
+  }
+
+  RankingJson worse_metrics(const ChangeRuns& runs) const {
+    RankingJson worse = RankingJson::array();
+    for (const MetricSamples* metric : statistics_.metrics(false)) {
+      const PairedMetric other(metric->name, unchanged_.fresh, runs.fresh);
+      if (metric->name != metric_ && sign_of(metric->name) * (other.after - other.before) < 0 &&
+          other.exceeds(kSideEffectLeast) && other.is_significant(kEffectConfidence))
+        worse.push_back({{"metric", metric->name}, {"label", metric->label}, {"change", other.relative()}});
+    }
+    return worse;
+  }
+
+  void add_change(const ChangeRuns& runs, RankedSetting& setting) const {
+    const PairedMetric first(metric_, unchanged_.first, runs.first), fresh(metric_, unchanged_.fresh, runs.fresh);
+    if (first.exceeds(kEffectLeast)) {
+      setting.first_size = std::max(setting.first_size, std::abs(first.after - first.before));
+      if (marks_of({.first = runs.first}).empty())
+        setting.first_gain = std::max(setting.first_gain, sign_of(metric_) * (first.after - first.before));
+    }
+    const PairedMetric& shown = runs.fresh.empty() ? first : fresh;
+    const double gain = sign_of(metric_) * (shown.after - shown.before);
+    const bool confirmed = fresh.exceeds(kEffectLeast) && fresh.is_significant(kEffectConfidence);
+    const std::set<std::string> marks = marks_of(runs);
+    const bool has_own_marks = !std::ranges::includes(marks_of(unchanged_), marks);
+    SettingEffect effect =
+        shown.exceeds(kEffectLeast) || shown.differences.empty() ? SettingEffect::unconfirmed : SettingEffect::none;
+    if (has_own_marks || confirmed) effect = SettingEffect::marked;
+    if (confirmed && (gain < 0 || marks.empty())) effect = gain < 0 ? SettingEffect::worse : SettingEffect::better;
+    if (std::pair(effect, -std::abs(gain)) < std::pair(setting.effect, -setting.size))
+      std::tie(setting.effect, setting.size) = std::pair(effect, std::abs(gain));
+    setting.entry["changes"].push_back(
+        {{"value", runs.value},
+         {"figure", shown.differences.empty() ? RankingJson() : RankingJson(shown.after)},
+         {"change", shown.relative()},
+         {"effect", kSettingEffectNames.at(static_cast<std::size_t>(effect))},
+         {"confirmed", confirmed},
+         {"marks", marks},
+         {"worse", worse_metrics(runs)}});
+  }
+
+  const RankingJson presentation_, section_;
+  const std::string metric_;
+  std::size_t planned_, done_ = 0;
+  PointStatistics statistics_;
+  ChangeRuns unchanged_;
+  std::map<std::string, std::vector<ChangeRuns>> changes_;  ///< by path
+};
+
+}  // namespace
+
+void present_sensitivity(const SensitivitySection& section, Location at, Sweep& sweep, Diagnostics& diagnostics) {
+  std::vector<std::string> names(sweep.metrics.size()), used = section.higher_is_better;
+  std::ranges::transform(sweep.metrics, names.begin(), &MetricSpec::name);
+  used.push_back(section.metric);
+  for (const std::string& name : used)
+    if (std::ranges::count(names, name) == 0)
+      diagnostics.error(at, fmt::format("`{}` is not among the metrics that are kept", name), suggestion(name, names));
+  for (const Point& point : sweep.points)
+    if (point.parameters.size() - (point.find(kSeedPath) ? 1 : 0) > (&point == &sweep.points.front() ? 0U : 1U))
+      return diagnostics.error(at, fmt::format("the point {} cannot be ranked", point.text()),
+                               "expected only `seed` in the first point, and one further parameter in the others");
+  RankingJson settings = RankingJson::array();
+  for (const VariedSetting& setting : section.settings) {
+    settings.push_back({{"path", setting.path}, {"value", setting.value}, {"origin", setting.origin}});
+    if (setting.skipped) settings.back()["skipped"] = *setting.skipped;
+  }
+  auto presentation = parse_json<RankingJson>(sweep.presentation);
+  presentation["sensitivity"] = {
+      {"metric", section.metric}, {"higher_is_better", section.higher_is_better}, {"settings", settings}};
+  sweep.presentation = json_line(presentation);
+}
+
+std::vector<std::string> leading_settings(const Store& store, const SweepPlan& plan) {
+  std::vector<RankedSetting> all = SettingRanker(store, plan).ranked();
+  std::vector<std::string> paths;
+  for (const auto& [size, places] :
+       {std::pair(&RankedSetting::first_gain, kLeadingGains), {&RankedSetting::first_size, kLeadingSettingsMax}}) {
+    std::ranges::stable_sort(all, std::greater(), size);
+    for (const RankedSetting& setting : all)
+      if (const std::string path = setting.entry.at("path");
+          setting.*size > 0 && paths.size() < places && std::ranges::count(paths, path) == 0)
+        paths.push_back(path);
+  }
+  return paths;
+}
+
+RankingJson ranking_json(const Store& store, const SweepPlan& plan) {
+  if (plan.presentation.empty() || !parse_json<RankingJson>(plan.presentation).contains("sensitivity")) return {};
+  return SettingRanker(store, plan).json();
+}
+
+}  // namespace conclave
