@@ -218,9 +218,10 @@ bool explain_name(const std::string& name) {
   }
   print_sections_named(name, title, style);
   print_keys_named(name, title, style);
+  if (name.find('.') != name.npos) print_options_at(name, title, style);
   const std::string metrics = name == kMetrics ? "" : metrics_named(name, !found);
   if (!found) print_options_named(name, title, style);
-  if (!found) print_options_at(name, title, style);
+  if (!found && name.find('.') == name.npos) print_options_at(name, title, style);
   print_summary_terms(name, title);
   for (const ResultTopic* topic : result_topics_named(name)) {
     title(fmt::format("result of the family {}: {}", topic->outcome, topic->terms.front()));

@@ -6,7 +6,6 @@
 #include <sstream>
 
 #include "core/component.hpp"
-#include "core/join_text.hpp"
 
 namespace conclave {
 
@@ -22,11 +21,14 @@ class OptionSuffixSearch {
     tables_.push_back(&table);
     path_.emplace_back(name);
     for (const ParamTable::Param& param : table.params()) {
+      // Many components share an option, and one description of it suffices.
+      const auto is_alike = [&](const OptionAtPath& other) {
+        return other.param->meaning == param.meaning && other.param->default_value == param.default_value;
+      };
       const auto parents = wanted_.first(wanted_.size() - 1);
       if (param.name == wanted_.back() && path_.size() >= parents.size() &&
-          std::ranges::equal(parents, std::span(path_).last(parents.size())) &&
-          std::ranges::count(found_, &param, &OptionAtPath::param) == 0)
-        found_.push_back({fmt::format("{} `{}`", owner, join_text(path_, ".")), &param});
+          std::ranges::equal(parents, std::span(path_).last(parents.size())) && std::ranges::none_of(found_, is_alike))
+        found_.push_back({fmt::format("{} `{}`", path_.size() > 1 ? "key of" : owner, name), &param});
       if (param.section) visit(owner, param.name, *param.section);
     }
     path_.pop_back();

@@ -24,6 +24,23 @@ def figures(values):
             **covering, "max": values[-1]}
 
 
+def service_gaps(units, end, after=0):
+    """Tests each interval between two successive events for an open unit."""
+    completions = {unit.ended for unit in units if unit.state == "completed"}
+    spans = {(unit.offered, end if unit.ended is None else unit.ended) for unit in units}
+    moments = sorted({after, *(time for span in spans for time in span if time > after)})
+    gaps = []
+    for since, until in zip(moments, moments[1:]):
+        if any(offered <= since < ended for offered, ended in spans):
+            continues = gaps and gaps[-1][1] == since and since not in completions
+            gaps.append((gaps.pop()[0] if continues else since, until))
+    found = {}
+    for name, least in ("longest", 0), ("later", min(completions, default=NEVER)):
+        longest = max(((until - since, since) for since, until in gaps if since >= least), key=lambda gap: gap[0], default=None)
+        found[f"{name}_gap_ns"], found[f"{name}_gap_from_ns"] = longest or (0, None)
+    return found
+
+
 def nanoseconds(text):
     return int(text[:-2]) * 10**6 if text.endswith("ms") else int(text[:-1]) * 10**9
 

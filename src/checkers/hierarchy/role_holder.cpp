@@ -19,6 +19,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/hierarchy/events.hpp"
 
@@ -56,10 +57,10 @@ class RoleHolder final : public Checker {
   Verdict conclude(const RunEnd&) override {
     if (violation_) return violation_.verdict(holders_.size());
     if (holders_.empty()) return {false, "nobody has taken a place", 0};
-    return {true,
-            fmt::format("{} places taken, {} roots, {} tasks begun under a current epoch", holders_.size(),
-                        roots_.size(), begun_),
-            holders_.size()};
+    const std::string rest = fmt::format("{} roots, {} tasks begun under a current epoch", roots_.size(), begun_);
+    return {.detail = fmt::format("{} places taken, {}", holders_.size(), rest),
+            .judged = holders_.size(),
+            .reworded = fmt::format("{} filled, {}", counted(holders_.size(), "position"), rest)};
   }
 
  private:

@@ -137,6 +137,7 @@ class Bundles final : public Outcome, public ComputationReader, public Computati
       if (totals.optimum) done += fmt::format(", {:.2f}% below", 100 * gap(totals.done_value, *totals.optimum));
       figures.add_key(done);
     }
+    figures.add_key(fmt::format("value of completed tasks {:.6g}", static_cast<double>(totals.done_value) / 1e6));
     return figures;
   }
 

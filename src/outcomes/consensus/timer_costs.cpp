@@ -187,8 +187,8 @@ std::optional<Advisory> TimerCosts::note(Time end) const {
       if (most.stalls == 0 || percent(together) < kStalledPercentForNote) continue;
       const std::string path = timer_path(*costs.group, most.option);
       Advisory note("costly_timer",
-                    fmt::format("requests waited {} for `{}`, {} in all, which is {:.0f}% of the time in "
-                                "which any was open; the results depend on this timer",
+                    fmt::format("requests waited {} for `{}`, {} in all, which is {:.0f}% of the time "
+                                "with pending requests; the results depend on this timer",
                                 counted(most.stalls, "time"), path, rounded(most.waited), percent(most.waited)),
                     {{"option", path}, {"stalls", most.stalls}, {"waited_ns", most.waited}, {"busy_ns", busy}});
       if (most.stalls < kStallsForNote)

@@ -100,7 +100,7 @@ void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const 
                         {"completed_share", per_unit(completed, offered)},
                         {"completed_per_s", timing.at(warm_up ? "done_per_s" : "completed_per_s")},
                         {"latency_ns", timing.at("latency_ns")},
-                        {"longest_gap_ns", timing.value("longest_gap_ns", Figure())},
+                        {"longest_gap_ns", timing.at("longest_gap_ns")},
                         {"saturated", report.work_timing.at(entry->name).at("saturated")},
                         {"cost_per_unit", cost_ ? per_unit(*cost_, entry->count.completed) : Figure()}};
   if (report.detail.asks_for("latency_histogram"))

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "run/results/report.hpp"
+#include "run/results/service_gaps.hpp"
 #include "run/results/time_series.hpp"
 #include "scenario/planned_times.hpp"
 
@@ -57,6 +58,7 @@ nlohmann::ordered_json WorkLedger::timing_value() const {
                  {"saturated", backlog.saturated ? nlohmann::ordered_json(*backlog.saturated) : nullptr},
                  {"backlog_growth_per_s", backlog.growth_per_s},
                  {"bottleneck", nullptr}};
+    out[name].update(service_gaps_value(*account, end_));
   }
   return out;
 }
@@ -66,6 +68,8 @@ nlohmann::ordered_json WorkLedger::series_value(const OverTimeSection& steps) co
   for (const auto& [name, account, count, backlog, stop, scope] : entries_) {
     const Time until = count.open() > 0 ? end_ : horizon_;
     nlohmann::ordered_json series = time_series(*account, Time(steps.after), steps.every, until);
+    if (account->kind().role != WorkRole::auxiliary)
+      series.update(service_gaps_value(*account, end_, Time(steps.after)));
     out[name] = series;
     if (account->kind().alias.empty()) continue;
     series["same_as"] = name;

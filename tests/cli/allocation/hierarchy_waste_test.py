@@ -233,7 +233,7 @@ class Reports(WasteTest):
                    "profiles": [{"first": 0, "count": 4, "abilities": [90, 90, 50]}, {"first": 4, "abilities": [90, 0, 0]}]}
         document = scenario(5, options, {"tasks": 8, "kinds": 2, "work": "1Gf"}, 10, [crash(3, 0.5)])
         text = " ".join(self.conclave("run", self.write("scenario.yaml", json.dumps(document)), "--no-trace").stdout.split())
-        self.assertRegex(text, r"makespan 2\.\d\d times its lower bound of 1\.6 s")
+        self.assertRegex(text, r"the job took 2\.\d\d times its minimum of 1\.6 s")
         self.assertRegex(text, r"waste: 1 repeated execution \(\d+ ms\), 1 member without a place, [45] fallback executions")
 
     def test_a_false_accusation_is_counted(self):

@@ -8,7 +8,7 @@ import unittest
 from xml.etree import ElementTree
 
 import yaml
-from sizes import in_both_sizes, sample
+from sizes import count, in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, SMALL, USAGE, CliTest
 
 FAST = SMALL + "edition: 2\n"
@@ -22,7 +22,7 @@ HARMLESS = {
     "reordered effects": (r"( +self.emit\(Proposed.*\n)(.*\n)", r"\2\1")}
 HARMFUL = {
     r"median latency of requests.* got more than 10% worse": (re.escape(VOTE), 30 * "        self.sign(vote)\n" + VOTE),
-    r"one: messages sent got more than 10% worse": (re.escape(VOTE), 2 * VOTE),
+    r"one: .*messages sent.* got more than 10% worse": (re.escape(VOTE), 2 * VOTE),
     r"completed requests: 50 → 40 \(-20%, worse\)": ("if self.id != self.leader", r"\g<0> or self.proposed == 40"),
     r"agreement: slot \d+: ": (r"byzantine_quorum\(len.*", r"\g<0> - 1")}
 
@@ -54,13 +54,13 @@ class Recorded(CliTest):
         self.check(FAST, "--update")
         for options, code in (([], CHECK_FAILED), (["--update"], OK)):
             self.assertRegex(self.check(SLOW.replace("requests: 3", "requests: 6"), *options, code=code),
-                             r"messages sent: 87 → 174 \(\+100%, worse\)\s+completed requests: 3 → 6 \(\+100%, better\)\s+"
+                             r"(?s)messages sent: 87 → 174 \(\+100%, worse\)\s+completed requests: 3 → 6 \(\+100%, better\).*"
                              r"median latency of requests: 5\.\d+ ms → 6\.\d+ ms \(\+29\.\d%, worse\)")
 
     def test_equal_figures_are_called_equal(self):
         self.check(FAST, "--update")
         for options, code in (([], CHECK_FAILED), (["--tolerance", "0%"], OK), (["--update"], OK)):
-            self.assertIn("latency and messages are equal", self.check(FAST.replace("100ms", "90ms"), *options, code=code))
+            self.assertIn("figures are equal", self.check(FAST.replace("100ms", "100ms, start: 1ms"), *options, code=code))
 
     def test_the_tolerance_includes_its_bound_and_guards_an_update(self):
         self.check(FAST.replace("requests: 3", "requests: 10"), "--update")
@@ -74,7 +74,7 @@ class Recorded(CliTest):
 
     def test_a_record_without_figures_holds_but_tolerates_nothing(self):
         self.check(FAST, "--update")
-        self.write("expected.txt", re.sub("# s.yaml figures.*\n", "", self.record()))
+        self.write("expected.txt", re.sub("# s.yaml main figures.*\n", "", self.record()))
         self.assertNotIn("figures", self.check(FAST))
         self.assertIn("warning: --tolerance has no figures", self.check(FAST, "--tolerance", "50%"))
         self.assertIn("has no figures", self.check(SLOW, "--tolerance", "50%", code=CHECK_FAILED))
@@ -99,6 +99,39 @@ class Recorded(CliTest):
         self.assertIn("figures of 3 seeds were outdated", self.check(SLOW + JITTER, "--update"))
 
 
+class Noise(CliTest):
+    TEST = ("test", "--seeds", 20, "--tolerance", "10%", "--jobs", 1)
+
+    def recorded_starter(self, family):
+        self.expect(OK, self.conclave("new", "scenario", family))
+        self.expect(OK, self.conclave(*self.TEST, f"{family}.yaml", "--update"))
+        return (self.folder / f"{family}.yaml").read_text()
+
+    @in_both_sizes
+    def test_another_seed_alone_rarely_fails(self):
+        for family in count(["consensus"], "consensus auction hierarchy delivery gossip coded membership models".split()):
+            starter = self.recorded_starter(family)
+            tests = [self.conclave(*self.TEST, self.write(f"{family}.yaml", f"{starter}seed: {41 + 20 * i}\n"))
+                     for i in range(count(2, 20))]
+            failures = [each.stdout for each in tests if each.returncode != OK]
+            self.assertLessEqual(len(failures), count(0, 1), failures)
+            if family == "consensus":
+                self.assertRegex(tests[0].stdout, r"too noisy to judge at 10% with 20 seeds: .*\(about \d+ seeds would do\)")
+
+    def test_a_steady_figure_fails_beside_noisy_ones(self):
+        slower = self.recorded_starter("delivery").replace("latency: 10ms", "latency: 12.5ms") + "seed: 41\n"
+        said = self.expect(CHECK_FAILED, self.conclave(*self.TEST, self.write("delivery.yaml", slower))).stdout
+        self.assertRegex(said, "median latency of messages.* got more than 10% worse")
+
+    def test_the_noise_is_that_of_the_t_distribution(self):
+        self.expect(OK, self.conclave(*self.TEST, self.write("s.yaml", FAST), "--update"))
+        record = (self.folder / "expected.txt").read_text()
+        self.write("expected.txt", record.replace("[87, 0, 20]", "[70, 40, 20]"))
+        case, = json.loads(self.expect(OK, self.conclave(*self.TEST, "s.yaml", "--json")).stdout)["scenarios"]
+        self.assertAlmostEqual(2.539 * 40 / 20**0.5, case["changed_figures"][0]["noise"], delta=0.01)  # 99%, 19 degrees of freedom
+        self.assertIn("about 180 seeds", case["test_warnings"][0])  # 2.347 × 40 / √180 is just below 7
+
+
 class Formats(CliTest):
     def test_each_has_the_warnings_and_the_figures_as_text(self):
         name, idle = "a`|<b>&,%.yaml", "faults: [{ link: loss, kinds: [new_view] }]\n"
@@ -109,7 +142,7 @@ class Formats(CliTest):
         block = yaml.safe_load(done.stdout.split("  ---\n")[1].split("  ...\n")[0])
         self.assertEqual([{"message": warning}], block["warnings"])
         figure = block["figures"][0]["message"]
-        self.assertIn("median latency of requests: ", figure)
+        self.assertRegex(figure, "(latency|service) of requests: ")
         self.expect(OK, subprocess.run(["prove", "--exec", "cat", str(self.write("out.tap", done.stdout))], capture_output=True))
         case = ElementTree.parse(self.folder / "j.xml").find(".//testcase")
         self.assertEqual((name, f"warning: {warning}\n"), (case.get("name"), case.findtext("system-err")))

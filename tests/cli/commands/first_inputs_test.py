@@ -116,7 +116,7 @@ faults: [{ behaviour: crash, agents: "member[1..2]", at: 3s }]
 
     def test_a_pass_counts_its_excused_cases_if_they_are_the_majority(self):
         crash = PBFT + "faults: [{ behaviour: crash, agents: client, at: %s }]\n"
-        self.assertRegex(self.said("run", self.write("s.yaml", crash % "275ms")), "✔ progress .* 6 cases held, 34 excused")
+        self.assertRegex(self.said("run", self.write("s.yaml", crash % "275ms")), "(?s)✔ progress .* 6 cases checked, 34 skip")
         self.assertNotIn("excused", self.said("run", self.write("s.yaml", crash % "1775ms")))
 
 

@@ -195,7 +195,7 @@ class SameResult(Commands):
     def test_untested(self):
         own = self.compare("untested", states=["vacuous"] * 2, warnings=["incomplete_work"])
         for command, console in self.consoles().items():
-            self.assertEqual(4 if "--seeds 2" in command else 2, console.count("not tested"), command)
+            self.assertEqual(4 if "--seeds 2" in command else 2, console.count("untested"), command)
         self.assertIn(self.printed("shrink", "s.yaml")["check"], [each[0] for each in own.failures])
         self.assertEqual([True, True], [each["vacuous"] for each in self.printed("run", "s.yaml")["cause_test"]["checks"]])
         self.assertNotIn("found", self.conclave("explore", "s.yaml", "--schedules", 1, "--json").stdout)
@@ -225,7 +225,7 @@ class Seeds(Commands):
         self.write("sweep.yaml", "scenario: s.yaml\nrepetitions: 4\nmetrics: { mean: performance.latency_ns.mean }\n")
         lines = self.expect(OK, self.conclave("run", "s.yaml", "--seeds", 4)).stdout.splitlines()
         self.assertLess(len(lines), 20)
-        estimate = re.fullmatch(r"  performance.latency_ns.mean \[ms\] +(\S+ ± \S+)", lines[2])[1]
+        estimate = re.fullmatch(r"  mean latency \[ms\] +(\S+ ± \S+)", lines[2])[1]
         self.assertIn(estimate, self.conclave("sweep", "run", "sweep.yaml").stdout)
         self.assertIn("metrics.latency_ns.p99", self.conclave("run", "s.yaml", "--seeds", 4, "--verbose").stdout)
 

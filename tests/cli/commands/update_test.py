@@ -55,7 +55,7 @@ class Updating(CliTest):
         self.update(SOUND)
         stall = SOUND + FORK.replace("two_faced", "silent")
         refusal = self.update(stall, code=CHECK_FAILED)
-        self.assertIn("progress changed from pass to fail; agreement changed from pass to not tested", refusal)
+        self.assertIn("progress changed from pass to fail; agreement changed from pass to untested", refusal)
         self.update(stall + refusal.split("add to the scenario: ")[1].splitlines()[0])
         refusal = self.update(SOUND + FORK + "expect: { verdict: fail, because: a stall }", code=CHECK_FAILED)
         self.assertIn("agreement changed from pass to fail", refusal)

@@ -153,7 +153,7 @@ class Comparisons(EvidenceTest):
             self.assertEqual(("pass", "vacuous", ["untested_check"]),
                              (report["verdict"], report["checks"][0]["state"], self.warnings(report)))
         console = self.expect(OK, self.conclave("run", "scenario.yaml")).stdout
-        self.assertRegex(console, r"\? fifo_order +not tested")
+        self.assertRegex(console, r"\? fifo_order +untested")
         self.assertNotIn("✔", console)
         self.expect(CHECK_FAILED, self.conclave("run", "scenario.yaml", "--strict"))
 
@@ -170,7 +170,7 @@ class Comparisons(EvidenceTest):
                            group("owner", "job_owner", workload={"requests": 1}),
                            faults=[{"behaviour": "crash", "agents": "member", "at": "5s"}])
         self.assertFalse(has_tick(self.check("tree", content)))
-        self.assertIn("0 cases held, 5 excused", self.conclave("run", "scenario.yaml").stdout)
+        self.assertIn("no case checked, 5 skipped", self.conclave("run", "scenario.yaml").stdout)
 
 
 class StoppedService(EvidenceTest):

@@ -13,11 +13,15 @@ NUMBER = rf"(-?\d+(?:\.\d+)?(?:e[+-]\d+)?)(?: ?({'|'.join(filter(None, SCALES))}
 
 # These are compared with the ledger's results, which recomputed_test.py recounts from the trace.
 WORK = ("<completed> of <offered> completed", "<failed> failed", "<open> open", "<cancelled> cancelled", "<expired> expired",
-        "<refused> refused", "<rate> per second", "latency <latency_ns.p50> median, <latency_ns.max> worst",
+        "<refused> refused", "<rate> per second",
+        "latency <latency_ns.mean> mean, <latency_ns.p50> median, <latency_ns.p99> p99, <latency_ns.max> worst",
+        "latency <latency_ns.mean>", r"gap in service <longest_gap_ns> \(at <longest_gap_from_ns>",
+        r"or <later_gap_ns> \(at <later_gap_from_ns>",
         "from <>:", "<> requests? never offered")  # restate the scenario
 PHRASES = {
     "consensus": (
-        "<rounds_decided> of <rounds_total> slots? decided", "<rounds_decided> slots? decided", "reached view <highest_view>",
+        "<rounds_decided> of <rounds_total> slots? decided", "<rounds_decided> slots? decided",
+        "reached (?:view|term) <highest_view>",
         "<_conflicts> slots? with conflicting decisions",
         *(rf"<leader_slots.{how}.total> {how}(?: \(<leader_slots.{how}.direct> directly, <leader_slots.{how}.indirect> indirectly)?"
           for how in ("committed", "skipped")),
@@ -25,16 +29,16 @@ PHRASES = {
         "up to <_client_wait> in the client", "read latency <_read_latency> median", "write latency <_write_latency> median",
         "[^·]* are faulty, and [^·]*", "refused: [^·]*"),  # restate the scenario
     "auction": (
-        "paid <paid>, welfare <welfare>", "<shortfall> below the optimum, <optimum>", "<gap> below",
+        "paid <paid>, welfare <welfare>", "<shortfall> below the optimum, <optimum>", "<_of_bound> of (?:its|the) ",
         "<missed> feasible tasks? not done", "<bids_late> late bids?", "<cut_off> auctions? cut off",
-        "<phantoms> contracts? executed but", "makespan <waste.makespan_ns>, lower bound <waste.makespan_lower_bound_ns>",
-        "<waste.accusations> accusations?", "<waste.fallback_awards> fallback awards?", "<waste.repeated_executions> repeated",
+        "<phantoms> results? rejected or", "makespan <waste.makespan_ns>, lower bound <waste.makespan_lower_bound_ns>",
+        "<waste.accusations> accusations?", "<waste.fallback_awards> awards? to the", "<waste.repeated_executions> repeated",
         r"<waste.unpaid_executions> unpaid executions?(?: \(<waste.unpaid_ns>\))?"),
     "hierarchy": (
         "of <structure.members> members?, span <structure.span>, <structure.levels> levels?",
         "<deadlines.met> of <deadlines.jobs> deadlines met",
-        "makespan <_first.predicted.makespan> predicted[a-z ]*, <_first.measured.makespan_ns> measured",
-        "· makespan <_ratio> times its lower bound of <_bound>", "makespans at most <_ratio> times their lower bounds",
+        r"job took <_first.measured.makespan_ns> \(<_first.predicted.makespan> predicted",
+        "job took <_ratio> times its minimum of <_bound>", "jobs took up to <_ratio> times their minimum",
         "<role_changes> role changes?",
         "<reorganisations> reorganisations?", r"<waste.accusations> accusations?(?: \(<waste.false_accusations> false\))?",
         r"<waste.repeated_executions> repeated executions?(?: \(<_repeated_ns>\))?",
@@ -42,10 +46,11 @@ PHRASES = {
         "<waste.fallbacks> fallback executions?", "<_created.created> tasks? created", "<_created.review> reviews?",
         "<_attempts.failed> failed attempts?", "<_attempts.rejected> rejections?", "<_attempts.limit> tasks? stopped by",
         "<_preemptions> preemptions?"),
-    "delivery": ("<duplicates> duplicate deliver", "<retransmissions> retransmissions?, <given_up> given up",
+    "delivery": ("<duplicates> duplicate deliver", "<retransmissions> retransmissions?", "<given_up> given up",
                  "<_lost> lost and <_repeated> repeated by restarts"),
     "bundles": ("<taken> of <tasks> tasks? taken by <agents> agents?", "after <rounds> rounds?, <_agreed_ns>", "<done> done",
                 "<reallocated> allocated again", "<repeated_executions> executed again", "<taken_twice> taken twice",
+                "value of completed tasks <>",  # the scores follow from the routes
                 "<> below the optimum", "<> below"),  # needs a search over all routes, which cbba_test.py does
     "gossip": ("coverage <coverage>", "hops <hops.mean> mean, <hops.most> at most", "<duplicates_per_receipt> duplicates per",
                *(rf"{share}%: (?:<_time_to_{share}>(?: \(<_reached_{share}> of <messages>\))?|never)"
@@ -56,7 +61,7 @@ PHRASES = {
               *(rf"{share}%: (?:<_time_to_{share}>(?: \(<_reached_{share}>\))?|never)" for share in (50, 67, 90, 100))),
     "membership": ("<detected> of <failures> failures?", "first suspicion <first_suspicion_ns.median>",
                    "first declaration <first_declaration_ns.median>", "all informed <all_informed_ns.median>",
-                   "<false_suspicions> false suspicions?, <false_deaths> false deaths?", "rejoin <_rejoin>",
+                   "<false_suspicions> false suspicions?", "<false_deaths> false deaths?", "rejoin <_rejoin>",
                    "<messages_per_member_period> messages and <bytes_per_member_period> per member"),
     "maelstrom": ("<ok> ok, <fail> fail, <info> info", "<between_servers_per_operation> messages between servers"),
     "models": ("<calls.replied> of <calls.sent> calls?", "<calls.failed> refused", "<calls.timed_out> timed out",
@@ -74,6 +79,8 @@ WITHOUT_EVENTS = ("faults", "placement", "time", "fingerprint", "results", "over
 
 
 def look_up(found, path):
+    if path == "_of_bound":
+        return 1 - found["gap"]
     for key in path.split("."):
         found = found.get(key) if isinstance(found, dict) else None
     return found

@@ -432,9 +432,9 @@ class InputFiles(RecordingTest):
                                              "metrics": {"latency": "outcome.models.latency_ns.mean"}}))
         arguments = "sweep", "run", "sweep.yaml", "--db", "runs.db", "--jobs", "1"
         self.expect(OK, self.conclave(*arguments))
-        self.assertIn("2 were there before", self.expect(OK, self.conclave(*arguments)).stdout)
+        self.assertIn("2 reused", self.expect(OK, self.conclave(*arguments)).stdout)
         self.write("calls", TABLE.replace("1250", "1251"))
-        self.assertIn("0 were there before", self.expect(OK, self.conclave(*arguments)).stdout)
+        self.assertNotIn("reused", self.expect(OK, self.conclave(*arguments)).stdout)
 
     def test_a_recording_is_not_overwritten(self):
         self.served(TABLE)

@@ -46,7 +46,7 @@ class Determinism(PythonTest):
         self.define("from helpers import sizes\n" + in_main("self.note(1 / sizes.DIVISOR)"))
         self.write("helpers/__init__.py", "")
         self.write("sweep.yaml", "scenario: mine.yaml\nparameters: [{ grid: { agents.peer.count: [1, 2] } }]\nrepetitions: 1\n")
-        for divisor, expected in ((1, "2 runs done"), (1, "2 were there before"), (0, "no_exceptions")):
+        for divisor, expected in ((1, "2 runs done"), (1, "2 reused"), (0, "no_exceptions")):
             self.write("helpers/sizes.py", f"DIVISOR = {divisor}\n")
             self.assertIn(expected, self.conclave("sweep", "run", "sweep.yaml", "--jobs", 1).stdout)
 

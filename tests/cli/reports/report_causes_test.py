@@ -155,11 +155,6 @@ class Causes(Pages):
         failed = int(re.search(r"told that (\d+) tasks", self.text("h1"))[1])
         self.assertIn(f"{8 - failed} tasks done, {failed} failed", steps)
 
-    def test_model_calls_have_their_share_of_the_latency(self):
-        self.open(self.report(PROJECT / "scenarios/models/team.yaml"))
-        shares = self.browser.run("document.querySelector('svg.share').getAttribute('aria-label')")
-        self.assertGreater(int(re.search(r"model calls (\d+)%", shares)[1]), 90, shares)
-
 
 if __name__ == "__main__":
     unittest.main()

@@ -80,9 +80,9 @@ class Overview(Pages):
         verdict["advisories"] = [{"values": {"group": "client", "never_offered": 9}}]
         self.write("out/verdict.json", json.dumps(verdict))
         self.open(self.report("out"))
-        self.assertIn("3 of 4 checks hold, over 6 examined cases; 1 was not tested.", self.text("h1"))
-        self.assertEqual([["? not tested", "0", "5", "7"], ["✔ pass", "2", "5", "7"]],
-                         [[row[key] for key in ("verdict", "cases checked", "excused", "undecided")]
+        self.assertIn("3 of 4 checks hold, over 6 examined cases; 1 was untested.", self.text("h1"))
+        self.assertEqual([["? untested", "0", "5", "7"], ["✔ pass", "2", "5", "7"]],
+                         [[row[key] for key in ("verdict", "cases checked", "skipped", "undecided")]
                           for row in self.rows("checks")[:2]])
         self.assertIn("Never offered: 9 requests of client.", self.text("section"))
 

@@ -223,7 +223,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
                           ("ruled", "not set", 1, "not reached: all values are equal")],
                          [(row["sweep"], row["count"], round(float(row["worst [ms]"])), row["stop rule"])
                           for row in self.rows("points")])
-        for text in ("far: the points are not paired", "ruled: 0 of 1 points reached ±5%"):
+        for text in ("gets other random numbers", "ruled: 0 of 1 points reached ±5%"):
             self.assertIn(text, self.text("body"))
         self.assertIn("mac", {row["kind"]: row["note"] for row in self.rows("notes")}["no_effect"])
 
@@ -237,7 +237,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.assertEqual(("10s", "pass", ""), (passed["stop_at"], passed["verdict"], passed["failures"]))
         self.assertIn("`1,280` is ambiguous", passed["warnings"])
         self.assertEqual(("1ms", str(seed), "fail"), (failed["stop_at"], failed["seed"], failed["verdict"]))
-        self.assertIn(("progress was not tested", "1"),
+        self.assertIn(("progress was untested", "1"),
                       [(row["failed check or status"], row["runs"]) for row in self.rows("failures")])
         self.assertEqual(["2"], [row["runs"] for row in self.rows("warnings") if "ambiguous" in row["warning"]])
         # The command of the failed run reproduces exactly the failures that the page shows.
@@ -245,7 +245,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.expect(CHECK_FAILED, self.conclave(*shlex.split(self.text(".command code"))[1:], "--out", "again"))
         verdict = json.loads((self.folder / "again/verdict.json").read_text())
         self.assertEqual(seed, verdict["seed"])
-        self.assertEqual([f"{check['name']} was not tested: {check['detail'].removeprefix('nothing was judged: ')}"
+        self.assertEqual([f"{check['name']} was untested: {check['detail'].removeprefix('nothing was judged: ')}"
                           for check in verdict["checks"] if check["verdict"] != "pass"], failed["failures"].split("\n"))
 
     def test_table_names_the_unit_of_its_values_above_them(self):

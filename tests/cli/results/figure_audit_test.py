@@ -77,7 +77,7 @@ class Welfare(AuditTest):
         cheat = {"behaviour": "below_specification", "agents": "bidder[0]"}
         outcome = self.outcome("auction", market({}, 1, "1s", mechanism="first_price"), [cheat])
         self.assertEqual((100 - 10 - 40, 1, 1), (outcome["welfare"], outcome["phantoms"], outcome["waste"]["unpaid_executions"]))
-        self.assertIn("44.44% below the optimum", self.summary)
+        self.assertIn("55.56% of the optimum", self.summary)
 
     def test_the_bound_does_not_depend_on_the_course_of_the_run(self):
         for faults in ([], [{"link": "loss", "probability": "50%"}], [{"behaviour": "crash", "agents": "buyer", "at": "450ms"}]):

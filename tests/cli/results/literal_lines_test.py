@@ -23,10 +23,10 @@ class Lines(Console):
         stall = cluster("pbft", {"behaviour": "crash", "agents": "replica[2..3]", "at": "0s"})
         for arguments in (["--seeds", 2], []):
             text = self.summary(stall, *arguments, code=CHECK_FAILED)
-            self.assertRegex(text, r"✘ progress .*issued at 0 s, never completed, due by 5 s.*\n  \? agreement +not tested: no ")
+            self.assertRegex(text, r"✘ progress .*issued at 0 s, never completed, due by 5 s.*\n  \? agreement +untested: no ")
         self.assertIn("tested: `progress` passes without the faults\n", text)
         swept = self.conclave("sweep", "run", self.write("sweep.yaml", "scenario: s.yaml\nrepetitions: 1")).stdout
-        self.assertRegex(swept, r"(?s)progress, for example.*agreement was not tested")
+        self.assertRegex(swept, r"(?s)progress, for example.*agreement was untested")
         self.assertIn("`agreement` passes without the faults",
                       self.summary({**stall, "checks": ["agreement"]}, code=CHECK_FAILED))
 
@@ -37,7 +37,7 @@ class Lines(Console):
 
     def test_a_passing_run_names_the_faults_that_triggered(self):
         document = cluster("pbft", {"link": "loss", "kinds": ["new_view"]}, {"behaviour": "silent", "agents": "replica[3]"})
-        self.assertRegex(self.summary(document), r"\n    faults +silent of replica\[3\]\n")
+        self.assertRegex(self.summary(document), r"\n    faults +silent: replica\[3\]\n")
         self.assertIn("warning in 2 runs, first with seed 1: `link: loss`", self.summary(document, "--seeds", 2))
 
     def test_spare_slots_do_not_read_as_undecided(self):

@@ -115,6 +115,7 @@ class Recomputed(CliTest):
         self.assertEqual(recount.times(units), timing["latency_ns"])
         self.assertEqual(recount.times(units, until="started"), timing["wait_ns"])
         self.assertEqual(recount.times(units, since="started"), timing["service_ns"])
+        self.assertEqual(timing | recount.service_gaps(units, self.trace.end), timing)
 
     def compare_series(self, kind, units):
         series = self.results["over_time"][kind]
@@ -124,6 +125,8 @@ class Recomputed(CliTest):
         expected = recount.interval(units, start, stop, after, True, True)
         self.assertEqual(*([totals[key] for key in ("begun", "done", "failed")] for totals in (expected, series)))
         self.assertEqual(recount.times(unit for unit in units if unit.offered >= after), series["latency_ns"])
+        if kind not in AUXILIARY:
+            self.assertEqual(series | recount.service_gaps(units, self.trace.end, after), series)
         self.assertAlmostEqual(expected["open"], series["open"])
         self.assertAlmostEqual(expected["done"] * 1e9 / (stop - start), series["done_per_s"])
         stop = max(stop, recount.active_until(units, self.trace.end))
@@ -139,7 +142,9 @@ class Recomputed(CliTest):
 
     def assert_latency_shown(self, units):
         latency = recount.times(units)
-        self.assertIn(f" {shown(latency['p50'])} median, {shown(latency['max'])} worst", self.console)
+        least, mean, median, p99, worst = (shown(latency[key]) for key in ("min", "mean", "p50", "p99", "max"))
+        self.assertIn("latency " + (worst if least == worst else f"{mean} mean, {median} median, {p99} p99, {worst} worst"),
+                      self.console)
 
     def assert_swept(self, expected):
         """The metrics of a sweep of the last scenario, by their paths."""

@@ -6,7 +6,8 @@ import unittest
 import shipped
 from support import PROJECT, unwrapped
 
-SCREEN_LINES = 24
+SCREEN_LINES, ONE_FAMILY_LINES = 24, 20
+FAMILY_ROW = re.compile(r"^    (consensus|auction|hierarchy|delivery|gossip|membership|models)  ", re.MULTILINE)
 # A count of 1 and a plural, which is any word that ends in s and is not one of these.
 ONE_AND_PLURAL = re.compile(r"(?:^|[:,·(] ?|  |\bof )1 (?:[a-z]+ )?(?!(?:is|was|has|as|its|passes|ms|us|ns|less)\b)[a-z]+s\b",
                             re.MULTILINE)
@@ -23,7 +24,8 @@ class ShippedSummaries(unittest.TestCase):
             if report["verdict"] != "pass":
                 return
             lines = summary.splitlines()
-            self.assertLessEqual(len(lines), SCREEN_LINES, summary)
+            has_one_family = len(set(FAMILY_ROW.findall(summary))) <= 1
+            self.assertLessEqual(len(lines), ONE_FAMILY_LINES if has_one_family else SCREEN_LINES, summary)
             self.assertEqual([], [line for line in lines if len(line) > 120 and not line.startswith("    results ")])
         self.check_each(check)
 

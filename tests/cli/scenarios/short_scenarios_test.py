@@ -201,7 +201,8 @@ class PromisedChecks(ShortScenario):
 
     def test_one_without_a_case_is_listed_and_fails_only_if_the_user_lists_it(self):
         self.assertEqual(("pass", "vacuous"), states(self.simulate(hierarchy(), "--strict"))["job_stop"])
-        self.assertRegex(self.conclave("run", "s.yaml").stdout, "- no case: .*job_stop")
+        self.assertNotIn("job_stop", self.conclave("run", "s.yaml").stdout)
+        self.assertRegex(self.conclave("run", "s.yaml", "--verbose").stdout, "- untested: .*job_stop")
         listed = self.simulate({**hierarchy(), "checks": ["job_stop"], "promised_checks": True}, code=CHECK_FAILED)
         self.assertEqual([("fail", "vacuous"), ("pass", "holds")], [states(listed)[name] for name in ("job_stop", "tree")])
 

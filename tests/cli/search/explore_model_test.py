@@ -215,7 +215,7 @@ class Warnings(ExploreTest):
         self.expect(OK, self.conclave("run", self.write("s.yaml", expected), "--no-trace"))
         self.explore(expected, "--schedules", 2)
         absent = self.explore(SMALL.replace("checks: [", "checks: [fifo_order, "), "--schedules", 2)
-        self.assertIn("`fifo_order` is vacuous", absent["warnings"][1])  # after the warning of the run as written
+        self.assertIn("`fifo_order` is untested", absent["warnings"][1])  # after the warning of the run as written
 
     def test_an_empty_workload_is_rejected_even_if_replicas_send_heartbeats(self):
         self.write("s.yaml", SMALL.replace("pbft", "raft").replace("requests: 3", "requests: 0"))

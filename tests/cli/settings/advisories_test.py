@@ -41,7 +41,7 @@ class Source(unittest.TestCase):
         found = [f"{file.relative_to(PROJECT)}: {match[0]}" for file in sorted((PROJECT / "src").rglob("*.[ch]pp"))
                  for match in bare.finditer(file.read_text(encoding="utf-8"))
                  if match[3] != "report" or "scenario" not in file.relative_to(PROJECT).parts]  # DataFiles gives those a kind
-        self.assertEqual([], found, "give each a kind, and list it in docs/reference/advisories.md")
+        self.assertEqual([], found, "give each a kind, and list it in src/cli/advisory_kinds.cpp")
 
 
 class Verdicts(Advised):
@@ -170,7 +170,7 @@ class Commands(Sweeps):
         self.write("sweep.yaml", "scenario: tiny.yaml\n")
         self.run_sweep()
         for command, right, wrong, content in ((["sweep", "export"], "o.csv", "o.xlsx", "CSV"),
-                                               (["report"], "o.html", "o.pdf", "HTML")):
+                                               (["report"], "o.html", "o.txt", "HTML")):
             self.assertEqual("", self.expect(OK, self.conclave(*command, "sweep.yaml", "-o", right)).stderr)
             self.assertIn(f"{wrong} holds {content}", self.expect(OK, self.conclave(*command, "sweep.yaml", "-o", wrong)).stderr)
 

@@ -61,7 +61,7 @@ class Kill(Sweeps):
         self.assertLess(done, 600, "it was killed too late to show anything")
         result = self.run_sweep("--db", "killed.sqlite")
         self.assertIn(f"{600 - done} runs done", result.stdout)
-        self.assertIn(f"{done} were there before", result.stdout)
+        self.assertIn(f"{done} reused", result.stdout)
         with sqlite3.connect(database) as connection:
             self.assertEqual([("ok",)], connection.execute("PRAGMA integrity_check").fetchall())
             self.assertEqual(600, connection.execute("SELECT count(DISTINCT key) FROM runs").fetchone()[0])
@@ -123,7 +123,7 @@ class Kill(Sweeps):
             self.assertEqual({"ok": 1}, self.status("results/sweep.recovered.sqlite")["by_status"])
         self.assertEqual("not ours", database.read_text())
         resumed = self.run_sweep("--db", "results/sweep.recovered.sqlite", "--where", "stop_at < 1s")
-        self.assertRegex(resumed.stdout, "2 runs done.* 1 were there before")
+        self.assertRegex(resumed.stdout, "2 runs done.* 1 reused")
 
     def test_on_one_core_has_one_run_at_a_time(self):
         self.write("tiny.yaml", ENDLESS)

@@ -101,7 +101,7 @@ class ReleasedWithStopRule(Sweeps):
         before = self.export("results/loss.sqlite")
         self.expect(OK, self.conclave("sweep", "merge", "results/loss.sqlite", "loss.shard-2-of-2.journal"))
         self.assertEqual(before, self.export("results/loss.sqlite"))
-        self.assertIn("0 were there before", self.expect(OK, self.conclave("sweep", "run", "loss.yaml")).stdout)
+        self.assertNotIn("reused", self.expect(OK, self.conclave("sweep", "run", "loss.yaml")).stdout)
         self.assertEqual(4, self.status("loss.yaml")["other_runs"])
 
     def test_rows_with_an_ignored_include_say_so(self):

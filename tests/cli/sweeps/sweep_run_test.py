@@ -74,7 +74,7 @@ class Run(Sweeps):
         before = self.export()
         result = self.run_sweep()
         self.assertIn("0 runs done", result.stdout)
-        self.assertIn("12 were there before", result.stdout)
+        self.assertIn("12 reused", result.stdout)
         self.assertEqual(before, self.export())
 
     def test_exports_do_not_hang_on_the_number_of_workers(self):
@@ -91,7 +91,7 @@ class Run(Sweeps):
                                                                                           "[500us, 700us, 1ms]"))
         result = self.run_sweep()
         self.assertIn("6 points: 18 runs done", result.stdout)
-        self.assertIn("12 were there before", result.stdout)
+        self.assertIn("12 reused", result.stdout)
         self.run_sweep("--db", "fresh.sqlite")
         self.assertEqual(self.export("fresh.sqlite"), self.export())
 
@@ -157,7 +157,7 @@ class Run(Sweeps):
                                                "- grid: { stop_at: [9s, 10s], platform.star.latency: [1000us, 0.5ms] }"))
         result = self.run_sweep()
         self.assertIn("8 points: 12 runs done", result.stdout)
-        self.assertIn("12 were there before", result.stdout)
+        self.assertIn("12 reused", result.stdout)
         self.run_sweep("--db", "fresh.sqlite")
         self.assertEqual(self.export("fresh.sqlite"), self.export())
         self.write("tiny.yaml", TINY.replace("stop_at: 10s", "stop_at: 2s").replace("four", "4"))

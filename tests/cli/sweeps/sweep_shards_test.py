@@ -116,7 +116,7 @@ class Shards(Sweeps):
         journal.unlink()
         result = self.shard("1/2")
         self.assertIn("3 runs done", result.stdout)
-        self.assertIn("3 were there before", result.stdout)
+        self.assertIn("3 reused", result.stdout)
         self.shard("2/2")
         self.run_sweep()
         self.assertEqual("", self.merge().stderr)

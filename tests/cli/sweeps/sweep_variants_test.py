@@ -114,7 +114,7 @@ class Pairing(Designs):
         self.write("sweep.yaml", f"scenario: case.yaml\nset: {{ random_streams: {streams} }}\nmetrics: {{ x: '{metric}' }}\n"
                                  f"parameters: [grid: {{ agents.{group}.count: [3, 4, 5] }}]\nrepetitions: 2\n")
         said = self.run_sweep().stdout
-        self.assertEqual(streams == "by_number", "note: the points are not paired" in said)
+        self.assertEqual(streams == "by_number", "gets other random numbers" in said)
         self.assertEqual(streams == "by_number", bool(self.status()["notes"]))
         return {(row["seed"], row["value"]) for row in self.rows()}
 
@@ -127,7 +127,7 @@ class Pairing(Designs):
 
     def test_resizing_the_last_group_keeps_the_points_paired(self):
         self.design("parameters: [grid: { agents.client.count: [1, 2] }]", "tiny.yaml")
-        self.assertNotIn("not paired", self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml")).stdout)
+        self.assertNotIn("other random numbers", self.expect(OK, self.conclave("sweep", "plan", "sweep.yaml")).stdout)
 
 
 class Notes(Designs):

@@ -1,0 +1,98 @@
+"""Runs, seeds, tests and sweeps show the same main figures."""
+
+import csv
+import unittest
+
+from support import CHECK_FAILED, OK, USAGE, CliTest
+
+MARKET = """\
+edition: 4
+agents:
+  - group: auctioneer
+    stack: [auctioneer]
+    auctioneer: { criteria: [{ of: cost, unit: EUR, better: lower, most: 100, weight: 1 }] }
+    workload: { rate: 2/s, duration: 5s }
+  - { group: bidder, count: 10, stack: [bidder] }
+"""
+PEERS = """\
+edition: 4
+agents:
+  - { group: peer, count: 2, stack: [at_least_once, traffic], workload: { rate: 100/s, duration: 5s, payload: 100B } }
+"""
+RAFT = """\
+edition: 4
+agents:
+  - { group: replica, count: 3, stack: [raft] }
+  - { group: client, stack: [consensus_client], workload: { rate: 100/s, duration: 4s } }
+faults: [{ behaviour: crash, agents: "replica[leader]", at: 2s }]
+"""
+OUTCOME = """\
+import conclave
+
+
+@conclave.outcome("shop", figures={"net_profit": "higher"})
+class Shop(conclave.Outcome):
+    def results(self):
+        return {"net_profit": -40, "visitors": 3}
+"""
+SWEEPS = ("scenario: s.yaml\nparameters: [{ grid: { agents.bidder.count: [3, 6] } }]\n",
+          "scenario: s.yaml\nparameters: [{ grid: { agents.bidder.count: [3, 6] } }]\nfigures: [{ y: p99_latency }]\n")
+
+
+class MainFigures(CliTest):
+    def said(self, *arguments, code=OK):
+        return self.expect(code, self.conclave(*arguments)).stdout
+
+    def tables(self):
+        yield self.said("run", "s.yaml", "--seeds", 2)
+        for number, sweep in enumerate(SWEEPS):
+            yield self.said("sweep", "run", self.write(f"w{number}.yaml", sweep))
+            yield self.said("sweep", "status", f"results/w{number}.sqlite")
+
+    def test_every_command_shows_them(self):
+        self.assertRegex(self.said("run", self.write("s.yaml", MARKET)), r"(?s)per second.*gap in service.*paid \d.*welfare \d")
+        for table in self.tables():
+            for label in ("mean latency", "median latency", "99th percentile latency", "throughput", "completed",
+                          "longest gap in service", "welfare", "payments", "messages sent", "bytes sent"):
+                self.assertIn(label, table)
+            self.assertNotIn("failed work", table)
+
+    def test_a_tolerance_guards_each(self):
+        lossy = PEERS.replace("workload", "at_least_once: { attempts: 1 }, workload") + "faults: [{ link: loss, probability: 1% }]"
+        for scenario, old, new, worse in ((MARKET, "lower", "higher", "payments, welfare"), (PEERS, "100B", "4kB", "bytes sent"),
+                                          (lossy, "1%", "6%", "failed messages")):
+            with self.subTest(worse):
+                self.said("test", self.write("s.yaml", scenario), "--update")
+                self.write("s.yaml", scenario.replace(old, new))
+                self.assertRegex(self.said("test", "s.yaml", "--tolerance", "10%", code=CHECK_FAILED), f"{worse}.* got more than")
+
+    def test_an_outcome_declares_its_own(self):
+        self.write("shop.py", OUTCOME)
+        self.assertRegex(self.said("run", self.write("s.yaml", MARKET + "python: [shop.py]\n")), "net profit -40 · visitors 3\n")
+        for table in self.tables():
+            self.assertRegex(table, r"(?s)net profit.*-40")
+        self.said("test", "s.yaml", "--update")
+        for profit, code in ("-20", OK), ("-43", OK), ("-50", CHECK_FAILED):
+            self.write("shop.py", OUTCOME.replace("-40", profit))
+            self.assertIn(f"net profit: -40 → {profit}", self.said("test", "s.yaml", "--tolerance", "10%", code=code))
+        self.write("shop.py", OUTCOME.replace("net_profit", "net_proft", 1))
+        self.assertIn("did you mean `outcome.shop.net_profit`", self.said("run", "s.yaml", "--strict", code=CHECK_FAILED))
+        self.write("shop.py", OUTCOME.replace("higher", "more"))
+        self.assertIn('expected "lower" or "higher"', self.expect(USAGE, self.conclave("run", "s.yaml")).stderr)
+
+    def test_a_failover_is_told_from_the_first_election(self):
+        self.assertRegex(self.said("run", self.write("s.yaml", RAFT)), r"(?s)gap in service.* \(at 2 s\).*reached term")
+        slow_start = RAFT.replace("faults: [", "faults: [{ link: loss, until: 1200ms }, ").replace("at: 2s", "at: 3500ms")
+        self.assertRegex(self.said("run", self.write("s.yaml", slow_start)), r"\(at 0 s\), or .* \(at 3.5 s\) after the first")
+
+    def test_the_gap_of_a_long_run(self):
+        """So many units are examined in slices of time. Work is always open, so the gaps lie between the completions."""
+        busy = PEERS.replace("100/s", "14000/s") + "faults: [{ link: delay, by: 40ms, from: 2490ms, until: 2600ms }]"
+        gap = self.run_json(self.write("s.yaml", busy), "--tables", "--out", "out")["performance"]["longest_gap_ns"]
+        with open(self.folder / "out/work_units.csv", encoding="utf-8") as table:
+            ends = sorted(int(row["ended_ns"]) for row in csv.DictReader(table))
+        self.assertEqual(max(later - earlier for earlier, later in zip(ends, ends[1:])), gap)
+
+
+if __name__ == "__main__":
+    unittest.main()
