@@ -11,7 +11,7 @@ jobs:
     steps:
       # With git the checkout is a clone, from which the build learns its commit.
       - run: apt-get update && apt-get install -y --no-install-recommends git ca-certificates
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Build
         run: |
           apt-get install -y --no-install-recommends make
@@ -30,5 +30,5 @@ jobs:
             "$program" --version | grep -Fx "conclave $version"
             "$program" test scenarios/pipeline scenarios/python
           done
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: { name: packages, path: build/release }

@@ -4,7 +4,7 @@
 Every scenario is feasible by construction: faults stay within the protocol's fault model, partitions and outages end,
 and no link, processor or disk is more than 30% loaded, or 80% in the family `load`.
 Scenario FAMILY:SEED is the same on every machine.
-The exit code is 1 if a scenario fails for a reason that known_defects.py does not list.
+The exit code is 1 if a scenario fails.
 """
 
 import argparse
@@ -18,7 +18,6 @@ import sys
 import families
 import judge
 import totals
-from known_defects import known_defect
 
 
 def scenario_name(text: str) -> tuple[str, int]:
@@ -69,7 +68,6 @@ def main() -> int:
     names = arguments.only or [(chosen[i % len(chosen)], arguments.first + i // len(chosen)) for i in range(arguments.count)]
     program = arguments.program.resolve()
     passed: collections.Counter[str] = collections.Counter()
-    known: dict[str, list[str]] = collections.defaultdict(list)
     failed = 0
     measured = totals.Totals()
     pool = concurrent.futures.ThreadPoolExecutor(arguments.jobs)
@@ -85,15 +83,11 @@ def main() -> int:
                 keep(arguments.keep, result)
             if not result.problems:
                 passed[family] += 1
-            elif defect := known_defect(result):
-                known[defect.description].append(result.case.name)
             else:
                 failed += 1
                 print(f"FAIL {result.case.name}  {result.case.scenario['title']}", *result.problems, sep="\n    ", flush=True)
     finally:
         pool.shutdown(cancel_futures=True)
-    for description, cases in known.items():
-        print(f"known defect in {len(cases)} ({', '.join(cases[:5])}{', ...' * (len(cases) > 5)}): {description}")
     if arguments.record:
         measured.record(arguments.record)
     changes = list(totals.differences(json.loads(arguments.totals.read_bytes()), measured.figures())) if arguments.totals else []
@@ -101,7 +95,7 @@ def main() -> int:
         print("FAIL totals; if the change is intended, `make golden` records them", *changes, sep="\n    ")
     counts = collections.Counter(family for family, _ in names)
     print(", ".join(f"{family} {passed[family]}/{count}" for family, count in counts.items()))
-    print(f"{len(names)} scenarios: {passed.total()} passed, {sum(map(len, known.values()))} known defects, {failed} failed")
+    print(f"{len(names)} scenarios: {passed.total()} passed, {failed} failed")
     return 1 if failed or changes else 0
 
 

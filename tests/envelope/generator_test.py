@@ -16,7 +16,6 @@ import families
 import judge
 import totals
 from draft import Case, microseconds
-from known_defects import known_defect
 from networks import NETWORKS
 
 PROGRAM = pathlib.Path(os.environ["CONCLAVE"]).resolve()
@@ -93,13 +92,11 @@ class GeneratorTest(unittest.TestCase):
         self.assertEqual(judge.run(PROGRAM, case).problems, [])
         result = judge.run(PROGRAM, dataclasses.replace(case, scenario={**case.scenario, "stop_at": "100ms"}))
         self.assertRegex(" ".join(result.problems), r"^\d+ of \d+ requests completed$")
-        self.assertIsNone(known_defect(result))
 
     def test_excess_traffic_fails(self) -> None:
         case = fault_free_pbft()
         result = judge.run(PROGRAM, dataclasses.replace(case, bytes_limit=case.bytes_limit / 50))
         self.assertRegex(" ".join(result.problems), "^traffic: ")
-        self.assertIsNone(known_defect(result))
 
     def test_every_kind_of_job_is_generated(self) -> None:
         features = frozenset().union(*(case.features for case in CASES if case.name.startswith("jobs:")))

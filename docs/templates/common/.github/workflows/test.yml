@@ -10,8 +10,8 @@ jobs:
     runs-on: ubuntu-latest
     container: debian:bookworm
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/cache/restore@v4
+      - uses: actions/checkout@v7
+      - uses: actions/cache/restore@v6
         id: cache
         with:
           path: /opt/conclave-packages
@@ -26,7 +26,7 @@ jobs:
           make package
           install -D -m 644 -t /opt/conclave-packages build/*.deb
       # A step of its own, so that failed tests do not discard the build.
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: steps.cache.outputs.cache-hit != 'true'
         with:
           path: /opt/conclave-packages
@@ -46,6 +46,6 @@ jobs:
         run: |
           { jq -r '.scenarios[]? | select(.passed | not) | .file' results/scenarios.json; find results -maxdepth 1 -name '*.yaml'; } |
             while read -r file; do build/unison_conclave report "$file" -o "results/$(echo "${file#./}" | tr / _).html" || true; done
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with: { name: results, path: results }

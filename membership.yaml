@@ -1,8 +1,0 @@
-# Members detect each other's failures with SWIM.
-edition: 3
-agents:
-  - { group: member, count: 20, stack: [swim] }
-faults:
-  - { behaviour: crash, agents: "member[7]", at: 5s }
-  - { behaviour: crash_recover, agents: "member[3]", at: 10s, until: 30s, state: lost }
-  - { link: loss, probability: 1% }
