@@ -93,14 +93,13 @@ class SharedWorkers(CliTest):
         self.compare_after(JOBS, [*files, PROJECT / "scenarios/python/stored_votes.yaml"])
 
     def test_runs_that_compute_share_a_process(self):
-        if self.run_json(self.write("jobs.yaml", JOBS))["simgrid"] != "3.32.0":
-            return  # each run has its own process
+        can_share = self.run_json(self.write("jobs.yaml", JOBS))["simgrid"] == "3.32.0"  # no other version's clock is reset
         faults = []
         for environment in (None, SEPARATE):  # page faults show new processes, and do not depend on the machine's load
             before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_minflt
             self.expect(OK, self.conclave("run", "jobs.yaml", "--seeds", 30, "--jobs", 1, environment=environment))
             faults.append(resource.getrusage(resource.RUSAGE_CHILDREN).ru_minflt - before)
-        self.assertLess(faults[0], faults[1] / 2)
+        self.assertEqual(can_share, faults[0] < faults[1] / 2, faults)
 
     def test_unread_lists_change_no_number(self):
         for name in ("consensus/pbft_4", *SHIPPED[:-1]):
