@@ -169,13 +169,19 @@ Duration retry_round_cost(const Deployment& deployment, const Group& replicas, b
                   std::max<std::uint64_t>(client_count(deployment, replicas), 1));
 }
 
-/// The longest `retry` that does not dominate a failover. It is unlimited if every replica has the request anyway, or
-/// if the protocol declares no timeout. A client that chooses its replica must outwait a leader that the group waits
-/// for.
-Duration retry_for_failover(Asked ask, const NetworkEstimate& estimate, const Group& replicas) {
+/// Shortens the plain `retry` until it does not dominate a failover. A client that chooses its replica must outwait
+/// the leader that the group waits for, and one that asks all replicas needs no retry to find the next leader.
+Duration retry_for_failover(Duration retry, Asked ask, Duration latency, const Deployment& deployment,
+                            const Group& replicas) {
+  const NetworkEstimate& estimate = deployment.estimate;
   const auto timeout = configured_option<Duration>(estimate, replicas, leader_timeout_option(estimate, replicas));
-  if (ask == Asked::all || !timeout) return kLongestDuration;
-  return ask == Asked::leader ? *timeout / 2 : *timeout;
+  if (ask == Asked::all || !timeout) return retry;
+  retry =
+      std::min(retry, std::max({ask == Asked::leader ? *timeout / 2 : *timeout, repeated(latency, 3), Duration(1)}));
+  if (ask != Asked::leader) return retry;
+  // One of many clients cannot tell a backlog from a dead leader, and even one retry of each would congest the leader.
+  const Duration affordable = repeated(retry_round_cost(deployment, replicas, true), 2);
+  return std::max(retry, std::min(retransmission_period(longest_backlog(deployment, replicas)), affordable));
 }
 
 class ConsensusClient final : public Protocol {
@@ -213,10 +219,12 @@ class ConsensusClient final : public Protocol {
               .add("extend_retry", &Options::extend_retry,
                    "postpone a retry while earlier requests of this client complete and no later one has, which "
                    "shows a backlog and not a loss. By default true under an open loop, unless `retry` is set")
-              .add("follow_failover", &Options::follow_failover,
-                   "shorten a `retry` that is not set to half of the replicas' leader timeout, if the latency allows "
-                   "that, and back off if the retries of all clients would load a replica's link. By default true "
-                   "from edition 4 on")
+              .add(
+                  "follow_failover", &Options::follow_failover,
+                  "a `retry` that is not set follows the replicas: it is half of their leader timeout up to 1s, unless "
+                  "the latency or the backlog of many clients needs more. Retries also back off if those of all "
+                  "clients would load a "
+                  "replica's link. By default true from edition 4 on")
               .add("outstanding", &Options::outstanding,
                    "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
                    "If not set, 1; but each request is sent at once if the workload has `rate`, `arrivals`, "
@@ -324,11 +332,9 @@ class ConsensusClient final : public Protocol {
                              commit_pause(deployment.estimate, replicas);
     const ClientLoad load = client_load(deployment, replicas);
     const Duration loaded = std::max(latency, load.latency_under_open_loops);
-    if (options.follow_failover == true && !derivation.given("retry")) {
-      const Duration wanted =
-          retry_for_failover(options.ask.value_or(usually_asked(replicas)), deployment.estimate, replicas);
-      options.retry = std::min(options.retry, rounded_up(std::max({wanted, repeated(loaded, 3), Duration(1)})));
-    }
+    if (options.follow_failover == true && !derivation.given("retry"))
+      options.retry = rounded_up(retry_for_failover(options.retry, options.ask.value_or(usually_asked(replicas)),
+                                                    loaded, deployment, replicas));
     derivation.at_least("retry", options.retry, retransmission_period(loaded));
     if (!options.extend_retry) options.extend_retry = load.open_loop && !derivation.given("retry");
     warn_about_peers(options, deployment, derivation);
