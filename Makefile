@@ -8,7 +8,7 @@ STRICT := -DCMAKE_COMPILE_WARNING_AS_ERROR=ON
 JOBS ?= $(shell nproc)
 # Mutants need a second build of the protocols, so only the targets that run them turn this on.
 MUTANTS := OFF
-S ?= scenarios/consensus/pbft_4.yaml
+S ?= docs/examples/four_families.yaml
 # Bash counts up a SECONDS of its own, so only one given to make itself is meant.
 FUZZ_SECONDS := $(if $(filter command line,$(origin SECONDS)),$(SECONDS),60)
 
@@ -81,8 +81,12 @@ build: packages ## configure and build (TYPE=Release, BUILD=build)
 	@flock $(BUILD) cmake --build $(BUILD) -j $(JOBS) $(TARGET)
 
 run: TARGET := --target conclave
-run: build ## run a scenario (S=scenarios/consensus/pbft_4.yaml)
+run: build ## run a thousand agents in all four families, or another scenario (S=FILE)
 	@$(BUILD)/conclave run $(S)
+ifeq ($(origin S),file)
+	@printf '\nNext, write a scenario of your own, and run it:\n  %s\n  %s\n' \
+	  "$(BUILD)/conclave new scenario consensus" "$(BUILD)/conclave run consensus.yaml"
+endif
 
 PREFIX ?= /usr/local
 WHERE = $(abspath $(patsubst ~/%,$(HOME)/%,$(PREFIX)))
@@ -204,16 +208,9 @@ big: build ## one decision among a hundred thousand replicas, and ten million me
 	@for scenario in tests/big/*.yaml; do $(BUILD)/conclave run $$scenario --no-trace || exit 1; done
 
 SEEDS ?= 10000
-# A correct protocol misses the time limits of these scenarios in some seeds. docs/reference/search-rules.md explains the longer ones.
-LONGER := $(patsubst %,scenarios/swarm/%.yaml,tendermint mysticeti bracha exactly_once auction)
-SWARM = $(BUILD)/conclave swarm --seeds $(SEEDS) --jobs $(JOBS)
 swarm: TARGET := --target conclave
 swarm: build ## random faults for many seeds of the shipped scenarios (SEEDS=10000): no crash, no violation
-	@$(SWARM) $(filter-out $(LONGER),$(sort $(shell grep -lE '^swarm:' -r scenarios --include='*.yaml')))
-	@$(SWARM) scenarios/swarm/tendermint.yaml scenarios/swarm/mysticeti.yaml --set 'checks[7].progress.within=25s'
-	@$(SWARM) scenarios/swarm/bracha.yaml --set 'checks[0].reliable_broadcast.within=45s' --set stop_at=50s
-	@$(SWARM) scenarios/swarm/exactly_once.yaml --set 'checks[4].conservation.within=60s' --set stop_at=2min
-	@$(SWARM) scenarios/swarm/auction.yaml --set stop_at=10min
+	@$(BUILD)/conclave swarm --seeds $(SEEDS) --jobs $(JOBS) $(sort $(shell grep -lE '^swarm:' -r scenarios --include='*.yaml'))
 
 SCHEDULES ?= 10000000
 explore: TARGET := --target conclave

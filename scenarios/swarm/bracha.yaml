@@ -27,5 +27,6 @@ swarm:
     - { link: reorder, probability: 1%..50%, spread: 1ms..50ms, until: 2s }
     - { link: jitter, mean: 1ms..50ms, until: 2s }
 heal_at: 2s
-stop_at: 10s
-checks: [{ reliable_broadcast: { within: 5s } }]
+stop_at: 50s
+# A slow member needs up to 50 ms for each of its 560 inputs, and duplicates add up to half, which makes 42 s.
+checks: [{ reliable_broadcast: { within: 45s } }]

@@ -8,7 +8,7 @@ agents:
   - group: peer
     count: 6
     stack: [exactly_once, traffic]
-    exactly_once: { timeout: 20ms, confirm: true }
+    exactly_once: { confirm: true }
     traffic: { pattern: turn, answers: 30% }
     workload: { requests: 50, every: 20ms, payload: 100B }
 swarm:
@@ -39,4 +39,6 @@ swarm:
     - { link: partition, between: ["peer[0..2]", "peer[3..5]"], from: 0s..1s, until: 1s..2s }
 heal_at: 5s
 stop_at: 30s
+# A slow peer needs up to 50 ms for each input. It has 50 requests, and about 70 messages and 70 acknowledgements with the answers.
+# Duplicates add up to half of the latter two, which makes 13 s. A `timeout` below 50 ms would flood it with retransmissions.
 checks: [delivery_integrity, no_duplication, sender_belief, bounded_buffers, { conservation: { within: 15s } }]

@@ -38,4 +38,6 @@ swarm:
     - { link: partition, between: ["replica[0..1]", "replica[2..3]"], from: 0s..1s, until: 1s..2s }
 heal_at: 2s
 stop_at: 30s
-checks: [agreement, validity, integrity, total_order, certificates, accountability, belief, { progress: { within: 15s } }]
+# The client sends its 30 requests one at a time, and one can wait 2 s for the faulty validator's answer to a query.
+# That validator is one of the three that can be asked, so about 10 requests wait that long.
+checks: [agreement, validity, integrity, total_order, certificates, accountability, belief, { progress: { within: 25s } }]

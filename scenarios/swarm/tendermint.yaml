@@ -38,4 +38,6 @@ swarm:
     - { link: partition, between: ["replica[0..1]", "replica[2..3]"], from: 0s..1s, until: 1s..2s }
 heal_at: 2s
 stop_at: 30s
-checks: [agreement, validity, integrity, total_order, certificates, accountability, belief, { progress: { within: 15s } }]
+# The client sends its 30 requests one at a time, so the faulty replica proposes in up to 8 of their heights. Each such turn
+# costs two timeouts of 1 s, or three if the prevotes disagree, which makes 24 s.
+checks: [agreement, validity, integrity, total_order, certificates, accountability, belief, { progress: { within: 25s } }]
