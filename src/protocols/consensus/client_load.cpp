@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -92,11 +93,28 @@ std::uint64_t transmissions_per_request(const Deployment& deployment, const Grou
   return std::max(replicas.agents.count, 2U) - 1;
 }
 
+/// The replicas that share the messages of these clients. For `ask: nearest` it is a lower bound, from the first
+/// client.
+std::uint32_t receiving_replicas(const Deployment& deployment, const Group& clients, const Group& replicas) {
+  const NetworkEstimate& estimate = deployment.estimate;
+  const Value* options = estimate.options(clients.name, "consensus_client");
+  if (!options || !replica_traits(replicas).every_replica_proposes ||
+      configured_option<bool>(estimate, replicas, "derive_limits") != true)
+    return 1;
+  const std::string ask = option_in<std::string>(options, "ask").value_or("nearest");
+  if (ask != "nearest") return ask == "spread" ? replicas.agents.count : 1;
+  std::vector<Duration> distances;
+  for (const AgentId replica : replicas.agents) distances.push_back(estimate.latency(clients.agents.first, replica));
+  return static_cast<std::uint32_t>(std::ranges::count(distances, std::ranges::min(distances)));
+}
+
 /// Nothing if the group has no requests.
 std::optional<Clients> clients_of(const Deployment& deployment, const Group& group, const Group& replicas) {
   const Value* options = deployment.estimate.options(group.name, "consensus_client");
-  const PathEstimate path = deployment.estimate.between(group.agents, replicas.agents);
+  PathEstimate path = deployment.estimate.between(group.agents, replicas.agents);
   if (path.senders.requests == 0) return std::nullopt;
+  if (path.receivers.handling > Duration::zero() && replicas.agents.count > 1)
+    path.receivers.handling /= receiving_replicas(deployment, group, replicas);
   const OfferedLoad* offered = offered_load(deployment.estimate, group.agents);
   const std::uint64_t largest = path.senders.payload_bytes;
   const std::uint64_t bytes =
@@ -348,6 +366,19 @@ std::uint64_t client_count(const Deployment& deployment, const Group& replicas) 
     if (sends_requests(deployment, *group, replicas))
       count += std::min<std::uint64_t>(group->agents.count, deployment.estimate.of(group->agents).requests);
   return count;
+}
+
+Duration longest_backlog(const Deployment& deployment, const Group& replicas) {
+  const std::vector<Clients> all = all_clients(deployment, replicas);
+  Duration longest{};
+  for (Duration window = std::chrono::milliseconds(1); window <= kLongestDuration; window += window / 4) {
+    Duration work{};
+    for (const Clients& clients : all)
+      if (clients.open_loop && !clients.outstanding)
+        work = std::min(work + repeated(clients.cost, clients.offered->most_within(window)), kLongestDuration);
+    longest = std::max(longest, work - window);
+  }
+  return longest;
 }
 
 void derive_request_limit(std::string_view option, std::uint32_t& limit, const Deployment& deployment,

@@ -101,6 +101,9 @@ std::uint32_t default_sessions(const Deployment& deployment, const Group& replic
 /// The agents that send requests to these replicas.
 std::uint64_t client_count(const Deployment& deployment, const Group& replicas);
 
+/// The longest wait at the leader's busiest resource that open loops without `outstanding` cause, also in an overload.
+Duration longest_backlog(const Deployment& deployment, const Group& replicas);
+
 /// The trait `edition_options` of a protocol with the option `derive_limits`.
 inline constexpr EditionOption kReplicaEditionOptions[] = {{4, "derive_limits", "true"}};
 
