@@ -13,7 +13,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/node_logs.hpp"
-#include "cli/progress.hpp"
+#include "cli/run_progress.hpp"
 #include "cli/run_summary.hpp"
 #include "cli/style.hpp"
 #include "core/diagnostics.hpp"
@@ -236,13 +236,8 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
   if (command.twice && !(second = second_fingerprint(test.seed))) return kExitInterrupted;
   const auto wall_start = std::chrono::steady_clock::now();
   Run run(scenario);
-  hear_interrupts();
-  Progress progress(std::chrono::seconds(1));
   RunOptions options{.observers = {&logs}};
-  options.poll = [&](Time now) {
-    progress.show(now, scenario.stop_at);
-    return interrupt_asked.load();
-  };
+  RunProgress progress(scenario, run, options);
   Recording recording{folder, command.no_trace ? Recording::Trace::none : Recording::Trace::plain};
   recording.amend = [&](Report& report) {
     warn_about_nemeses(test, scenario, report);

@@ -3,14 +3,17 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <cerrno>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
 #include <iostream>
 #include <new>
+#include <system_error>
 
 #include "cli/commands.hpp"
+#include "cli/out_of_memory.hpp"
 #include "cli/terminal.hpp"
 #include "core/assert.hpp"
 #include "core/diagnostics.hpp"
@@ -140,10 +143,13 @@ int main(int argc, char** argv) {
     fmt::print(stderr, "conclave: error: cannot write to the standard output\n");
     return conclave::kExitUsage;
   } catch (const std::bad_alloc&) {
-    std::fputs("conclave: error: out of memory\n      = use fewer agents or requests, or raise the memory limit\n",
-               stderr);
+    conclave::print_out_of_memory();
   } catch (const std::exception& error) {
-    fmt::print(stderr, "conclave: internal error: {}\n", error.what());
+    // A thread whose stack does not fit is reported as a std::system_error.
+    if (errno == ENOMEM && dynamic_cast<const std::system_error*>(&error))
+      conclave::print_out_of_memory();
+    else
+      fmt::print(stderr, "conclave: internal error: {}\n", error.what());
   } catch (...) {
     fmt::print(stderr, "conclave: internal error\n");
   }

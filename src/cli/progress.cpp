@@ -4,9 +4,7 @@
 #include <unistd.h>
 
 #include <cstdio>
-
-#include "core/derived_end.hpp"
-#include "core/units.hpp"
+#include <string_view>
 
 namespace conclave {
 
@@ -34,16 +32,9 @@ void Progress::show(const std::function<std::string()>& text) {
   std::fflush(stderr);
 }
 
-void Progress::show(Time now, Duration stop_at) {
-  show([&] {
-    const std::string limit = stop_at == kNoStopAt ? "" : " of at most " + rounded(stop_at);
-    return fmt::format("{}{} simulated, {:.3g} simulated s per s", rounded(now.time_since_epoch()), limit,
-                       conclave::seconds(now) / seconds());
-  });
-}
-
 void Progress::clear() {
   if (!shown_) return;
+  shown_ = false;
   erase_line();
 }
 

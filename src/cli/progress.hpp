@@ -5,8 +5,6 @@
 #include <functional>
 #include <string>
 
-#include "core/time.hpp"
-
 namespace conclave {
 
 class Progress {
@@ -17,8 +15,7 @@ class Progress {
   explicit Progress(Clock::duration patience = {});
   /// Shows the text, at most five times a second; it is only made when it is shown.
   void show(const std::function<std::string()>& text);
-  /// How far a run is.
-  void show(Time now, Duration stop_at);
+  bool has_terminal() const { return terminal_; }
   /// Takes the line away.
   void clear();
   /// Since it was made.

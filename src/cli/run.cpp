@@ -14,7 +14,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/node_logs.hpp"
-#include "cli/progress.hpp"
+#include "cli/run_progress.hpp"
 #include "cli/run_seeds.hpp"
 #include "cli/run_sources.hpp"
 #include "cli/run_summary.hpp"
@@ -26,7 +26,6 @@
 #include "core/units.hpp"
 #include "core/user_error.hpp"
 #include "engine/cores.hpp"
-#include "process/interrupt.hpp"
 #include "process/jobs.hpp"
 #include "process/shell_word.hpp"
 #include "run/judge/cost_notes.hpp"
@@ -148,16 +147,11 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   if (command.threads > 1 && run.plan().executor == "exact")
     fmt::print(stderr, "conclave: warning: --threads has no effect, because the exact executor runs ({})\n",
                run.plan().executor_reason);
-  hear_interrupts();  // not earlier: SimGrid installs a handler too
-  Progress progress(std::chrono::seconds(1));
   RunOptions options{.threads = command.threads};
   Recording recording{results_folder(command, scenario), trace_of(command, scenario)};
   recording.finds_settled_point = !scenario.resolved.find("edition") && !scenario.resolved.find("stop_early");
   options.aside = recording.trace != Recording::Trace::none && usable_cores() > command.threads;
-  options.poll = [&](Time now) {
-    progress.show(now, scenario.stop_at);
-    return interrupt_asked.load();
-  };
+  RunProgress progress(scenario, run, options);
   if (!logs.empty()) options.observers.push_back(&logs);
   recording.amend = [&](Report& report) {
     if (second) check_determinism(report, *second);

@@ -7,14 +7,11 @@
 #include "core/assert.hpp"
 #include "core/parallel_note.hpp"
 #include "engine/network/wire.hpp"
+#include "engine/poll_pace.hpp"
 
 namespace conclave {
 
 namespace {
-
-/// Queue entries between two looks at the outside world (an interrupt, a progress line): well under a millisecond's
-/// worth.
-constexpr std::uint64_t kPollEvery = 4096;
 
 std::optional<DropReason> either_loss(std::optional<DropReason> on_wire, std::optional<DropReason> by_distance) {
   return by_distance == DropReason::range || !on_wire ? by_distance : on_wire;
@@ -50,8 +47,9 @@ void ExactExecutor::run_until(Time horizon) {
       const bool simgrid = entry.what == Occurrence::activity || entry.what == Occurrence::power;
       simgrid ? on_activity(entry) : handle(entry);
     }
-    if (++handled_ % kPollEvery == 0) {
-      interrupted_ = poll_ && poll_(now_);
+    if ((++handled_ & (PollPace::entries - 1)) != 0) continue;
+    interrupted_ = poll_ && poll_(now_);
+    if (handled_ % PollPace::kUsualEntries == 0) {
       loads_.add(crossings());
       loads_.settle(now_);
     }

@@ -26,6 +26,12 @@ inline void hear(int signal) {
 }
 }  // namespace interrupt_detail
 
+/// Requires `interrupt_asked`.
+inline interrupt_detail::Clock::duration time_since_interrupt() {
+  using Clock = interrupt_detail::Clock;
+  return Clock::now().time_since_epoch() - Clock::duration(interrupt_detail::first.load());
+}
+
 /// From here on a command looks at `interrupt_asked`, and ends with kExitInterrupted.
 inline void hear_interrupts() {
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) std::signal(signal, interrupt_detail::hear);

@@ -19,13 +19,15 @@ class WindowCrew {
   /// Requires threads >= 1.
   WindowCrew(std::size_t workers, unsigned threads)
       : errors_(workers), taken_(workers), count_(threads), go_(threads), done_(threads) {
-    for (unsigned i = 1; i < threads; i++) threads_.emplace_back([this, i] { serve(i); });
+    try {
+      for (unsigned i = 1; i < threads; i++) threads_.emplace_back([this, i] { serve(i); });
+    } catch (...) {  // for example, no memory is left for a stack
+      for (std::size_t missing = threads_.size() + 1; missing < threads; missing++) go_.arrive_and_drop();
+      join_threads();
+      throw;
+    }
   }
-  ~WindowCrew() {
-    job_ = nullptr;
-    go_.arrive_and_wait();
-    for (std::thread& thread : threads_) thread.join();
-  }
+  ~WindowCrew() { join_threads(); }
 
   /// Calls job(i) for each worker by its place, in parallel; rethrows the first error.
   void together(const std::function<void(std::size_t)>& job) {
@@ -39,6 +41,12 @@ class WindowCrew {
   }
 
  private:
+  void join_threads() {
+    job_ = nullptr;
+    go_.arrive_and_wait();
+    for (std::thread& thread : threads_) thread.join();
+  }
+
   void serve(std::size_t thread) {
     for (;;) {
       go_.arrive_and_wait();

@@ -13,6 +13,7 @@
 #include "engine/mechanics_disk.hpp"
 #include "engine/mechanics_stops.hpp"
 #include "engine/network/wire.hpp"
+#include "engine/poll_pace.hpp"
 #include "engine/windowed/agenda.hpp"
 #include "engine/windowed/arrivals.hpp"
 #include "engine/windowed/backlog.hpp"
@@ -72,6 +73,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
       page_of_ = *some;
       order_by_agent(page_, page_of_, order_, scratch_order_);
       run_agents();
+      if (PollPace::abandons_window()) return;
     }
     messages_.shrink();
     note_due();
@@ -143,7 +145,7 @@ class WindowWorker : public Mechanics<WindowWorker> {
     for (std::size_t at = 0;;) {
       const std::uint32_t reach = index(arrivals_.next());
       const std::uint32_t next = at < order_.size() ? std::min(reach, agent_at(at)) : reach;
-      if (next >= end) return;
+      if (next >= end || PollPace::abandons_window()) return;
       if (next != reach && is_only_arrival(at)) {
         fetch_ahead(at);
         run_only_arrival(entry_at(at++));
@@ -793,10 +795,10 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   // The agent that runs.
   AgentId running_ = kNobody;
-  bool one_by_one_ = false;   ///< outages or syncs interrupt its inbox; known only while it runs with broadcasts
-  EventQueue own_;            ///< what it has still to do of its own in the window
-  Arrivals::Found found_;     ///< what arrives
-  std::size_t landed_ = 0;    ///< of that
+  bool one_by_one_ = false;  ///< outages or syncs interrupt its inbox; known only while it runs with broadcasts
+  EventQueue own_;           ///< what it has still to do of its own in the window
+  Arrivals::Found found_;    ///< what arrives
+  std::size_t landed_ = 0;   ///< of that
   PendingArrivalQueue
       pending_;  ///< what has landed, in the order in which the link lets it through: of earlier windows, too
   PendingArrivalQueue lost_;  ///< by link rules, in the order in which it would have arrived

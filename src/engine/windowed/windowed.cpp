@@ -115,6 +115,10 @@ void WindowedExecutor::run_window(std::int64_t window) {
   const Time ends = std::min(begins + state_.lookahead, state_.simulation.last_instant() + Duration(1));
   now_ = begins;
   run_workers(window, begins, ends);
+  if (PollPace::abandons_window()) {
+    interrupted_ = true;
+    return state_.simulation.stream.collect();
+  }
   merge();
   if (core_) hand_on_bursts(ends);
   if (now_ >= loads_collected_ + kLoadSlice && !state_.simulation.routes.trunks.empty()) trunk_loads();

@@ -11,7 +11,7 @@ from support import (ENDLESS, INTERRUPTED, OK, PROGRAM, SMALL, TIME_LIMIT_S, Cli
 
 ESCAPE = "\x1b"
 COLOUR = "\x1b["
-PROGRESS = "simulated s per s"
+PROGRESS = "more at this rate"
 
 
 class Terminal:
@@ -84,7 +84,7 @@ class OnATerminal(CliTest):
     def test_a_long_run_shows_progress_and_ctrl_c_ends_it(self):
         terminal = Terminal(["run", str(self.write("endless.yaml", ENDLESS)), "--no-trace", "--out", "out"], self.folder)
         terminal.read(until=PROGRESS)
-        self.assertIn("of at most", terminal.shown)
+        self.assertIn("of at least", terminal.shown)
         terminal.press(b"\x03")
         self.assertEqual(INTERRUPTED, terminal.wait(), terminal.shown)
         self.assertIn("INTERRUPTED", terminal.shown)

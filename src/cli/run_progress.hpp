@@ -1,0 +1,37 @@
+// Shows how far one run is, and lets Ctrl-C end it promptly.
+#pragma once
+
+#include <string>
+
+#include "cli/progress.hpp"
+#include "engine/run.hpp"
+#include "run/judge/decided_end.hpp"
+
+namespace conclave {
+
+class RunProgress final : public Observer, public EndForecastReader {
+ public:
+  /// Adds itself to the options, and takes over the interrupts from SimGrid. Only one may exist at a time.
+  RunProgress(const Scenario& scenario, const Run& run, RunOptions& options);
+  RunProgress(const RunProgress&) = delete;
+  RunProgress& operator=(const RunProgress&) = delete;
+  ~RunProgress() override;
+
+  EventKinds interests() const override { return {}; }
+  void observe(const Event&) override {}
+  void note_forecast(const EndForecast& forecast) override { forecast_ = forecast; }
+
+  /// Takes the line away from the terminal.
+  void clear() { line_.clear(); }
+
+ private:
+  void poll(Time now);
+  std::string status(Time now) const;
+
+  Progress line_{std::chrono::seconds(1)};
+  EndForecast forecast_;
+  double polled_s_ = 0;
+  double logged_s_ = 0;
+};
+
+}  // namespace conclave
