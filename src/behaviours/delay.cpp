@@ -66,7 +66,7 @@ const bool registered = BehaviourCatalog::add<Delay>(
               " overtake each other. This models a leader that stays just below every timeout, or votes that arrive"
               " too late to matter. At most 65,536 messages are held; further ones leave at once.",
      .example = "- { behaviour: delay, agents: \"replica[0]\", by: 50ms, spread: 20ms, kinds: [pre_prepare] }",
-     .traits = {.idle_when_silent = true}});
+     .traits = {.fault = {.only_omits = true, .link_rule = "slow"}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -68,7 +68,7 @@ const bool registered = BehaviourCatalog::add<Omit>(
               "models full buffers, broken network cards, and attackers that imitate them. Unlike `link: loss`, it "
               "is a fault of the agent.",
      .example = "- { behaviour: omit, agents: \"replica[3]\", sends: 10%, receives: 5%, kinds: [prepare] }",
-     .traits = {.idle_when_silent = true}});
+     .traits = {.fault = {.only_omits = true, .link_rule = "loss"}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -33,7 +33,7 @@ const bool registered = BehaviourCatalog::add<Silent>(
               "messages is sent. This is the mildest Byzantine fault: the others lose exactly its votes and "
               "replies, and there is no evidence of it.",
      .example = "- { behaviour: silent, agents: \"replica[3]\", from: 1s, until: 4s }",
-     .traits = {.idle_when_silent = true}});
+     .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -99,7 +99,7 @@ const bool registered = BehaviourCatalog::add<Withhold>(
               "later, after the agent's next message of that protocol step: for example a vote after the view has "
               "changed, or a certificate that the others no longer expect. `delay` does the same by time.",
      .example = "- { behaviour: withhold, agents: \"replica[3]\", when: { role: vote }, shown: { role: new_view } }",
-     .traits = {.idle_when_silent = true}});
+     .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

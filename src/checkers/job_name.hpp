@@ -16,6 +16,11 @@ inline std::uint64_t job_number(std::uint64_t job) {
   return job & 0xffff'ffff;
 }
 
+inline bool has_byzantine_owner(const Roster& roster, std::uint64_t job) {
+  const AgentId owner = agent(static_cast<std::uint32_t>(job >> 32));
+  return index(owner) < roster.size() && !roster.truthful(owner);
+}
+
 /// For example "job 2 of owner[0]".
 inline std::string job_name(const Roster& roster, std::uint64_t job) {
   const AgentId owner = agent(static_cast<std::uint32_t>(job >> 32));

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "core/assumption_text.hpp"
+#include "core/join_text.hpp"
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
 
@@ -63,9 +65,15 @@ std::vector<std::pair<std::string_view, std::string>> trait_texts(const Componen
   if (traits.replica.rotates_leader) add("leaders", "change in turn, also without a fault");
   if (traits.replica.every_replica_proposes) add("proposers", "all replicas, each with the requests that it receives");
   if (!traits.replica.leader_timeout.empty()) add("leader timeout", fmt::format("`{}`", traits.replica.leader_timeout));
+  std::vector<std::string> assumed;
+  const auto assume = [&assumed](std::string_view what, std::string_view condition) {
+    assumed.push_back(fmt::format("{}{}{}", what, condition.empty() ? "" : " if ", condition_text(condition)));
+  };
   if (traits.links != LinkAssumption::lossy)
-    add("assumes", fmt::format("{}{}{}", kLinkTexts[static_cast<std::size_t>(traits.links)],
-                               traits.links_if.empty() ? "" : " if ", condition_text(traits.links_if)));
+    assume(kLinkTexts[static_cast<std::size_t>(traits.links)], traits.links_if);
+  for (const Assumption& assumption : traits.assumptions)
+    assume(assumed_text(assumption.condition), assumption.applies_if);
+  add("assumes", join_text(assumed, "; "));
   if (traits.idle_when_silent == false) add("idle when silent", "no, so its runs do not end early");
   return texts;
 }

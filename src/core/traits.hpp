@@ -211,11 +211,13 @@ enum class AwardRule : std::uint8_t {
 
 /// A condition on the faults of a run.
 enum class Assumed : std::uint8_t {
-  reliable_links,    ///< no message of the group is lost, unless a layer around the component retransmits it
-  connected_group,   ///< no partition, link outage or radio range separates the members
-  live_coordinator,  ///< one fixed member is honest, stays reachable and keeps its state
-  live_members,      ///< no member goes down
-  honest_members,    ///< no member is Byzantine
+  reliable_links,      ///< no message of the group is lost, unless a layer around the component retransmits it
+  connected_group,     ///< no partition, link outage or radio range separates the members
+  live_coordinator,    ///< one fixed member is honest, stays reachable and keeps its state
+  live_members,        ///< no member goes down
+  honest_members,      ///< no member is Byzantine
+  temporary_cuts,      ///< no members are separated at the end of the run
+  connected_majority,  ///< at the end of the run, more than half of the members are up and connected
 };
 
 /// Something that a protocol or layer needs for its promises. A run that fails names those that its faults broke.

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "core/checker.hpp"
+#include "observe/connectivity.hpp"
 #include "observe/cut_timeline.hpp"
 #include "observe/fault_timeline.hpp"
 
@@ -26,6 +27,7 @@ class FaultRecorder final : public Observer {
   void observe(const Event& event) override;
 
   const FaultTimeline& timeline() const { return timeline_; }
+  Connectivity& connectivity() { return connectivity_; }
   CutTimeline& cuts();
   bool records_cuts() const { return cuts_.has_value(); }
   /// Requires the facts that point to this recorder.
@@ -33,9 +35,15 @@ class FaultRecorder final : public Observer {
 
  private:
   FaultTimeline timeline_;
+  Connectivity connectivity_{timeline_};
   std::optional<CutTimeline> cuts_;
   std::unique_ptr<StallTimeline> stalls_;
 };
+
+/// Null if the driver has no recorder.
+inline const Connectivity* connectivity_of(const RunFacts& facts) {
+  return facts.faults ? &facts.faults->connectivity() : nullptr;
+}
 
 /// For an observer that reads the cuts: the run's recorder, or one of its own if the driver has none.
 class CutsView {

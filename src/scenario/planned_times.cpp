@@ -7,7 +7,10 @@
 
 #include "core/derived_end.hpp"
 #include "core/estimate.hpp"
+#include "core/fault_traits.hpp"
+#include "core/group_stack.hpp"
 #include "core/member_plan.hpp"
+#include "core/offers.hpp"
 #include "core/promises.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/groups/stack_components.hpp"
@@ -58,6 +61,22 @@ bool has_derived_end(const Scenario& scenario) {
   return scenario.stop_at == kNoStopAt && !scenario.resolved.find("stop_at");
 }
 
+bool waits_for_actual_faults(const Scenario& scenario) {
+  return option_in<DerivedWaits>(&scenario.resolved, "derived_waits") == DerivedWaits::actual;
+}
+
+bool has_lasting_disturbance(const Scenario& scenario) {
+  const Time end(scenario.stop_at);
+  const auto lasts = [&](const BehaviourFault& fault) {
+    return fault.behaviour.window.until >= end && benign_fault(fault.behaviour.name) != BenignFault::stop;
+  };
+  const auto cuts_for_good = [&](const OutageSection& outage) {
+    return outage.link && (!outage.until || Time(*outage.until) >= end);
+  };
+  return std::ranges::any_of(scenario.faults, lasts) || std::ranges::any_of(scenario.outages, cuts_for_good) ||
+         std::ranges::any_of(scenario.link_faults, [&](const LinkFault& fault) { return fault.until >= end; });
+}
+
 std::vector<TimeWindow> fault_windows(const Scenario& scenario) {
   std::vector<TimeWindow> windows;
   windows.reserve(scenario.faults.size() + scenario.link_faults.size() + scenario.outages.size());
@@ -79,6 +98,14 @@ Time last_planned_event(const Scenario& scenario) {
   for (const GroupSection& group : scenario.groups)
     if (const Promises::TimeOf until = promises_of(group.protocol.name).creates_work_until)
       last = std::max(last, Time(until(group.protocol.options, group.count)));
+  return last;
+}
+
+Time end_of_plan(const Scenario& scenario, const NetworkEstimate& estimate) {
+  Time last = last_planned_event(scenario);
+  for (const Group& group : scenario.roster.groups())
+    if (const OfferedLoad* load = offered_load(estimate, group.agents))
+      last = std::max({last, load->last_offer(), offer_schedule(estimate, group.agents.first).until});
   return last;
 }
 

@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "core/estimate.hpp"
 #include "core/time_window.hpp"
 #include "scenario/scenario.hpp"
 
@@ -11,12 +12,21 @@ namespace conclave {
 /// True if the scenario has no `stop_at`. Its member of that name is then kNoStopAt.
 bool has_derived_end(const Scenario& scenario);
 
+/// True with `derived_waits: actual`.
+bool waits_for_actual_faults(const Scenario& scenario);
+
+/// True if a fault of links, or a behaviour other than a crash, lasts until the end of the run.
+bool has_lasting_disturbance(const Scenario& scenario);
+
 /// The periods of all behaviours, link faults and outages, in the order of their starts.
 std::vector<TimeWindow> fault_windows(const Scenario& scenario);
 
 /// The last time that is planned outside the workloads: `heal_at`, the start or end of a fault, a change of members, or
 /// work that a protocol creates by itself.
 Time last_planned_event(const Scenario& scenario);
+
+/// The same, including the workloads.
+Time end_of_plan(const Scenario& scenario, const NetworkEstimate& estimate);
 
 /// For executions that need a fixed length: `stop_at`, or else the planned time and 10 s to recover.
 Duration nominal_stop_at(const Scenario& scenario);

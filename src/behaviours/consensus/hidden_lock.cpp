@@ -54,7 +54,7 @@ const bool registered = BehaviourCatalog::add<HiddenLock>(
          "a value. This attacks the liveness of protocols that do not collect locks, and the safety of protocols that "
          "release a lock too easily. Add `proposal` to `roles` if proposals carry the certificates.",
      .example = "- { behaviour: hidden_lock, agents: \"replica[3]\", confidant: \"replica[1]\", until: 2s }",
-     .traits = {.idle_when_silent = true}});
+     .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -74,7 +74,7 @@ const bool registered = BehaviourCatalog::add<LateVotes>(
      .about = "It sends each vote `margin` before the earliest timer of its protocol would fire. This finds races "
               "between timeouts and quorums, and shows the cost of the f slowest replicas when their votes are needed.",
      .example = "- { behaviour: late_votes, agents: \"replica[3]\", margin: 2ms }",
-     .traits = {.idle_when_silent = true}});
+     .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -52,7 +52,7 @@ const bool registered = BehaviourCatalog::add<SilentViews>(
          "It sends nothing in views v with v mod `every` = `offset`, and is honest in the others. With `every` equal "
          "to the group size and `offset` equal to its rank, it lets exactly the views that it leads time out.",
      .example = "- { behaviour: silent_views, agents: \"replica[1]\", every: 4, offset: 1 }",
-     .traits = {.idle_when_silent = true}});
+     .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

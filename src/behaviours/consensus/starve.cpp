@@ -64,7 +64,7 @@ const bool registered = BehaviourCatalog::add<Starve>(
               "censors a single client must be replaced. A replica that the leader ignores must learn the decisions "
               "from others.",
      .example = "- { behaviour: starve, agents: \"replica[0]\", victims: [\"client[1]\"] }",
-     .traits = {.idle_when_silent = true}});
+     .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -45,7 +45,7 @@ const bool registered = BehaviourCatalog::add<WithholdVotes>(
          "Its votes in all phases reach only the agents in `except`. Otherwise it is honest. With n >= 3f + 1, f such "
          "replicas affect neither safety nor liveness, but every quorum then needs the slowest honest replica.",
      .example = "- { behaviour: withhold_votes, agents: \"replica[3]\", except: [\"replica[1]\"] }",
-     .traits = {.idle_when_silent = true}});
+     .traits = {.fault = {.only_omits = true}, .idle_when_silent = true}});
 
 }  // namespace
 }  // namespace conclave

@@ -74,6 +74,8 @@ class AuctionProgress final : public Checker, public OwnDeadlines {
     return latest;
   }
 
+  bool has_failed(Time) const override { return static_cast<bool>(violation_); }
+
   Advisories advisories() const override { return tally_.advisories(); }
 
   Verdict conclude(const RunEnd& end) override {

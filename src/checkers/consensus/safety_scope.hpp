@@ -1,15 +1,10 @@
 // The agents whose events the safety checkers of consensus use.
 //
-// These are the truthful agents, and the replicas of a crash-tolerant protocol that only lose or delay messages. Such
-// faults are within that protocol's model, and the others trust such a replica. As a leader it can be the only one to
-// execute an entry, which reaches the clients in its reply and the followers in its snapshot.
-//
-// A Byzantine protocol needs no such exception: it accepts a reply or a snapshot only from at least f + 1 replicas.
+// These are the truthful agents, and those that only lose or delay messages. No protocol can tell such a fault from one
+// of the network. These agents can be the only ones to execute a request, so a checker must not skip their events.
 #pragma once
 
 #include <algorithm>
-#include <array>
-#include <string_view>
 #include <vector>
 
 #include "core/component.hpp"
@@ -20,14 +15,11 @@ namespace conclave {
 class SafetyScope {
  public:
   explicit SafetyScope(const Roster& roster) : roster_(roster), only_omits_(roster.size()) {
-    for (const Group& group : roster.groups()) {
-      const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
-      if (!protocol || !protocol->crash_faults_only) continue;
+    for (const Group& group : roster.groups())
       for (const AgentId id : group.agents) {
         const auto faults = roster.planned_faults(id);
         only_omits_[index(id)] = std::ranges::any_of(faults, omits) && std::ranges::none_of(faults, lies);
       }
-    }
   }
 
   bool covers(AgentId id) const {
@@ -44,9 +36,7 @@ class SafetyScope {
  private:
   /// True if the behaviour does nothing but drop or delay messages, as a network can.
   static bool omits(const PlannedFault& fault) {
-    constexpr std::array<std::string_view, 9> kOmissions{
-        "delay", "hidden_lock", "late_votes", "omit", "silent", "silent_views", "starve", "withhold", "withhold_votes"};
-    return std::ranges::find(kOmissions, fault.behaviour) != kOmissions.end();
+    return traits_of(BehaviourKind::kName, fault.behaviour).fault.only_omits;
   }
   static bool lies(const PlannedFault& fault) {
     return fault_class_of(fault.behaviour) == FaultClass::byzantine && !omits(fault);

@@ -136,6 +136,11 @@ class Completion final : public Checker, public OwnDeadlines {
     return latest;
   }
 
+  bool has_failed(Time now) const override {
+    const Time due = latest_deadline(now);
+    return violation_ || (due > kStartOfRun && due < now);
+  }
+
   Advisories advisories() const override { return tally_.advisories(); }
 
   Verdict conclude(const RunEnd& end) override {
@@ -316,6 +321,7 @@ class Completion final : public Checker, public OwnDeadlines {
 
   void on_finished(const Event& event, const JobFinished& finished) {
     const auto job = jobs_.find(finished.job);
+    if (job == jobs_.end() && has_byzantine_owner(roster_, finished.job)) return;  // its submission was skipped
     if (job == jobs_.end())
       return fail(event, finished.job,
                   fmt::format("ends {}, which nobody has submitted", job_name(roster_, finished.job)));

@@ -24,6 +24,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/derived_end.hpp"
 #include "core/estimate.hpp"
 #include "core/run_end.hpp"
 #include "observe/deadline_tally.hpp"
@@ -34,7 +35,7 @@
 namespace conclave {
 namespace {
 
-class Tree final : public Checker, public TcpStalls, public TimeDemand {
+class Tree final : public Checker, public TcpStalls, public TimeDemand, public OwnDeadlines {
  public:
   struct Options {
     Duration orphaned = std::chrono::seconds(2);
@@ -82,6 +83,18 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
   }
 
   bool needs_time(Time stop_at) const override { return !violation_ && !judge_end({stop_at, false}).holds; }
+  /// A member whose messages are cut off gets a later deadline with each of them, so the run does not wait for it.
+  Time latest_deadline(Time now) const override {
+    Time latest = kStartOfRun;
+    if (!judge_end({now, false}).holds) return latest;
+    for (const auto& [agent, outside] : outside_) {
+      const Time due = place_due(agent, outside, now);
+      if (due == kNever) continue;
+      const Time cut_off = std::max(outside.cut_off, stalled_until(root_, agent, {outside.left.time, now}));
+      if (cut_off <= outside.left.time || cut_off + orphaned_ <= now) latest = std::max(latest, due);
+    }
+    return latest;
+  }
   Verdict conclude(const RunEnd& end) override {
     const Verdict verdict = judge_end(end);
     return verdict.holds ? with_cases(verdict, cases(end.at)) : verdict;
@@ -114,6 +127,8 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
       const bool is_owed_place = faults_.live(agent, end) && repairable_since_ != kNever && !unwanted_.contains(agent);
       (has_live_superiors(agent, end) ? counts.held : is_owed_place ? counts.undecided : counts.excused)++;
     }
+    for (const auto& [agent, outside] : outside_)
+      counts.undecided += !places_.contains(agent) && place_due(agent, outside, end) != kNever;
     return counts;
   }
 
@@ -226,21 +241,26 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand {
            20 * option("heartbeat", std::chrono::milliseconds(100));
   }
 
-  /// Why a member should have a place at the end; empty if it need not.
-  std::string judge_outside(AgentId agent, const Outside& outside, Time end) const {
-    if (root_ == kNobody || !faults_.live(agent, end) || unwanted_.contains(agent)) return {};
-    if (!truthful_root_ && roster_.truthful(root_)) return {};  // a Byzantine member has taken its office
+  /// When a member outside the tree must have a place, as seen at `end`; kNever if it is owed none.
+  Time place_due(AgentId agent, const Outside& outside, Time end) const {
+    if (root_ == kNobody || !faults_.live(agent, end) || unwanted_.contains(agent)) return kNever;
+    if (!truthful_root_ && roster_.truthful(root_)) return kNever;  // a Byzantine member has taken its office
     const Group& group = roster_.group_of(root_);
-    if (!group.agents.contains(agent)) return {};
+    if (!group.agents.contains(agent)) return kNever;
     Time since = std::max({outside.left.time, outside.cut_off, repairable_since_, in_place_since()});
     if (since < end && agent != root_) since = std::max(since, stalled_until(root_, agent, {since, end}));
-    if (since == kNever) return {};
+    if (since == kNever) return kNever;
     if (outside_.contains(root_) || faults_.down(root_, end)) {
       // A root that knows no organisation builds one only for a job.
-      if (last_job_ < std::max(since, faults_.up_since(agent, end))) return {};
+      if (last_job_ < std::max(since, faults_.up_since(agent, end))) return kNever;
       since = last_job_;
     }
-    const Time due = tally_.deadline({.agent = agent, .since = since, .within = outside_most(group)}, end);
+    return tally_.deadline({.agent = agent, .since = since, .within = outside_most(group)}, end);
+  }
+
+  /// Why a member should have a place at the end; empty if it need not.
+  std::string judge_outside(AgentId agent, const Outside& outside, Time end) const {
+    const Time due = place_due(agent, outside, end);
     if (due > end) return {};
     return fmt::format("{} is live and has had no place since {:.6f} s; it should have had one by {:.6f} s",
                        roster_.name(agent), seconds(outside.left.time), seconds(due));

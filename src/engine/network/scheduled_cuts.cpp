@@ -120,9 +120,13 @@ void share_link_cuts(const Simulation& simulation, std::span<Observer* const> ob
     if (!cuts) cuts = std::make_shared<const ScheduledCuts>(simulation, simulation.link_faults.complete_partitions());
     return cuts;
   };
+  const bool may_cut = !simulation.link_faults.complete_partitions().empty() || !simulation.outages.links.empty() ||
+                       has_radio_range(simulation.scenario.roster);
   for (Observer* observer : observers) {
-    if (auto* recorder = dynamic_cast<FaultRecorder*>(observer); recorder && recorder->records_cuts())
-      recorder->cuts().set_schedule(schedule());
+    if (auto* recorder = dynamic_cast<FaultRecorder*>(observer)) {
+      if (recorder->records_cuts()) recorder->cuts().set_schedule(schedule());
+      if (may_cut) recorder->connectivity().set_schedule(schedule());
+    }
     if (auto* reader = dynamic_cast<LinkCutsReader*>(observer); reader && schedule()->any())
       reader->set_link_cuts(cuts);
   }

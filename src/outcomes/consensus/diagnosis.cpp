@@ -9,6 +9,7 @@
 #include "core/group_stake.hpp"
 #include "core/quorum.hpp"
 #include "core/units.hpp"
+#include "observe/fault_recorder.hpp"
 #include "outcomes/consensus/stake_results.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
@@ -17,7 +18,12 @@ namespace conclave {
 
 ConsensusDiagnosis::ConsensusDiagnosis(const RunFacts& facts, const FaultTimeline& timeline,
                                        const MemberChanges& changes)
-    : roster_(facts.roster), estimate_(facts.estimate), timeline_(timeline), changes_(changes), reached_(facts.roster) {
+    : roster_(facts.roster),
+      estimate_(facts.estimate),
+      timeline_(timeline),
+      changes_(changes),
+      connectivity_(connectivity_of(facts)),
+      reached_(facts.roster) {
   for (const Group& group : roster_.groups())
     if (replica_traits(group).quorum != QuorumRule::undeclared && group.agents.count > 0)
       groups_.try_emplace(group.agents.first);
@@ -73,7 +79,8 @@ std::vector<std::string> ConsensusDiagnosis::causes(Time end) const {
   for (const auto& [first, replicas] : groups_) {
     const Group& group = roster_.group_of(first);
     for (const ConfigurationPeriod& members : changes_.periods(group)) add_excess_faults(group, members, causes);
-    add_leader_changes(group, replicas, causes);
+    // Without a quorum, views time out whatever the timeout is.
+    if (!explain_lost_quorum(group, end, causes)) add_leader_changes(group, replicas, causes);
     add_laggards(group, replicas, end, causes);
   }
   return causes;
@@ -169,6 +176,23 @@ void ConsensusDiagnosis::add_lost_states(const Group& group, const Configuration
   if (amnesiacs > 0 && ((protocol && protocol->crash_faults_only) || byzantine + amnesiacs > tolerated(group, members)))
     causes.push_back(fmt::format("{} restarted without state, which exceeds the fault model of {} (`state`)",
                                  replicas_text(group, members, amnesiacs), group.protocol));
+}
+
+bool ConsensusDiagnosis::explain_lost_quorum(const Group& group, Time end, std::vector<std::string>& causes) const {
+  if (!connectivity_) return false;
+  const ConfigurationPeriod members = changes_.periods(group).back();
+  const std::uint64_t total = members.stake.total(), f = tolerated(group, members);
+  const QuorumRule rule = replica_traits(group).quorum;
+  const std::uint64_t quorum = rule == QuorumRule::majority                    ? total / 2 + 1
+                               : rule == QuorumRule::two_thirds || group.stake ? members.stake.quorum()
+                               : rule == QuorumRule::all_but_f                 ? total - f
+                                                                               : (total + f) / 2 + 1;
+  const std::uint64_t reachable = connectivity_->most_reachable(group.agents, members.stake, end);
+  if (reachable >= quorum) return false;
+  if (connectivity_->divides(group.agents, instant_before(end)))
+    causes.push_back(fmt::format("at most {} could reach each other at the end, and {} needs a quorum of {}",
+                                 replicas_text(group, members, reachable), group.protocol, quorum));
+  return true;
 }
 
 void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& replicas,

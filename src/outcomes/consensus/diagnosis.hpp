@@ -12,6 +12,7 @@
 #include "core/digest.hpp"
 #include "core/packed_table.hpp"
 #include "observe/agent_table.hpp"
+#include "observe/connectivity.hpp"
 #include "observe/consensus/member_changes.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/work_account.hpp"
@@ -55,6 +56,8 @@ class ConsensusDiagnosis {
                        std::vector<std::string>& causes) const;
   /// True if every member that was down at that time has returned with its state or from its disk.
   bool returned_with_state(const Group& group, const Stake& stake, Time at) const;
+  /// True if no replica could reach a quorum at the end. Adds a cause if cuts have a part in that.
+  bool explain_lost_quorum(const Group& group, Time end, std::vector<std::string>& causes) const;
   void add_leader_changes(const Group& group, const Replicas& replicas, std::vector<std::string>& causes) const;
   void add_laggards(const Group& group, const Replicas& replicas, Time end, std::vector<std::string>& causes) const;
   Replicas& replicas_of(AgentId id) { return groups_[roster_.group_of(id).agents.first]; }
@@ -63,6 +66,7 @@ class ConsensusDiagnosis {
   const NetworkEstimate& estimate_;
   const FaultTimeline& timeline_;
   const MemberChanges& changes_;
+  const Connectivity* connectivity_;    ///< may be null
   std::map<AgentId, Replicas> groups_;  ///< by their first agents
   AgentTable<std::uint64_t> reached_;   ///< by agent: the last slot that its state includes
   std::set<std::pair<AgentId, Time>> disk_recoveries_;

@@ -10,6 +10,7 @@
 
 #include "core/event.hpp"
 #include "core/roster.hpp"
+#include "observe/connectivity.hpp"
 #include "observe/delivery/message_work.hpp"
 #include "words/delivery/events.hpp"
 
@@ -37,6 +38,9 @@ class DeliveryCauses {
   };
   struct MissingCopies;
 
+  bool is_cut_off(AgentId sender, AgentId receiver, Time at) const;
+  /// No option of the layers helps with such a receiver.
+  bool is_unreachable(AgentId sender, AgentId receiver, Time at) const;
   MissingCopies missing_copies(Time end) const;
   void on_gap(AgentId receiver, const GapSkipped& gap);
   void add_lost_majority(const Group& group, Time end, std::vector<std::string>& clauses) const;
@@ -45,6 +49,7 @@ class DeliveryCauses {
   const Roster* roster_;
   const NetworkEstimate* estimate_;
   const MessageWork* work_;
+  const Connectivity* connectivity_;  ///< may be null
   std::vector<Agent> agents_;
   /// The reason for each copy of the workload, by author, life, number and receiver.
   std::map<std::tuple<AgentId, std::uint64_t, std::uint64_t, AgentId>, std::string> given_up_;

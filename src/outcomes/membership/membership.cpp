@@ -21,8 +21,10 @@
 #include "observe/keyed_units.hpp"
 #include "observe/membership/model.hpp"
 #include "observe/work_account.hpp"
+#include "outcomes/membership/pending_suspicions.hpp"
 #include "outcomes/optional_duration.hpp"
 #include "outcomes/values.hpp"
+#include "words/membership/bounds.hpp"
 
 namespace conclave {
 namespace {
@@ -58,10 +60,12 @@ OrderedJson duration_statistics(const DurationSummary& summary) {
   return {{"count", all["count"]}, {"mean", all["mean"]}, {"median", all["p50"]}, {"max", all["max"]}};
 }
 
-class MembershipOutcome final : public Outcome, private MembershipModel {
+class MembershipOutcome final : public Outcome, public DelayedEffects, private MembershipModel {
  public:
   MembershipOutcome(const NoOptions&, const RunFacts& facts)
       : MembershipModel(facts),
+        has_stop_at_(facts.stop_at != Time(kNoStopAt)),
+        pending_(facts.roster.size()),
         faults_(facts),
         detection_account_({.name = "detections",
                             .definition = "a failure of an honest member, completed when all live members list it as "
@@ -76,7 +80,7 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
                             .role = WorkRole::auxiliary},
                            faults_, [this](Time, const WorkAccount::Visit& visit) { suspicions_.each(visit); }) {
     const Duration period = (clusters().empty() ? SwimOptions{} : clusters().front().options).probe_interval;
-    const Duration length = facts.stop_at == Time(kNoStopAt) ? period : facts.stop_at - kStartOfRun;
+    const Duration length = has_stop_at_ ? facts.stop_at - kStartOfRun : period;
     step_ = period * std::max<std::int64_t>(1, (length / period - 1) / kSeriesStepsMax + 1);
   }
 
@@ -153,13 +157,34 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
     return {&detection_account_, &rejoin_account_, &suspicion_account_};
   }
 
+  /// Lasting loss causes suspicions for ever, so only those count that begin within one detection bound of the faults.
+  Time effects_due(Time faults_end, Time) const override {
+    Time due = kStartOfRun;
+    for (const Cluster& cluster : clusters()) {
+      const SwimOptions& options = cluster.options;
+      const Time horizon = faults_end + detection_bound(options, cluster.agents.count, cluster.most_down);
+      const Duration repair = repair_bound(options, cluster.agents.count, cluster.most_down);
+      const Duration longest_probe = repeated(options.probe_interval, options.health_max_multiplier);
+      due = std::max(due, pending_.last_timeout(horizon));
+      for (const AgentId member : cluster.agents) {
+        if (const Time began = pending_.probe_began(member); began < faults_end && is_live(member))
+          due = std::max(due, began + longest_probe);
+        if (detections_.contains(member)) due = std::max(due, faults_end + repair);
+        if (const auto rejoin = rejoins_.find(member); rejoin != rejoins_.end() && rejoin->second.since <= horizon)
+          due = std::max(due, std::max(faults_end, rejoin->second.since) + repair);
+      }
+    }
+    return due;
+  }
+
   std::vector<std::string> causes(const RunEnd& end) const override {
     std::vector<std::string> found;
     if (!detections_.empty()) {
       const auto& [member, detection] = *detections_.begin();
       const Cluster& cluster = cluster_of(member);
-      found.push_back(fmt::format("{} went down {} before the end (`stop_at`), and a suspicion lasts up to {}",
+      found.push_back(fmt::format("{} went down {} before the end{}, and a suspicion lasts up to {}",
                                   roster().name(member), rounded(end.at - failures_[detection.failure].at),
+                                  has_stop_at_ ? " (`stop_at`)" : "",
                                   rounded(cluster.options.suspicion_lasts(cluster.agents.count, 0))));
     }
     if (const std::uint64_t listed = live_listed_dead(); listed > 0) {
@@ -216,13 +241,17 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
     const std::uint64_t copies = std::uint64_t{event.copy} + 1;
     current_.messages += copies;
     current_.bytes += copies * event.amount;
-    if (const auto* ping = message.as<SwimPing>()) probes_ += ping->begins_probe;
+    if (const auto* ping = message.as<SwimPing>(); ping && ping->begins_probe) {
+      probes_++;
+      pending_.begin_probe(event.agent, event.time);
+    }
   }
 
   void on_down(const Event& event, Time since) override {
     const AgentId member = event.agent;
     periods_up_ += periods(member, since);
     rejoins_.erase(member);
+    pending_.forget(member);
     stop_awaiting(member, event.time);
     if (!roster().truthful(member)) return;
     Detection detection{failures_.size(), AwaitedMembers(cluster_of(member).agents)};
@@ -269,11 +298,15 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
   void on_suspected(const Event& event, const MemberSuspected& suspected) override {
     Failure* failure = ongoing_failure(suspected.member);
     if (failure && !failure->first_suspicion) failure->first_suspicion = event.time - failure->at;
-    if (falsely_accused(suspected.member, suspected.incarnation))
-      current_.false_suspicions += false_suspicions_.emplace(suspected.member, suspected.incarnation).second;
+    if (!falsely_accused(suspected.member, suspected.incarnation)) return;
+    current_.false_suspicions += false_suspicions_.emplace(suspected.member, suspected.incarnation).second;
+    if (!has_stop_at_) pending_.suspect(event.agent, suspected.member, {event.time, event.time + suspected.timeout});
   }
 
+  void on_alive(const Event& event, const MemberAlive& alive) override { pending_.resolve(event.agent, alive.member); }
+
   void on_dead(const Event& event, const MemberDead& dead) override {
+    pending_.resolve(event.agent, dead.member);
     if (Failure* failure = ongoing_failure(dead.member)) {
       if (!failure->first_declaration) failure->first_declaration = event.time - failure->at;
       return inform(dead.member, event.agent, event.time);
@@ -446,6 +479,8 @@ class MembershipOutcome final : public Outcome, private MembershipModel {
   Duration step_{};
   std::vector<Step> steps_;
   Step current_;
+  const bool has_stop_at_;
+  PendingSuspicions pending_;  ///< has suspicions only if the end is derived
   FaultTimeline faults_;
   WorkAccount detection_account_, rejoin_account_, suspicion_account_;
 };

@@ -58,6 +58,8 @@ class Flood final : public Dissemination {
   bool by_radio_;
 };
 
+constexpr Assumption kFloodAssumptions[] = {{.condition = Assumed::reliable_links}};
+
 const bool registered =
     declare_relay_layer("flood", Flood::relay_profile) &&
     LayerCatalog::add<Flood>(
@@ -74,7 +76,8 @@ const bool registered =
          .traits = {.reads = "overlay, crypto if sign is true",
                     .stack = {.role = StackRole::dissemination},
                     .idle_when_silent = true,
-                    .known_peers = true}});
+                    .known_peers = true,
+                    .assumptions = kFloodAssumptions}});
 
 }  // namespace
 }  // namespace conclave

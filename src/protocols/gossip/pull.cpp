@@ -154,6 +154,9 @@ class Polling final : public RoundLayer {
 using Pull = Polling<PollMode::pull>;
 using PushPull = Polling<PollMode::push_pull>;
 
+constexpr Assumption kPullAssumptions[] = {
+    {.condition = Assumed::connected_group, .reason = "a peer spreads each message for a limited number of rounds"}};
+
 const bool registered =
     declare_relay_layer("pull", Pull::relay_profile) && declare_relay_layer("push_pull", PushPull::relay_profile) &&
     LayerCatalog::add<Pull>(
@@ -167,7 +170,8 @@ const bool registered =
          .traits = {.reads = "overlay, crypto if sign is true",
                     .stack = {.role = StackRole::dissemination},
                     .idle_when_silent = true,
-                    .known_peers = true}}) &&
+                    .known_peers = true,
+                    .assumptions = kPullAssumptions}}) &&
     declare_promises("pull", {.timers = "round, until"}) &&
     LayerCatalog::add<PushPull>(
         {.name = "push_pull",
@@ -180,7 +184,8 @@ const bool registered =
          .traits = {.reads = "overlay, crypto if sign is true",
                     .stack = {.role = StackRole::dissemination},
                     .idle_when_silent = true,
-                    .known_peers = true}}) &&
+                    .known_peers = true,
+                    .assumptions = kPullAssumptions}}) &&
     declare_promises("push_pull", {.timers = "round, until"});
 
 }  // namespace

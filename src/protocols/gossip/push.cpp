@@ -47,6 +47,12 @@ class Push final : public RoundLayer {
   }
 };
 
+constexpr Assumption kPushAssumptions[] = {
+    {.condition = Assumed::connected_group, .reason = "a peer spreads each message for a limited number of rounds"},
+    {.condition = Assumed::live_members,
+     .reason = "a peer spreads each message for a limited number of rounds",
+     .remedy = "more `rounds` make up for the pushes to dead peers"}};
+
 const bool registered =
     declare_relay_layer("push", Push::relay_profile) &&
     LayerCatalog::add<Push>(
@@ -60,7 +66,8 @@ const bool registered =
          .traits = {.reads = "overlay, crypto if sign is true",
                     .stack = {.role = StackRole::dissemination},
                     .idle_when_silent = true,
-                    .known_peers = true}}) &&
+                    .known_peers = true,
+                    .assumptions = kPushAssumptions}}) &&
     declare_promises("push", {.timers = "round"});
 
 }  // namespace

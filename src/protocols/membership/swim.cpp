@@ -386,6 +386,10 @@ void Swim::on_exchange(const View& view, AgentId from, const SwimExchange& messa
 
 namespace {
 
+constexpr Assumption kSwimAssumptions[] = {
+    {.condition = Assumed::connected_group, .reason = "it cannot tell a partition from a crash"},
+    {.condition = Assumed::honest_members}};
+
 const bool registered = ProtocolCatalog::add<Swim>(
     {.name = "swim",
      .family = "membership",
@@ -395,7 +399,7 @@ const bool registered = ProtocolCatalog::add<Swim>(
               "by gossip and by periodic full exchanges. Lifeguard is included. The members are the agents of the "
               "group. `swim_layer` runs the same protocol beside another one.",
      .example = "- { group: member, count: 50, stack: [swim], swim: { profile: wan } }",
-     .traits = {.reads = "nothing", .idle_when_silent = false, .known_peers = true}});
+     .traits = {.reads = "nothing", .idle_when_silent = false, .known_peers = true, .assumptions = kSwimAssumptions}});
 
 }  // namespace
 

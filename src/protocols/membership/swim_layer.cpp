@@ -54,6 +54,10 @@ class SwimLayer final : public Companion {
   const bool notify_;
 };
 
+constexpr Assumption kSwimLayerAssumptions[] = {
+    {.condition = Assumed::connected_group, .reason = "it cannot tell a partition from a crash"},
+    {.condition = Assumed::honest_members}};
+
 const bool registered = LayerCatalog::add<SwimLayer>(
     {.name = "swim_layer",
      .family = "membership",
@@ -62,7 +66,8 @@ const bool registered = LayerCatalog::add<SwimLayer>(
               "member becomes suspect, dead or alive again, the next element of the stack receives a "
               "`membership_notice` with the fields `member` and `state`, as a message from the agent itself.",
      .example = "- { group: replica, count: 5, stack: [swim_layer, raft] }",
-     .traits = {.reads = "nothing", .idle_when_silent = false, .known_peers = true}});
+     .traits = {
+         .reads = "nothing", .idle_when_silent = false, .known_peers = true, .assumptions = kSwimLayerAssumptions}});
 
 }  // namespace
 }  // namespace conclave

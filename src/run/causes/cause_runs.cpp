@@ -13,8 +13,9 @@
 
 namespace conclave {
 
-CauseRuns::CauseRuns(Value resolved, std::filesystem::path file, std::uint64_t runs_most, Duration time)
-    : resolved_(std::move(resolved)), file_(std::move(file)), runs_most_(runs_most), time_(time) {}
+CauseRuns::CauseRuns(Value resolved, std::filesystem::path file, Duration length, std::uint64_t runs_most,
+                     Duration time)
+    : resolved_(std::move(resolved)), file_(std::move(file)), length_(length), runs_most_(runs_most), time_(time) {}
 
 const RunVerdict* CauseRuns::with(const FaultSet& faults) {
   if (const auto known = runs_.find(faults); known != runs_.end()) return known->second ? &*known->second : nullptr;
@@ -56,6 +57,11 @@ RunVerdict CauseRuns::perform(const FaultSet& faults) const {
     }
   }
   Loaded loaded = load_scenario_text(write_yaml(document), file_);
+  // A scenario without work derives its end from its faults. Without them, it lasts as long as the failed run.
+  if (!loaded.scenario && !document.find("stop_at")) {
+    document.set("stop_at", ParamType<Duration>::write(length_));
+    loaded = load_scenario_text(write_yaml(document), file_);
+  }
   if (!loaded.scenario)
     return {RunStatus::invalid, loaded.found.empty() ? loaded.errors : loaded.found.front().message};
   Scenario& scenario = *loaded.scenario;

@@ -18,8 +18,9 @@ namespace conclave {
 /// Requires a process that has not made a Run.
 class CauseRuns {
  public:
-  /// `resolved` is the failed run's scenario, as if it stood in `file`. `time` is wall time, for all runs together.
-  CauseRuns(Value resolved, std::filesystem::path file, std::uint64_t runs_most, Duration time);
+  /// `resolved` is the failed run's scenario, as if it stood in `file`, and `length` is its simulated time. `time` is
+  /// wall time, for all runs together.
+  CauseRuns(Value resolved, std::filesystem::path file, Duration length, std::uint64_t runs_most, Duration time);
 
   /// The run with only these faults; null if it gave no result or the budget is spent. No set is run twice.
   const RunVerdict* with(const FaultSet& faults);
@@ -34,6 +35,7 @@ class CauseRuns {
 
   const Value resolved_;
   const std::filesystem::path file_;
+  const Duration length_;
   const std::uint64_t runs_most_;
   const Duration time_;
   Duration spent_{};

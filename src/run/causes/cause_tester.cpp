@@ -64,7 +64,7 @@ CauseJson answer_cause_request(const CauseJson& request, const std::filesystem::
   if (!resolved) return untested_value("the resolved scenario is too large to load again");
   const auto runs_most = request.at("runs").get<std::uint64_t>();
   const FaultSet all = all_positions(list_faults(*resolved).size());
-  CauseRuns runs(*resolved, file, runs_most, time);
+  CauseRuns runs(*resolved, file, Duration(request.at("length_ns").get<std::int64_t>()), runs_most, time);
   const RunVerdict* control = runs.with(all);
   if (!control) return untested_value(runs.problem());
   if (request.at("fingerprint") != control->fingerprint)
@@ -156,6 +156,7 @@ void CauseTester::test(Report& report, const Value& resolved) {
                                                        budget_.runs));
     const JobResult answer = standby_->ask(as_cbor({{"scenario", write_yaml(resolved)},
                                                     {"fingerprint", report.result.fingerprint.text()},
+                                                    {"length_ns", nanoseconds(report.result.end.at)},
                                                     {"runs", runs},
                                                     {"checks", failed}}));
     wall_time_s_ = answer.wall_time_s;

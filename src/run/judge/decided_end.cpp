@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/fault_traits.hpp"
 #include "core/offers.hpp"
 #include "observe/fault_recorder.hpp"
+#include "observe/served_work.hpp"
 #include "run/judge/liveness_bounds.hpp"
 #include "scenario/planned_times.hpp"
 
@@ -12,7 +14,7 @@ namespace conclave {
 
 namespace {
 
-/// A look lists all units. Looks are this part of the wait so far apart, so their number grows with its logarithm.
+/// Scheduled surveys are this part of the wait so far apart, so their number grows with its logarithm.
 constexpr std::int64_t kLooksPerWait = 8;
 /// Each extension for a computation adds that part too, so one task can take about 12,000 bounds.
 constexpr unsigned kWaitExtensionsMost = 80;
@@ -20,18 +22,18 @@ constexpr unsigned kWaitExtensionsMost = 80;
 }  // namespace
 
 DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts accounts)
-    : faults_(facts.faults->timeline()),
+    : roster_(facts.roster),
+      faults_(facts.faults->timeline()),
       accounts_(std::move(accounts)),
       heal_at_(facts.heal_at),
-      planned_until_(last_planned_event(scenario)) {
+      is_exact_(waits_for_actual_faults(scenario)),
+      faults_end_(last_planned_event(scenario)),
+      planned_until_(end_of_plan(scenario, facts.estimate)) {
   const LivenessBounds bounds(scenario, facts.estimate);
-  planned_until_ += bounds.lasting_fault_watch();
+  planned_until_ = std::max(planned_until_, faults_end_ + bounds.lasting_fault_watch());
   catch_up_ = scenario.stop_after_work.value_or(bounds.catch_up());
   bound_ = std::max(bounds.longest(), catch_up_);
   for (const Group& group : scenario.roster.groups()) {
-    if (const OfferedLoad* load = offered_load(facts.estimate, group.agents))
-      planned_until_ =
-          std::max({planned_until_, load->last_offer(), offer_schedule(facts.estimate, group.agents.first).until});
     // Without the trait `finite_work`, a protocol could make units of one request for ever.
     const ComponentInfo& protocol = *find_component(ProtocolKind::kName, group.protocol);
     std::uint64_t& units = planned_units_[protocol.traits.serves];
@@ -44,24 +46,65 @@ DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts
 void DecidedEnd::consult(const Observer& observer) {
   if (const auto* demand = dynamic_cast<const TimeDemand*>(&observer)) demands_.push_back(demand);
   if (const auto* deadlines = dynamic_cast<const OwnDeadlines*>(&observer)) deadlines_.push_back(deadlines);
+  if (const auto* effects = dynamic_cast<const DelayedEffects*>(&observer)) effects_.push_back(effects);
+}
+
+void DecidedEnd::report_to(std::span<Observer* const> observers) {
+  for (Observer* observer : observers)
+    if (auto* reader = dynamic_cast<EndForecastReader*>(observer)) forecast_reader_ = reader;
+  if (forecast_reader_) forecast_reader_->note_forecast({planned_until_, first_look()});
 }
 
 std::optional<Time> DecidedEnd::look(Time now, const PendingInputs& pending) {
   if (const Time change = pending.platform_changes.value_or(kNever); change < Time(kNoStopAt))
-    planned_until_ = std::max(planned_until_, change);
+    faults_end_ = std::max(faults_end_, change);
+  planned_until_ = std::max(planned_until_, faults_end_);
   if (pending.activities) last_busy_ = now;
+  if (pending.events > last_activity_.events) last_activity_ = {now, pending.events};
+  if (now < next_survey_.at && pending.events < next_survey_.events) return next_look(now);
+
   WorkSurvey survey{.last_end = planned_until_};
   for (const WorkAccount* account : accounts_())
     if (account->kind().role != WorkRole::auxiliary) add_to_survey(*account, now, survey);
+  const Time end = end_after(survey, now, pending);
+  if (end <= now) return std::nullopt;
+  if (forecast_reader_) forecast_reader_->note_forecast({planned_until_, end});
+  // Each open unit needs an event to end.
+  next_survey_ = {std::min(end, now + std::max(catch_up_, (now - planned_until_) / kLooksPerWait)),
+                  pending.events + std::max<std::uint64_t>(survey.open, 1)};
+  return next_look(now);
+}
 
+/// Work that is open now ends later, so a look after one catch-up time cannot be too late. Looks become rarer only in a
+/// run that has had no event at all for very long.
+Time DecidedEnd::next_look(Time now) const {
+  constexpr std::int64_t kLooksPerSilence = 4096;
+  if (!is_exact_) return next_survey_.at;
+  return std::min(next_survey_.at, now + std::max(catch_up_, (now - last_activity_.at) / kLooksPerSilence));
+}
+
+Time DecidedEnd::end_after(const WorkSurvey& survey, Time now, const PendingInputs& pending) {
   const auto needs_time = [](const TimeDemand* demand) { return demand->needs_time(Time(kNoStopAt)); };
   Time end = survey.last_end + catch_up_;
-  if (survey.due)
-    end = end_of_wait(survey, *survey.due, now);
-  else if (end <= now && (pending.activities || std::ranges::any_of(demands_, needs_time)))
+  if (survey.due || (end <= now && std::ranges::any_of(demands_, needs_time)))
+    end = end_of_wait(survey, now);
+  else if (end <= now && pending.activities)
     end = survey.last_end + bound_ + Duration(1);
-  if (end <= now) return std::nullopt;
-  return std::min(end, now + std::max(catch_up_, (now - planned_until_) / kLooksPerWait));
+  if (end > now) return end;
+  for (const DelayedEffects* effects : effects_)
+    end = std::max(end, effects->effects_due(faults_end_, now) + Duration(1));
+  return end;
+}
+
+/// Requires that the plan is over, after which only a behaviour can restart an agent.
+bool DecidedEnd::is_down_for_good(AgentId id, Time now) const {
+  return std::ranges::any_of(faults_.downtimes(id), [&](const Downtime& down) {
+    const auto may_restart = [&](const PlannedFault& fault) {
+      return fault.window.until > down.began && benign_fault(fault.behaviour) == BenignFault::restart;
+    };
+    return down.window.contains(now) && down.cause != Downtime::Cause::pause &&
+           std::ranges::none_of(roster_.planned_faults(id), may_restart);
+  });
 }
 
 /// Other units, such as the heartbeats that a layer delivers, can arise for ever. They get one bound after the plan.
@@ -69,7 +112,10 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
   const auto planned = planned_units_.find(account.kind().name);
   const bool are_all_planned = planned != planned_units_.end() &&
                                (planned->second == UINT64_MAX || account.count(now).offered <= planned->second);
+  // The peer of other work is a worker, which another can replace.
+  const bool needs_peer = is_exact_ && account.kind().name == kMessagesWork;
   account.each(now, [&](const WorkUnit& unit) {
+    if (needs_peer && unit.state != WorkState::completed && is_down_for_good(unit.peer, now)) return;
     const bool is_planned = are_all_planned || unit.offered <= planned_until_;
     if (unit.state != WorkState::open) {
       if (is_planned && unit.ended < now) survey.last_end = std::max(survey.last_end, unit.ended);
@@ -79,16 +125,20 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
     Time due = work_deadline(unit, bound_, heal_at_, faults_, unit.peer);
     if (due == kNever) due = kStartOfRun;  // another agent may still complete it
     survey.due = std::max(survey.due.value_or(due), due);
+    survey.open++;
   });
 }
 
-Time DecidedEnd::end_of_wait(const WorkSurvey& survey, Time due, Time now) {
+Time DecidedEnd::end_of_wait(const WorkSurvey& survey, Time now) {
   if (survey.last_end > extended_at_) extensions_ = 0;
-  const Time end = std::max({due, survey.last_end + bound_, extended_until_}) + Duration(1);
+  const Time end =
+      std::max({survey.due.value_or(kStartOfRun), survey.last_end + bound_, extended_until_}) + Duration(1);
   if (now < end || extensions_ == kWaitExtensionsMost) return end;
   extensions_++;
   extended_at_ = now;
-  extended_until_ = last_busy_ + std::max(bound_, (last_busy_ - survey.last_end) / kLooksPerWait);
+  const auto has_failed = [now](const OwnDeadlines* checker) { return checker->has_failed(now); };
+  if (survey.due && std::ranges::none_of(deadlines_, has_failed))
+    extended_until_ = last_busy_ + std::max(bound_, (last_busy_ - survey.last_end) / kLooksPerWait);
   for (const OwnDeadlines* checker : deadlines_)
     extended_until_ = std::max(extended_until_, checker->latest_deadline(now));
   return extended_until_ + Duration(1);

@@ -3,6 +3,8 @@
 //   - until a catch-up time, or `stop_after_work`, after the last unit of work has ended; or
 //   - if a unit stays open, until it is overdue and no other unit has ended for the longest liveness bound.
 //
+// It also waits for the checkers' own deadlines, and for the delayed effects of faults.
+//
 // The run always ends: only finitely many units count, and between two of their ends the wait is extended a limited
 // number of times. The checkers conclude at that time, as with `stop_after_work`.
 #pragma once
@@ -11,6 +13,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -22,6 +25,20 @@
 
 namespace conclave {
 
+struct EndForecast {
+  Time planned;  ///< the run lasts at least until then
+  Time awaited;  ///< it waits until then for the work and the checks that are open
+};
+
+/// An observer that also derives from this class learns how long a run without `stop_at` will last.
+class EndForecastReader {
+ public:
+  virtual void note_forecast(const EndForecast& forecast) = 0;
+
+ protected:
+  ~EndForecastReader() = default;
+};
+
 /// Name it as RunOptions::end_rule.
 class DecidedEnd final : public EndRule {
  public:
@@ -31,8 +48,10 @@ class DecidedEnd final : public EndRule {
   /// Requires `facts.faults`, which it borrows.
   DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts accounts);
 
-  /// Lets an observer keep the run going if it is a TimeDemand or has OwnDeadlines. Borrows it.
+  /// Lets an observer keep the run going if it is a TimeDemand, or has OwnDeadlines or DelayedEffects. Borrows it.
   void consult(const Observer& observer);
+  /// Keeps the EndForecastReader among these informed, if there is one. Borrows it.
+  void report_to(std::span<Observer* const> observers);
 
   Time first_look() const override { return planned_until_ + catch_up_; }
   std::optional<Time> look(Time now, const PendingInputs& pending) override;
@@ -42,23 +61,42 @@ class DecidedEnd final : public EndRule {
   struct WorkSurvey {
     Time last_end{};            ///< of the plan, or of a planned unit
     std::optional<Time> due{};  ///< the latest deadline of the open units; nothing if none is open
+    std::uint64_t open = 0;     ///< the number of these units
   };
 
-  void add_to_survey(const WorkAccount& account, Time now, WorkSurvey& survey) const;
-  /// Until when the run waits for open work.
-  Time end_of_wait(const WorkSurvey& survey, Time due, Time now);
+  struct EventCount {
+    Time at{};
+    std::uint64_t events = 0;
+  };
 
+  /// When the run ends, unless further events change that.
+  Time end_after(const WorkSurvey& survey, Time now, const PendingInputs& pending);
+  /// Surveys list all units, so looks between them only count events.
+  Time next_look(Time now) const;
+  bool is_down_for_good(AgentId id, Time now) const;
+  void add_to_survey(const WorkAccount& account, Time now, WorkSurvey& survey) const;
+  /// Until when the run waits for open work or an undecided check.
+  Time end_of_wait(const WorkSurvey& survey, Time now);
+
+  const Roster& roster_;
   const FaultTimeline& faults_;
   const Accounts accounts_;
   const Time heal_at_;
+  const bool is_exact_;  ///< `derived_waits: actual`
   Duration bound_{};
   Duration catch_up_{};
+  Time faults_end_;
   Time planned_until_;
   /// By the kind that a protocol serves: how many of its units are planned, even if they are offered later.
   std::map<std::string_view, std::uint64_t> planned_units_;
   std::vector<const TimeDemand*> demands_;
   std::vector<const OwnDeadlines*> deadlines_;
-  Time last_busy_{};  ///< the last look that found a computation, a transfer or a movement
+  std::vector<const DelayedEffects*> effects_;
+  EndForecastReader* forecast_reader_ = nullptr;
+  /// The next survey comes at this time, or once the run has this number of events.
+  EventCount next_survey_;
+  EventCount last_activity_;  ///< the last look that found new events
+  Time last_busy_{};          ///< the last look that found a computation, a transfer or a movement
   Time extended_at_{};
   Time extended_until_{};
   unsigned extensions_ = 0;  ///< since a planned unit last ended

@@ -16,8 +16,18 @@ namespace conclave {
 
 namespace {
 
+/// A lasting fault of all links does not count, because it belongs to the steady state.
+bool has_fault_before(const Scenario& scenario, Time time) {
+  for (const LinkFault& fault : scenario.link_faults)
+    if (fault.from < time && (fault.until != kNever || fault.when || !fault.directions.empty())) return true;
+  return std::ranges::any_of(list_faults(scenario.resolved), [&](const ListedFault& fault) {
+    return fault.type != ListedFault::Type::link && fault.window.from < time;
+  });
+}
+
 /// The start-up lasts until the first completion, and its units are those that were offered before then.
-std::optional<Advisory> warm_up_note(const WorkLedger::Entry& entry, Time end, double completed_per_s) {
+std::optional<Advisory> warm_up_note(const Scenario& scenario, const WorkLedger::Entry& entry, Time end,
+                                     double completed_per_s) {
   constexpr std::uint64_t kUnitsLeast = 20;
   constexpr double kMeanFactorLeast = 1.25, kRateShareMost = 0.9;
   if (entry.count.completed < std::max(entry.count.offered, kUnitsLeast) || entry.backlog.saturated == true) return {};
@@ -26,6 +36,7 @@ std::optional<Advisory> warm_up_note(const WorkLedger::Entry& entry, Time end, d
     first_end = std::min(first_end, unit.ended);
     last_offer = std::max(last_offer, unit.offered);
   });
+  if (has_fault_before(scenario, first_end)) return {};  // the delay can be its effect
   double total_ns = 0, later_ns = 0, later = 0;
   Duration later_worst{};
   entry.account->each(end, [&](const WorkUnit& unit) {
@@ -103,7 +114,8 @@ std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& 
   if (report.scenario.over_time || rate == report.performance.end() || !rate->is_number()) return notes;
   for (const WorkLedger::Entry& entry : ledger.entries())
     if (entry.name == report.performance.value("kind", ""))
-      if (auto note = warm_up_note(entry, ledger.end(), rate->get<double>())) notes.push_back(std::move(*note));
+      if (auto note = warm_up_note(report.scenario, entry, ledger.end(), rate->get<double>()))
+        notes.push_back(std::move(*note));
   return notes;
 }
 

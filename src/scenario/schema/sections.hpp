@@ -144,6 +144,7 @@ struct PromisedChecks {
 };
 
 enum class InconclusiveChecks : std::uint8_t { warn, fail };
+enum class DerivedWaits : std::uint8_t { worst_case, actual };
 
 /// The whole file.
 struct ScenarioSection {
@@ -168,11 +169,13 @@ struct ScenarioSection {
   Duration stop_at{};
   std::optional<bool> stop_early;
   std::optional<Duration> stop_after_work;
+  std::optional<DerivedWaits> derived_waits;
   std::optional<ResultsSection> results;
   std::optional<OverTimeSection> over_time;
   std::optional<std::string> measure;
   OpenList<CheckEntry> checks;
   std::optional<PromisedChecks> promised_checks;
+  std::optional<bool> merge_checks;
   std::optional<InconclusiveChecks> inconclusive_checks;
   std::optional<bool> strict;
   std::optional<ExpectSection> expect;
@@ -192,6 +195,12 @@ template <>
 struct Choices<InconclusiveChecks> {
   static constexpr std::pair<InconclusiveChecks, std::string_view> kNames[] = {{InconclusiveChecks::warn, "warn"},
                                                                                {InconclusiveChecks::fail, "fail"}};
+};
+
+template <>
+struct Choices<DerivedWaits> {
+  static constexpr std::pair<DerivedWaits, std::string_view> kNames[] = {{DerivedWaits::worst_case, "worst_case"},
+                                                                         {DerivedWaits::actual, "actual"}};
 };
 
 template <>

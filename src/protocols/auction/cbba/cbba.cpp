@@ -54,6 +54,13 @@ Duration time_of_listed_tasks(const Value&, std::uint32_t) {
   return {};
 }
 
+constexpr Assumption kCbbaAssumptions[] = {{.condition = Assumed::connected_group,
+                                            .reason = "each side then allocates the same tasks",
+                                            .remedy = "`quorum: true` lets only a majority agree",
+                                            .applies_if = "quorum is not true"},
+                                           {.condition = Assumed::connected_majority, .applies_if = "quorum is true"},
+                                           {.condition = Assumed::honest_members, .reason = "bids are not verified"}};
+
 const bool registered =
     protocols_with_places().emplace("cbba", add_cbba_places).second &&
     ProtocolCatalog::add<Cbba>({.name = "cbba",
@@ -70,7 +77,8 @@ const bool registered =
                                                         .own_checks = "auction_holders, cbba_bundles",
                                                         .only_own_checks = true},
                                            .known_peers = true,
-                                           .finite_work = true}}) &&
+                                           .finite_work = true,
+                                           .assumptions = kCbbaAssumptions}}) &&
     declare_promises("cbba", {.checks = "auction_holders, cbba_bundles",
                               .timers = "round, heartbeat",
                               .creates_work_until = time_of_listed_tasks});

@@ -235,6 +235,8 @@ void CausalLayer::wake(const View& view, const CausalStream& progressed, Outbox&
 
 namespace {
 
+constexpr Assumption kCausalAssumptions[] = {{.condition = Assumed::reliable_links}};
+
 const bool registered =
     LayerCatalog::add<CausalLayer>(
         {.name = "causal",
@@ -251,7 +253,8 @@ const bool registered =
          .traits = {.reads = "nothing",
                     .stack = {.role = StackRole::order, .envelope = "causal"},
                     .idle_when_silent = true,
-                    .known_peers = true}}) &&
+                    .known_peers = true,
+                    .assumptions = kCausalAssumptions}}) &&
     declare_promises("causal", {.checks = "causal_order if stack is traffic|witness", .timers = "again, patience"});
 
 }  // namespace

@@ -405,6 +405,8 @@ class Dag final : public Layer {
   HighWater high_water_;
 };
 
+constexpr Assumption kDagAssumptions[] = {{.condition = Assumed::reliable_links}};
+
 const bool registered =
     LayerCatalog::add<Dag>(
         {.name = "dag",
@@ -420,7 +422,8 @@ const bool registered =
                     .idle_when_silent = true,
                     .instance = {.own_checks = "dependency_order"},
                     .known_peers = true,
-                    .delivery = {.resumes = ResumedOrder::by_dependencies}}}) &&
+                    .delivery = {.resumes = ResumedOrder::by_dependencies},
+                    .assumptions = kDagAssumptions}}) &&
     declare_promises("dag", {.checks = "dependency_order if stack is traffic|witness", .timers = "again"});
 
 }  // namespace

@@ -282,6 +282,10 @@ bool AtomicBroadcast::admits_periodic(const View& view, AgentId to) {
 
 namespace {
 
+constexpr Assumption kAtomicBroadcastAssumptions[] = {
+    {.condition = Assumed::connected_majority},
+    {.condition = Assumed::honest_members, .reason = "its replicas run Raft"}};
+
 const bool registered =
     LayerCatalog::add<AtomicBroadcast>(
         {.name = "atomic_broadcast",
@@ -296,7 +300,8 @@ const bool registered =
          .traits = {.reads = "crypto",
                     .stack = {.role = StackRole::total_order},
                     .idle_when_silent = true,
-                    .known_peers = true}}) &&
+                    .known_peers = true,
+                    .assumptions = kAtomicBroadcastAssumptions}}) &&
     declare_promises("atomic_broadcast",
                      {.checks = "common_order if stack is traffic|witness", .timers = "election_timeout, retry"});
 

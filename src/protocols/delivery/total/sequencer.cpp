@@ -455,6 +455,12 @@ const bool sequencer_holds = declare_layer_hold("sequencer", [](const Deployment
   return LayerHold{.hold = path.message(), .stall_round_trips = kRepairRoundTrips};
 });
 
+constexpr Assumption kSequencerAssumptions[] = {{.condition = Assumed::live_coordinator,
+                                                 .reason = "every message passes through the sequencer",
+                                                 .remedy = "`atomic_broadcast` tolerates the crash of any minority",
+                                                 .rank_option = "rank"},
+                                                {.condition = Assumed::reliable_links}};
+
 const bool registered =
     LayerCatalog::add<Sequencer>(
         {.name = "sequencer",
@@ -468,7 +474,8 @@ const bool registered =
          .traits = {.reads = "nothing",
                     .stack = {.role = StackRole::total_order},
                     .idle_when_silent = true,
-                    .known_peers = true}}) &&
+                    .known_peers = true,
+                    .assumptions = kSequencerAssumptions}}) &&
     declare_promises("sequencer", {.checks = "common_order if stack is traffic|witness", .timers = "again"});
 
 }  // namespace

@@ -312,6 +312,9 @@ namespace {
 
 constexpr EditionOption kMemberEditionOptions[] = {{3, "switch_roles", "true"}, {3, "single_computation", "true"}};
 
+constexpr Assumption kHierarchyMemberAssumptions[] = {
+    {.condition = Assumed::temporary_cuts, .reason = "a root needs its electors, and a member needs the root"}};
+
 const bool registered =
     ProtocolCatalog::add<HierarchyMember>({.name = "hierarchy_member",
                                            .family = "hierarchy",
@@ -321,7 +324,8 @@ const bool registered =
                                                       .idle_when_silent = true,
                                                       .instance = {.joins = "nothing"},
                                                       .edition_options = kMemberEditionOptions,
-                                                      .known_peers = true}}) &&
+                                                      .known_peers = true,
+                                                      .assumptions = kHierarchyMemberAssumptions}}) &&
     declare_promises("hierarchy_member", {.checks = "tree, role_holder, capacity, assignment_certificate, supervision",
                                           .timers = "register_for, join_within, timeout, lease, task_timeout"});
 

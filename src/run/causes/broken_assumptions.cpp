@@ -1,0 +1,173 @@
+#include "run/causes/broken_assumptions.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/assumption_text.hpp"
+#include "core/group_stack.hpp"
+#include "core/setting_scope.hpp"
+#include "core/stake.hpp"
+#include "core/wording.hpp"
+#include "observe/fault_recorder.hpp"
+#include "scenario/groups/stack_components.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Names a layer that delivers every message once.
+std::string reliable_layer_remedy() {
+  for (const ComponentInfo& layer : all_components())
+    if (layer.built_in && layer.traits.stack.role == StackRole::reliability &&
+        !layer.traits.delivery.delivers_duplicates)
+      return fmt::format("`{}` at the start of the `stack` retransmits them", layer.name);
+  return {};
+}
+
+/// The assumptions of one group's stack.
+class StackAssumptions {
+ public:
+  StackAssumptions(const RunFacts& facts, const Report& report, std::size_t position)
+      : roster_(facts.roster),
+        faults_(facts.faults->timeline()),
+        connectivity_(facts.faults->connectivity()),
+        result_(report.result),
+        group_(roster_.groups().at(position)),
+        stack_(stack_components(report.scenario.groups.at(position))),
+        settings_(report.scenario.resolved.find("agents")->items.at(position)) {}
+
+  void add_broken(std::vector<std::string>& causes) const {
+    bool is_retransmitted = false;
+    for (const StackComponent& component : stack_) {
+      const Traits& traits = component.info->traits;
+      std::vector<Assumption> all(traits.assumptions.begin(), traits.assumptions.end());
+      if (traits.links != LinkAssumption::lossy)
+        all.push_back({.condition = Assumed::reliable_links, .applies_if = traits.links_if});
+      for (const Assumption& assumption : all) {
+        if (!SettingScope(*component.options, nullptr, &settings_).holds(assumption.applies_if)) continue;
+        const std::string fact = breach(assumption, component, is_retransmitted);
+        if (fact.empty()) continue;
+        causes.push_back(
+            fmt::format("`{}` assumes {}, but {}", component.info->name, assumed_text(assumption.condition), fact));
+        for (const std::string_view clause : {assumption.reason, assumption.remedy})
+          if (!clause.empty()) causes.back().append("; ").append(clause);
+        break;  // the first explains the most
+      }
+      // A user's layer without a role may retransmit too.
+      is_retransmitted = is_retransmitted || traits.stack.role == StackRole::reliability ||
+                         (traits.stack.role == StackRole::undeclared && !component.info->built_in);
+    }
+  }
+
+ private:
+  TimeWindow whole_run() const { return {kStartOfRun, result_.end.at}; }
+  TimeWindow last_instant() const { return instant_before(result_.end.at); }
+
+  /// The fact that contradicts the assumption; empty if it held.
+  std::string breach(const Assumption& assumption, const StackComponent& component, bool is_retransmitted) const {
+    switch (assumption.condition) {
+      case Assumed::reliable_links: {
+        std::string cut = lasting_cut();
+        return !cut.empty() || is_retransmitted ? cut : losses(component.info->traits.links != LinkAssumption::timely);
+      }
+      case Assumed::connected_group:
+        if (!connectivity_.divides(group_.agents, whole_run())) return {};
+        return fmt::format("members of `{}` were cut off from each other", group_.name);
+      case Assumed::live_coordinator:
+        return coordinator_fault(option_in<std::uint32_t>(component.options, assumption.rank_option).value_or(0));
+      case Assumed::live_members:
+        return members_that([&](AgentId id) { return faults_.lost_inputs(id, whole_run()); }, "went down");
+      case Assumed::honest_members:
+        return members_that([&](AgentId id) { return !roster_.truthful(id); }, "had a Byzantine behaviour");
+      case Assumed::temporary_cuts: return lasting_cut();
+      case Assumed::connected_majority: break;
+    }
+    const std::uint64_t most = connectivity_.most_reachable(group_.agents, Stake(group_.agents.count), result_.end.at);
+    if (2 * most > group_.agents.count) return {};
+    return fmt::format("at most {} of {} `{}` were up and could reach each other at the end", most, group_.agents.count,
+                       group_.name);
+  }
+
+  std::string lasting_cut() const {
+    if (!connectivity_.divides(group_.agents, last_instant())) return {};
+    return fmt::format("members of `{}` were still cut off from each other at the end", group_.name);
+  }
+
+  std::string losses(bool can_retransmission_help) const {
+    std::uint64_t lost = 0;
+    for (const DropReason reason : {DropReason::loss, DropReason::partition, DropReason::link_off, DropReason::range})
+      lost += result_.metrics.messages_dropped[static_cast<std::size_t>(reason)];
+    if (lost == 0) return {};
+    const std::string fact = "the network lost " + counted(lost, "message");
+    return can_retransmission_help ? fact + "; " + reliable_layer_remedy() : fact;
+  }
+
+  std::string coordinator_fault(std::uint32_t rank) const {
+    const AgentId id = agent(index(group_.agents.first) + rank);
+    if (!group_.agents.contains(id)) return {};
+    const std::string_view fault = !roster_.truthful(id)                  ? "is Byzantine"
+                                   : faults_.was_down(id, last_instant()) ? "was down at the end"
+                                   : faults_.lost_state(id, whole_run())  ? "lost its state"
+                                   : connectivity_.separates_any(id, group_.agents, last_instant())
+                                       ? "could not reach all members at the end"
+                                       : "";
+    return fault.empty() ? "" : fmt::format("{}, which has that role, {}", roster_.name(id), fault);
+  }
+
+  std::string members_that(const auto& is_affected, std::string_view what) const {
+    const auto count = std::count_if(group_.agents.begin(), group_.agents.end(), is_affected);
+    return count == 0 ? "" : fmt::format("{} of {} `{}` {}", count, group_.agents.count, group_.name, what);
+  }
+
+  const Roster& roster_;
+  const FaultTimeline& faults_;
+  const Connectivity& connectivity_;
+  const RunResult& result_;
+  const Group& group_;
+  const std::vector<StackComponent> stack_;
+  const SettingScope settings_;
+};
+
+/// Nothing if the group has an honest agent. Attackers often have a group of their own, so that is mentioned only if a
+/// check is untested or a link rule would do the same.
+std::optional<Advisory> byzantine_group_note(const Roster& roster, const Group& group, bool has_untested_check) {
+  const AgentRange agents = group.agents;
+  if (std::any_of(agents.begin(), agents.end(), [&](AgentId id) { return roster.truthful(id); })) return {};
+  for (const PlannedFault& fault : roster.planned_faults(agents.first)) {
+    const std::string_view rule = traits_of(BehaviourKind::kName, fault.behaviour).fault.link_rule;
+    if (fault_class_of(fault.behaviour) != FaultClass::byzantine || (rule.empty() && !has_untested_check)) continue;
+    std::string words = fmt::format(
+        "every agent of `{}` counts as Byzantine (`{}`), so its work is not counted and "
+        "checks can lack cases",
+        group.name, fault.behaviour);
+    if (!rule.empty())
+      words += fmt::format("; under `link: {}` with `senders: {}` the agents stay honest", rule, group.name);
+    return Advisory("byzantine_group", words, {{"group", group.name}, {"behaviour", fault.behaviour}});
+  }
+  return {};
+}
+
+}  // namespace
+
+void name_broken_assumptions(const RunFacts& facts, Report& report) {
+  if (report.result.end.interrupted) return;
+  const auto fails = [](const CheckResult& check) { return !check.verdict.holds; };
+  const bool has_failed = std::ranges::any_of(report.checks, fails);
+  const bool is_untested = std::ranges::any_of(
+      report.checks, [&](const CheckResult& check) { return fails(check) && check.state() == CheckState::vacuous; });
+  std::vector<std::string> causes;
+  for (std::size_t i = 0; i < report.scenario.groups.size(); i++) {
+    const Group& group = facts.roster.groups()[i];
+    if (group.agents.count == 0) continue;
+    const std::optional<Advisory> note = byzantine_group_note(facts.roster, group, is_untested);
+    if (note) is_untested ? causes.push_back(note->text) : report.notes.push_back(*note);
+    if (has_failed && !note) StackAssumptions(facts, report, i).add_broken(causes);
+  }
+  report.causes.insert(report.causes.begin(), causes.begin(), causes.end());
+}
+
+}  // namespace conclave

@@ -1,0 +1,14 @@
+// Compares the faults of a run with what its components assume (the traits `links` and `assumptions`), and with what
+// its checkers assume: that a group has an honest agent.
+#pragma once
+
+#include "core/checker.hpp"
+#include "run/results/report.hpp"
+
+namespace conclave {
+
+/// If a check has failed, puts the broken assumptions ahead of the report's causes. Otherwise it notes a group that is
+/// Byzantine only because it loses or delays messages. Requires `facts.faults`.
+void name_broken_assumptions(const RunFacts& facts, Report& report);
+
+}  // namespace conclave
