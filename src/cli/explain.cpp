@@ -26,6 +26,7 @@
 #include "core/json.hpp"
 #include "core/main_figures.hpp"
 #include "core/metric_catalogue.hpp"
+#include "core/record.hpp"
 #include "core/setting_scope.hpp"
 #include "core/user_error.hpp"
 #include "scenario/python/python_application.hpp"
@@ -190,6 +191,21 @@ void print_options_at(const std::string& path, const PrintTitle& title, const St
   }
 }
 
+/// A choice of an option, or a kind of message or event.
+void print_values_named(const std::string& name, const PrintTitle& title, const Style& style) {
+  for (const ComponentInfo& component : all_components())
+    for (const Param& param : component.params->params()) {
+      if (param.type == name || ("| " + param.type + " |").find("| " + name + " |") == std::string::npos) continue;
+      title(fmt::format("value of an option of the {} `{}`", component.kind, component.name));
+      print_param(param, style);
+    }
+  if (!find_record_type(name)) return;
+  title("kind of message or event");
+  fmt::print("{}\n",
+             paragraph("The trace has its fields. `metrics.messages_by_kind` counts each kind of message, and a link "
+                       "fault selects them with `kinds`."));
+}
+
 /// Prints everything that has this name; false if nothing has.
 bool explain_name(const std::string& name) {
   const Style style(colour_allowed(stdout));
@@ -231,6 +247,7 @@ bool explain_name(const std::string& name) {
     title("metric of a run");
     fmt::print("{}", metrics);
   }
+  if (!found) print_values_named(name, title, style);
   return found;
 }
 

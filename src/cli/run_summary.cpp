@@ -141,13 +141,17 @@ std::string rate_text(double per_s) {
 }
 
 /// The main figures that are times or rates. `timing` is the kind's entry of `work_timing` or of `over_time`, and
-/// `rate` the key of its rate. Empty if nothing completed.
+/// `rate` the key of its rate. A `brief` text has only the rate and the mean latency. Empty if nothing completed.
 std::string timing_text(const Report& report, const WorkCount& work, const nlohmann::ordered_json& timing,
-                        const char* rate) {
+                        const char* rate, bool brief) {
   const auto& latency = timing.at("latency_ns");
   if (latency.at("count") == 0 || timing.at(rate).is_null()) return {};
+  if (brief)
+    return fmt::format("{} per second · latency {} mean", rate_text(timing.at(rate).get<double>()),
+                       rounded_ns(latency.at("mean")));
   const auto gap = [&](const std::string& key) {
-    return fmt::format("{} (at {})", rounded_ns(timing.at(key + "_ns")), rounded_ns(timing.at(key + "_from_ns")));
+    const auto& from = timing.at(key + "_from_ns");
+    return fmt::format("{} (at {})", rounded_ns(timing.at(key + "_ns")), from == 0 ? "0 s" : rounded_ns(from));
   };
   std::string throughput, latencies, gaps;
   for (const MainFigure& figure : measured_work_figures()) {
@@ -163,12 +167,12 @@ std::string timing_text(const Report& report, const WorkCount& work, const nlohm
       timing.at("later_gap_ns") < timing.at("longest_gap_ns"))
     gaps += ", or " + gap("later_gap") + " after the first completion";
   const std::string worst = rounded_ns(latency.at("max"));
-  return fmt::format("{} · latency {}{}", throughput,
-                     rounded_ns(latency.at("min")) == worst ? worst : latencies + worst + " worst", gaps);
+  return fmt::format("{}{} · latency {}", throughput, gaps,
+                     rounded_ns(latency.at("min")) == worst ? worst : latencies + worst + " worst");
 }
 
 /// If the scenario has a warm-up, the key figures are those after it.
-SummaryFigures work_figures(const Report& report, const WorkCount& work) {
+SummaryFigures work_figures(const Report& report, const WorkCount& work, bool brief) {
   std::string counts = fmt::format("{} of {} completed", work.completed, work.offered);
   if (work.failed > 0) counts += fmt::format(", {} failed", work.failed);
   std::string stopped;
@@ -184,13 +188,13 @@ SummaryFigures work_figures(const Report& report, const WorkCount& work) {
   if (const auto left = report.never_offered.find(work.kind); left != report.never_offered.end())
     figures.add_key(counted(left->second, "request") + " never offered");
   if (!report.work_timing.contains(work.kind)) return figures;
-  const std::string whole = timing_text(report, work, report.work_timing.at(work.kind), "completed_per_s");
+  const std::string whole = timing_text(report, work, report.work_timing.at(work.kind), "completed_per_s", brief);
   const auto& steps = report.scenario.over_time;
   if (!steps || steps->after == Duration::zero() || !report.over_time.contains(work.kind)) {
     figures.add_key(whole);
     return figures;
   }
-  const std::string steady = timing_text(report, work, report.over_time.at(work.kind), "done_per_s");
+  const std::string steady = timing_text(report, work, report.over_time.at(work.kind), "done_per_s", brief);
   figures.add(whole, fmt::format("from {}: {}", rounded(steps->after), steady.empty() ? "nothing to measure" : steady));
   return figures;
 }
@@ -303,19 +307,28 @@ class RunSummary {
     for (const WorkCount& work : report.work) width_ = std::max(width_, work.kind.size());
   }
 
-  /// The short summary of a passing run is made compact if it is too long.
+  /// The short summary of a passing run takes the first layout that fits.
   std::string text() const {
-    std::string spacious = laid_out(false);
-    const bool too_long = !full_ && report_.passed() && std::ranges::count(spacious, '\n') > kScreenLines;
-    return too_long ? laid_out(true) : spacious;
+    for (const Layout layout : {Layout::spacious, Layout::compact})
+      if (std::string out = laid_out(layout);
+          full_ || !report_.passed() || std::ranges::count(out, '\n') <= kScreenLines)
+        return out;
+    return laid_out(Layout::dense);
   }
 
  private:
-  /// The compact layout names as many passing checks as fit one line, and has no empty lines.
-  std::string laid_out(bool compact) const {
+  enum class Layout : std::uint8_t {
+    spacious,
+    compact,  ///< It has no empty lines, and names as many passing checks as fit one line.
+    dense,    ///< It also has no title, one line for the time and the fingerprint, and one for each unmeasured kind of
+              ///< work.
+  };
+
+  std::string laid_out(Layout layout) const {
+    const bool compact = layout != Layout::spacious, dense = layout == Layout::dense;
     const std::string gap = compact ? "" : "\n";
-    return heading(gap) + own_checks() + passing_checks(compact) + checks_without_case() +
-           findings_text(report_, lines_, style_) + gap + figures() + gap + verdict_text(report_, style_);
+    return heading(gap, dense) + own_checks() + passing_checks(compact) + checks_without_case() +
+           findings_text(report_, lines_, style_) + gap + figures(dense) + gap + verdict_text(report_, style_);
   }
 
   /// A check that passes can still have something to say: that it examined little or nothing, or whom it convicts.
@@ -326,10 +339,10 @@ class RunSummary {
            is_mostly_unjudged(verdict);
   }
 
-  std::string heading(const std::string& gap) const {
+  std::string heading(const std::string& gap, bool dense) const {
     std::string title = lines_.prose("", scenario_.title);
     title.pop_back();
-    std::string out = fmt::format("{}\n{}", style_.bold(title), style_.dim(setting() + gap));
+    std::string out = (dense ? "" : style_.bold(title) + "\n") + style_.dim(setting(dense) + gap);
     for (const Advisory& warning : report_.result.warnings)
       out += lines_.prose("  warning: ", shown_finding(warning.text));
     if (!report_.result.warnings.empty()) out += gap;
@@ -338,11 +351,11 @@ class RunSummary {
   }
 
   /// The network model is named only if the scenario has chosen one.
-  std::string setting() const {
+  std::string setting(bool dense) const {
     const RunPlan& plan = report_.plan;
     std::string rest;
     if (report_.agents_per_host_max > 1) rest = fmt::format(" (up to {} share a host)", report_.agents_per_host_max);
-    if (!full_) rest += " · more with --verbose or `conclave explain NAME`";
+    if (!full_) rest += dense ? " · more with --verbose" : " · more with --verbose or `conclave explain NAME`";
     if (full_ && scenario_.roster.size() >= kAgentsForExecutor)
       rest += fmt::format(" · {} executor ({})", plan.executor, plan.executor_reason);
     std::string text = lines_.wrapped(
@@ -441,10 +454,17 @@ class RunSummary {
     return row(name, full_ ? figures.all() : figures.key());
   }
 
-  std::string figures() const {
+  std::string figures(bool dense) const {
+    const auto is_measured = [&](const WorkCount& work) {
+      return work.kind ==
+             (report_.performance.is_null() ? report_.work.front().kind : report_.performance.value("kind", ""));
+    };
     std::string out;
     for (const WorkCount& work : report_.work)
-      out += row(!full_ ? kind_in_words(work.kind) : out.empty() ? "work" : "", work_figures(report_, work));
+      out += row(!full_        ? kind_in_words(work.kind)
+                 : out.empty() ? "work"
+                               : "",
+                 work_figures(report_, work, dense && !is_measured(work)));
     for (const OutcomeResult& outcome : report_.outcomes) out += row(outcome.family, outcome.summary);
     for (const InstanceLine& line : instance_lines(report_.instances, full_)) out += row(line.name, line.text);
     std::string series_lines;
@@ -466,8 +486,9 @@ class RunSummary {
     if (report_.result.settled_at != kNever) time.add_key("ended when all work had settled");
     if (report_.result.end_moved)
       time.add_key(has_derived_end(scenario_) ? "ended when the checks were decided" : "ended by `stop_after_work`");
+    if (dense) time.add_key("fingerprint " + report_.result.fingerprint.text());
     out += row("time", time);
-    out += row("fingerprint", report_.result.fingerprint.text());
+    if (!dense) out += row("fingerprint", report_.result.fingerprint.text());
     return out + fmt::format("    {:<{}}  {}\n", "results", width_, as_typed(report_.folder));
   }
 

@@ -148,7 +148,7 @@ std::vector<ResultKeys> run_keys() {
        "expectations[]{name$ met detail$}",
        "the verdicts"},
       {"warnings[]$ notes[]$ advisories[]{level$ kind$ text$ values{...}}", "the warnings and notes"},
-      {"declared_figures[]{name$ label$ path$ better$ share}", "the main figures of your own outcomes"},
+      {"declared_figures{...}", "the main figures of your own outcomes"},
       {"causes[]$ cause_test{...}", "possible and tested causes of a failure"},
       {"fingerprint$ decisions_fingerprint$", "hashes of all events, and of the decisions"},
       {"scenario$ scenario_hash$ title$ seed version$ executor$ network$ simgrid$", "provenance of the run"},

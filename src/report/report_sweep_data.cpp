@@ -87,7 +87,7 @@ class SweepTable {
     Json checks = Json::array();
     for (const CheckVerdict& check : verdict.failures())
       checks.push_back(
-          Json::array({check.name + (check.state == CheckState::vacuous ? " was not tested" : ""), check.text()}));
+          Json::array({check.name + (check.state == CheckState::vacuous ? " was untested" : ""), check.text()}));
     const auto listed = [&verdict](AdvisoryLevel level) {
       Json list = Json::array();
       for (const RunAdvisory& each : verdict.advisories)

@@ -176,7 +176,7 @@ void print_checks_and_warnings(const RunTally& tally, const SweepPlan& plan) {
         "  {:>8}  with failed checks{}\n", tally.with_failed_checks(),
         tally.violated.empty() && tally.vacuous.empty() ? " (an earlier version did not store their names)" : "");
   print_each(tally.violated, "");
-  print_each(tally.vacuous, " was not tested");
+  print_each(tally.vacuous, " was untested");
   if (tally.with_missed_expectations > 0)
     fmt::print("  {:>8}  missed an expectation\n", tally.with_missed_expectations);
   for (const auto& [name, count] : tally.missed_expectations) {

@@ -6,7 +6,7 @@
 import decimal
 import re
 
-from .recorded_run import UNITS_NS
+from .recorded_run import UNITS_NS, Between
 
 SCALES = {**UNITS_NS, "%": 0.01, "B": 1, "kB": 1e3, "MB": 1e6, "GB": 1e9, None: 1}
 NUMBER = rf"(-?\d+(?:\.\d+)?(?:e[+-]\d+)?)(?: ?({'|'.join(filter(None, SCALES))})(?!\w))?"
@@ -80,7 +80,8 @@ WITHOUT_EVENTS = ("faults", "placement", "time", "fingerprint", "results", "over
 
 def look_up(found, path):
     if path == "_of_bound":
-        return 1 - found["gap"]
+        gap = found["gap"]
+        return Between(1 - gap[1], 1 - gap[0]) if isinstance(gap, Between) else 1 - gap
     for key in path.split("."):
         found = found.get(key) if isinstance(found, dict) else None
     return found

@@ -8,6 +8,7 @@ from report_test import Pages
 from support import OK, USAGE
 
 UNITS_NS = {"ns": 1, "µs": 1e3, "ms": 1e6, "s": 1e9}
+CRASH = "faults=[{ behaviour: crash, agents: 'member[10..14]', at: 4100ms }]"
 
 
 def times_in(text):
@@ -31,7 +32,7 @@ class DrawnTimes(Pages):
 
     def test_each_bar_of_a_hierarchy_is_an_execution(self):
         ends = set()
-        for settings in ((), ("agents.owner.job_owner.deadline=250ms",), ("faults[1].at=4100ms", "stop_at=5100ms")):
+        for settings in ((), ("agents.owner.job_owner.deadline=250ms",), (CRASH, "stop_at=5100ms")):
             with self.subTest(settings):
                 outcome = self.opened_starter("hierarchy", *settings)["outcome"]["hierarchy"]
                 bars, executions = self.bars(), outcome["executions"]

@@ -87,7 +87,7 @@ class MainFigures(CliTest):
 
     def test_the_gap_of_a_long_run(self):
         """So many units are examined in slices of time. Work is always open, so the gaps lie between the completions."""
-        busy = PEERS.replace("100/s", "14000/s") + "faults: [{ link: delay, by: 40ms, from: 2490ms, until: 2600ms }]"
+        busy = PEERS.replace("100/s", "14000/s") + "faults: [{ link: slow, by: 40ms, from: 2490ms, until: 2600ms }]"
         gap = self.run_json(self.write("s.yaml", busy), "--tables", "--out", "out")["performance"]["longest_gap_ns"]
         with open(self.folder / "out/work_units.csv", encoding="utf-8") as table:
             ends = sorted(int(row["ended_ns"]) for row in csv.DictReader(table))

@@ -26,7 +26,7 @@ class Summary(CliTest):
         short, full = (self.printed(SMALL + "edition: 2\n", *flags) for flags in ((), ("--verbose",)))
         self.assertEqual((1, 4, 4), (short.count("✔"), full.count("✔"), self.printed(SMALL).count("✔")))
         self.assertRegex(short, r"✔ 4 checks pass: agreement, .*progress\n")
-        self.assertRegex(short, r"\n    requests +3 of 3 completed · [\d.]+ per second · latency [\d.]+ ms")
+        self.assertRegex(short, r"\n    requests +3 of 3 completed · [\d.]+ per second · .*\s+latency [\d.]+ ms")
         for line in (r"fingerprint +(\w{32})\n", r"results +(.*)\n", r"\n(PASS .*)\n$"):
             self.assertEqual(re.search(line, full)[1], re.search(line, short)[1])
 

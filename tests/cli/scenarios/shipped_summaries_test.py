@@ -24,8 +24,8 @@ class ShippedSummaries(unittest.TestCase):
             if report["verdict"] != "pass":
                 return
             lines = summary.splitlines()
-            has_one_family = len(set(FAMILY_ROW.findall(summary))) <= 1
-            self.assertLessEqual(len(lines), ONE_FAMILY_LINES if has_one_family else SCREEN_LINES, summary)
+            is_plain = len(set(FAMILY_ROW.findall(summary))) <= 1 and not report["warnings"]  # no cause is left out
+            self.assertLessEqual(len(lines), ONE_FAMILY_LINES if is_plain else SCREEN_LINES, summary)
             self.assertEqual([], [line for line in lines if len(line) > 120 and not line.startswith("    results ")])
         self.check_each(check)
 
@@ -50,7 +50,7 @@ class ShippedSummaries(unittest.TestCase):
                 self.assertEqual((work["completed"], work["offered"]), (completed, offered))
                 self.assertEqual(offered, completed + sum(rest))
             sides = re.search(r"^    network  +([^:]*):([^·\n]*)", summary, re.MULTILINE).groups()
-            self.assertEqual(*(sum(map(int, re.findall(r"\d+", side))) for side in sides))
+            self.assertEqual(*(sum(map(int, re.findall(r"\d+", re.sub(r"\(.*?\)", "", side)))) for side in sides))
         self.check_each(check)
 
     def test_times_are_short_and_stay_with_their_units(self):

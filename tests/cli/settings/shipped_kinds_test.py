@@ -29,7 +29,7 @@ class ShippedKinds(CliTest):
         cpp = re.sub(r"(?m)^\s*//.*", "", cpp)
         # Without a kind, a derivation's warning or note begins with an option and a text.
         cpp = re.sub(r'derivation_?(\.|->)(warn|note)\(\s*"\w+",(?!\s*"?[\w.]+"?,)', "", cpp)
-        for level, source, call in (("warning", cpp, r"(?:warn|warnings_?\.\w+_back)"), ("warning", python, "note"),
+        for level, source, call in (("warning", cpp, r"(?:(?<=[.>])warn|warnings_?\.\w+_back)"), ("warning", python, "note"),
                                     ("note", cpp, r"(?:note|notes_?\.\w+_back)"), ("note", python, "remark"),
                                     ("", cpp, r"Advisory(?: \w+)?")):
             wrong |= {(kind, level) for kind in re.findall(rf'\b{call}\(\s*{{?"(\w+)",', source)
