@@ -50,7 +50,7 @@ GO := golang-go
 TOOLS := clang clang-format clang-tidy libclang-dev llvm-dev libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help pipeline quick fetched sanitize-engine envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-slow test-all test-times test-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden site pictures docs format clean closed-forms big figures
+.PHONY: help pipeline quick pip fetched sanitize-engine envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-slow test-all test-times test-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden site pictures docs format clean closed-forms big figures
 
 # Installs what is missing of the packages in $(1). This and the build take a lock, so that several targets can run at once.
 # apt-get gets no input and keeps changed configuration files, so that it cannot wait for the answer to a hidden question.
@@ -123,6 +123,10 @@ frameworks: build ## programs for openai, anthropic, LangGraph, the Agents SDK a
 outside: package wheel ## install the packages and the wheel on an empty Debian and use them there (root only)
 	$(call install,debootstrap)
 	@tests/installed/package_test.sh $(BUILD) $(DEBIAN)
+
+pip: wheel ## let pip build the program from this commit, and run the wheel with an older libstdc++; needs micromamba
+	$(call install,git python3-venv)
+	@tests/installed/pip_test.sh git+file://localhost$(CURDIR) $(BUILD)/conclave-*.whl
 
 fetched: TARGET := --target conclave
 fetched: build ## build a project that fetches Conclave with git, with ASan and UBSan, and run the shipped scenarios in it

@@ -4,6 +4,16 @@
 
 namespace conclave {
 
+namespace {
+
+/// Like condition_variable::wait(), whose symbol needs the libstdc++ of GCC 12. The wheel must load with that of
+/// GCC 11.
+void wait_for_change(std::condition_variable& changed, std::unique_lock<std::mutex>& lock, const auto& is_ready) {
+  while (!is_ready()) changed.wait_for(lock, std::chrono::hours(1));
+}
+
+}  // namespace
+
 void Teller::subscribe(Observer& observer) {
   const EventKinds kinds = observer.interests();
   for (std::size_t kind = 0; kind < interested_.size(); kind++)
@@ -65,7 +75,7 @@ void TellerThread::finish() {
 /// Until no more batches than that are to be told; how many these are.
 std::size_t TellerThread::wait_for(std::size_t most) {
   std::unique_lock lock(mutex_);
-  changed_.wait(lock, [&] { return given_ - told_ <= most; });
+  wait_for_change(changed_, lock, [&] { return given_ - told_ <= most; });
   if (error_) std::rethrow_exception(std::exchange(error_, nullptr));
   return given_ - told_;
 }
@@ -82,7 +92,7 @@ std::exception_ptr TellerThread::tell(OrderedEvents& batch) {
 void TellerThread::serve() {
   std::unique_lock lock(mutex_);
   for (;;) {
-    changed_.wait(lock, [this] { return over_ || given_ > told_; });
+    wait_for_change(changed_, lock, [this] { return over_ || given_ > told_; });
     if (given_ == told_) return;
     OrderedEvents& batch = batches_[told_ % kBatchesMax];
     if (!error_) {

@@ -14,16 +14,21 @@ PREFIX = "conclave/_prefix"  # conclave/_program.py finds the binary there
 SIMGRID_CHANGES = "built by src/wheel/simgrid.sh of Conclave, without ns-3"
 
 
+def unpack(wheel: pathlib.Path, scratch: pathlib.Path) -> pathlib.Path:
+    output_of(sys.executable, "-m", "wheel", "unpack", "-d", scratch / "unpacked", wheel)
+    return next((scratch / "unpacked").iterdir())
+
+
 def unpack_python_package(scratch: pathlib.Path) -> pathlib.Path:
-    """What pip installs from a checkout. It is built in a copy, because setuptools writes into the source tree."""
+    """The package without the binary. It is built in a copy, because setuptools writes into the source tree."""
     source = scratch / "source"
-    shutil.copytree(PROJECT / "src/python/conclave", source / "src/python/conclave")
+    for name in ("src/python/conclave", "src/wheel"):
+        shutil.copytree(PROJECT / name, source / name)
     (source / "analysis").mkdir()
     for name in ("pyproject.toml", "README.md", "LICENSE", "analysis/conclave_results.py"):
         shutil.copy(PROJECT / name, source / name)
     output_of(sys.executable, "-m", "pip", "wheel", "--no-index", "--no-deps", "--no-build-isolation", "-w", scratch, source)
-    output_of(sys.executable, "-m", "wheel", "unpack", "-d", scratch / "unpacked", *scratch.glob("*.whl"))
-    return next((scratch / "unpacked").iterdir())
+    return unpack(next(scratch.glob("*.whl")), scratch)
 
 
 def install_program(build: pathlib.Path, scratch: pathlib.Path, prefix: pathlib.Path) -> pathlib.Path:
@@ -60,11 +65,14 @@ def bundle_libraries(program: pathlib.Path, simgrid: pathlib.Path | None, licenc
     return sorted(folder.iterdir())
 
 
-def describe_as_binary(metadata: pathlib.Path, tag: str) -> None:
+def pack_as_binary(root: pathlib.Path, tag: str) -> pathlib.Path:
+    metadata, = root.glob("*.dist-info")
     described = (metadata / "WHEEL").read_text().replace("Root-Is-Purelib: true", "Root-Is-Purelib: false")
     (metadata / "WHEEL").write_text(re.sub(r"(?m)^Tag: .*$", f"Tag: py3-none-{tag}", described))
     # Not in pyproject.toml: without the binary, this command would hide the one on the PATH.
     (metadata / "entry_points.txt").write_text("[console_scripts]\nconclave = conclave._program:main\n")
+    output_of(sys.executable, "-m", "wheel", "pack", "-d", root.parent, root)
+    return next(root.parent.glob("*.whl"))
 
 
 def main() -> None:
@@ -82,9 +90,7 @@ def main() -> None:
             shutil.copy(PROJECT / notice, licences)
         program = install_program(arguments.build, scratch, root / PREFIX)
         libraries = bundle_libraries(program, arguments.simgrid and arguments.simgrid.resolve(), licences)
-        describe_as_binary(metadata, platform_tag([program, *libraries]))
-        output_of(sys.executable, "-m", "wheel", "pack", "-d", root.parent, root)
-        packed, = root.parent.glob("*.whl")
+        packed = pack_as_binary(root, platform_tag([program, *libraries]))
         for earlier in arguments.build.glob("conclave-*.whl"):
             earlier.unlink()
         print(shutil.move(packed, arguments.build))

@@ -37,7 +37,7 @@ class Ci(CliTest):
         self.assertIn("unknown step", self.expect(2, self.ci(CI_SKIP="lnit")).stderr)
 
     def test_the_complete_mode_adds_steps_and_tests(self):
-        for step in ("tables", "fetched", "swarm", "scaling", "frameworks"):
+        for step in ("tables", "fetched", "pip", "swarm", "scaling", "frameworks"):
             self.assertRegex(self.expect(0, self.ci(BROKEN=step)).stdout, f"--complete +would add .*{step}")
             self.assertRegex(self.expect(1, self.ci("--complete", BROKEN=step)).stdout, f"{step} +FAILED")
         self.assertRegex(self.ci().stdout, "make test-slow .* EXCEPT=.*, in full\n")

@@ -123,7 +123,7 @@ class Projects(PythonTest):
 
     @only_in_full
     def test_pip_installs_the_package_from_git(self):
-        for name in ("src/python/conclave", "analysis"):
+        for name in ("src/python/conclave", "src/wheel", "analysis"):
             shutil.copytree(PROJECT / name, self.folder / "clone" / name)
         for name in ("pyproject.toml", "README.md"):
             shutil.copy(PROJECT / name, self.folder / "clone")
