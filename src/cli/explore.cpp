@@ -122,7 +122,10 @@ Json exploration_json(const ExploreCommand& command, const ExplorationResult& re
   for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
     json["tried"][std::string(kSearchedFaults[i])] = state.tried[i];
   for (const auto& [fault, reason] : faults_not_tried(result.adversary, state)) json["not_tried"][fault] = reason;
-  json.update({{"relaxed", result.relaxed}, {"changed", result.changed}, {"search_s", result.search_s}});
+  json.update({{"checks", result.checks},
+               {"relaxed", result.relaxed},
+               {"changed", result.changed},
+               {"search_s", result.search_s}});
   json.update({{"warnings", result.warnings}, {"interrupted", interrupt_asked.load()}});
   json["longest_outage_s"] = seconds(state.longest_outage);
   json["not_outlasted"] = not_outlasted(result.adversary, state);
@@ -215,8 +218,8 @@ void print_reached(const SearchState& state) {
 }
 
 void print_search(const ExplorationResult& result) {
-  const auto& [adversary, state, relaxed, changed, search_s, warnings, found, advisories, missed, tried_nothing] =
-      result;
+  const auto& [adversary, state, relaxed, changed, search_s, warnings, found, advisories, missed, tried_nothing,
+               checks] = result;
   fmt::print("{} schedules in {:.1f} s: {}{} with one deviation, the others random with up to {}\n", state.schedules,
              search_s, state.all_single ? "all " : "", state.single, kDeviationsMax);
   if (found && found->budget > state.schedules)
@@ -227,6 +230,7 @@ void print_search(const ExplorationResult& result) {
   if (!found) fmt::print("{}\n", not_tried_text(result));
   if (const auto durations = not_outlasted(adversary, state); !found && !durations.empty())
     fmt::print("no fault outlasted: {}\n", first_durations(durations));
+  if (!found) fmt::print("checks: {}\n", join_text(checks, ", "));
   if (!found && !relaxed.empty()) fmt::print("not enforced: {}\n", join_text(relaxed, ", "));
   if (!changed.empty()) fmt::print("changed: {}\n", join_text(changed, "; "));
   const bool has_counters = std::ranges::any_of(state.reached.all, &ReachedTally::Entry::is_counter);

@@ -111,6 +111,13 @@ ExplorationOptions with_strict_checks(ExplorationOptions request) {
   return request;
 }
 
+std::vector<std::string> distinct_check_names(const Scenario& scenario) {
+  std::vector<std::string> names;
+  for (const CheckerCatalog::Chosen& check : scenario.checks)
+    if (std::ranges::count(names, check.name) == 0) names.push_back(check.name);
+  return names;
+}
+
 void add_unreached_note(const ReachedTally& reached, SeenAdvisories& advisories) {
   std::vector<std::string> names;
   for (const ReachedTally::Entry& entry : reached.all)
@@ -209,6 +216,7 @@ class Exploration {
   std::optional<ExplorationResult> shrink_as_written(const SearchScenario& searched, const Adversary& adversary,
                                                      const WrittenRun& written) const {
     ExplorationResult result{adversary, {}, searched.relaxed, searched.changed, control_.elapsed_s()};
+    result.checks = distinct_check_names(searched.written);
     result.warnings = search_warnings(searched.written, {.warnings = written.warnings}, adversary, {Counterexample()});
     ShrinkOptions options{request_.file, {.set = request_.set}, written.violated, request_.jobs};
     options.out = request_.out;
@@ -275,6 +283,7 @@ class Exploration {
                    document_of(variant, *crash->schedule, variant.extended_stop, adversary.layered), when);
     }
     ExplorationResult result{adversary, outcome.state, searched.relaxed, searched.changed, control.elapsed_s()};
+    result.checks = distinct_check_names(searched.concurrent.quick);
     if (outcome.found) {
       result.found = best_finding(request_, inputs_, context, options, *outcome.found, outcome.state.schedules);
       result.found->budget = outcome.budget;

@@ -59,6 +59,7 @@ struct ExplorationResult {
   SeenAdvisories advisories{};  ///< those of the executions, and the notes of the scenario as written
   std::vector<ExpectationResult> missed_expectations{};  ///< by the scenario as written
   bool tried_nothing = false;                            ///< see SearchResult
+  std::vector<std::string> checks{};                     ///< the names of those that the search applies, each once
 };
 
 /// The file for Finding::good.

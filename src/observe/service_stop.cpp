@@ -14,6 +14,15 @@ namespace conclave {
 
 namespace {
 
+/// Fewer requests can be unusually large, fail by chance, or wait for the retry of one lost message.
+constexpr std::size_t kSeveralUnserved = 3;
+/// A retry, a large message or a slower link can cause a shorter silence, however fast the system was before.
+constexpr Duration kSilenceLeast = std::chrono::seconds(1);
+/// A silence is unusual if it exceeds this many latencies, and long if this many such silences exceed the run.
+constexpr std::int64_t kSilenceFactor = 4;
+/// An overloaded system sheds some units between any two completions, and so also after the last.
+constexpr std::uint64_t kShedMargin = 8;
+
 /// The latencies of the last quarter of the completions, so that an earlier fault does not hide a stop.
 class RecentLatencies {
  public:
@@ -39,118 +48,139 @@ class RecentLatencies {
   std::priority_queue<EndAndLatency, std::vector<EndAndLatency>, std::greater<>> latest_;
 };
 
-bool is_shed_unit(const WorkUnit& unit) {
-  return unit.state == WorkState::expired || unit.state == WorkState::refused;
+bool is_undone_unit(const WorkUnit& unit) {
+  return unit.state != WorkState::completed && unit.state != WorkState::cancelled;
 }
 
-/// Nothing shows that the system has worked on such a unit. One that its owner has lost has not timed out.
-WorkUnit with_timeout_as_expiry(WorkUnit unit, const FaultTimeline& faults) {
-  if (unit.state != WorkState::failed || faults.was_down(unit.owner, {unit.offered, unit.ended + Duration(1)}))
-    return unit;
-  unit.state = WorkState::expired;
-  unit.started = kNever;
-  return unit;
-}
-
-struct ServiceHistory {
-  Time first_offer = kNever;
-  Time last_completion = kStartOfRun;
-  Time last_served_offer = kStartOfRun;  ///< the latest offer among the completed units
-  Time busy_until = kStartOfRun;         ///< the latest end of a unit that had started
-  Duration worst_latency{};
-  std::uint64_t completed = 0;
-  std::uint64_t shed = 0;
-
-  void add(const WorkUnit& unit) {
-    first_offer = std::min(first_offer, unit.offered);
-    if (is_shed_unit(unit)) shed += unit.count;
-    if (unit.started != kNever && unit.ended != kNever) busy_until = std::max(busy_until, unit.ended);
-    if (unit.state != WorkState::completed) return;
-    completed += unit.count;
-    last_completion = std::max(last_completion, unit.ended);
-    last_served_offer = std::max(last_served_offer, unit.offered);
-    worst_latency = std::max(worst_latency, unit.ended - unit.offered);
-  }
-
-  /// An open unit that a later one has overtaken is lost or large. One that a busy system has shed shows an overload.
-  bool explains(const WorkUnit& unserved) const {
-    return completed > 0 && unserved.offered < (is_shed_unit(unserved) ? busy_until : last_served_offer);
-  }
-};
-
-/// Fewer requests can be unusually large, or wait for the retry of one lost message.
-constexpr std::size_t kSeveralUnserved = 3;
-
-/// The final period in which work waited and none completed.
-struct FinalSilence {
+/// Units that show no service.
+struct UnservedWork {
   ServiceStop stop{.since = kNever};
   Time until = kStartOfRun;
   bool any_started = false;
   /// Up to kSeveralUnserved. The parts of one request, such as the tasks of a job, count once.
   std::set<std::tuple<AgentId, std::uint64_t, Time>> requests{};
 
-  void add(const WorkUnit& unit, Time last_completion, Time end) {
+  /// Only the unit's wait within `period` counts.
+  void add(const WorkUnit& unit, TimeWindow period) {
     (unit.state == WorkState::open ? stop.open : stop.shed) += unit.count;
-    stop.since = std::min(stop.since, std::max(unit.offered, last_completion));
-    until = std::max(until, std::min(unit.ended, end));
-    any_started = any_started || unit.started != kNever;
+    stop.since = std::min(stop.since, std::max(unit.offered, period.from));
+    until = std::max(until, std::min(unit.ended, period.until));
+    any_started = any_started || (unit.started != kNever && unit.state != WorkState::failed);
     if (!has_several()) requests.emplace(unit.owner, unit.number, unit.offered);
   }
+  std::uint64_t units() const { return stop.open + stop.shed; }
   bool has_several() const { return requests.size() == kSeveralUnserved; }
 };
 
-bool is_unusual_silence(const FinalSilence& silence, const ServiceHistory& history, const DurationSummary& recent,
-                        const ServiceFacts& facts) {
-  // A retry, a large message or a slower link can cause a shorter silence, however fast the system was before.
-  constexpr Duration kSilenceLeast = std::chrono::seconds(1);
-  // An overloaded system sheds some units between any two completions, and so also after the last.
-  constexpr std::uint64_t kShedMargin = 8;
-  const ServiceStop& stop = silence.stop;
-  const Duration length = silence.until - stop.since;
-  if (length <= kSilenceLeast) return false;
-  if (stop.open == 0 && silence.requests.size() == 1) return false;
-  const bool is_usual_shedding = stop.open + stop.shed <= kShedMargin * (history.shed - stop.shed) / history.completed;
-  if (is_usual_shedding && (stop.open > 0 || facts.fails_by_timeout)) return false;
-  const bool is_much_of_run = length > (silence.until - history.first_offer) / 4;
-  const bool follows_fault = facts.last_fault && *facts.last_fault >= history.last_served_offer;
-  if (follows_fault && length / 4 > recent.max) return true;
-  // A sound system lets requests time out during an election, or if their messages are lost.
-  if (facts.fails_by_timeout && stop.shed > 0 && !(is_much_of_run && silence.has_several())) return false;
-  if (!silence.has_several()) return is_much_of_run && length / 4 > history.worst_latency;
-  // In a short run, the recent latencies include those of the system's start.
-  return length / 4 > recent.max || (is_much_of_run && length / 2 > recent.p50);
-}
+/// The first fault after which no offer was completed.
+struct StoppingFault {
+  Time start = kNever;
+  std::uint64_t later_completions = 0;  ///< of earlier offers
+
+  /// A batch has no later offers, so its failures count if hardly any of it was completed after the fault.
+  bool can_explain(const WorkUnit& unit) const {
+    return unit.offered > start ||
+           (unit.state != WorkState::open && unit.ended > start && later_completions < kSeveralUnserved);
+  }
+};
+
+class ServiceHistory {
+ public:
+  /// Borrows the account and the facts.
+  ServiceHistory(const WorkAccount& account, Time end, const ServiceFacts& facts)
+      : account_(account), end_(end), facts_(facts) {
+    account.each(end, [&](const WorkUnit& unit) {
+      first_offer_ = std::min(first_offer_, unit.offered);
+      if (is_unserved(unit)) unserved_.add(unit, {kStartOfRun, end});
+      if (is_undone_unit(unit) && facts.servers_down_since <= std::min(unit.ended, end))
+        left_by_servers_.add(unit, {facts.servers_down_since, end});
+      if (unit.state != WorkState::completed) return;
+      completed_ += unit.count;
+      last_completion_ = std::max(last_completion_, unit.ended);
+      last_served_offer_ = std::max(last_served_offer_, unit.offered);
+    });
+  }
+
+  std::optional<ServiceStop> stop() const {
+    if (left_by_servers_.units() > 0 && last_served_offer_ <= facts_.servers_down_since) return left_by_servers_.stop;
+    if (unserved_.units() == 0) return std::nullopt;
+    if (completed_ > 0) return stop_after_service();
+    // A scenario can be about the expiry of one or two jobs. Their check then lacks evidence, which is reported as
+    // such.
+    const bool shows_expiry = unserved_.stop.open == 0 && !unserved_.has_several() && unserved_.any_started;
+    return shows_expiry || facts_.partly_served > 0 ? std::nullopt : std::optional(unserved_.stop);
+  }
+
+ private:
+  bool is_unserved(const WorkUnit& unit) const {
+    if (!is_undone_unit(unit) || unit.deferred || (facts_.is_excused && facts_.is_excused(unit))) return false;
+    if (unit.state != WorkState::failed || facts_.fault_starts) return true;
+    // A unit that its owner has lost has not timed out.
+    return facts_.fails_by_timeout && !account_.faults().was_down(unit.owner, {unit.offered, unit.ended + Duration(1)});
+  }
+
+  /// Its start is kNever if there is none, or if the failures began before it, as they do when a budget is spent.
+  StoppingFault stopping_fault(const std::vector<Time>& starts) const {
+    const auto first = std::ranges::lower_bound(starts, std::max(last_served_offer_, first_offer_ + Duration(1)));
+    if (first == starts.end()) return {};
+    StoppingFault fault{*first};
+    bool failed_before = false;
+    account_.each(end_, [&](const WorkUnit& unit) {
+      if (unit.state == WorkState::completed && unit.ended > fault.start) fault.later_completions += unit.count;
+      if (unit.ended > last_completion_ && unit.ended < fault.start && is_unserved(unit)) failed_before = true;
+    });
+    return failed_before ? StoppingFault() : fault;
+  }
+
+  std::optional<ServiceStop> stop_after_service() const {
+    const StoppingFault fault = facts_.fault_starts ? stopping_fault(*facts_.fault_starts) : StoppingFault();
+    if (facts_.fault_starts && fault.start == kNever) return std::nullopt;
+    UnservedWork silence, given_up;
+    RecentLatencies recent(completed_);
+    account_.each(end_, [&](const WorkUnit& unit) {
+      if (unit.state == WorkState::completed) recent.add(unit);
+      // A unit that a later one has overtaken is lost or large.
+      if (unit.offered < last_served_offer_ || unit.ended <= last_completion_ || !is_unserved(unit)) return;
+      if (facts_.fault_starts && !fault.can_explain(unit)) return;
+      silence.add(unit, {last_completion_, end_});
+      if (unit.offered > fault.start && unit.state != WorkState::open) given_up.add(unit, {fault.start, end_});
+    });
+    const std::uint64_t shed_before = unserved_.stop.shed - silence.stop.shed;
+    if (silence.units() <= facts_.partly_served + kShedMargin * shed_before / completed_) return std::nullopt;
+    const bool has_stopped = given_up.has_several() || is_unusual(silence, recent.take_summary());
+    return has_stopped ? std::optional(silence.stop) : std::nullopt;
+  }
+
+  bool is_unusual(const UnservedWork& silence, const DurationSummary& recent) const {
+    const Duration length = silence.until - silence.stop.since;
+    if (length <= kSilenceLeast) return false;
+    const bool is_long = length > (silence.until - first_offer_) / kSilenceFactor;
+    // In a short run, the worst recent latency is that of the system's start.
+    if (silence.has_several() && is_long) return length / kSilenceFactor > recent.p50;
+    if (length / kSilenceFactor <= recent.max) return false;
+    if (facts_.last_fault && *facts_.last_fault >= last_served_offer_)
+      return silence.stop.open > 0 || silence.requests.size() > 1;
+    // A sound system lets requests time out during an election, or if their messages are lost.
+    if (facts_.fails_by_timeout && silence.stop.shed > 0) return false;
+    // A closed loop has few open requests, but they count only if none may be lost.
+    return silence.has_several() || (is_long && silence.stop.open > 0 && !facts_.fault_starts);
+  }
+
+  const WorkAccount& account_;
+  const Time end_;
+  const ServiceFacts& facts_;
+  Time first_offer_ = kNever;
+  Time last_completion_ = kStartOfRun;
+  Time last_served_offer_ = kStartOfRun;  ///< the latest offer among the completed units
+  std::uint64_t completed_ = 0;
+  UnservedWork unserved_;         ///< in the whole run
+  UnservedWork left_by_servers_;  ///< not ended when the last server went down, or offered later
+};
 
 }  // namespace
 
 std::optional<ServiceStop> service_stop(const WorkAccount& account, Time end, const ServiceFacts& facts) {
-  const auto is_unserved = [&](const WorkUnit& unit) {
-    return (is_shed_unit(unit) || unit.state == WorkState::open) && !unit.deferred &&
-           !(facts.is_excused && facts.is_excused(unit));
-  };
-  const auto each_unit = [&](const WorkAccount::Visit& visit) {
-    if (!facts.fails_by_timeout) return account.each(end, visit);
-    account.each(end, [&](const WorkUnit& unit) { visit(with_timeout_as_expiry(unit, account.faults())); });
-  };
-  ServiceHistory history;
-  bool has_unserved = false;
-  each_unit([&](const WorkUnit& unit) {
-    history.add(unit);
-    has_unserved = has_unserved || is_unserved(unit);
-  });
-  if (!has_unserved) return std::nullopt;
-
-  FinalSilence silence;
-  RecentLatencies recent(history.completed);
-  each_unit([&](const WorkUnit& unit) {
-    if (unit.state == WorkState::completed) recent.add(unit);
-    if (is_unserved(unit) && !history.explains(unit)) silence.add(unit, history.last_completion, end);
-  });
-  if (silence.requests.empty()) return std::nullopt;
-  const bool has_stopped = history.completed == 0
-                               ? silence.stop.open > 0 || silence.has_several() || !silence.any_started
-                               : is_unusual_silence(silence, history, recent.take_summary(), facts);
-  return has_stopped ? std::optional(silence.stop) : std::nullopt;
+  return ServiceHistory(account, end, facts).stop();
 }
 
 }  // namespace conclave

@@ -66,7 +66,8 @@ DeclaredTraits::DeclaredTraits(const Object& declared, const ParamTable& options
                       .addresses_groups = flag("addresses_groups"),
                       .part = flag("per_instance") ? JudgedPart::instance : JudgedPart::run};
   reads_text(traits_.reads);  // throws if it is malformed
-  promises_ = {.checks = kept("_promises_text"), .timers = kept("_timers_text")};
+  promises_ = {.checks = declared["promises"].is_none() ? std::string_view() : kept("_promises_text"),
+               .timers = kept("_timers_text")};
   promises_text(promises_);  // likewise
   for (const std::string_view timer : promised_timers(promises_)) known_option("timers", timer);
 }

@@ -118,8 +118,7 @@ void change_fault(Value& fault, const FaultChange& change) {
 }
 
 /// Returns nothing unless some check bounds a time.
-std::optional<Value> with_longer_bounds(const Value& document, std::int64_t percent) {
-  const Value* written = document.find("checks");
+std::optional<Value> with_longer_bounds(const Value* written, std::int64_t percent) {
   if (!written) return std::nullopt;
   Value checks = *written;
   for (Value& check : checks.items)
@@ -146,8 +145,9 @@ std::vector<std::string> fault_variation(const Value& document, std::uint32_t nu
   for (const auto& [key, percent] : {std::pair("heal_at", stretch), std::pair("stop_at", stretch * options.extension)})
     if (const auto time = written_duration(document, key); time && percent != 100)
       set.push_back(fmt::format("{}={}", key, text(times_percent(*time, percent))));
-  if (const std::optional<Value> checks = with_longer_bounds(document, stretch * options.extension))
-    set.push_back("checks=" + flow_text(*checks));
+  for (const char* key : {"checks", "promised_checks"})
+    if (const std::optional<Value> checks = with_longer_bounds(document.find(key), stretch * options.extension))
+      set.push_back(fmt::format("{}={}", key, flow_text(*checks)));
   return set;
 }
 

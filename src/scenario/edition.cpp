@@ -47,7 +47,8 @@ void apply_edition(Draft& draft) {
   if (scenario.edition >= 3) {
     section.placement = section.placement.value_or(edition_defaults(scenario).placement);
     section.inconclusive_checks = section.inconclusive_checks.value_or(InconclusiveChecks::fail);
-    if (!section.promised_checks && !draft.document.find("checks"))
+    if (scenario.edition >= 4) section.merge_checks = section.merge_checks.value_or(true);
+    if (!section.promised_checks && (section.merge_checks == true || !draft.document.find("checks")))
       section.promised_checks = PromisedChecks{.of_stacks = true};
   }
   scenario.stop_early = section.stop_early.value_or(false);

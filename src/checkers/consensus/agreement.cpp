@@ -6,6 +6,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/default_promise.hpp"
 #include "core/packed_table.hpp"
 #include "observe/agent_table.hpp"
 #include "observe/consensus/short_digest.hpp"
@@ -68,7 +69,14 @@ class Agreement final : public Checker {
   Violation violation_;
 };
 
+bool is_deciding_protocol(const ComponentInfo& protocol) {
+  const Traits& traits = protocol.traits;
+  return traits.replica.quorum != QuorumRule::undeclared ||
+         (protocol.family == "consensus" && !traits.client && !traits.instance.addresses_groups);
+}
+
 const bool registered =
+    declare_default_promise({"agreement", is_deciding_protocol}) &&
     CheckerCatalog::add<Agreement>({.name = "agreement",
                                     .family = "consensus",
                                     .summary = "no two honest replicas decide different values for one slot",

@@ -3,7 +3,7 @@
 // client is back from being down, and nothing is owed for a request that a crash has lost. Requests whose bound lies
 // beyond the end of the run are not judged, and that is said; a run in which nothing could be judged does not hold, for
 // it has shown nothing. If replicas have a workload of their own, its units are judged instead of their bundles. Each
-// planned change of members has the same bound.
+// planned change of members has the same bound, and so has each unit that a protocol marks with work events.
 //
 // Theory counts such bounds in Δ, the longest that a message takes once the network is well. With `delta` and `deltas`
 // the bound is their product, and the premise is checked too: a message that was sent after heal_at and took longer
@@ -21,9 +21,12 @@
 #include "core/component.hpp"
 #include "core/fault_traits.hpp"
 #include "core/join_text.hpp"
+#include "core/liveness_options.hpp"
+#include "core/promises.hpp"
 #include "observe/consensus/member_changes.hpp"
 #include "observe/consensus/request_work.hpp"
 #include "observe/deadline_tally.hpp"
+#include "observe/older_work.hpp"
 #include "observe/served_work.hpp"
 #include "observe/user_work.hpp"
 #include "observe/work_recorder.hpp"
@@ -31,12 +34,39 @@
 namespace conclave {
 namespace {
 
+constexpr std::string_view kProgressName = "progress", kProgressFamily = "consensus";
+constexpr EditionOption kProgressEditionOptions[] = {{4, kMarkedWorkOption, "true"}};
+
+std::vector<const ComponentInfo*> components_of_group(const Group& group, const RunFacts& facts) {
+  std::vector<const ComponentInfo*> stack = stack_layers(facts.estimate, group);
+  if (const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol)) stack.push_back(protocol);
+  return stack;
+}
+
+/// Beside consensus, a bound of the earlier editions was stated for requests only, so it must not apply to other work.
+bool judges_marked_work_of(const Group& group, std::optional<bool> stated, const RunFacts& facts) {
+  const std::vector<const ComponentInfo*> stack = components_of_group(group, facts);
+  const auto may_mark = [](const ComponentInfo* each) { return !each->built_in; };
+  if (std::ranges::none_of(stack, may_mark)) return false;
+  const auto promises_progress = [](const ComponentInfo* each) {
+    return std::ranges::count(promised_checks(promises_of(each->name)), kProgressName, &PromisedCheck::name) > 0;
+  };
+  const auto is_of_consensus = [&facts](const Group& other) {
+    return std::ranges::count(components_of_group(other, facts), kProgressFamily, &ComponentInfo::family) > 0;
+  };
+  return stated ? *stated
+                : std::ranges::any_of(stack, promises_progress) ||
+                      std::ranges::none_of(facts.roster.whole().groups(), is_of_consensus);
+}
+
 class Progress final : public Checker {
  public:
   struct Options {
     Duration within = std::chrono::seconds(5);
     Duration delta{};
     std::uint32_t deltas = 0;
+    std::optional<bool> after_older_work;
+    std::optional<bool> marked_work;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
@@ -46,7 +76,11 @@ class Progress final : public Checker {
               .only_if("deltas is 0")
               .add("delta", &Options::delta,
                    "Δ: upper bound on message delay after `heal_at` (GST), which is also checked")
-              .add("deltas", &Options::deltas, "the bound as a multiple of Δ, instead of `within`");
+              .add("deltas", &Options::deltas, "the bound as a multiple of Δ, instead of `within`")
+              .add(kAfterOlderWorkOption, &Options::after_older_work, kAfterOlderWorkMeaning)
+              .add(kMarkedWorkOption, &Options::marked_work,
+                   "also judge the units that protocols mark with work events; by default true in edition 4, and "
+                   "before that only for a protocol that promises this check, or in a run without consensus");
       return table;
     }
   };
@@ -56,16 +90,22 @@ class Progress final : public Checker {
         heal_at_(facts.heal_at),
         delta_(options.delta),
         within_(options.deltas > 0 ? options.delta * std::int64_t{options.deltas} : options.within),
+        after_older_work_(options.after_older_work.value_or(false)),
         requests_(facts),
         tally_(facts, requests_->timeline()),
         changes_(facts),
-        bundling_(facts.roster.size()) {
+        bundling_(facts.roster.size()),
+        marking_(facts.roster.size()) {
     for (const Group& group : roster_.groups()) {
       const bool bundles = bundles_its_work(group) && offered_load(facts.estimate, group.agents);
-      for (const AgentId id : group.agents) bundling_[index(id)] = bundles;
+      const bool marks = judges_marked_work_of(group, options.marked_work, facts);
+      for (const AgentId id : group.agents) {
+        bundling_[index(id)] = bundles;
+        marking_[index(id)] = marks;
+      }
       if (bundles) bundled_kinds_.insert(served_by(group));
+      if ((bundles || marks) && !marked_) marked_.emplace(facts);
     }
-    if (!bundled_kinds_.empty()) bundled_.emplace(facts);
   }
 
   static void check(const Options& options, const RunFacts&, const Value& written, Diagnostics& diagnostics) {
@@ -85,7 +125,7 @@ class Progress final : public Checker {
     if (event.kind == EventKind::dropped) return tally_.note_drop(event);
     requests_.observe(event);
     changes_.observe(event);
-    if (bundled_) bundled_->observe(event);
+    if (marked_) marked_->observe(event);
   }
 
   Advisories advisories() const override { return tally_.advisories(); }
@@ -115,6 +155,7 @@ class Progress final : public Checker {
       detail += fmt::format(" = {} Δ, the slowest after {:.1f} Δ", within_ / delta_, seconds(worst_) / seconds(delta_));
     if (refused_ > 0) detail += fmt::format("; {} of them were refused", refused_);
     if (unjudged_ > 0) detail += fmt::format("; {} others were issued too late to judge", unjudged_);
+    if (has_queued_) detail += kQueuedWorkText;
     return {true, std::move(detail), judged_};
   }
 
@@ -146,26 +187,37 @@ class Progress final : public Checker {
       });
     });
     if (judged_ > 0) kinds.emplace_back(kRequestsWork);
-    for (const std::string_view kind : bundled_kinds_) {
+    for (const WorkAccount* account : marked_ ? (*marked_)->accounts() : std::vector<const WorkAccount*>()) {
+      if (account->kind().role != WorkRole::workload) continue;
+      const std::string_view kind = account->kind().name;
+      const bool is_bundled = bundled_kinds_.contains(kind);
       const std::uint64_t before = judged_;
-      judge_kind(kind, end,
-                 [&](Time at, const WorkAccount::Visit& visit) { (*bundled_)->account(kind)->each_listed(at, visit); });
+      judge_kind(kind, end, [&](Time at, const WorkAccount::Visit& visit) {
+        account->each_listed(at, [&](const WorkUnit& unit) {
+          if (is_bundled || marking_[index(unit.owner)]) visit(unit);
+        });
+      });
       if (judged_ > before) kinds.emplace_back(kind);
     }
     const std::uint64_t others = judged_;
-    changes_->account().each(end, [&](const WorkUnit& unit) { judge(kMemberChangesWork, unit, end); });
+    changes_->account().each(
+        end, [&](const WorkUnit& unit) { judge(kMemberChangesWork, unit, tally_.deadline(unit, within_), end); });
     if (judged_ > others) kinds.emplace_back("member changes");
     return join_text(kinds, " and ");
   }
 
   void judge_kind(std::string_view kind, Time end, const WorkAccount::Source& units) {
-    units(end, [&](const WorkUnit& unit) { judge(kind, unit, end); });
+    OlderWork older(units, end);
+    units(end, [&](const WorkUnit& unit) {
+      const Time due = tally_.deadline(unit, within_);
+      judge(kind, unit, after_older_work_ ? older.deadline(unit, due, within_, requests_->timeline()) : due, end);
+    });
+    has_queued_ = has_queued_ || older.has_excused();
     tally_.look_for_stop(units, end);
   }
 
   /// A unit that its owner has refused has its answer too.
-  void judge(std::string_view kind, const WorkUnit& unit, Time end) {
-    const Time due = tally_.deadline(unit, within_);
+  void judge(std::string_view kind, const WorkUnit& unit, Time due, Time end) {
     const Timeliness timeliness = tally_.add(unit, due, end, within_);
     if (due == kNever) return;
     if (timeliness == Timeliness::not_due) return void(unjudged_ += unit.count);
@@ -227,13 +279,16 @@ class Progress final : public Checker {
   const Time heal_at_;
   const Duration delta_;  ///< zero where the bound is not in Δ
   const Duration within_;
+  const bool after_older_work_;
   WorkView<RequestWork> requests_;
   DeadlineTally tally_;
   WorkView<MemberChanges> changes_;
   std::vector<bool> bundling_;  ///< by agent: its requests are bundles of its own workload
+  std::vector<bool> marking_;   ///< by agent: all units that it marks are judged
   std::set<std::string_view> bundled_kinds_;
-  std::optional<WorkView<UserWork>> bundled_;  ///< has those kinds
-  Duration slowest_{};                         ///< the longest delay of a message since heal_at, where Δ is given
+  std::optional<WorkView<UserWork>> marked_;  ///< if some agent bundles or marks
+  bool has_queued_ = false;
+  Duration slowest_{};  ///< the longest delay of a message since heal_at, where Δ is given
   AgentId slowest_to_ = kNobody;
   Duration worst_{};  ///< the longest that a request took of its bound
   std::uint64_t judged_ = 0;
@@ -242,12 +297,15 @@ class Progress final : public Checker {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<Progress>(
-    {.name = "progress",
-     .family = "consensus",
-     .summary = "requests of honest clients complete within a bound",
-     .about = "A case is a request of an honest client, or a planned change of members.",
-     .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
+const bool registered =
+    CheckerCatalog::add<Progress>({.name = kProgressName,
+                                   .family = kProgressFamily,
+                                   .summary = "requests of honest clients complete within a bound",
+                                   .about = "A case is a request of an honest client, a unit of work that a protocol "
+                                            "marks, or a planned change of members.",
+                                   .traits = {.checker = {.property = PropertyKind::liveness},
+                                              .idle_when_silent = true,
+                                              .edition_options = kProgressEditionOptions}});
 
 }  // namespace
 }  // namespace conclave

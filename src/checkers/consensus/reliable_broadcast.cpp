@@ -21,11 +21,13 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/liveness_options.hpp"
 #include "core/quorum.hpp"
 #include "core/time_window.hpp"
 #include "observe/consensus/broadcast_offers.hpp"
 #include "observe/deadline_clock.hpp"
 #include "observe/deadline_tally.hpp"
+#include "observe/older_work.hpp"
 #include "observe/work_recorder.hpp"
 #include "words/consensus/broadcast_events.hpp"
 
@@ -36,10 +38,12 @@ class ReliableBroadcast final : public Checker {
  public:
   struct Options {
     Duration within = std::chrono::seconds(1);
+    std::optional<bool> after_older_work;
     static const ParamTable& params() {
-      static const auto table =
-          Params<Options>().add("within", &Options::within, "time from the offer in which all must deliver",
-                                {.least = std::chrono::nanoseconds(1)});
+      static const auto table = Params<Options>()
+                                    .add("within", &Options::within, "time from the offer in which all must deliver",
+                                         {.least = std::chrono::nanoseconds(1)})
+                                    .add(kAfterOlderWorkOption, &Options::after_older_work, kAfterOlderWorkMeaning);
       return table;
     }
   };
@@ -48,6 +52,7 @@ class ReliableBroadcast final : public Checker {
       : roster_(facts.roster),
         heal_at_(facts.heal_at),
         within_(options.within),
+        after_older_work_(options.after_older_work.value_or(false)),
         offers_(facts),
         timeline_(offers_->timeline()),
         tally_(facts, timeline_) {}
@@ -68,6 +73,8 @@ class ReliableBroadcast final : public Checker {
   Advisories advisories() const override { return tally_.advisories(); }
 
   Verdict conclude(const RunEnd& end) override {
+    if (after_older_work_)
+      older_.emplace([this](Time, const WorkAccount::Visit& visit) { each_delivered(visit); }, end.at);
     for (const auto& [name, broadcast] : broadcasts_) judge(name, broadcast, end.at);
     offers_->each_unstarted(end.at, [&](const WorkUnit& unit) { judge_unstarted(unit, end.at); });
     tally_.look_for_stop(end.at);
@@ -108,9 +115,19 @@ class ReliableBroadcast final : public Checker {
     }
   };
 
-  /// When the agent must have delivered a broadcast; kNever if it may have missed messages while it was down.
-  Time due_of(AgentId id, Time begun) const {
-    DeadlineClock bound(std::max(begun, heal_at_), within_);
+  /// The broadcasts of honest origins that some agent has delivered. Each ends with its last delivery.
+  void each_delivered(const WorkAccount::Visit& visit) const {
+    for (const auto& [name, broadcast] : broadcasts_)
+      if (broadcast.started && broadcast.first)
+        visit({.offered = offers_->offered(name.origin, name.number, broadcast.started->at.time),
+               .ended = broadcast.last,
+               .state = WorkState::completed});
+  }
+
+  /// When the agent must have delivered a broadcast; kNever if it may have missed messages while it was down. The bound
+  /// counts from `turn` at the earliest.
+  Time due_of(AgentId id, Time begun, Time turn) const {
+    DeadlineClock bound(std::max(begun, turn), within_);
     for (const Downtime& downtime : timeline_.downtimes(id)) {
       if (!downtime.window.overlaps({begun, bound.due()})) continue;
       if (downtime.cause != Downtime::Cause::pause) return kNever;
@@ -160,7 +177,8 @@ class ReliableBroadcast final : public Checker {
   }
 
   void judge_unstarted(const WorkUnit& unit, Time end) {
-    const Time due = tally_.deadline(unit, within_);
+    Time due = tally_.deadline(unit, within_);
+    if (older_) due = older_->deadline(unit, due, within_, timeline_);
     if (tally_.add(unit, due, end) != Timeliness::overdue) return;
     judged_ += unit.count;
     if (violation_) return;
@@ -170,11 +188,14 @@ class ReliableBroadcast final : public Checker {
   }
 
   void judge_liveness(const Name& name, const Broadcast& broadcast, const EventPlace& begun, Time end) {
+    const Time turn =
+        older_ ? std::max(heal_at_, older_->served_until(begun.time, broadcast.first ? broadcast.last : kNever))
+               : heal_at_;
     // An origin that is down may not have sent everything. Then the bound counts from the first delivery.
-    const Time origin_due = broadcast.started ? due_of(name.origin, begun.time) : kStartOfRun;
+    const Time origin_due = broadcast.started ? due_of(name.origin, begun.time, turn) : kStartOfRun;
     if (origin_due == kNever && !broadcast.first) return tally_.add_excused();
     const Time from = origin_due == kNever ? broadcast.first->at.time : begun.time;
-    const Time due = std::max(std::max(from, heal_at_) + within_, origin_due == kNever ? kStartOfRun : origin_due);
+    const Time due = std::max(std::max(from, turn) + within_, origin_due == kNever ? kStartOfRun : origin_due);
     const AgentRange group = roster_.group_of(begun.agent).agents;
     std::uint32_t missing = 0;
     AgentId example = kNobody;
@@ -182,7 +203,7 @@ class ReliableBroadcast final : public Checker {
     Time late = broadcast.last > due ? broadcast.last : kStartOfRun;
     for (const AgentId id : group) {
       if (!roster_.truthful(id)) continue;
-      const Time own_due = std::max(due, due_of(id, begun.time));
+      const Time own_due = std::max(due, due_of(id, begun.time, turn));
       const auto delivered = broadcast.delivered_at.find(id);
       if (delivered != broadcast.delivered_at.end() && delivered->second > own_due &&
           !broadcast.repeated.contains(group.rank(id)))
@@ -222,6 +243,8 @@ class ReliableBroadcast final : public Checker {
   const Roster& roster_;
   const Time heal_at_;
   const Duration within_;
+  const bool after_older_work_;
+  std::optional<OlderWork> older_;
   WorkView<BroadcastOffers> offers_;
   const FaultTimeline& timeline_;
   BroadcastTally tally_;

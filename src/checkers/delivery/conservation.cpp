@@ -16,10 +16,12 @@
 #include "checkers/delivery/dropped_copies.hpp"
 #include "checkers/delivery_checker.hpp"
 #include "core/group_stack.hpp"
+#include "core/liveness_options.hpp"
 #include "core/units.hpp"
 #include "observe/deadline_tally.hpp"
 #include "observe/delivery/message_work.hpp"
 #include "observe/delivery/restart_losses.hpp"
+#include "observe/older_work.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_recorder.hpp"
 
@@ -31,6 +33,7 @@ class Conservation final : public DeliveryChecker {
   struct Options : DeliveryCheckerOptions {
     Duration within = std::chrono::seconds(10);
     bool complete = false;
+    std::optional<bool> after_older_work;
     static const ParamTable& params() {
       static const auto table = delivery_checker_params<Options>()
                                     .add("within", &Options::within,
@@ -39,7 +42,8 @@ class Conservation final : public DeliveryChecker {
                                          {.least = Duration(1)})
                                     .add("complete", &Options::complete,
                                          "also require that no message submitted from `heal_at` on is given up or held "
-                                         "for ever, unless its sender or receiver stays down or loses its state");
+                                         "for ever, unless its sender or receiver stays down or loses its state")
+                                    .add(kAfterOlderWorkOption, &Options::after_older_work, kAfterOlderWorkMeaning);
       return table;
     }
   };
@@ -47,6 +51,7 @@ class Conservation final : public DeliveryChecker {
       : DeliveryChecker(options, facts),
         within_(options.within),
         complete_(options.complete),
+        after_older_work_(options.after_older_work.value_or(false)),
         excuses_(!options.faulty),
         heal_at_(facts.heal_at),
         guarantees_(durable_guarantees(facts.roster, facts.estimate)),
@@ -74,6 +79,9 @@ class Conservation final : public DeliveryChecker {
   Advisories advisories() const override { return tally_.advisories(); }
 
   Verdict conclude(const RunEnd& end) override {
+    if (after_older_work_)
+      older_.emplace([this](Time at, const WorkAccount::Visit& visit) { each_owed(at, visit); }, end.at);
+    for (const SlowCopy& slow : slow_) note_if_late(slow);
     Totals totals;
     work_->book().each([&](const MessageName& message, AgentId to, const MessageWork::Copy& copy) {
       if (judges(message.author) && judges(to)) count(message, to, copy, end.at, totals);
@@ -94,6 +102,7 @@ class Conservation final : public DeliveryChecker {
     if (totals.in_flight > 0 && end.at < heal_at_ + within_)
       detail += fmt::format("; the run ended before `within` ({}) had passed, so no missing message was checked",
                             conclave::text(within_));
+    if (older_ && older_->has_excused()) detail += kQueuedWorkText;
     Verdict result = verdict(std::move(detail), totals.submitted - totals.in_flight - totals.excused);
     result.detail += guarantees_;
     return with_cases(std::move(result), tally_.cases());
@@ -102,6 +111,15 @@ class Conservation final : public DeliveryChecker {
  private:
   struct Totals {
     std::uint64_t submitted = 0, received = 0, given_up = 0, in_flight = 0, excused = 0, held = 0;
+  };
+
+  /// A copy that was received or given up after `within`.
+  struct SlowCopy {
+    MessageName message;
+    AgentId to;
+    MessageWork::Copy before;  ///< its state until then
+    std::string_view how;
+    EventPlace event;
   };
 
   static Subject subject(const WorkUnit& copy) {
@@ -125,7 +143,7 @@ class Conservation final : public DeliveryChecker {
     AgentId reported = kNobody;
     work_->each_unsubmitted(end, [&](const WorkUnit& request) {
       if (!judges(request.owner)) return;
-      const Time due = tally_.deadline(request, within_);
+      const Time due = after_older_work(request, tally_.deadline(request, within_));
       if (tally_.add(request, due, end) != Timeliness::overdue || request.owner == reported) return;
       reported = request.owner;
       fail(fmt::format("request {} of {}, offered at {:.6f} s, was never submitted", request.number,
@@ -134,20 +152,32 @@ class Conservation final : public DeliveryChecker {
     });
   }
 
+  Time after_older_work(const WorkUnit& copy, Time due) {
+    if (!older_) return due;
+    if (excuses_) return older_->deadline(copy, due, within_, work_->timeline(), copy.peer);
+    return older_->deadline({.offered = copy.offered, .ended = copy.ended}, due, within_, work_->timeline());
+  }
+
   /// kNever if the copy need not arrive.
-  Time deadline(const WorkUnit& copy) const {
-    if (!excuses_) return std::max(copy.offered, heal_at_) + within_;
-    return tally_.deadline(copy, within_, copy.peer);
+  Time deadline(const WorkUnit& copy) {
+    return after_older_work(
+        copy, excuses_ ? tally_.deadline(copy, within_, copy.peer) : std::max(copy.offered, heal_at_) + within_);
   }
 
   /// The copy is received or given up in this event. Only the first of the two must meet the deadline.
   void check_time(const Event& event, const MessageName& message, AgentId to, std::string_view how) {
     const std::optional<MessageWork::Copy>& before = work_->before();
     if (!before || !before->is_open() || !judges(message.author) || !judges(to)) return;
-    const WorkUnit copy = work_->unit_of(message, to, *before);
-    if (event.time <= copy.offered + within_) return;
-    const Time due = deadline(work_->resumed_unit_of(message, to, *before));
-    if (event.time > due) note_late(copy, how, event.time, due, event);
+    if (event.time <= work_->unit_of(message, to, *before).offered + within_) return;
+    const SlowCopy slow{message, to, *before, how, event};
+    after_older_work_ ? slow_.push_back(slow) : note_if_late(slow);  // older copies can still arrive
+  }
+
+  void note_if_late(const SlowCopy& slow) {
+    WorkUnit resumed = work_->resumed_unit_of(slow.message, slow.to, slow.before);
+    resumed.ended = slow.event.time;
+    if (const Time due = deadline(resumed); slow.event.time > due)
+      note_late(work_->unit_of(slow.message, slow.to, slow.before), slow.how, slow.event.time, due, slow.event);
   }
 
   void note_late(const WorkUnit& copy, std::string_view how, Time at, Time due, const std::optional<EventPlace>& in) {
@@ -264,6 +294,7 @@ class Conservation final : public DeliveryChecker {
 
   const Duration within_;
   const bool complete_;
+  const bool after_older_work_;
   const bool excuses_;  ///< downtime and lost state
   const Time heal_at_;
   const std::string guarantees_;
@@ -273,6 +304,8 @@ class Conservation final : public DeliveryChecker {
   RestartLosses losses_;
   DroppedCopies dropped_;
   DeadlineTally tally_;
+  std::optional<OlderWork> older_;  ///< made at the end
+  std::vector<SlowCopy> slow_;      ///< whose deadlines are known only then
   std::set<std::pair<MessageName, AgentId>> held_for_ever_;
   /// By author, life and receiver: the highest number that has arrived. Made at its first use.
   std::optional<std::map<std::tuple<AgentId, std::uint64_t, AgentId>, std::uint64_t>> last_received_;

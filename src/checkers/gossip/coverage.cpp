@@ -20,10 +20,12 @@
 #include "core/component.hpp"
 #include "core/estimate.hpp"
 #include "core/join_text.hpp"
+#include "core/liveness_options.hpp"
 #include "core/units.hpp"
 #include "observe/deadline_tally.hpp"
 #include "observe/fault_recorder.hpp"
 #include "observe/gossip/publication_work.hpp"
+#include "observe/older_work.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_recorder.hpp"
 
@@ -58,6 +60,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
     Probability share = Probability::of(1);
     bool catch_up = false;
     bool ignore_heal_at = false;
+    std::optional<bool> after_older_work;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
@@ -67,7 +70,8 @@ class CoverageChecker final : public Checker, public TcpStalls {
               .add("catch_up", &Options::catch_up,
                    "also check messages published before `heal_at`; their bound starts at `heal_at`")
               .add("ignore_heal_at", &Options::ignore_heal_at,
-                   "check every message from its publication, as if the scenario had no `heal_at`");
+                   "check every message from its publication, as if the scenario had no `heal_at`")
+              .add(kAfterOlderWorkOption, &Options::after_older_work, kAfterOlderWorkMeaning);
       return table;
     }
   };
@@ -97,6 +101,8 @@ class CoverageChecker final : public Checker, public TcpStalls {
   }
 
   Verdict conclude(const RunEnd& end) override {
+    if (options_.after_older_work == true)
+      older_.emplace([this](Time at, const WorkAccount::Visit& visit) { each_received(at, visit); }, end.at);
     work_->each(
         end.at, [&](const Entry& entry, Time offered) { judge(entry, offered, end); },
         [&](const WorkUnit& message) { judge_unpublished(message, end.at); });
@@ -141,6 +147,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
     if (too_late_ > 0) detail += fmt::format("; {} messages were published too late to judge", too_late_);
     if (lost_with_origin_ > 0) detail += fmt::format("; {} messages were lost with their origin", lost_with_origin_);
     if (judged_ == 0) return {false, "no message could be judged" + detail, 0};
+    if (older_ && has_queued_) detail += kQueuedWorkText;
     Verdict verdict{true, passed(kReleasedTerm) + detail, judged_};
     if (down_ + cut_off_ == 0) verdict.reworded = passed(kManualTerm) + detail;
     return verdict;
@@ -189,9 +196,19 @@ class CoverageChecker final : public Checker, public TcpStalls {
             .in_transit = in_transit};
   }
 
+  /// The messages that have reached some peer. Each ends with its last receipt.
+  void each_received(Time end, const WorkAccount::Visit& visit) const {
+    const auto list = [&visit](const Entry& entry, Time offered) {
+      if (entry.second.receipts.empty()) return;
+      visit({.offered = offered, .ended = entry.second.receipts.back().time, .state = WorkState::completed});
+    };
+    work_->each(end, list, [](const WorkUnit&) {});
+  }
+
   /// Only at an origin that was never down, because one that was can skip messages.
   void judge_unpublished(const WorkUnit& message, Time end) {
-    const Time due = work_deadline(message, options_.within, heal_at_, ledger_.timeline());
+    Time due = work_deadline(message, options_.within, heal_at_, ledger_.timeline());
+    if (older_) due = older_->deadline(message, due, options_.within, ledger_.timeline());
     const bool may_skip = work_->has_plan(message.owner) || !ledger_.timeline().downtimes(message.owner).empty();
     if (tally_.add(message, may_skip ? kNever : due, end) != Timeliness::overdue) return;
     judged_ += message.count;
@@ -205,10 +222,13 @@ class CoverageChecker final : public Checker, public TcpStalls {
   void judge(const Entry& entry, Time offered, const RunEnd& end) {
     const Time published = entry.second.published->time;
     if (published < heal_at_ && !options_.catch_up) return void(before_healing_++);
+    const Time received = entry.second.receipts.empty() ? kNever : entry.second.receipts.back().time;
+    const Time turn = older_ ? older_->served_until(offered, received) : kStartOfRun;
     const AgentId origin = entry.first.origin;
     if (work_->has_plan(origin) || ledger_.timeline().was_down(origin, {offered, published})) offered = published;
     const Time start = std::max(published, heal_at_);
-    const Time due = std::max(start, std::max(offered, heal_at_) + options_.within);
+    const Time due = std::max(start, std::max({offered, heal_at_, turn}) + options_.within);
+    has_queued_ = has_queued_ || (received <= due && received > std::max(offered, heal_at_) + options_.within);
     const Spreading spreading = spreading_of(entry, start);
     const TimeWindow period{start, std::min({due, end.at, spreading.last + spreading.margin}) + Duration(1)};
     if (ledger_.lost_with_origin(entry, {published, period.until})) return void(lost_with_origin_++);
@@ -220,7 +240,6 @@ class CoverageChecker final : public Checker, public TcpStalls {
     if (stalling_cuts()) excuse_stalled(entry, period, due, excuses);
     const std::size_t live = coverage.reached.size() + excuses.missed.size();
 
-    const Time received = entry.second.receipts.empty() ? kNever : entry.second.receipts.back().time;
     const bool holds = coverage.reached.size() >= required(live);
     // A copy to a crashed peer leaves no event, so it looks like one in transit.
     const bool stopped = spreading.last + std::max(spreading.margin, kShortestSilence) <= end.at &&
@@ -364,6 +383,8 @@ class CoverageChecker final : public Checker, public TcpStalls {
   GossipActivity activity_;
   CutsView cuts_;
   BroadcastTally tally_;
+  std::optional<OlderWork> older_;
+  bool has_queued_ = false;
   bool has_copies_in_transit_ = false;  ///< of an undecided message, so the peers still serve
   TimesByAgent lost_at_;                ///< drops by loss, at the receiver
   std::uint64_t judged_ = 0;

@@ -8,9 +8,11 @@
 
 #include "checkers/violation.hpp"
 #include "core/component.hpp"
+#include "core/liveness_options.hpp"
 #include "core/units.hpp"
 #include "observe/deadline_tally.hpp"
 #include "observe/models/conversation_work.hpp"
+#include "observe/older_work.hpp"
 #include "observe/work_recorder.hpp"
 
 namespace conclave {
@@ -21,6 +23,7 @@ class ModelProgress final : public Checker {
   struct Options {
     Duration within = std::chrono::minutes(10);
     bool complete = false;
+    std::optional<bool> after_older_work;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
@@ -28,7 +31,8 @@ class ModelProgress final : public Checker {
                    "time from its offer in which a request must complete or fail; it restarts at `heal_at` and after "
                    "downtime of the client",
                    {.least = Duration(1)})
-              .add("complete", &Options::complete, "also require that no request offered from `heal_at` on fails");
+              .add("complete", &Options::complete, "also require that no request offered from `heal_at` on fails")
+              .add(kAfterOlderWorkOption, &Options::after_older_work, kAfterOlderWorkMeaning);
       return table;
     }
   };
@@ -51,6 +55,7 @@ class ModelProgress final : public Checker {
         if (roster_.truthful(request.owner)) visit(request);
       });
     };
+    if (options_.after_older_work == true) older_.emplace(requests, end.at);
     requests(end.at, [&](const WorkUnit& request) { judge(request, end.at); });
     tally_.look_for_stop(requests, end.at);
     return with_cases(worded_verdict(), tally_.cases());
@@ -70,11 +75,13 @@ class ModelProgress final : public Checker {
     if (failed_ > 0) detail += fmt::format(", {} of them with a failure", failed_);
     if (cases.undecided > 0) detail += fmt::format("; {} others are not due before the end", cases.undecided);
     if (lost_ > 0) detail += fmt::format("; {} others were lost with their client", lost_);
+    if (older_ && older_->has_excused()) detail += kQueuedWorkText;
     return {true, std::move(detail), judged_};
   }
 
   void judge(const WorkUnit& request, Time end) {
-    const Time due = tally_.deadline(request, options_.within);
+    Time due = tally_.deadline(request, options_.within);
+    if (older_) due = older_->deadline(request, due, options_.within, work_->timeline());
     const bool failed = request.state == WorkState::failed;
     if (failed && request.ended <= due && options_.complete && request.offered >= heal_at_) {
       judged_ += request.count;
@@ -107,6 +114,7 @@ class ModelProgress final : public Checker {
   const Time heal_at_;
   WorkView<ConversationWork> work_;
   DeadlineTally tally_;
+  std::optional<OlderWork> older_;
   std::uint64_t judged_ = 0;
   std::uint64_t failed_ = 0;
   std::uint64_t lost_ = 0;

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/liveness_options.hpp"
 #include "core/member_plan.hpp"
 #include "explorer/adversary.hpp"
 #include "explorer/deviation.hpp"
@@ -99,7 +100,8 @@ bool leave_out_unsearched(const Scenario& scenario, bool safety_only, std::vecto
   const auto unsearched = [safety_only](const Value& check) {
     return !is_searched(check.is_map() ? check.entries.front().key : check.text, safety_only);
   };
-  if (std::erase_if(checks.items, unsearched) == 0 || checks.items.empty()) return false;
+  const std::size_t removed = std::erase_if(checks.items, unsearched);
+  if (removed == 0 || removed == written_check_count(scenario)) return false;
   set.push_back("checks=" + flow_text(checks));
   return true;
 }
@@ -273,6 +275,11 @@ std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Dura
       options.set(std::string(bound), Value::scalar(text(time_bound(heal, end))));
       changed = true;
     }
+    // The bound covers the backlog and most of the run, so it must not be moved beyond the end.
+    const auto names = find_component(CheckerKind::kName, check.name)->params->names();
+    if (promised_position(scenario, i) ? std::ranges::count(names, kAfterOlderWorkOption) > 0
+                                       : options.find(kAfterOlderWorkOption) != nullptr)
+      options.set(kAfterOlderWorkOption, ParamType<bool>::write(false));
     if (changed)
       set.push_back(fmt::format("{}={{{}: {}}}", path_of_check(scenario, i), check.name, flow_text(options)));
   }
@@ -290,10 +297,12 @@ std::vector<std::string> relaxed_checks(const Scenario& given, bool safety_only)
       relaxed.push_back(fmt::format("all of `{}`", check.name));
       continue;
     }
-    if (promised_position(given, static_cast<std::size_t>(&check - given.checks.data()))) continue;  // has no target
+    const auto position = static_cast<std::size_t>(&check - given.checks.data());
+    if (promised_position(given, position)) continue;  // has no target
     Value searched = check.options;
     replace_options(searched, traits(check).search_options);
     for (const Value::Entry& option : check.options.entries) {
+      if (has_derived_rules(given, position) && !(check.written && check.written->find(option.key))) continue;
       const Value* replaced = searched.find(option.key);
       const bool bounds_time = std::ranges::find(kTimeBounds, option.key) != std::end(kTimeBounds);
       if (option.value.is_scalar() && (bounds_time || !replaced || replaced->text != option.value.text))

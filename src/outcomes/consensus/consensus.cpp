@@ -190,8 +190,13 @@ class ConsensusOutcome final : public StreamedOutcome {
     std::optional<Advisory> timer = timers_.note(end.at);
     if (!timer && timers_.has_losses()) timer = retries_.note();
     if (timer) notes.push_back(std::move(*timer));
-    if (std::optional<Advisory> twins = twins_.note(); twins && caught_.empty() && rounds_split_ == 0)
-      notes.push_back(std::move(*twins));
+    if (std::optional<Advisory> twins = twins_.note(); twins && rounds_split_ == 0) notes.push_back(std::move(*twins));
+    if (rounds_split_ > 0)
+      notes.push_back({"unchecked_violation",
+                       fmt::format("honest replicas made conflicting decisions in {}, and no check examines that; add "
+                                   "`agreement` to `checks`",
+                                   counted(rounds_split_, "slot")),
+                       {{"count", rounds_split_}, {"checks", std::vector<std::string>{"agreement", "forensics"}}}});
     return notes;
   }
 

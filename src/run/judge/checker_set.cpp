@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "run/judge/instance_service.hpp"
 #include "run/judge/liveness_bounds.hpp"
 #include "run/judge/run_instances.hpp"
 #include "run/judge/split_checker.hpp"
@@ -128,13 +129,23 @@ void CheckerSet::replay(std::span<const Event> events) {
 }
 
 std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end) {
+  return conclude(end, nullptr);
+}
+
+std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end, const InstanceService* service) {
   std::vector<CheckResult> results;
   for (std::size_t i = 0; i < checkers_.size(); i++) {
-    CheckResult& result = results.emplace_back(CheckResult{names_[i], checkers_[i]->conclude(end)});
-    if (const auto* split = dynamic_cast<const SplitChecker*>(checkers_[i].get())) result.instances = split->verdicts();
-    apply_evidence(result, scenario_ && promised_position(*scenario_, i), end);
+    const auto conclude_part = [&](Checker& checker, const Roster& part) {
+      Verdict verdict = checker.conclude(end);
+      return service && !end.interrupted ? service->with_stop(std::move(verdict), i, part, end.at) : verdict;
+    };
+    auto* split = dynamic_cast<SplitChecker*>(checkers_[i].get());
+    CheckResult& result = results.emplace_back(CheckResult{
+        names_[i], split ? split->combine(conclude_part) : conclude_part(*checkers_[i], instances_->roster())});
+    if (split) result.instances = split->verdicts();
+    apply_evidence(result, scenario_ && is_promised_check(*scenario_, i), end);
   }
-  if (scenario_)
+  if (scenario_ && !has_only_default_promises(*scenario_))
     require_some_evidence(std::span(results).first(std::min(results.size(), written_check_count(*scenario_))));
   return results;
 }

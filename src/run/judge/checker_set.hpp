@@ -15,6 +15,7 @@
 
 namespace conclave {
 
+class InstanceService;
 class RunInstances;
 struct Scenario;
 
@@ -69,6 +70,8 @@ class CheckerSet {
   void replay(std::span<const Event> events);
   /// In the order of the checks. Call it once.
   std::vector<CheckResult> conclude(const RunEnd& end);
+  /// The same for a driver that has the accounts of the run's work. `service` may be null.
+  std::vector<CheckResult> conclude(const RunEnd& end, const InstanceService* service);
   /// In the order of the checks.
   const Checker& operator[](std::size_t check) const { return *checkers_[check]; }
   /// The instances of the run's families, to which outcomes can be added before subscribe().

@@ -29,10 +29,10 @@
 #include "run/judge/fault_log.hpp"
 #include "run/judge/heartbeat_share.hpp"
 #include "run/judge/idle_declarations.hpp"
+#include "run/judge/instance_service.hpp"
 #include "run/judge/liveness_bounds.hpp"
 #include "run/judge/long_timers.hpp"
 #include "run/judge/plan_coverage.hpp"
-#include "run/judge/promised_service.hpp"
 #include "run/judge/settled_end.hpp"
 #include "run/judge/streamed_run.hpp"
 #include "run/judge/strict_check.hpp"
@@ -328,8 +328,8 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   report.detail = detail;
   report.expect = std::move(expect);
   add_setup_advisories(scenario, run, strikes, report);
-  report.checks = checkers.conclude(end);  // first, because users' checkers can cause warnings
-  require_promised_service(all_accounts(outcomes, user_work), recorder.timeline(), report);
+  const InstanceService service(scenario, instances, all_accounts(outcomes, user_work));
+  report.checks = checkers.conclude(end, &service);  // first, because users' checkers can cause warnings
   sources.advise(facts, report.warnings, report.notes);
   promote_application_notes(recorder.timeline(), report);
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);

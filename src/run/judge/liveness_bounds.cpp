@@ -10,9 +10,11 @@
 #include "core/derivation.hpp"
 #include "core/fault_traits.hpp"
 #include "core/group_stack.hpp"
+#include "core/liveness_options.hpp"
 #include "core/offers.hpp"
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
+#include "observe/served_work.hpp"
 #include "scenario/expectations/promised_checks.hpp"
 #include "scenario/groups/stack_components.hpp"
 #include "scenario/planned_times.hpp"
@@ -80,11 +82,28 @@ bool computes_own_bound(const CheckerCatalog::Chosen& check) {
          !check.options.find(kBoundOptions.front());
 }
 
+/// False if the checker lacks the option, or if its other options switch it off.
+bool option_applies_to(const CheckerCatalog::Chosen& check, std::string_view option) {
+  const ParamTable& table = *find_component(CheckerKind::kName, check.name)->params;
+  return std::ranges::any_of(table.params(), [&](const ParamTable::Param& param) {
+    return param.name == option && (param.applies || SettingScope(check.options, &table).holds(param.condition));
+  });
+}
+
+/// Marked work can wait for the timers of any family.
+std::string_view family_of_timers(const CheckerCatalog::Chosen& check, const Roster& roster) {
+  const auto marks = [](const Group& group) {
+    return is_marked_by_work_events(served_by(group)) && !bundles_its_work(group);
+  };
+  const bool judges_any = option_applies_to(check, kMarkedWorkOption) && std::ranges::any_of(roster.groups(), marks);
+  return judges_any ? kEveryFamily : find_component(CheckerKind::kName, check.name)->family;
+}
+
 }  // namespace
 
 CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
   CheckerCatalog::Chosen chosen = scenario_.checks.at(position);
-  if (!promised_position(scenario_, position)) return chosen;
+  if (!has_derived_rules(scenario_, position)) return chosen;
   if (computes_own_bound(chosen)) {
     const Time healed = start_of_own_bound(find_component(CheckerKind::kName, chosen.name)->family);
     chosen.make = [make = chosen.make, healed](RunFacts facts) {
@@ -93,7 +112,7 @@ CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
     };
     return chosen;
   }
-  const Value options = bounded_options(chosen);
+  const Value options = with_queue_rule(position);
   if (!chosen.written || options.entries.size() == chosen.written->entries.size()) return chosen;
   Diagnostics reported_when_loaded;
   return CheckerCatalog::configure(chosen.name, options, reported_when_loaded);
@@ -102,9 +121,10 @@ CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
 Value LivenessBounds::recorded_in(Value resolved) const {
   for (std::size_t i = 0; i < scenario_.checks.size(); i++) {
     const std::optional<std::size_t> position = promised_position(scenario_, i);
-    Value options = position ? bounded_options(scenario_.checks[i]) : Value();
-    if (!position || options.entries.empty()) continue;
-    Value& entry = resolved.find(kPromisedChecksKey)->items.at(*position);
+    if (!has_derived_rules(scenario_, i)) continue;
+    Value options = position ? bounded_options(scenario_.checks[i]) : with_queue_rule(i);
+    if (options.entries.empty()) continue;
+    Value& entry = resolved.find(position ? kPromisedChecksKey : "checks")->items.at(position.value_or(i));
     entry = Value::map();
     entry.set(scenario_.checks[i].name, std::move(options));
   }
@@ -116,8 +136,24 @@ Value LivenessBounds::bounded_options(const CheckerCatalog::Chosen& promised) co
   const ComponentInfo& checker = *find_component(CheckerKind::kName, promised.name);
   if (!checker.built_in) return options;  // its options can mean anything
   for (const std::string_view bound : kBoundOptions)
-    if (const auto usual = option_in<Duration>(&promised.options, bound); usual && !options.find(bound))
-      options.set(std::string(bound), ParamType<Duration>::write(std::max(*usual, of_family(checker.family))));
+    if (const auto usual = option_in<Duration>(&promised.options, bound);
+        usual && !options.find(bound) && option_applies_to(promised, bound))
+      options.set(std::string(bound), ParamType<Duration>::write(
+                                          std::max(*usual, of_family(family_of_timers(promised, scenario_.roster)))));
+  return options;
+}
+
+/// A run stores its derived bounds under `promised_checks`, so only a tighter one counts as stated there.
+Value LivenessBounds::with_queue_rule(std::size_t position) const {
+  const CheckerCatalog::Chosen& chosen = scenario_.checks[position];
+  Value options = bounded_options(chosen);
+  if (!options.find("within") || options.find(kAfterOlderWorkOption) ||
+      !option_applies_to(chosen, kAfterOlderWorkOption))
+    return options;
+  const auto stated = option_in<Duration>(chosen.written.get(), "within");
+  if (!stated ||
+      (promised_position(scenario_, position) && *stated >= of_family(family_of_timers(chosen, scenario_.roster))))
+    options.set(kAfterOlderWorkOption, ParamType<bool>::write(true));
   return options;
 }
 

@@ -16,7 +16,7 @@ class LivenessBounds {
   LivenessBounds(const Scenario& scenario, const NetworkEstimate& estimate)
       : scenario_(scenario), estimate_(estimate) {}
 
-  /// The check at this position. If it is promised, the bounds that the scenario leaves out are derived.
+  /// The check at this position. With has_derived_rules(), the bounds that the scenario leaves out are derived.
   CheckerCatalog::Chosen check(std::size_t position) const;
   /// Writes these bounds into the scenario's resolved form.
   Value recorded_in(Value resolved) const;
@@ -42,6 +42,8 @@ class LivenessBounds {
   Duration leader_changes() const;
   /// The options of a promised check as written, and its derived bounds.
   Value bounded_options(const CheckerCatalog::Chosen& promised) const;
+  /// Those of the check at this position. A derived bound does not run while older work is being completed.
+  Value with_queue_rule(std::size_t position) const;
 
   const Scenario& scenario_;
   const NetworkEstimate& estimate_;

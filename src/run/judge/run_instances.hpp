@@ -101,6 +101,7 @@ class RunInstances {
   /// Borrows what both refer to.
   RunInstances(InstanceFinder finder, const RunFacts& run) : finder_(std::move(finder)), run_(run) {}
 
+  const Roster& roster() const { return run_.roster; }
   /// Borrows the name.
   const FamilyInstances& of(std::string_view family);
   /// The parts for which a component of this family is made; empty if it is made once for the run.

@@ -115,7 +115,7 @@ bool SplitChecker::applies_to(const FamilyInstance* instance) const {
   return instance && (instance->own_checks.contains(name_) || (!is_own_check_ && !instance->only_own_checks));
 }
 
-Verdict SplitChecker::conclude(const RunEnd& end) {
+Verdict SplitChecker::combine(const std::function<Verdict(Checker&, const Roster& part)>& conclude_part) {
   const bool several = instances_.has_several();
   const bool needs_faults = traits_of(CheckerKind::kName, name_).instance.examines_faults;
   std::vector<PartVerdict> instances;
@@ -123,10 +123,11 @@ Verdict SplitChecker::conclude(const RunEnd& end) {
     const FamilyInstance* instance = piece->part->instance();
     std::vector<PartVerdict> groups;
     for (; piece != pieces_.end() && (!several || piece->part->instance() == instance); ++piece)
-      groups.push_back({piece->part->facts().roster.groups().front().name, piece->checker->conclude(end)});
+      groups.push_back({piece->part->facts().roster.groups().front().name,
+                        conclude_part(*piece->checker, piece->part->facts().roster)});
     if (!several) return combined_verdict(groups, false);
     PartVerdict own{instance ? instance->name : "other groups", combined_verdict(groups, false), applies_to(instance)};
-    if (!own.required && own.verdict.holds && !own.verdict.judged) continue;
+    if (!own.required && own.state() == CheckState::holds && !own.verdict.judged) continue;
     if (instance && own.matters()) verdicts_.push_back({own.name, own.state(), own.verdict.judged, own.verdict.detail});
     own.required = own.required && !(needs_faults && own.state() == CheckState::vacuous);
     instances.push_back(std::move(own));
@@ -174,6 +175,13 @@ Time SplitChecker::latest_deadline(Time now) const {
     if (const auto* own = dynamic_cast<const OwnDeadlines*>(piece.checker.get()))
       latest = std::max(latest, own->latest_deadline(now));
   return latest;
+}
+
+bool SplitChecker::has_failed(Time now) const {
+  return std::ranges::any_of(pieces_, [now](const Piece& piece) {
+    const auto* own = dynamic_cast<const OwnDeadlines*>(piece.checker.get());
+    return own && own->has_failed(now);
+  });
 }
 
 }  // namespace conclave

@@ -4,6 +4,7 @@
 // it no evidence, because the others say nothing about that one. Otherwise it holds.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <span>
 #include <string>
@@ -26,10 +27,15 @@ class SplitChecker final : public Checker, public TimeDemand, public OwnDeadline
   /// The parts' router has the events.
   EventKinds interests() const override { return {}; }
   void observe(const Event&) override {}
-  Verdict conclude(const RunEnd& end) override;
+  Verdict conclude(const RunEnd& end) override {
+    return combine([&end](Checker& checker, const Roster&) { return checker.conclude(end); });
+  }
+  /// The same, with a function that concludes the checker of each part.
+  Verdict combine(const std::function<Verdict(Checker&, const Roster& part)>& conclude_part);
   Advisories advisories() const override;
   bool needs_time(Time stop_at) const override;
   Time latest_deadline(Time now) const override;
+  bool has_failed(Time now) const override;
   /// Valid after conclude(). Empty if the family has one instance.
   const std::vector<InstanceVerdict>& verdicts() const { return verdicts_; }
 

@@ -135,6 +135,15 @@ WorkAssessment InstanceOutcomes::add_figures(const Entry& entry, const PartResou
   return work;
 }
 
+std::vector<const WorkAccount*> InstanceOutcomes::accounts(std::string_view family, std::size_t first_group) const {
+  std::vector<const WorkAccount*> all;
+  for (const Entry& entry : entries_)
+    if (entry.part->instance()->groups.front() == first_group && entry.family == family)
+      for (const auto& [name, outcome] : entry.outcomes)
+        std::ranges::copy(outcome->work_accounts(), std::back_inserter(all));
+  return all;
+}
+
 std::vector<WorkAssessment> InstanceOutcomes::conclude(const PartResources& resources, Report& report) const {
   InstanceResults results(report);
   std::vector<WorkAssessment> assessments;

@@ -27,6 +27,8 @@ class InstanceOutcomes {
 
   /// Makes this outcome for each instance of its family, if there are several. Borrows the one of the whole run.
   void add(const std::string& name, const Outcome& totals);
+  /// Those of the family's instance with this first group; none if the family has one instance.
+  std::vector<const WorkAccount*> accounts(std::string_view family, std::size_t first_group) const;
   /// Requires the report's checks, and the run's measurement period.
   std::vector<WorkAssessment> conclude(const PartResources& resources, Report& report) const;
   /// Replaces those totals of an outcome that the metric catalogue declares as sums of the instances' values.

@@ -110,6 +110,19 @@ void add_drops(const Metrics& metrics, std::vector<std::string>& causes) {
                                  metrics.messages_sent + metrics.messages_duplicated, join_text(parts, ", ")));
 }
 
+/// An outcome does not know the checks. Its finding of a violation is a warning unless one of them has examined it.
+void add_outcome_note(Advisory note, Report& report) {
+  if (note.kind != "unchecked_violation") return report.notes.push_back(std::move(note));
+  const auto named = std::ranges::find(note.values, "checks", &NamedValue::name);
+  const auto* names = named == note.values.end() ? nullptr : std::get_if<std::vector<std::string>>(&named->content);
+  const auto examines = [names](const CheckResult& check) {
+    const PropertyKind property = traits_of(CheckerKind::kName, check.name).checker.property;
+    return (names && std::ranges::count(*names, check.name) > 0) ||
+           (check.violated() && property != PropertyKind::liveness);
+  };
+  if (std::ranges::none_of(report.checks, examines)) report.warnings.push_back(std::move(note));
+}
+
 }  // namespace
 
 void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes,
@@ -123,7 +136,7 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
   for (const Advisory& note : work.saturated)
     if (bottlenecks.insert(text_named(note.values, "bottleneck")).second) report.notes.push_back(note);
   for (const Outcome* outcome : outcomes)
-    for (Advisory& note : outcome->notes(end)) report.notes.push_back(std::move(note));
+    for (Advisory& note : outcome->notes(end)) add_outcome_note(std::move(note), report);
   if (end.interrupted) return;
   warn_of_empty_period(report);
 

@@ -5,6 +5,8 @@
 #include "core/checker.hpp"
 #include "core/join_text.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/edition.hpp"
+#include "scenario/expectations/merged_checks.hpp"
 #include "scenario/expectations/promised_checks.hpp"
 #include "scenario/schema/component_hint.hpp"
 
@@ -60,25 +62,47 @@ void read_check(const Value& entry, Draft& draft, Value& all_resolved) {
   draft.scenario.checks.push_back(std::move(chosen));
 }
 
-/// The entries stay as written, because their bounds are derived later. A listed check replaces a promised one.
-void read_promised_checks(PromisedChecks& promised, Draft& draft) {
-  if (promised.of_stacks && draft.roster_complete && draft.diagnostics.empty())
-    promised.entries = promised_entries(draft);
-  std::erase_if(promised.entries.items, [&draft](const Value& entry) {
-    const std::string& name = entry.entries.empty() ? entry.text : entry.entries.front().key;
-    return std::ranges::count(draft.scenario.checks, name, &CheckerCatalog::Chosen::name) > 0;
-  });
-  Value with_defaults = Value::list();
-  for (const Value& entry : promised.entries.items) read_check(entry, draft, with_defaults);
+/// Adds the defaults of the scenario's edition. A malformed entry stays as it is.
+void add_edition_options_to_check(Value& entry, const Scenario& scenario) {
+  const ComponentInfo* checker = find_component(CheckerKind::kName, name_of_check_entry(entry));
+  if (!checker || entry.entries.size() > 1) return;
+  const bool is_bare = entry.entries.empty() || entry.entries.front().value.kind == Value::Kind::null;
+  Value options = is_bare ? Value::map(entry.at) : entry.entries.front().value;
+  add_edition_options(options, *checker, scenario);
+  if (options.entries.empty()) return;
+  if (entry.entries.empty()) entry = Value::map(entry.at);
+  entry.set(std::string(checker->name), std::move(options));
 }
 
 }  // namespace
 
+// An entry whose bounds are derived later stays as written, because a default would look like a stated bound.
 void read_checks(Draft& draft) {
-  Value all_resolved = Value::list();
-  for (const Value& entry : draft.section.checks.written.items) read_check(entry, draft, all_resolved);
-  draft.section.checks.written = std::move(all_resolved);
-  if (draft.section.promised_checks) read_promised_checks(*draft.section.promised_checks, draft);
+  ScenarioSection& section = draft.section;
+  Value& listed = section.checks.written;
+  Value no_promises = Value::list();
+  Value& promised = section.promised_checks ? section.promised_checks->entries : no_promises;
+  if (section.promised_checks && section.promised_checks->of_stacks && draft.roster_complete &&
+      draft.diagnostics.empty())
+    promised = promised_entries(draft);
+  const bool merges = section.merge_checks.value_or(false);
+  if (merges) {
+    merge_check_entries(listed, promised);
+  } else {
+    std::erase_if(promised.items, [&listed](const Value& entry) {
+      return std::ranges::count(listed.items, name_of_check_entry(entry), name_of_check_entry) > 0;
+    });
+  }
+  Value with_defaults = Value::list();
+  const auto read = [&](Value& entry) {
+    add_edition_options_to_check(entry, draft.scenario);
+    read_check(entry, draft, with_defaults);
+  };
+  for (Value& entry : listed.items) read(entry);
+  if (!merges) listed = with_defaults;
+  for (Value& entry : promised.items)
+    if (std::ranges::none_of(listed.items, [&entry](const Value& own) { return is_same_check(own, entry); }))
+      read(entry);
 }
 
 }  // namespace conclave

@@ -5,18 +5,35 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <vector>
 
 #include "core/checker.hpp"
+#include "core/default_promise.hpp"
+#include "core/group_stack.hpp"
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/expectations/merged_checks.hpp"
 #include "scenario/groups/stack_components.hpp"
 #include "scenario/import/file_report.hpp"
 
 namespace conclave {
 
 namespace {
+
+/// An empty text is a declaration too.
+bool declares_checks(const ComponentInfo& component) {
+  return is_shipped(component) || promises_of(component.name).checks.data() != nullptr;
+}
+
+std::vector<PromisedCheck> default_checks_of(const ComponentInfo& component) {
+  std::vector<PromisedCheck> checks;
+  if (component.kind != ProtocolKind::kName || declares_checks(component)) return checks;
+  for (const DefaultPromise& promise : default_promises())
+    if (promise.applies_to(component)) checks.push_back({promise.check, {}});
+  return checks;
+}
 
 /// Which groups promise which checks.
 class PromiseTable {
@@ -25,7 +42,13 @@ class PromiseTable {
     const Value resolved = ScenarioSection::params().write(&draft.section);
     const SettingScope root(resolved, &ScenarioSection::params());
     for (std::size_t group = 0; group < draft.scenario.groups.size(); group++) {
-      const SettingScope scope(resolved.find("agents")->items.at(group), &GroupSection::params(), &root);
+      // A promise can also depend on whether the group has a Byzantine agent.
+      Value settings = resolved.find("agents")->items.at(group);
+      const Roster& roster = draft.scenario.roster;
+      const AgentRange agents = roster.groups()[group].agents;
+      if (std::any_of(agents.begin(), agents.end(), [&roster](AgentId id) { return !roster.truthful(id); }))
+        settings.set("byzantine", Value::scalar("true"));
+      const SettingScope scope(settings, &GroupSection::params(), &root);
       for (const StackComponent& component : stack_components(draft.scenario.groups[group]))
         add(*component.info, SettingScope(*component.options, component.info->params, &scope), group);
     }
@@ -56,9 +79,9 @@ class PromiseTable {
 
  private:
   void add(const ComponentInfo& component, const SettingScope& scope, std::size_t group) {
-    const std::vector<PromisedCheck> checks = promised_checks(promises_of(component.name));
-    if (checks.empty() && !is_shipped(component) && !contains(undeclared_, component.name))
-      undeclared_.emplace_back(component.name);
+    const std::vector<PromisedCheck> checks =
+        declares_checks(component) ? promised_checks(promises_of(component.name)) : default_checks_of(component);
+    if (!declares_checks(component) && !contains(undeclared_, component.name)) undeclared_.emplace_back(component.name);
     for (const PromisedCheck& check : checks) {
       if (!CheckerCatalog::has(check.name)) {
         draft_.diagnostics.error(place_of(draft_.document.find("agents")->items.at(group), "stack"),
@@ -76,8 +99,8 @@ class PromiseTable {
   /// A checker can need an option, or reject the size of the run. That is no error of a scenario which does not list
   /// it.
   bool can_run(const std::string& name) const {
-    if (std::ranges::count(draft_.scenario.checks, name, &CheckerCatalog::Chosen::name) > 0) return true;
     const ScenarioSection& section = draft_.section;
+    if (std::ranges::count(section.checks.written.items, name, name_of_check_entry) > 0) return true;
     Diagnostics found;
     const CheckerCatalog::Chosen chosen = CheckerCatalog::configure(name, Value::map(), found);
     if (found.empty())
@@ -96,30 +119,58 @@ class PromiseTable {
   std::vector<std::string> undeclared_;
 };
 
-std::size_t resolved_list_size(const Scenario& scenario, std::string_view key) {
+std::span<const Value> resolved_entries(const Scenario& scenario, std::string_view key) {
   const Value* list = scenario.resolved.find(key);
-  return list ? list->items.size() : 0;
+  return list ? std::span<const Value>(list->items) : std::span<const Value>();
+}
+
+bool has_same_check(std::span<const Value> entries, const Value& entry) {
+  return std::ranges::any_of(entries, [&entry](const Value& other) { return is_same_check(entry, other); });
 }
 
 }  // namespace
 
 Value promised_entries(Draft& draft) {
   const PromiseTable table(draft);
-  if (!table.undeclared().empty() && draft.scenario.checks.empty())
+  if (!table.undeclared().empty() && draft.section.checks.written.items.empty())
     draft.diagnostics.note("no_promises",
-                           fmt::format("no check is promised by {}; list `checks`, or declare the trait `promises`",
+                           fmt::format("no promises are declared by {}; list `checks`, or declare the trait `promises`",
                                        listed_names(table.undeclared())),
                            {{"components", table.undeclared()}});
   return table.entries();
 }
 
 std::optional<std::size_t> promised_position(const Scenario& scenario, std::size_t check) {
-  const std::size_t listed = resolved_list_size(scenario, "checks");
+  const std::size_t listed = resolved_entries(scenario, "checks").size();
   return check >= listed && check < written_check_count(scenario) ? std::optional(check - listed) : std::nullopt;
 }
 
+bool is_promised_check(const Scenario& scenario, std::size_t check) {
+  const std::span<const Value> listed = resolved_entries(scenario, "checks");
+  return check < listed.size() ? has_same_check(resolved_entries(scenario, kPromisedChecksKey), listed[check])
+                               : check < written_check_count(scenario);
+}
+
+bool has_derived_rules(const Scenario& scenario, std::size_t check) {
+  return check < resolved_entries(scenario, "checks").size()
+             ? option_in<bool>(&scenario.resolved, "merge_checks") == true
+             : check < written_check_count(scenario);
+}
+
+bool has_only_default_promises(const Scenario& scenario) {
+  if (!resolved_entries(scenario, "checks").empty()) return false;
+  std::set<std::string_view> names;
+  for (const GroupSection& group : scenario.groups)
+    for (const PromisedCheck& check : default_checks_of(*stack_components(group).back().info)) names.insert(check.name);
+  return std::ranges::all_of(resolved_entries(scenario, kPromisedChecksKey),
+                             [&names](const Value& entry) { return names.contains(name_of_check_entry(entry)); });
+}
+
 std::size_t written_check_count(const Scenario& scenario) {
-  return resolved_list_size(scenario, "checks") + resolved_list_size(scenario, kPromisedChecksKey);
+  const std::span<const Value> listed = resolved_entries(scenario, "checks");
+  std::span<const Value> promised = resolved_entries(scenario, kPromisedChecksKey);
+  while (!promised.empty() && has_same_check(listed, promised.back())) promised = promised.first(promised.size() - 1);
+  return listed.size() + promised.size();
 }
 
 std::string path_of_check(const Scenario& scenario, std::size_t check) {

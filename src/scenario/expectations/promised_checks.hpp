@@ -1,5 +1,5 @@
-// The keys `promised_checks` and `inconclusive_checks`. Scenario::checks has the entries of `checks`, then the promised
-// ones, and then those that Python files imply.
+// The keys `promised_checks`, `merge_checks` and `inconclusive_checks`. Scenario::checks has the entries of `checks`,
+// then the promised ones, and then those that Python files imply.
 #pragma once
 
 #include <array>
@@ -21,9 +21,16 @@ inline constexpr std::array<std::string_view, 2> kBoundOptions{"within", "orphan
 /// The entries for the promises of all stacks (core/promises.hpp). Requires valid groups.
 Value promised_entries(Draft& draft);
 
-/// Where the check at this position of Scenario::checks is in `promised_checks`; nothing if it is not promised.
+/// Where the check at this position of Scenario::checks is in `promised_checks`; nothing if it is listed.
 std::optional<std::size_t> promised_position(const Scenario& scenario, std::size_t check);
-/// The number of entries under both keys.
+/// True if the check at this position is promised, even if `checks` changes its options. It then needs no case.
+bool is_promised_check(const Scenario& scenario, std::size_t check);
+/// True if its bounds are derived and it requires service: it is promised, or listed under `merge_checks`.
+bool has_derived_rules(const Scenario& scenario, std::size_t check);
+/// True if no check is listed or declared, so all come from core/default_promise.hpp. Its protocols need not emit the
+/// events of those checks.
+bool has_only_default_promises(const Scenario& scenario);
+/// The number of checks under both keys.
 std::size_t written_check_count(const Scenario& scenario);
 /// The path of such an entry in the resolved scenario, such as `checks[2]`.
 std::string path_of_check(const Scenario& scenario, std::size_t check);

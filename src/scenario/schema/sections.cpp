@@ -336,7 +336,11 @@ const ParamTable& ResultsSection::params() {
 
 constexpr std::string_view kPromisedChecksMeaning =
     "also run the checks that the components promise, with derived bounds; one without a case does not "
-    "fail. By default true in edition 3 if there is no `checks`. A run stores them as a list";
+    "fail. By default true from edition 3 on, unless `checks` replaces them. A run stores them as a list";
+
+constexpr std::string_view kMergeChecksMeaning =
+    "`checks` adds to the promised checks and follows their rules, so an entry changes only the options that it names; "
+    "by default true in edition 4";
 
 constexpr std::string_view kInconclusiveChecksMeaning =
     "what an entry of `checks` does if it has cases, but none that could have failed; by default fail in "
@@ -402,6 +406,7 @@ const ParamTable& ScenarioSection::params() {
                "offer several kinds")
           .add("checks", &ScenarioSection::checks, "checkers to run; write `name: {…}` to set options")
           .add("promised_checks", &ScenarioSection::promised_checks, kPromisedChecksMeaning)
+          .add("merge_checks", &ScenarioSection::merge_checks, kMergeChecksMeaning)
           .add("inconclusive_checks", &ScenarioSection::inconclusive_checks, kInconclusiveChecksMeaning)
           .add("expect", &ScenarioSection::expect,
                "results that `conclave test` requires; `conclave run` uses it only to accept vacuous checks that are "

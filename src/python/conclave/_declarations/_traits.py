@@ -55,7 +55,7 @@ class Traits(NamedTuple):
     addresses_groups: bool = False
     per_instance: bool = False
     holds_for: str = ""
-    promises: Sequence[str] = ()
+    promises: Sequence[str] | None = None  # None: a consensus protocol promises agreement
     timers: Sequence[str] = ()
 
     def _check(self) -> None:
@@ -69,7 +69,7 @@ class Traits(NamedTuple):
                 if value is not None and not (isinstance(value, (list, tuple)) and all(isinstance(each, str) for each in value)):
                     raise TypeError(f'reads={value!r}: expected a list such as ["workload", "overlay"]')
             elif name in ("promises", "timers"):
-                if not (isinstance(value, (list, tuple)) and all(isinstance(each, str) for each in value)):
+                if value is not default and not (isinstance(value, (list, tuple)) and all(isinstance(each, str) for each in value)):
                     raise TypeError(f"{name}={value!r}: expected a list of names")
             elif name == "idle_when_silent":
                 if not isinstance(value, bool | None):
@@ -90,7 +90,7 @@ class Traits(NamedTuple):
 
     @property
     def _promises_text(self) -> str:
-        return ", ".join(self.promises)
+        return ", ".join(self.promises or ())
 
     @property
     def _timers_text(self) -> str:

@@ -1,0 +1,17 @@
+// Options that several liveness checkers can have, and that the loader, the derivation of bounds and the search use.
+#pragma once
+
+#include <string_view>
+
+namespace conclave {
+
+/// With it, `within` does not run while older work is being completed (observe/older_work.hpp).
+inline constexpr const char* kAfterOlderWorkOption = "after_older_work";
+inline constexpr std::string_view kAfterOlderWorkMeaning =
+    "count `within` from the last completion of older work, so that a queue is no violation; by default only a "
+    "derived bound counts in that way";
+
+/// With it, a checker also judges the units that any protocol marks with work events, whatever its family.
+inline constexpr const char* kMarkedWorkOption = "marked_work";
+
+}  // namespace conclave

@@ -1,0 +1,72 @@
+#include "run/judge/instance_service.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "observe/service_stop.hpp"
+#include "run/judge/evidence.hpp"
+#include "run/results/instance_outcomes.hpp"
+#include "run/results/work_summary.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// kNever if one is up at the end.
+Time all_down_since(std::span<const AgentRange> groups, const FaultTimeline& faults, Time end) {
+  Time since = kStartOfRun;
+  for (const AgentRange agents : groups)
+    for (const AgentId id : agents) {
+      if (!faults.down(id, end) || faults.downtimes(id).empty()) return kNever;
+      since = std::max(since, faults.downtimes(id).back().window.from);
+    }
+  return since;
+}
+
+void count_service_stop(const OwedService& owed, const WorkAccount& all, const Roster& roster, Time end,
+                        Verdict& verdict) {
+  const FaultTimeline& faults = all.faults();
+  const WorkAccount account({}, faults, [&](Time at, const WorkAccount::Visit& visit) {
+    all.each_listed(at, [&](const WorkUnit& unit) {
+      if (unit.owner == kNobody || owed.groups.size() == roster.groups().size()) return visit(unit);
+      const auto group = static_cast<std::size_t>(&roster.group_of(unit.owner) - roster.groups().data());
+      if (std::ranges::binary_search(owed.groups, group)) visit(unit);
+    });
+  });
+  const WorkCount count = account.count(end);
+  CaseCounts cases = cases_of(verdict).value_or(CaseCounts());
+  ServiceFacts facts{.servers_down_since = all_down_since(owed.servers, faults, end),
+                     .fault_starts = owed.fault_starts};
+  // Nothing is owed to a client that was down, but an owner that leads its instance is part of the service.
+  facts.is_excused = [&](const WorkUnit& unit) {
+    return count.completed > 0 && faults.down(unit.owner, std::min(unit.ended, end)) &&
+           !traits_of(ProtocolKind::kName, roster.group_of(unit.owner).protocol).instance.leads;
+  };
+  if (owed.has_liveness && cases.held > count.completed) facts.partly_served = cases.held - count.completed;
+  if (count.offered == 0 && all.kind().declared && all.count(end).offered == 0) {
+    verdict.detail =
+        fmt::format("no {} were counted, and those of Byzantine agents never are", kind_in_words(all.kind().name));
+    cases.unserved_since = all.kind().declared->from;
+  } else if (const auto stop = count.completed < count.offered ? service_stop(account, end, facts) : std::nullopt) {
+    cases.unserved_since = stop->since;
+    if (stop->shed > 0) cases.decided_at = kStartOfRun;  // the open units may fail too, which decides nothing
+  }
+  if (cases.unserved_since != kNever) verdict.cases = cases;
+}
+
+}  // namespace
+
+Verdict InstanceService::with_stop(Verdict verdict, std::size_t check, const Roster& part, Time end) const {
+  for (const OwedService& owed : owed_) {
+    if (owed.check != check || evidence_of(verdict) >= Evidence::service_stopped) continue;
+    if (std::ranges::count(part.groups(), part.whole().groups()[owed.owner].name, &Group::name) == 0) continue;
+    std::vector<const WorkAccount*> accounts = instances_.accounts(owed.family, owed.groups.front());
+    accounts.insert(accounts.end(), totals_.begin(), totals_.end());
+    const auto own = std::ranges::find_if(accounts, [&](const auto* each) { return each->kind().name == owed.kind; });
+    if (own != accounts.end()) count_service_stop(owed, **own, part.whole(), end, verdict);
+  }
+  return verdict;
+}
+
+}  // namespace conclave

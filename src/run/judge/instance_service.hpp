@@ -1,0 +1,30 @@
+// Applies service_stop() to the work that each instance owes, and adds a stop to the counts of the answering check.
+#pragma once
+
+#include <utility>
+#include <vector>
+
+#include "core/checker.hpp"
+#include "observe/work_account.hpp"
+#include "scenario/expectations/owed_service.hpp"
+
+namespace conclave {
+
+class InstanceOutcomes;
+
+class InstanceService {
+ public:
+  /// Borrows the instances, and the accounts of the whole run.
+  InstanceService(const Scenario& scenario, const InstanceOutcomes& instances, std::vector<const WorkAccount*> totals)
+      : owed_(owed_services(scenario)), instances_(instances), totals_(std::move(totals)) {}
+
+  /// Takes what the check at this position has counted in a part of the run, before its state is derived from that.
+  Verdict with_stop(Verdict verdict, std::size_t check, const Roster& part, Time end) const;
+
+ private:
+  std::vector<OwedService> owed_;
+  const InstanceOutcomes& instances_;
+  std::vector<const WorkAccount*> totals_;
+};
+
+}  // namespace conclave

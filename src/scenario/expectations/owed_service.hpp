@@ -1,0 +1,28 @@
+// The work that each instance owes, and the check that answers for it. A protocol can keep its promises of safety by
+// doing nothing, and those of liveness by reporting failures, so one of its checks must also require service.
+#pragma once
+
+#include <cstddef>
+#include <string_view>
+#include <vector>
+
+#include "scenario/scenario.hpp"
+
+namespace conclave {
+
+struct OwedService {
+  std::string_view kind;      ///< of work
+  std::size_t owner = 0;      ///< the position of a group to which it is offered
+  std::size_t check = 0;      ///< its position in Scenario::checks
+  bool has_liveness = false;  ///< that check is one of liveness
+  std::string_view family{};
+  std::vector<std::size_t> groups{};  ///< of the instance, in ascending order
+  /// The instance's groups that only work for others. If it has none, its agents are peers, and all are servers.
+  std::vector<AgentRange> servers{};
+  std::vector<Time> fault_starts{};  ///< of the faults that can affect the instance, in ascending order
+};
+
+/// One entry for each instance and kind of work, if a check with derived rules answers for it (has_derived_rules()).
+std::vector<OwedService> owed_services(const Scenario& scenario);
+
+}  // namespace conclave
