@@ -41,6 +41,18 @@ class Ballots {
   const VoteBook<Vote>* book() const { return ballots_.empty() ? nullptr : book_.get(); }
   /// For voters whose votes stand in the book. Requires book(), and unanimous() for its digest.
   VoteSet& unanimous_voters() { return ballots_[0].voters; }
+  /// The voters for the book's digest, to add those whose votes stand in the book; nullptr if there is none yet.
+  /// Requires book().
+  VoteSet* book_voters() {
+    const auto ballot = std::ranges::find(ballots_, book_->digest(), &Ballot::digest);
+    return ballot == ballots_.end() ? nullptr : &ballot->voters;
+  }
+  /// True if the replica has voted for anything but the digest of these voters, which voters() has returned.
+  bool dissents(std::uint32_t rank, const VoteSet& voters) const {
+    for (const Ballot& ballot : ballots_)
+      if (&ballot.voters != &voters && ballot.voters.contains(rank)) return true;
+    return false;
+  }
   /// Keeps votes in this book from now on, if it has none yet. It may be null.
   void use(const BookPtr& book) {
     if (!book_) book_ = book;
@@ -71,8 +83,9 @@ class Ballots {
   }
   /// True if the replica's vote is for another digest.
   bool contradict(std::uint32_t rank, const Digest& digest) const {
-    if (!keeps(rank)) return false;
-    return (apart_.empty() ? book_->digest() : of(rank)->digest) != digest;
+    for (const Ballot& ballot : ballots_)
+      if (ballot.voters.contains(rank)) return !forgotten_.contains(rank) && ballot.digest != digest;
+    return false;
   }
   /// Lets the votes go that prove who voted, keeps the count.
   void forget_votes() {

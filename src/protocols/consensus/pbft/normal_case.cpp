@@ -283,6 +283,9 @@ std::size_t Pbft::absorb(std::span<const Ballot> run) {
     if (count.tally != tally) count = count_of(tally);
     if (!count.voters || count.voters->count() >= count.most || from == count.excluded) break;
     const std::uint32_t rank = index(from) - index(first);
+    if (count.disputed && (count.disputed->prepares.dissents(rank, *count.agreeing_prepares) ||
+                           count.disputed->commits.dissents(rank, *count.agreeing_commits)))
+      break;
     count.voters->add(rank, n_);
     heard_.note(rank, n_, count.sequence);
   }
@@ -297,22 +300,25 @@ Pbft::Count Pbft::count_of(std::uint32_t tally) {
   int looked_at = 0;
   for (auto at = slots_.rbegin(); at != slots_.rend() && looked_at < kSlotsLookedAt; ++at, ++looked_at) {
     auto& [sequence, slot] = *at;
-    const auto counts = [&, number = sequence, in = &slot](const auto& votes) {
-      const auto* book = votes.book();
-      return book && book->tally() == tally && number <= heard_most_ && in->unanimous(book->digest());
-    };
-    // Without the proposal no vote completes anything. And where it is there, it is a vote, too.
-    if (counts(slot.prepares))
-      return {.tally = tally,
-              .voters = &slot.prepares.unanimous_voters(),
-              .most = slot.prepared || !slot.proposal ? n_ : group_.quorum - 2,
-              .excluded = primary_,
-              .sequence = sequence};
-    if (counts(slot.commits))
-      return {.tally = tally,
-              .voters = &slot.commits.unanimous_voters(),
-              .most = slot.committed || !slot.prepared ? n_ : group_.quorum - 1,
-              .sequence = sequence};
+    const auto has_tally = [tally](const auto& votes) { return votes.book() && votes.book()->tally() == tally; };
+    const bool prepares = has_tally(slot.prepares);
+    if (!prepares && !has_tally(slot.commits)) continue;
+    const Digest& digest = prepares ? slot.prepares.book()->digest() : slot.commits.book()->digest();
+    if (sequence > heard_most_ || (slot.proposal && slot.proposal->digest != digest)) break;
+    Count count{.tally = tally, .sequence = sequence};
+    if (prepares) {  // Without the proposal no vote completes anything. And where it is there, it is a vote, too.
+      count.voters = slot.prepares.book_voters();
+      count.most = slot.prepared || !slot.proposal ? n_ : group_.quorum - 2;
+      count.excluded = primary_;
+    } else {
+      count.voters = slot.commits.book_voters();
+      count.most = slot.committed || !slot.prepared ? n_ : group_.quorum - 1;
+    }
+    if (slot.unanimous(digest)) return count;
+    count.disputed = &slot;
+    count.agreeing_prepares = &slot.prepares.voters(digest);
+    count.agreeing_commits = &slot.commits.voters(digest);
+    return count;
   }
   return none;
 }

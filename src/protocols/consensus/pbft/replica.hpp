@@ -120,6 +120,9 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
     std::uint32_t most = 0;
     AgentId excluded = kNobody;
     std::uint64_t sequence = 0;
+    /// Set if the slot has votes for other digests. A vote of such a dissenter needs a step, which accuses it.
+    const PbftSlot* disputed = nullptr;
+    const VoteSet *agreeing_prepares = nullptr, *agreeing_commits = nullptr;
   };
   Count count_of(std::uint32_t tally);
   void refuse(const PbftProposal& proposal, std::string reason, Outbox& out) const;

@@ -172,10 +172,9 @@ bool Tendermint::decide_precommitted(const View& view, Outbox& out) {
     if (!past.precommits) {
       std::vector<TendermintVotePtr> votes = round.precommits.votes();
       std::erase_if(votes, [&](const TendermintVotePtr& vote) { return vote->value != ballot->value; });
-      past.decision =
-          share(TendermintDecision{.round = past.round,
-                                   .value = past.value,
-                                   .proof = view.crypto.prove(view.peers, votes, ProofForm::combined)});
+      past.decision = share(TendermintDecision{.round = past.round,
+                                               .value = past.value,
+                                               .proof = view.crypto.prove(view.peers, votes, ProofForm::combined)});
     }
     decide(view, std::move(past), proposed->digest, out);
     return true;
@@ -189,6 +188,7 @@ void Tendermint::decide(const View& view, TendermintPast past, const Digest& dig
   decide_change(*past.value, out);
   const TendermintRound::Proposed* proposed = current().find(digest);
   too_late_ = proposed ? proposed->tally(TendermintPhase::precommit) : 0;
+  late_prevotes_ = proposed ? proposed->tally(TendermintPhase::prevote) : 0;
   Outbox replies;
   service_.execute(view, past.round, height_, digest, past.value->batch->requests, view.disk ? replies : out);
   put_unheld(view, replies, out);

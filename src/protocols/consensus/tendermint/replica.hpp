@@ -40,7 +40,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   void step(const View& view, const Input& input, Outbox& out) override;
   std::uint32_t tally_of(const Message& message) const override;
   std::size_t absorb(std::span<const Ballot> run) override;
-  std::uint32_t verifications(std::uint32_t tally) const override { return tally == too_late_ ? 0 : 1; }
+  std::uint32_t verifications(std::uint32_t tally) const override { return is_too_late(tally) ? 0 : 1; }
 
   enum Timer : std::uint32_t { kPropose, kPrevote, kPrecommit, kAsk, kTransfer, kCommitPause, kChange };
 
@@ -65,8 +65,10 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
     std::uint32_t tally = 0;
     TendermintTally* votes = nullptr;
     TendermintRound* round = nullptr;
+    TendermintTally::Ballot* ballot = nullptr;
   };
   Count count_of(std::uint32_t tally);
+  bool is_too_late(std::uint32_t tally) const { return tally == too_late_ || tally == late_prevotes_; }
   AgentId proposer(const View& view, std::uint64_t height, std::uint32_t round) const {
     return view.peers[validators_ ? validators_->proposer(height, round) : options_.proposer(height, round, stake_)];
   }
@@ -158,21 +160,22 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   std::optional<std::uint32_t> locked_round_;
   TendermintValuePtr valid_value_;
   std::optional<std::uint32_t> valid_round_;
-  bool begun_ = false;  ///< the current round has been proposed in, or its proposal is waited for
+  bool begun_ = false;    ///< the current round has been proposed in, or its proposal is waited for
   bool pausing_ = false;  ///< `timeout_commit` has not passed since the last decision
 
   TendermintRounds rounds_;                          ///< what was heard of this height
   std::map<std::uint64_t, TendermintRounds> later_;  ///< and of some beyond
   std::vector<std::uint32_t> furthest_;              ///< by rank: the furthest round of this height heard of it
   std::uint32_t furthest_of_all_ = 0;
-  std::uint32_t too_late_ = 0;  ///< what the last decision's precommits are counted under
+  std::uint32_t too_late_ = 0;       ///< what the last decision's precommits are counted under
+  std::uint32_t late_prevotes_ = 0;  ///< the tally of its prevotes
   Service service_;
   AbsentLeaders absent_;
 
   bool asking_ = false;  ///< the timer kAsk is pending
   bool behind_ = false;  ///< somebody is at a later height
   std::uint64_t next_asked_ = 0;
-  std::uint64_t gossip_attempts_ = 0;   ///< times that it has asked at this height
+  std::uint64_t gossip_attempts_ = 0;               ///< times that it has asked at this height
   std::shared_ptr<const TendermintStatus> status_;  ///< the latest one
   std::size_t status_statements_ = 0;               ///< that it lists
   Time asked_at_{};

@@ -41,12 +41,20 @@ class TendermintTally {
   bool unanimous(const VoteBook<TendermintVote>& book) const {
     return book_.get() == &book && ballots_.size() == 1 && ballots_.front().value == book.digest();
   }
-  /// The same as add() for a vote that the book has. Requires unanimous().
-  void count(std::uint32_t rank, std::uint32_t n, std::uint64_t weight = 1) {
+  /// The votes for the book's value, if they stand in this book; else nullptr.
+  Ballot* ballot_of(const VoteBook<TendermintVote>& book) {
+    return book_.get() == &book ? find(book.digest()) : nullptr;
+  }
+  /// The same as add() for a vote that the book has. Requires the ballot_of() that book.
+  void count(Ballot& ballot, std::uint32_t rank, std::uint32_t n, std::uint64_t weight) {
     if (voters_.add(rank, n)) weight_ += weight;
-    if (!ballots_.front().voters.add(rank, n)) return;
-    ballots_.front().weight += weight;
+    if (!ballot.voters.add(rank, n)) return;
+    ballot.weight += weight;
     votes_.push_back(rank);
+  }
+  /// The same if unanimous().
+  void count(std::uint32_t rank, std::uint32_t n, std::uint64_t weight = 1) {
+    count(ballots_.front(), rank, n, weight);
   }
   /// The weight of all voters.
   std::uint64_t weight() const { return weight_; }

@@ -219,7 +219,7 @@ void Tendermint::on_vote(const View& view, AgentId from, const TendermintVotePtr
     accuse(signer, Offence::equivocation, *vote, {first, vote}, true, out);
 }
 
-// Runs of votes: as long as everybody votes for one proposal, only the vote that completes a quorum lets a rule apply.
+// Runs of votes: a rule applies only if a vote completes a quorum, for its value or for all values together.
 
 std::uint32_t Tendermint::tally_of(const Message& message) const {
   const auto* vote = message.body->as<TendermintVote>();
@@ -233,15 +233,17 @@ std::size_t Tendermint::absorb(std::span<const Ballot> run) {
   std::size_t taken = 0;
   for (; taken < run.size(); taken++) {
     const Ballot ballot = run[taken];
-    if (ballot.tally == too_late_) continue;
+    if (is_too_late(ballot.tally)) continue;
     Count& count = counts[ballot.tally % 2];
     if (count.tally != ballot.tally) count = count_of(ballot.tally);
     const std::uint32_t rank = replicas_.rank(ballot.from);
     const std::uint64_t weight = stake_.weight(rank);
-    if (!count.votes || (count.votes->weight() < quorum_ && count.votes->weight() + weight >= quorum_)) break;
+    const auto completes = [&](std::uint64_t before) { return before < quorum_ && before + weight >= quorum_; };
+    if (!count.ballot || completes(count.votes->weight()) || completes(count.ballot->weight)) break;
+    if (count.votes->ballots().size() > 1 && count.votes->contains(rank)) break;  // it may have voted for two values
     if (round_ > 0) furthest_[rank] = std::max(furthest_[rank], round_);
     count.round->hear(rank, n_, weight);
-    count.votes->count(rank, n_, weight);
+    count.votes->count(*count.ballot, rank, n_, weight);
   }
   if (options_.skip_absent_leaders)
     for (const Ballot& ballot : run.first(taken)) absent_.on_message(ballot.from);
@@ -254,8 +256,8 @@ Tendermint::Count Tendermint::count_of(std::uint32_t tally) {
   TendermintRound& round = found->second;
   for (const TendermintPhase phase : {TendermintPhase::prevote, TendermintPhase::precommit}) {
     const auto& book = round.proposals.front().book(phase);
-    if (book && book->tally() == tally && round.tally(phase).unanimous(*book))
-      return {tally, &round.tally(phase), &round};
+    if (book && book->tally() == tally)
+      return {tally, &round.tally(phase), &round, round.tally(phase).ballot_of(*book)};
   }
   return {tally};
 }
