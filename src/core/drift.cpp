@@ -1,15 +1,17 @@
 #include "core/drift.hpp"
 
+#include "core/decimal.hpp"
+
 namespace conclave {
 
 std::optional<Drift> ParamType<Drift>::read(const Value& value, Diagnostics& diagnostics) {
   const std::string_view written = value.is_scalar() ? std::string_view(value.text) : std::string_view();
   const bool percent = written.ends_with('%');
   const std::uint64_t millionths_per_ppm = percent ? 100 : Factor::kOne;
-  Factor number;
-  if ((percent || written.ends_with("ppm")) && !parse(written.substr(0, written.size() - (percent ? 1 : 3)), number) &&
-      number.millionths % millionths_per_ppm == 0)
-    return Drift{number.millionths / millionths_per_ppm};
+  if (percent || written.ends_with("ppm"))
+    if (const auto ppm = decimal_steps(written.substr(0, written.size() - (percent ? 1 : 3)),
+                                       Factor::kOne / millionths_per_ppm, Factor::kMost / millionths_per_ppm))
+      return Drift{*ppm};
   params_detail::wrong_type(value, "a whole number of parts per million, such as `200ppm` or `2%`", diagnostics);
   return std::nullopt;
 }

@@ -6,6 +6,7 @@
 #include <charconv>
 #include <utility>
 
+#include "core/decimal.hpp"
 #include "core/units.hpp"
 
 namespace conclave {
@@ -52,9 +53,14 @@ std::optional<Quantity> read(std::string_view text, Quantity::Kind kind) {
 constexpr std::pair<std::string_view, std::uint64_t> kRateUnits[] = {{"/s", 3600}, {"/min", 60}, {"/h", 1}};
 
 std::optional<Quantity> read_rate(std::string_view text) {
-  for (const auto& [unit, per_hour] : kRateUnits)
-    if (Factor number; text.ends_with(unit) && !parse(text.substr(0, text.size() - unit.size()), number))
-      return Quantity{Quantity::Kind::rate, number.millionths * per_hour};
+  for (const auto& [unit, per_hour] : kRateUnits) {
+    if (!text.ends_with(unit)) continue;
+    const std::string_view number = text.substr(0, text.size() - unit.size());
+    // Six decimals let text() keep the unit. A very low rate needs the finer steps of a rate per hour.
+    if (Factor factor; !parse(number, factor)) return Quantity{Quantity::Kind::rate, factor.millionths * per_hour};
+    if (const auto steps = decimal_steps(number, Factor::kOne * per_hour, Factor::kMost))
+      return Quantity{Quantity::Kind::rate, *steps};
+  }
   return std::nullopt;
 }
 

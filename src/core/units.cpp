@@ -2,14 +2,15 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <limits>
 #include <span>
+
+#include "core/decimal.hpp"
 
 namespace conclave {
 
 namespace {
-
-__extension__ using Wide = unsigned __int128;
 
 struct Unit {
   std::string_view name;
@@ -47,35 +48,6 @@ UnitError error(const Kind& kind, std::string problem) {
   return {std::move(problem), std::string(kind.expected)};
 }
 
-/// A decimal number as an integer mantissa and a count of decimal places.
-struct Decimal {
-  Wide mantissa = 0;
-  int places = 0;
-};
-
-/// Takes a decimal number off the front of `text`; nullopt if there is none or it has more than 18 digits.
-std::optional<Decimal> take_decimal(std::string_view& text) {
-  Decimal number;
-  int digits = 0;
-  bool point = false;
-  std::size_t i = 0;
-  for (; i < text.size(); i++) {
-    if (text[i] >= '0' && text[i] <= '9') {
-      number.mantissa = number.mantissa * 10 + static_cast<unsigned>(text[i] - '0');
-      number.places += point;
-      if (++digits > 18) return std::nullopt;
-    } else if (text[i] == '.' && !point && digits > 0 && i + 1 < text.size() && text[i + 1] >= '0' &&
-               text[i + 1] <= '9') {
-      point = true;
-    } else {
-      break;
-    }
-  }
-  if (digits == 0) return std::nullopt;
-  text.remove_prefix(i);
-  return number;
-}
-
 std::string print_quantity(std::uint64_t value, const Kind& kind) {
   const Unit* best = &kind.units.front();
   for (const Unit& unit : kind.units)
@@ -86,20 +58,18 @@ std::string print_quantity(std::uint64_t value, const Kind& kind) {
 std::optional<UnitError> parse_quantity(std::string_view text, const Kind& kind, std::uint64_t& value) {
   const std::string_view whole = text;
   if (!text.empty() && text[0] == '-') return error(kind, fmt::format("`{}` is negative", whole));
-  const std::optional<Decimal> number = take_decimal(text);
+  const std::optional<Decimal> number = Decimal::take(text);
   if (!number) return error(kind, fmt::format("`{}` is not a quantity", whole));
   while (!text.empty() && text[0] == ' ') text.remove_prefix(1);
   if (text.empty()) return error(kind, fmt::format("`{}` lacks its unit", whole));
   for (const Unit& unit : kind.units) {
     if (unit.name != text) continue;
-    Wide scale = 1;
-    for (int i = 0; i < number->places; i++) scale *= 10;
-    const Wide scaled = number->mantissa * unit.factor;
-    if (scaled % scale != 0)
+    const DecimalSteps steps = number->steps(unit.factor, kind.most);
+    if (steps.fit == DecimalSteps::Fit::too_fine)
       return error(kind, fmt::format("`{}` is finer than one {}", whole, kind.units.front().name));
-    if (scaled / scale > kind.most)
+    if (steps.fit == DecimalSteps::Fit::too_large)
       return error(kind, fmt::format("`{}` is too large: at most {}", whole, print_quantity(kind.most, kind)));
-    value = static_cast<std::uint64_t>(scaled / scale);
+    value = steps.count;
     return std::nullopt;
   }
   return error(kind, fmt::format("`{}` has the unknown unit `{}`", whole, text));
@@ -131,23 +101,22 @@ std::optional<UnitError> parse(std::string_view text, Probability& value) {
     return UnitError{fmt::format("`{}` {}", text, problem), "a probability such as `2%` or `1/50`"};
   };
   std::string_view rest = text;
-  const std::optional<Decimal> number = take_decimal(rest);
+  const std::optional<Decimal> number = Decimal::take(rest);
   if (!number) return failed("is not a probability");
-  double p = static_cast<double>(static_cast<std::uint64_t>(number->mantissa));
+  double p = 0;
   if (rest == "%") {
-    double scale = 100;
-    for (int i = 0; i < number->places; i++) scale *= 10;
-    p /= scale;
+    p = number->divided_by(100);
   } else if (!rest.empty() && rest[0] == '/' && number->places == 0) {
     rest.remove_prefix(1);
-    const std::optional<Decimal> bottom = take_decimal(rest);
+    const std::optional<Decimal> bottom = Decimal::take(rest);
     if (!bottom || bottom->mantissa == 0 || bottom->places != 0 || !rest.empty()) return failed("is not a ratio");
-    p /= static_cast<double>(static_cast<std::uint64_t>(bottom->mantissa));
+    p = number->divided_by(static_cast<double>(bottom->mantissa));
   } else {
     return failed(rest.empty() ? "lacks its unit" : "is not a probability");
   }
-  if (p > 1) return failed("exceeds 100%");
-  value = Probability::of(p);
+  constexpr double kRoundingError = 1e-12;  // far below the resolution of a probability
+  if (p > 1 + kRoundingError) return failed("exceeds 100%");
+  value = Probability::of(std::min(p, 1.0));
   return std::nullopt;
 }
 
@@ -156,14 +125,12 @@ std::optional<UnitError> parse(std::string_view text, Factor& value) {
     return UnitError{fmt::format("`{}` {}", text, problem), "a number such as `2` or `2.5`, with six decimals at most"};
   };
   std::string_view rest = text;
-  const std::optional<Decimal> number = take_decimal(rest);
+  const std::optional<Decimal> number = Decimal::take(rest);
   if (!number || !rest.empty()) return failed("is not a number");
-  constexpr int kPlacesMax = 6;
-  if (number->places > kPlacesMax) return failed("is too fine");
-  Wide millionths = number->mantissa;
-  for (int i = number->places; i < kPlacesMax; i++) millionths *= 10;
-  if (millionths > Factor::kMost) return failed("is too large");
-  value.millionths = static_cast<std::uint64_t>(millionths);
+  const DecimalSteps steps = number->steps(Factor::kOne, Factor::kMost);
+  if (steps.fit == DecimalSteps::Fit::too_fine) return failed("is too fine");
+  if (steps.fit == DecimalSteps::Fit::too_large) return failed("is too large");
+  value.millionths = steps.count;
   return std::nullopt;
 }
 

@@ -7,7 +7,7 @@ platform:
     speed: NaN                                   #! 12: `NaN` is not a quantity => expected a speed
     cores: 18446744073709551616                  #! 12: `18446744073709551616` is too large => expected at most 4294967295
 network:
-  header: 1e3B                                   #! 11: `1e3B` has the unknown unit `e3B` => expected a size
+  header: 1e30B                                  #! 11: `1e30B` is too large => expected a size
   loopback: -5us                                 #! 13: `-5us` is negative => expected a duration
 crypto:
   sign: 0.5ns                                    #! 9: `0.5ns` is finer than one ns

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/decimal.hpp"
+
 namespace conclave {
 
 namespace {
@@ -25,6 +27,9 @@ std::optional<StakeShare> StakeShare::of(std::string_view text) {
     valid = decimals.size() <= kDecimalsMax &&
             read_share_part(std::string(text.substr(0, point)).append(decimals), share.numerator);
     for (std::size_t i = 0; valid && i < decimals.size() + 2; i++) share.denominator *= 10;
+    constexpr std::uint64_t kStepsPerPercent = 10'000'000'000'000;
+    if (const auto steps = valid ? std::nullopt : decimal_steps(text, kStepsPerPercent, 100 * kStepsPerPercent))
+      return StakeShare{*steps, 100 * kStepsPerPercent, share.text};
   } else if (const std::size_t slash = text.find('/'); slash != std::string_view::npos) {
     valid = read_share_part(text.substr(0, slash), share.numerator) &&
             read_share_part(text.substr(slash + 1), share.denominator);

@@ -12,6 +12,14 @@ namespace {
 
 using Schema = nlohmann::ordered_json;
 
+/// Lets each decimal number in a pattern have an exponent.
+std::string with_exponents(std::string pattern) {
+  const std::string fraction = "(\\.[0-9]+)?";
+  for (std::size_t at = pattern.find(fraction); at != std::string::npos; at = pattern.find(fraction, at + 1))
+    pattern.insert(at + fraction.size(), "([eE][-+]?[0-9]+)?");
+  return pattern;
+}
+
 Schema requiring(const char* key) {
   return {{"required", Schema::array({key})}};
 }
@@ -92,11 +100,12 @@ void allow_loader_spellings(Schema& schema) {
   if (type == "string" && schema.contains("pattern")) {
     auto& pattern = schema["pattern"].get_ref<std::string&>();
     if (const std::size_t space = pattern.find(" ?("); space != std::string::npos) pattern[space + 1] = '*';
+    pattern = with_exponents(pattern);
   } else if (type == "string") {
     type = Schema::array({"string", "number", "boolean"});
   } else if (type == "number") {
     type = Schema::array({"number", "string"});
-    schema["pattern"] = "^-?[0-9]+(\\.[0-9]+)?$";
+    schema["pattern"] = with_exponents("^-?[0-9]+(\\.[0-9]+)?$");
   } else if (type == "object" && !schema.contains("required") && !schema.contains("minProperties")) {
     type = Schema::array({"object", "null"});
   }

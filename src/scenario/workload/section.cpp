@@ -7,6 +7,7 @@
 #include <numeric>
 #include <utility>
 
+#include "core/decimal.hpp"
 #include "core/quantity.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/edition.hpp"
@@ -116,7 +117,13 @@ void check_generated(const WorkloadSection& workload, const Value& written, Diag
 std::optional<double> requests_per_second(const Value& written) {
   auto rate = parse_quantity(written.text + "/s");
   if (!rate) rate = parse_quantity(written.text);
-  return rate && rate->kind == Quantity::Kind::rate && rate->steps > 0 ? std::optional(rate->number()) : std::nullopt;
+  if (!rate || rate->kind != Quantity::Kind::rate || rate->steps == 0) return std::nullopt;
+  // Further decimals count, because 66.666667/s offers one request more in 30 s than 66.66666666666667/s.
+  constexpr std::int64_t kQuantityPlaces = 6;
+  std::string_view unit = written.text;
+  const Decimal number = Decimal::take(unit).value_or(Decimal());
+  if (number.places <= kQuantityPlaces) return rate->number();
+  return number.divided_by(unit == "/h" ? 3600 : unit == "/min" ? 60 : 1);
 }
 
 /// Whether the group's protocol limits its open requests by an option `outstanding` that the user has not set.
@@ -269,7 +276,8 @@ struct ParamType<WorkloadSection::RateKey> {
   }
   static std::optional<WorkloadSection::RateKey> read(const Value& value, Diagnostics& diagnostics) {
     if (!requests_per_second(value))
-      params_detail::wrong_type(value, "a rate above 0, such as `200/s`, `30/min` or `5/h`", diagnostics);
+      params_detail::wrong_type(value, "a rate above 0 whose number is at most 1e6, such as `200/s`, `30/min` or `5/h`",
+                                diagnostics);
     return std::nullopt;
   }
   static Value write(WorkloadSection::RateKey) { return {}; }

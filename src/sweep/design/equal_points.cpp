@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "core/decimal.hpp"
 #include "core/quantity.hpp"
 #include "core/units.hpp"
 #include "scenario/document/yaml.hpp"
@@ -18,6 +19,11 @@ std::string key_of_scalar(const std::string& written) {
   if (!quantity) return written;
   if (Probability exact; quantity->kind == Quantity::Kind::probability && !parse(written, exact))
     return fmt::format("\n{}%", exact.value());  // a Quantity rounds it
+  // A Quantity also rounds a number to six decimals, but an option in Python keeps all of them.
+  std::string_view digits = written;
+  if (quantity->kind == Quantity::Kind::number &&
+      Decimal::take(digits).value_or(Decimal()).divided_by(1) != quantity->number())
+    return written;
   const bool whole = quantity->kind == Quantity::Kind::number && quantity->steps % Factor::kOne == 0;
   if (whole) return fmt::format("\n{}", quantity->steps / Factor::kOne);
   return "\n" + text(*quantity);

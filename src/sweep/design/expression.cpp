@@ -6,6 +6,7 @@
 #include <array>
 #include <cmath>
 
+#include "core/decimal.hpp"
 #include "core/diagnostics.hpp"
 #include "core/join_text.hpp"
 #include "core/metric_catalogue.hpp"
@@ -235,8 +236,12 @@ class Expression::Parser {
     const auto in_word = [](char c) {
       return is_letter(c) || is_digit(c) || std::string_view("_.[]%-").find(c) != std::string_view::npos;
     };
-    std::string_view word(rest_.begin(), std::find_if_not(rest_.begin(), rest_.end(), in_word));
-    while (!whole && word.find('-') != std::string_view::npos && !resolve(word)) word = word.substr(0, word.rfind('-'));
+    std::string_view after_number = rest_;  // the sign of an exponent is no operator
+    Decimal::take(after_number);
+    const std::size_t number_size = rest_.size() - after_number.size();
+    std::string_view word(rest_.begin(), std::find_if_not(rest_.begin() + number_size, rest_.end(), in_word));
+    while (!whole && word.find('-', number_size) != std::string_view::npos && !resolve(word))
+      word = word.substr(0, word.rfind('-'));
     rest_.remove_prefix(word.size());
     return std::string(word);
   }

@@ -8,6 +8,7 @@
 #include <compare>
 #include <set>
 
+#include "core/decimal.hpp"
 #include "core/diagnostics.hpp"
 #include "core/quantity.hpp"
 #include "sweep/design/axis.hpp"
@@ -43,10 +44,18 @@ std::optional<std::uint64_t> exact_integer(std::string_view text) {
   return failed == std::errc() && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
 }
 
+/// A plain number keeps all its decimals, as an option in Python does.
+std::optional<double> compared_number(std::string_view text) {
+  std::string_view unit = text;
+  if (const auto number = Decimal::take(unit); number && unit.empty()) return number->divided_by(1);
+  const std::optional<Quantity> quantity = parse_quantity(text);
+  return quantity ? std::optional(quantity->number()) : std::nullopt;
+}
+
 /// Integers are compared exactly, because a double cannot tell large seeds apart.
 std::partial_ordering compare_values(const std::string& left, const std::string& right) {
   if (const auto a = exact_integer(left), b = exact_integer(right); a && b) return *a <=> *b;
-  if (const auto a = parse_quantity(left), b = parse_quantity(right); a && b) return a->number() <=> b->number();
+  if (const auto a = compared_number(left), b = compared_number(right); a && b) return *a <=> *b;
   return left <=> right;
 }
 

@@ -2,27 +2,23 @@
 
 #include <fmt/format.h>
 
-#include <string_view>
+#include <string>
+
+#include "core/decimal.hpp"
 
 namespace conclave {
 namespace {
 
 constexpr std::size_t kMoneyDecimals = 12;
 
-/// Digits with an optional decimal point. Nothing if the amount is too large or too fine.
-std::optional<Money> parse_money(std::string_view written) {
-  const std::size_t point = std::min(written.find('.'), written.size());
-  const std::string_view whole = written.substr(0, point);
-  std::string fraction(written.substr(std::min(point + 1, written.size())));
-  if ((whole.empty() && fraction.empty()) || fraction.size() > kMoneyDecimals) return std::nullopt;
-  fraction.resize(kMoneyDecimals, '0');
-  constexpr std::uint64_t kMost = Money::kUnitsMax * Money::kUnit;
-  std::uint64_t picos = 0;
-  for (const char digit : std::string(whole) + fraction) {
-    if (digit < '0' || digit > '9' || picos > kMost / 10) return std::nullopt;
-    picos = picos * 10 + static_cast<std::uint64_t>(digit - '0');
-  }
-  return picos <= kMost ? std::optional(Money{picos}) : std::nullopt;
+/// The digits on one side of the point may be missing. Nothing if the amount is too large or too fine.
+std::optional<Money> parse_money(std::string written) {
+  if (written.starts_with('.'))
+    written.insert(written.begin(), '0');
+  else if (written.ends_with('.'))
+    written.push_back('0');
+  const auto picos = decimal_steps(written, Money::kUnit, Money::kUnitsMax * Money::kUnit);
+  return picos ? std::optional(Money{*picos}) : std::nullopt;
 }
 
 }  // namespace
