@@ -6,6 +6,9 @@
 #include <string>
 #include <utility>
 
+#include "core/layer_warning_source.hpp"
+#include "scenario/scenario.hpp"
+
 namespace conclave {
 
 namespace {
@@ -23,11 +26,19 @@ Advisories with_bare_texts(Advisories advisories, const std::vector<std::string>
   return advisories;
 }
 
+void show_layers(const Scenario& scenario, LayerWarningSource& source) {
+  for (std::size_t i = 0; i < scenario.groups.size(); i++)
+    for (const LayerCatalog::Chosen& layer : scenario.groups[i].layers)
+      source.on_layer(scenario.roster.groups()[i], layer);
+}
+
 }  // namespace
 
 WarningSources::WarningSources(const Scenario& scenario, std::vector<Observer*>& observers) {
   for (const WarningSourceInfo& source : warning_sources())
     if (has_family(scenario, source.family)) observers.push_back(sources_.emplace_back(source.make()).get());
+  for (const auto& source : sources_)
+    if (auto* of_layers = dynamic_cast<LayerWarningSource*>(source.get())) show_layers(scenario, *of_layers);
 }
 
 void WarningSources::advise(const RunFacts& facts, std::vector<Advisory>& warnings,

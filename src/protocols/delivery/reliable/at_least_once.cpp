@@ -37,6 +37,7 @@ const bool registered =
          .traits = {.reads = "nothing",
                     .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
                     .idle_when_silent = true,
+                    .edition_options = kReliableEditionOptions,
                     .known_peers = true,
                     .delivery = {.retransmissions = Retransmissions::reported, .delivers_duplicates = true}}}) &&
     declare_promises("at_least_once",

@@ -53,6 +53,7 @@ const bool registered =
          .traits = {.reads = "nothing",
                     .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
                     .idle_when_silent = true,
+                    .edition_options = kReliableEditionOptions,
                     .known_peers = true,
                     .delivery = {.retransmissions = Retransmissions::reported}}}) &&
     declare_promises(

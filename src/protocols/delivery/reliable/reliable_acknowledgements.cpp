@@ -7,6 +7,7 @@
 #include "protocols/delivery/reliable/dead_letters.hpp"
 #include "protocols/delivery/reliable/journal.hpp"
 #include "protocols/delivery/reliable/reliable_layer.hpp"
+#include "protocols/delivery/reliable/stated_schedule.hpp"
 #include "words/delivery/events.hpp"
 #include "words/delivery/policy_events.hpp"
 
@@ -40,7 +41,7 @@ void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ac
     if (pending && held) {
       enter(stream, *pending, Stage::held);
       pending->answered = pending->attempts;
-      await(from, stream, ack.sequence, view.now + options_.cap);
+      await(from, stream, ack.sequence, view.now + held_message_wait(options_));
     } else if (pending) {
       arrived(from, stream, ack.sequence);
     }
@@ -53,7 +54,8 @@ void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ac
   const bool full = stream.untried < std::min(stream.pending.next(), stream.stored) || stream.suspended > 0;
   const bool awaited = held || full || stream.missing <= stream.overdue;
   const bool unscheduled = options_.timer == RetryTimer::adaptive && options_.congestion_control;
-  if (sent && (awaited || unscheduled)) hurry(view, from, stream, {*sent, bytes}, awaited, out);
+  if (sent && (awaited || unscheduled) && !options_.follows_schedule())
+    hurry(view, from, stream, {*sent, bytes}, awaited, out);
   if (probe != 0) end_silence(view, from, stream, probe, out);
 }
 
@@ -113,7 +115,7 @@ void ReliableLayer::on_refused(const View& view, AgentId from, Outgoing& stream,
   enter(stream, pending, Stage::refused);
   pending.answered = pending.attempts;
   pending.backoff = {};
-  await(from, stream, sequence, view.now + options_.cap);
+  await(from, stream, sequence, view.now + held_message_wait(options_));
 }
 
 void ReliableLayer::arrived(AgentId from, Outgoing& stream, std::uint64_t sequence) {

@@ -5,6 +5,7 @@
 #include "core/roster.hpp"
 #include "core/units.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
+#include "protocols/delivery/reliable/stated_schedule.hpp"
 #include "protocols/delivery/stack_checks.hpp"
 
 namespace conclave {
@@ -24,6 +25,31 @@ Duration receipt_sync_time(const Deployment& deployment) {
     if (DeliveryPolicy::of(deployment.estimate, group).durable)
       longest = std::max(longest, deployment.estimate.of(group.agents).sync);
   return repeated(longest, 2);
+}
+
+/// Switches off the defaults that would alter a stated schedule.
+void derive_exact_schedule(ReliableOptions& options, const Derivation& derivation) {
+  const auto given = [&derivation](std::string_view option) { return derivation.given(option); };
+  if (!states_schedule(options, given)) return;
+  if (!given("jitter")) options.jitter = BackoffJitter::none;
+  if (!given("congestion_control") && !given("pace") && !given("window_bytes")) options.congestion_control = false;
+  if (!given("factor")) return;
+  // Liveness bounds are multiples of `cap`, so it is no longer than the schedule needs. A run that reaches one of these
+  // limits has the note `altered_schedule`.
+  constexpr Duration kFiniteScheduleCap = std::chrono::hours(100), kEndlessScheduleCap = std::chrono::hours(1);
+  const Duration limit = options.deadline.value_or(given("attempts") ? kFiniteScheduleCap : kEndlessScheduleCap);
+  derivation.at_least("cap", options.cap,
+                      scheduled_wait(options, given("attempts") ? options.attempts : UINT32_MAX, limit));
+}
+
+/// The default of `attempts` must not give a message up before its stated deadline.
+void derive_attempts(ReliableOptions& options, const Derivation& derivation) {
+  if (!options.deadline || derivation.given("attempts")) return;
+  constexpr std::int64_t kJitterMargin = 4, kAttemptsMax = 1'000'000'000;
+  const Duration first =
+      options.timer == RetryTimer::fixed ? options.timeout : std::min(options.timeout, options.least);
+  const std::int64_t needed = *options.deadline / std::min(first, options.cap) * kJitterMargin;
+  options.attempts = static_cast<std::uint32_t>(std::clamp<std::int64_t>(needed, options.attempts, kAttemptsMax));
 }
 
 void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Duration syncs, Derivation& derivation) {
@@ -66,7 +92,7 @@ void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Du
 }
 
 void derive_window_bytes(ReliableOptions& options, const LayerEstimate& estimate, Derivation& derivation) {
-  if (derivation.given("window_bytes")) return;
+  if (derivation.given("window_bytes") || options.follows_schedule()) return;
   __extension__ using Wide = unsigned __int128;
   constexpr std::uint64_t kMebibyte = 1u << 20;
   constexpr std::uint64_t kMebibytesMax = 1u << 20;
@@ -93,7 +119,10 @@ void check_reliable_options(const ReliableOptions& options, const Value& written
 
 void derive_reliable_options(ReliableOptions& options, const Deployment& deployment, Derivation& derivation) {
   const LayerEstimate estimate(deployment);
+  const bool exact = options.exact_schedule.value_or(false);
+  if (exact) derive_exact_schedule(options, derivation);
   derive_timeouts(options, estimate, receipt_sync_time(deployment), derivation);
+  if (exact) derive_attempts(options, derivation);
   derive_window_bytes(options, estimate, derivation);
   note_unused_receiver_options(deployment, derivation);
 }

@@ -44,7 +44,17 @@ struct ReliableOptions : Backoff {
   bool durable = false;
   AcknowledgeAt acknowledge = AcknowledgeAt::after_sync;
   RecordAt record = RecordAt::with_step;
+  std::optional<bool> exact_schedule;
+
+  /// True if only its own timer retransmits an unacknowledged message.
+  bool follows_schedule() const {
+    return exact_schedule.value_or(false) && timer == RetryTimer::fixed && !congestion_control;
+  }
 };
+
+/// From edition 4 on, only `window_bytes` limits the messages in flight by default, because it follows the network.
+inline constexpr EditionOption kReliableEditionOptions[] = {
+    {4, "exact_schedule", "true"}, {4, "window", "65536"}, {4, "credit", "65536"}};
 
 /// A `timeout` without `timer` selects the fixed timer.
 inline bool has_adaptive_timer(const SettingScope& scope) {
@@ -83,12 +93,18 @@ Params<Options> reliable_params() {
       .add("budget", &Options::budget,
            "retransmissions allowed per submitted message, plus 10 in total; a message that would exceed this is given "
            "up; unlimited if not given")
+      .add("exact_schedule", &Options::exact_schedule,
+           "true: no default alters a stated schedule, which is a fixed `timeout` with `factor`, `cap`, `jitter`, "
+           "`attempts` or `deadline`. Jitter and congestion control are then off unless they are given, and so is fast "
+           "retransmission. A given `factor` raises the default `cap`, and `deadline` the default `attempts`. True "
+           "from edition 4 on")
       .add("congestion_control", &Options::congestion_control,
            "true: timers start when a message has left the link, `window_bytes` applies, and a silent receiver gets "
            "only "
            "probes; false: every message is retransmitted on its own timer, which can cause a retry storm")
       .template add_switch<true, false>("pace", &Options::congestion_control, "the same as `congestion_control`")
-      .add("window", &Options::window, "maximum number of messages in flight to one receiver; further ones wait",
+      .add("window", &Options::window,
+           "maximum number of messages in flight to one receiver; further ones wait. 65536 from edition 4 on",
            {.least = 1, .most = 65'536})
       .add("window_bytes", &Options::window_bytes,
            "further messages to a receiver wait while this many bytes are in flight to it. If not given, it is raised "
@@ -99,7 +115,8 @@ Params<Options> reliable_params() {
            "maximum number of unacknowledged messages for one receiver; further ones are given up",
            {.least = 1, .most = kMessagesMax})
       .add("credit", &Options::credit,
-           "messages in flight that this agent allows each of its senders, from their first message on",
+           "messages in flight that this agent allows each of its senders, from their first message on. 65536 from "
+           "edition 4 on",
            {.least = 1, .most = kMessagesMax})
       .add("remember", &Options::remember, "number of finished messages whose state can still be queried",
            {.most = kMessagesMax})

@@ -14,6 +14,7 @@
 #include <algorithm>
 
 #include "protocols/delivery/reliable/reliable_layer.hpp"
+#include "protocols/delivery/reliable/stated_schedule.hpp"
 #include "words/delivery/events.hpp"
 
 namespace conclave {
@@ -77,7 +78,7 @@ void ReliableLayer::on_timeout(const View& view, AgentId to, std::uint64_t seque
   if (options_.congestion_control && !lost && defer(view, to, stream, sequence)) return;
   if (stream.heard >= pending.skipped_at) pending.skipped = 0;
   if (pending.attempts - pending.answered + pending.skipped >= options_.attempts)
-    return over(TokenState::dead_lettered, "no answer to any attempt");
+    return over(TokenState::dead_lettered, kNoAttemptAnswered);
   if (!options_.congestion_control) {
     if (options_.timer == RetryTimer::adaptive) stream.round_trip.missed(pending.last_sent, view.now);
   } else if (!lost && waits_in_connection(view, to, pending)) {
