@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <charconv>
 
+#include "core/implied_options.hpp"
+
 namespace conclave {
 
 namespace {
@@ -65,13 +67,14 @@ void ParamTable::put(std::string_view name, std::string_view meaning, const Para
   param.type = kind.name();
   param.schema = kind.counts ? integer_schema(least, most) : kind.schema();
   param.limits = describe_limits(params_detail::inline_text(least), params_detail::inline_text(most));
-  param.required = required;
+  param.required = required && !kind.derive;
   param.section = kind.section();
   param.kind = &kind;
   param.offset = static_cast<std::size_t>(static_cast<const char*>(member) - static_cast<const char*>(defaults));
   param.least = std::move(least);
   param.most = std::move(most);
   if (!required) param.default_value = params_detail::inline_text(param.write(defaults));
+  if (required && kind.derive) param.default_value = kImpliedSection;
   params_.push_back(std::move(param));
 }
 
@@ -83,6 +86,7 @@ void ParamTable::set_condition(std::string_view condition, bool (*applies)(const
 void ParamTable::read(const Value& map, void* options, Diagnostics& diagnostics) const {
   if (!map.is_map() && map.kind != Value::Kind::null)
     return params_detail::wrong_type(map, "a map of options", diagnostics);
+  const std::size_t errors_before = diagnostics.count();
   for (const Value::Entry& entry : map.entries) {
     bool known = false;
     for (const Param& param : params_) {
@@ -100,6 +104,14 @@ void ParamTable::read(const Value& map, void* options, Diagnostics& diagnostics)
           {{"option", param.name}, {"same_as", param.same_as}});
     if (param.required && !map.find(param.name)) {
       diagnostics.error(map.at, fmt::format("missing key `{}` ({}): {}", param.name, param.type, param.meaning));
+    }
+    if (param.kind->derive && param.default_value == kImpliedSection && !map.find(param.name))
+      param.read(Value::map(map.at), options, diagnostics);
+    for (const ImpliedOption& option : implied_options()) {
+      if (option.name != param.name || &option.table() != this || map.find(param.name)) continue;
+      Value implied = diagnostics.count() == errors_before ? option.value_of(options) : Value();
+      implied.at = map.at;
+      if (implied.kind != Value::Kind::null) param.read(implied, options, diagnostics);
     }
   }
 }

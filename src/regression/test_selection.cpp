@@ -12,6 +12,7 @@
 #include "scenario/document/yaml.hpp"
 #include "scenario/edition.hpp"
 #include "scenario/files/file_kind.hpp"
+#include "scenario/files/folder_entries.hpp"
 #include "scenario/files/named_file.hpp"
 
 namespace conclave {
@@ -20,9 +21,11 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// Whether `conclave run` has written the folder: the scenario in it is a copy.
-bool holds_results(const fs::path& folder) {
-  return fs::exists(folder / "verdict.json") && fs::exists(folder / "scenario.yaml");
+/// Run folders hold copies of scenarios, and virtual environments the shipped ones. A folder `results` can hold
+/// counterexamples that serve as tests.
+bool may_hold_tests(const fs::path& folder) {
+  if (folder.filename() == "results") return !fs::exists(folder / "verdict.json");
+  return role_in_folder(folder) == EntryRole::input;
 }
 
 bool is_scenario(const fs::path& file) {
@@ -34,7 +37,7 @@ void select_folder(const fs::path& folder, std::set<fs::path>& scenarios, std::s
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
     if (entry.path().filename().native().starts_with('.')) continue;
     if (entry.is_directory()) {
-      if (!holds_results(entry.path())) select_folder(entry.path(), scenarios, searched);
+      if (may_hold_tests(entry.path())) select_folder(entry.path(), scenarios, searched);
     } else if (is_scenario(entry.path())) {
       scenarios.insert(entry.path());
     }

@@ -168,7 +168,9 @@ Loaded ScenarioText::load(const Overrides& overrides, std::vector<FileReading>& 
           read_addressed(edited, file_, overrides.swarm, named, errors, unused);
         };
         if (!diagnostics.empty())
-          diagnostics = with_key_remedies(diagnostics, document, ScenarioSection::params(), try_load);
+          diagnostics =
+              with_task_time_remedies(with_key_remedies(diagnostics, document, ScenarioSection::params(), try_load),
+                                      document, *loaded.scenario);
         for (const InputFile& file : read_once.files()) loaded.scenario->files_read.insert(file.path);
       }
       diagnostics = files.told(diagnostics);

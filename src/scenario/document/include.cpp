@@ -68,8 +68,8 @@ class Includer {
 
   Value whole(const Value& document) {
     const Value* written = document.is_map() ? document.find(kKey) : nullptr;
-    if (!written) return document;
-    Value own = document;
+    Value own = without_anchor_keys(document);
+    if (!written) return own;
     std::erase_if(own.entries, [](const Value::Entry& entry) { return entry.key == kKey; });
     Value all = Value::map(document.at);
     for (const Value& name : written->is_list() ? written->items : std::vector<Value>{*written}) {
@@ -115,6 +115,11 @@ class Includer {
 };
 
 }  // namespace
+
+Value without_anchor_keys(Value document) {
+  std::erase_if(document.entries, [](const Value::Entry& entry) { return entry.key.starts_with("x-"); });
+  return document;
+}
 
 Value with_included(const Value& document, OtherFiles& files, Diagnostics& diagnostics) {
   return Includer(files, diagnostics).whole(document);

@@ -22,4 +22,7 @@ std::optional<Value> parse_scenario(std::string_view text, Diagnostics& diagnost
 /// need not load the scenario.
 std::optional<Value> read_document(std::string_view text, const std::filesystem::path& file, Diagnostics& diagnostics);
 
+/// Removes the top-level keys that begin with `x-`. They exist to hold anchors, which the parser has already expanded.
+Value without_anchor_keys(Value document);
+
 }  // namespace conclave

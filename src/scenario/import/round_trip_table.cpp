@@ -225,9 +225,10 @@ void convert_to_round_trips(MeasuredRoundTrips& times, const std::string& title,
   if (span == TimeSpan::unstated && title_has(title, {"latency", "latencies", "delay"}))
     report.notes.push_back(
         fmt::format("`{}` is read as round-trip times; write `RTT` or `one-way` in the title", title));
-  const auto mentions = [](const SheetRow& row) { return time_span_of(caption_text(row)) == TimeSpan::one_way; };
-  if (span == TimeSpan::unstated && std::ranges::any_of(captions, mentions))
-    report.notes.emplace_back("the times are read as round trips; write `one-way` in their title if they are not");
+  else if (span == TimeSpan::unstated)
+    report.notes.emplace_back(
+        "the times are read as round trips; write `RTT` or `one-way` in their title, which for a matrix is its first "
+        "cell");
   if (span != TimeSpan::one_way) return;
   if (time_span_of(title) != span)
     report.notes.emplace_back(

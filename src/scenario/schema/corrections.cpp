@@ -38,9 +38,15 @@ constexpr std::pair<std::string_view, std::string_view> kKeySynonyms[] = {
     {"requests", "count messages jobs auctions operations"},
     {"stack", "protocol protocols layers type"},
     {"stop_at", "duration end until time time_limit"},
+    {"tasks", "count"},
     {"title", "name description"},
     {"until", "to end stop heal heal_at recover recover_at restart_at"},
     {"workload", "load work"}};
+
+/// These keys describe the section in which they stand, so in another section they mean something else.
+constexpr std::string_view kSectionBoundKeys =
+    "attempts buffer cap count deadline duration for lasts length n name number retry size speed spread start time "
+    "timeout until window";
 
 bool has_whole_word(std::string_view words, std::string_view word, char separator) {
   return (separator + std::string(words) + separator).find(separator + std::string(word) + separator) !=
@@ -178,7 +184,21 @@ class KeyCorrector {
     }
   }
 
+  /// Whether the entry would still describe the same thing in that home.
+  bool keeps_meaning(const KeyHome& home) const {
+    if (is_here(home)) return true;
+    const auto shared = static_cast<std::size_t>(std::ranges::mismatch(here_, home.written).in1 - here_.begin());
+    // Only the platform sets a speed, and it does so for all groups. The options of that name are assumptions.
+    if (entry_.key == "speed") return item_around(here_).empty() && item_around(home.written).empty();
+    if (has_whole_word(kSectionBoundKeys, entry_.key, ' '))
+      return shared == here_.size() && item_around(home.written) == item_around(here_);
+    // A section within a component's options, such as a task, says nothing about the group or the platform.
+    constexpr std::size_t kComponentDepth = 3;
+    return !is_inside("agents") || here_.size() <= kComponentDepth || shared >= kComponentDepth;
+  }
+
   void propose_keys(const KeyHome& home) {
+    if (!keeps_meaning(home)) return;
     const Value& map = value_at_path(document_, home.written);
     const bool is_near = item_around(home.written) == item_around(here_);
     // An option of one fault or check says nothing about another one, or about a group.
@@ -195,7 +215,8 @@ class KeyCorrector {
     for (const std::string& key : keys) {
       const KeyLikeness likeness = key_likeness(entry_.key, key);
       const bool is_free = !home.missing.empty() || !map.find(key);
-      if (likeness == KeyLikeness::equal && !is_here(home))
+      // An option of a group or a fault that is written in both places was meant as two different things.
+      if (likeness == KeyLikeness::equal && !is_here(home) && (is_free || item_around(here_).empty()))
         propose_key(home, key, is_near ? kMovedNear : kMovedFar);
       else if (likeness == KeyLikeness::synonym && is_free && is_here(home))
         propose_key(home, key, kRenamed);

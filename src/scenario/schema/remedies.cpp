@@ -13,6 +13,7 @@
 #include "scenario/document/yaml.hpp"
 #include "scenario/schema/corrections.hpp"
 #include "scenario/schema/sections.hpp"
+#include "scenario/schema/task_time_hint.hpp"
 
 namespace conclave {
 
@@ -226,6 +227,15 @@ Diagnostics with_key_remedies(const Diagnostics& found, const Value& document, c
   return causes.empty() ? hinted : causes;
 }
 
+Diagnostics with_task_time_remedies(const Diagnostics& found, const Value& document, const Scenario& scenario) {
+  const std::vector<KeyHome> homes = key_homes(document, ScenarioSection::params());
+  return with_hints(found, [&](const Diagnostic& error) {
+    for (const KeyHome& home : homes)
+      if (std::string hint = task_time_hint(error, document, home, scenario.platform); !hint.empty()) return hint;
+    return error.hint;
+  });
+}
+
 Diagnostics with_typing_remedies(const Diagnostics& found, std::string_view source) {
   return with_hints(found, [&](const Diagnostic& error) {
     std::string_view rest = source, line, above;
@@ -233,6 +243,10 @@ Diagnostics with_typing_remedies(const Diagnostics& found, std::string_view sour
       above = std::exchange(line, rest.substr(0, rest.find('\n')));
       rest.remove_prefix(std::min(line.size() + 1, rest.size()));
     }
+    if (const std::size_t anchor = line.find(": &"); error.at.column == 1 && anchor != line.npos)
+      if (const std::string key(line.substr(0, anchor)); error.message == unknown_key(key))
+        return stacked_hints(fmt::format("a key that only holds an anchor must begin with `x-`, as in `x-{}`", key),
+                             error.hint);
     // A line that is no `key: value` continues in the next one, which gets the error.
     const std::string remedy = typing_remedy(line);
     return stacked_hints(remedy.empty() && above.find(": ") == above.npos ? typing_remedy(above) : remedy, error.hint);

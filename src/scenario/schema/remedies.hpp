@@ -9,6 +9,8 @@
 
 namespace conclave {
 
+struct Scenario;
+
 /// Loads an edited copy of the document, and reports its errors.
 using TrialLoad = std::function<void(const Value& edited, Diagnostics& errors)>;
 
@@ -18,5 +20,8 @@ Diagnostics with_key_remedies(const Diagnostics& found, const Value& document, c
 
 /// The same errors, which also name typographic characters and missing spaces in their lines of `source`.
 Diagnostics with_typing_remedies(const Diagnostics& found, std::string_view source);
+
+/// Converts the times that are given for tasks into work. `scenario` is what the loader has made of the document.
+Diagnostics with_task_time_remedies(const Diagnostics& found, const Value& document, const Scenario& scenario);
 
 }  // namespace conclave

@@ -153,6 +153,7 @@ std::string scenario_schema() {
   properties["outages"]["items"]["oneOf"] = {{{"required", {"host"}}}, {{"required", {"link"}}}};
   allow_loader_spellings(schema);
   allow_includes_and_python(schema);
+  schema["patternProperties"]["^x-"] = {{"description", "ignored, so that it can hold anchors"}};
   return json_page(schema);
 }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/join_text.hpp"
+#include "scenario/document/include.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/files/file_kind.hpp"
 #include "scenario/files/input_files.hpp"
@@ -151,6 +152,7 @@ const ParamTable& sweep_params() {
 
 std::string sweep_schema() {
   return R"({"$schema":"http://json-schema.org/draft-07/schema#","title":"A Conclave sweep",)"
+         R"("patternProperties":{"^x-":{}},)"
          R"("anyOf":[{"required":["scenario"]},{"required":["designs"]}],)" +
          sweep_params().schema().substr(1);
 }
@@ -346,7 +348,8 @@ const std::string* Point::find(std::string_view path) const {
 LoadedSweep load_sweep_text(std::string_view text, const std::filesystem::path& file) {
   LoadedSweep loaded{.source = std::string(text)};
   Diagnostics diagnostics;
-  if (const std::optional<Value> document = parse_yaml(text, diagnostics)) {
+  if (std::optional<Value> document = parse_yaml(text, diagnostics)) {
+    document = without_anchor_keys(std::move(*document));
     if (is_scenario_document(*document)) {
       diagnostics.error(
           document->at, "this is a scenario, not a sweep",
