@@ -77,7 +77,8 @@ def reliable(layer):
             delivery(layer, [{"behaviour": "slot_equivocation", "agents": "peer[0]", "probability": "100%"}]),
             delivery(layer, options={layer: {"timer": "adaptive"}}), delivery(layer, [], traffic={"asks": "2s", "burst": 4},
                                                                               requests=25, count=2),
-            delivery(layer, [], {layer: {"durable": True}, "disk": {"sync": "1ms"}})]
+            delivery(layer, [], {layer: {"durable": True}, "disk": {"sync": "1ms"}}),
+            delivery(layer, options={layer: {"timeout": "20ms", "attempts": 5}})]
 
 
 TASK = {"operations": "20Mf", "input": "10kB", "result": "10kB"}
