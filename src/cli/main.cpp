@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <cerrno>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -145,9 +144,10 @@ int main(int argc, char** argv) {
   } catch (const std::bad_alloc&) {
     conclave::print_out_of_memory();
   } catch (const std::exception& error) {
-    // A thread whose stack does not fit is reported as a std::system_error.
-    if (errno == ENOMEM && dynamic_cast<const std::system_error*>(&error))
-      conclave::print_out_of_memory();
+    const auto* refusal = dynamic_cast<const std::system_error*>(&error);
+    if (refusal && refusal->code() == std::errc::resource_unavailable_try_again)
+      std::fputs("conclave: error: out of memory or threads\n      = use fewer `--threads`, or raise the limit\n",
+                 stderr);
     else
       fmt::print(stderr, "conclave: internal error: {}\n", error.what());
   } catch (...) {

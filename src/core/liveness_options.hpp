@@ -14,4 +14,7 @@ inline constexpr std::string_view kAfterOlderWorkMeaning =
 /// With it, a checker also judges the units that any protocol marks with work events, whatever its family.
 inline constexpr const char* kMarkedWorkOption = "marked_work";
 
+/// Excuses work between agents that stay cut off from each other. It comes with a derived bound.
+inline constexpr const char* kCutExcuseOption = "excuse_cut_off";
+
 }  // namespace conclave

@@ -51,6 +51,7 @@ void apply_edition(Draft& draft) {
     if (!section.promised_checks && (section.merge_checks == true || !draft.document.find("checks")))
       section.promised_checks = PromisedChecks{.of_stacks = true};
   }
+  if (scenario.edition >= 4) section.derived_waits = section.derived_waits.value_or(DerivedWaits::actual);
   scenario.stop_early = section.stop_early.value_or(false);
   scenario.stop_after_work = section.stop_after_work;
   scenario.results = section.results.value_or(ResultsSection());

@@ -21,6 +21,7 @@
 #include "observe/deadline_tally.hpp"
 #include "observe/delivery/message_work.hpp"
 #include "observe/delivery/restart_losses.hpp"
+#include "observe/fault_recorder.hpp"
 #include "observe/older_work.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_recorder.hpp"
@@ -34,16 +35,21 @@ class Conservation final : public DeliveryChecker {
     Duration within = std::chrono::seconds(10);
     bool complete = false;
     std::optional<bool> after_older_work;
+    std::optional<bool> excuse_cut_off;
     static const ParamTable& params() {
-      static const auto table = delivery_checker_params<Options>()
-                                    .add("within", &Options::within,
-                                         "time in which a message must be received or given up; it restarts at "
-                                         "`heal_at` and after downtime of the sender or receiver",
-                                         {.least = Duration(1)})
-                                    .add("complete", &Options::complete,
-                                         "also require that no message submitted from `heal_at` on is given up or held "
-                                         "for ever, unless its sender or receiver stays down or loses its state")
-                                    .add(kAfterOlderWorkOption, &Options::after_older_work, kAfterOlderWorkMeaning);
+      static const auto table =
+          delivery_checker_params<Options>()
+              .add("within", &Options::within,
+                   "time in which a message must be received or given up; it restarts at "
+                   "`heal_at` and after downtime of the sender or receiver",
+                   {.least = Duration(1)})
+              .add("complete", &Options::complete,
+                   "also require that no message submitted from `heal_at` on is given up or held "
+                   "for ever, unless its sender or receiver stays down or loses its state")
+              .add(kAfterOlderWorkOption, &Options::after_older_work, kAfterOlderWorkMeaning)
+              .add(kCutExcuseOption, &Options::excuse_cut_off,
+                   "give no deadline to a message whose sender retransmits and stays cut off from its receiver, as "
+                   "long as other agents can communicate; by default only if `within` is derived");
       return table;
     }
   };
@@ -52,6 +58,7 @@ class Conservation final : public DeliveryChecker {
         within_(options.within),
         complete_(options.complete),
         after_older_work_(options.after_older_work.value_or(false)),
+        cuts_(options.excuse_cut_off == true && !complete_ ? connectivity_of(facts) : nullptr),
         excuses_(!options.faulty),
         heal_at_(facts.heal_at),
         guarantees_(durable_guarantees(facts.roster, facts.estimate)),
@@ -79,6 +86,7 @@ class Conservation final : public DeliveryChecker {
   Advisories advisories() const override { return tally_.advisories(); }
 
   Verdict conclude(const RunEnd& end) override {
+    if (cuts_ && has_connected_pair(end.at)) excusing_instant_ = instant_before(end.at);
     if (after_older_work_)
       older_.emplace([this](Time at, const WorkAccount::Visit& visit) { each_owed(at, visit); }, end.at);
     for (const SlowCopy& slow : slow_) note_if_late(slow);
@@ -97,7 +105,9 @@ class Conservation final : public DeliveryChecker {
     }
     std::string detail = fmt::format("{} submitted = {} received + {} given up + {} in flight", totals.submitted,
                                      totals.received, totals.given_up, totals.in_flight);
-    if (totals.excused > 0) detail += fmt::format(" + {} whose sender or receiver failed", totals.excused);
+    if (totals.excused > 0)
+      detail += fmt::format(" + {} whose sender or receiver failed{}", totals.excused,
+                            totals.cut_off ? " or stayed cut off" : "");
     if (totals.held > 0) detail += fmt::format(" + {} held behind a dead letter", totals.held);
     if (totals.in_flight > 0 && end.at < heal_at_ + within_)
       detail += fmt::format("; the run ended before `within` ({}) had passed, so no missing message was checked",
@@ -111,6 +121,7 @@ class Conservation final : public DeliveryChecker {
  private:
   struct Totals {
     std::uint64_t submitted = 0, received = 0, given_up = 0, in_flight = 0, excused = 0, held = 0;
+    bool cut_off = false;  ///< some of the excused ones are
   };
 
   /// A copy that was received or given up after `within`.
@@ -158,8 +169,33 @@ class Conservation final : public DeliveryChecker {
     return older_->deadline({.offered = copy.offered, .ended = copy.ended}, due, within_, work_->timeline());
   }
 
+  /// False if the cuts have stopped all service.
+  bool has_connected_pair(Time end) const {
+    bool found = false;
+    work_->book().each([&](const MessageName& message, AgentId to, const MessageWork::Copy& copy) {
+      found = found || (copy.received && to != message.author && judges(message.author) && judges(to) &&
+                        !cuts_->separates(message.author, to, instant_before(end)));
+    });
+    return found;
+  }
+
+  /// The layer then follows its own schedule of attempts, which can take much longer than `within`. A cut that begins
+  /// after the deadline excuses nothing.
+  bool stays_cut_off(const WorkUnit& copy) const {
+    if (!excusing_instant_ || copy.state == WorkState::completed ||
+        !cuts_->separates(copy.owner, copy.peer, *excusing_instant_))
+      return false;
+    const Time due = std::min(std::max(copy.offered, heal_at_) + within_, excusing_instant_->until);
+    const auto retransmits = [](const ComponentInfo* layer) {
+      return layer->traits.stack.role == StackRole::reliability;
+    };
+    return cuts_->separates(copy.owner, copy.peer, instant_before(due)) &&
+           std::ranges::any_of(stack_layers(estimate_, roster().group_of(copy.owner)), retransmits);
+  }
+
   /// kNever if the copy need not arrive.
   Time deadline(const WorkUnit& copy) {
+    if (stays_cut_off(copy)) return kNever;
     return after_older_work(
         copy, excuses_ ? tally_.deadline(copy, within_, copy.peer) : std::max(copy.offered, heal_at_) + within_);
   }
@@ -170,7 +206,7 @@ class Conservation final : public DeliveryChecker {
     if (!before || !before->is_open() || !judges(message.author) || !judges(to)) return;
     if (event.time <= work_->unit_of(message, to, *before).offered + within_) return;
     const SlowCopy slow{message, to, *before, how, event};
-    after_older_work_ ? slow_.push_back(slow) : note_if_late(slow);  // older copies can still arrive
+    after_older_work_ || cuts_ ? slow_.push_back(slow) : note_if_late(slow);  // older copies can still arrive
   }
 
   void note_if_late(const SlowCopy& slow) {
@@ -227,7 +263,7 @@ class Conservation final : public DeliveryChecker {
       const bool is_excused =
           copy.state == WorkState::open && (work_->timeline().down(copy.peer, end) ||
                                             held_for_ever_.contains({{copy.owner, copy.part, copy.number}, copy.peer}));
-      if (!is_excused) visit(copy);
+      if (!is_excused && !stays_cut_off(copy)) visit(copy);
     });
   }
 
@@ -270,6 +306,7 @@ class Conservation final : public DeliveryChecker {
           subject(copy), kUnfinishedWork, values(due));
     } else {
       (due == kNever ? totals.excused : totals.in_flight)++;
+      totals.cut_off = totals.cut_off || stays_cut_off(copy);
     }
   }
 
@@ -295,7 +332,9 @@ class Conservation final : public DeliveryChecker {
   const Duration within_;
   const bool complete_;
   const bool after_older_work_;
-  const bool excuses_;  ///< downtime and lost state
+  const Connectivity* const cuts_;              ///< null unless lasting cuts are an excuse
+  std::optional<TimeWindow> excusing_instant_;  ///< the end of the run, if the cuts that last until then are an excuse
+  const bool excuses_;                          ///< downtime and lost state
   const Time heal_at_;
   const std::string guarantees_;
   const NetworkEstimate& estimate_;

@@ -10,6 +10,7 @@
 #include "core/group_stack.hpp"
 #include "core/quorum.hpp"
 #include "core/wording.hpp"
+#include "observe/fault_recorder.hpp"
 #include "words/consensus/events.hpp"
 #include "words/delivery/events.hpp"
 #include "words/delivery/policy_events.hpp"
@@ -21,9 +22,10 @@ namespace {
 constexpr double kRetransmittedShare = 0.5;
 constexpr std::uint64_t kRetransmissionsLeast = 10;
 
+constexpr std::string_view kUnansweredReason = "no answer to any attempt";
 /// The reasons in events, each with its explanation and the option concerned.
 constexpr std::pair<std::string_view, std::string_view> kExplainedReasons[] = {
-    {"no answer to any attempt", "no attempt was acknowledged (`attempts`)"},
+    {kUnansweredReason, "no attempt was acknowledged (`attempts`)"},
     {"its deadline has passed", "they expired (`deadline`)"},
     {"the retry budget is used up", "the retry budget was used up (`budget`)"},
     {"the buffer is full", "the sender's buffer was full (`buffer`)"},
@@ -51,6 +53,7 @@ void add_by_reason(const std::map<std::string, std::uint64_t>& counts, std::stri
 /// The copies that were never received. Each is counted once.
 struct DeliveryCauses::MissingCopies {
   std::uint64_t receiver_down = 0;
+  std::uint64_t cut_off = 0;
   std::uint64_t sender_failed = 0;  ///< it is down, or has lost its state
   std::uint64_t offered_while_down = 0;
   std::uint64_t not_submitted = 0;                ///< its sender was busy or paused
@@ -58,12 +61,24 @@ struct DeliveryCauses::MissingCopies {
   std::uint64_t others = 0;
 
   bool all_due_to_downtime() const {
-    return receiver_down + sender_failed + offered_while_down > 0 && given_up.empty() && others == 0;
+    return receiver_down + sender_failed + offered_while_down > 0 && given_up.empty() && cut_off + others == 0;
   }
 };
 
 DeliveryCauses::DeliveryCauses(const RunFacts& facts, const MessageWork& work)
-    : roster_(&facts.roster), estimate_(&facts.estimate), work_(&work), agents_(facts.roster.size()) {}
+    : roster_(&facts.roster),
+      estimate_(&facts.estimate),
+      work_(&work),
+      connectivity_(connectivity_of(facts)),
+      agents_(facts.roster.size()) {}
+
+bool DeliveryCauses::is_cut_off(AgentId sender, AgentId receiver, Time at) const {
+  return connectivity_ && connectivity_->separates(sender, receiver, instant_before(at));
+}
+
+bool DeliveryCauses::is_unreachable(AgentId sender, AgentId receiver, Time at) const {
+  return work_->timeline().down(receiver, at) || is_cut_off(sender, receiver, at);
+}
 
 void DeliveryCauses::given_up(AgentId author, const MessageSettled& settled) {
   if (!roster_->truthful(author)) return;
@@ -84,7 +99,7 @@ void DeliveryCauses::observe(const Event& event) {
   if (!roster_->truthful(event.agent)) return;
   const Record& record = *event.record;
   if (const auto* again = record.as<Retransmitted>()) {
-    if (!roster_->truthful(again->to)) return;
+    if (!roster_->truthful(again->to) || is_unreachable(event.agent, again->to, event.time)) return;
     Agent& sender = agents_[index(event.agent)];
     sender.retransmissions++;
     sender.highest_token = std::max(sender.highest_token, again->token);
@@ -136,15 +151,20 @@ DeliveryCauses::MissingCopies DeliveryCauses::missing_copies(Time end) const {
     if (copy.state == WorkState::failed)
       if (const auto reason = given_up_.find({copy.owner, copy.part, copy.number, copy.peer});
           reason != given_up_.end())
-        missing.given_up[reason->second]++;
+        missing.given_up[reason->second == kUnansweredReason && is_unreachable(copy.owner, copy.peer, copy.ended) &&
+                                 is_unreachable(copy.owner, copy.peer, end)
+                             ? "no attempt was acknowledged by a receiver that stayed down or cut off"
+                             : reason->second]++;
     if (copy.state != WorkState::open) return;
     const bool lost = lost_by_owner(copy, timeline, end).has_value();
     if (copy.started == kNever) {
       (lost ? missing.offered_while_down : missing.not_submitted) += copy.count;
     } else if (timeline.down(copy.peer, end)) {
       missing.receiver_down++;
+    } else if (lost || timeline.down(copy.owner, end)) {
+      missing.sender_failed++;
     } else {
-      (lost || timeline.down(copy.owner, end) ? missing.sender_failed : missing.others)++;
+      (is_cut_off(copy.owner, copy.peer, end) ? missing.cut_off : missing.others)++;
     }
   });
   return missing;
@@ -185,6 +205,7 @@ std::vector<std::string> DeliveryCauses::clauses(Time end) const {
     if (count > 0) clauses.push_back(fmt::format("{} {}s {}", count, unit, rest));
   };
   add(missing.receiver_down, "are addressed to agents that were down at the end");
+  add(missing.cut_off, "are addressed to agents that were cut off from their sender at the end");
   add(missing.sender_failed, "were still undelivered when their sender went down or lost its state");
   add(missing.offered_while_down, "were lost because the workload offered them while their sender was down");
   add(missing.not_submitted, "were offered by the workload, but their sender never submitted them");

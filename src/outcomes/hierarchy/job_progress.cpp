@@ -10,6 +10,7 @@
 #include "core/params.hpp"
 #include "core/units.hpp"
 #include "core/wording.hpp"
+#include "observe/fault_recorder.hpp"
 #include "observe/hierarchy/electorate.hpp"
 #include "words/hierarchy/replayed_jobs.hpp"
 #include "words/hierarchy/stop_events.hpp"
@@ -19,6 +20,7 @@ namespace conclave {
 JobProgress::JobProgress(const RunFacts& facts)
     : roster_(facts.roster),
       estimate_(facts.estimate),
+      connectivity_(connectivity_of(facts)),
       work_(facts),
       task_account_({.name = "job_tasks",
                      .definition = "a task of a job, counted once, started by its first execution and ended when a "
@@ -202,10 +204,12 @@ void JobProgress::note_organisation_event(const Event& event) {
   } else if (const auto* joined = record.as<MemberJoined>()) {
     placed_[event.agent] = designed_ = true;
     if (joined->manager == kNobody) root_ = event.agent, electing_since_.reset();
+    if (joined->manager == kNobody && !roster_.truthful(root_)) byzantine_root_ = root_;
   } else if (const auto* suspected = record.as<Suspected>()) {
     suspicions_++;
-    live_suspects_ += roster_.truthful(suspected->suspect) &&
-                      !timeline().was_down(suspected->suspect, {event.time - suspected->silence, event.time});
+    const TimeWindow silence{event.time - suspected->silence, event.time};
+    live_suspects_ += roster_.truthful(suspected->suspect) && !timeline().was_down(suspected->suspect, silence) &&
+                      !(connectivity_ && connectivity_->separates(event.agent, suspected->suspect, silence));
   } else if (const auto* role = record.as<RoleUnassigned>()) {
     if (role->fallback == "report") vacancies_[role->role] = role->reason;
   } else if (record.as<ElectionCalled>()) {
@@ -351,6 +355,9 @@ void JobProgress::explain_open_jobs(const RunEnd& end, std::vector<std::string>&
 }
 
 void JobProgress::explain_organisation(const RunEnd& end, std::vector<std::string>& causes) const {
+  if (byzantine_root_ != kNobody)
+    causes.push_back(fmt::format("the hierarchy assumes an honest root, but {} had that role and is Byzantine",
+                                 roster_.name(byzantine_root_)));
   const bool rooted = root_ != kNobody && placed_.at(root_) && !timeline().down(root_, end.at);
   if (electing_since_ && !rooted)
     causes.push_back(fmt::format("no root has been elected since {} (`electors`, `election`, `answer_within`)",

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/outcome.hpp"
+#include "observe/connectivity.hpp"
 #include "observe/hierarchy/job_work.hpp"
 #include "observe/work_recorder.hpp"
 #include "outcomes/values.hpp"
@@ -86,6 +87,7 @@ class JobProgress {
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
+  const Connectivity* connectivity_;  ///< may be null
   WorkView<JobWork> work_;
   std::map<std::uint64_t, Job> jobs_;
   std::map<std::string, std::uint64_t> failures_;  ///< by reason
@@ -101,6 +103,7 @@ class JobProgress {
   Time newest_completed_;          ///< the latest offer of a job that has completed
   bool designed_ = false;
   AgentId root_ = kNobody;
+  AgentId byzantine_root_ = kNobody;  ///< the latest one
   std::optional<Time> electing_since_;
   Time last_result_;
   WorkAccount task_account_;

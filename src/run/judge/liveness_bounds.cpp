@@ -8,7 +8,6 @@
 
 #include "core/checker.hpp"
 #include "core/derivation.hpp"
-#include "core/fault_traits.hpp"
 #include "core/group_stack.hpp"
 #include "core/liveness_options.hpp"
 #include "core/offers.hpp"
@@ -16,6 +15,7 @@
 #include "core/setting_scope.hpp"
 #include "observe/served_work.hpp"
 #include "scenario/expectations/promised_checks.hpp"
+#include "scenario/faults/leader_rows.hpp"
 #include "scenario/groups/stack_components.hpp"
 #include "scenario/planned_times.hpp"
 
@@ -57,6 +57,13 @@ Duration lasting_fault_delay(const Scenario& scenario) {
   for (const LinkFault& fault : scenario.link_faults)
     longest = std::max(longest, longest_fault_delay(fault.rule.options));
   return longest;
+}
+
+/// An outage counts as one member.
+std::uint32_t faulty_members(const Scenario& scenario, const GroupSection& group) {
+  auto faulty = static_cast<std::uint32_t>(scenario.outages.size());
+  for (const AgentId id : scenario.roster.find(group.name)->agents) faulty += !scenario.roster.honest(id);
+  return std::min(faulty, group.count / 2);
 }
 
 struct TemporaryFaults {
@@ -135,6 +142,10 @@ Value LivenessBounds::bounded_options(const CheckerCatalog::Chosen& promised) co
   Value options = promised.written && promised.written->is_map() ? *promised.written : Value::map();
   const ComponentInfo& checker = *find_component(CheckerKind::kName, promised.name);
   if (!checker.built_in) return options;  // its options can mean anything
+  // A derived bound covers the cuts that end. It cannot cover the others, so the checker must excuse their cases.
+  if (!options.find(kBoundOptions.front()) && !options.find(kCutExcuseOption) && has_lasting_disturbance(scenario_) &&
+      option_applies_to(promised, kCutExcuseOption))
+    options.set(std::string(kCutExcuseOption), ParamType<bool>::write(true));
   for (const std::string_view bound : kBoundOptions)
     if (const auto usual = option_in<Duration>(&promised.options, bound);
         usual && !options.find(bound) && option_applies_to(promised, bound))
@@ -168,9 +179,12 @@ Duration LivenessBounds::declared_bound(std::string_view family) const {
   Duration bound{};
   for (const GroupSection& group : scenario_.groups)
     for (const StackComponent& component : stack_components(group)) {
-      const Promises::TimeOf own = promises_of(component.info->name).longest_bound;
-      if (own && (family == kEveryFamily || family == component.info->family))
-        bound = std::max(bound, own(*estimate_.options(group.name, component.info->name), group.count));
+      const Promises& promises = promises_of(component.info->name);
+      if (!promises.longest_bound || (family != kEveryFamily && family != component.info->family)) continue;
+      const Value& options = *estimate_.options(group.name, component.info->name);
+      bound = std::max(bound, promises.bound_for_faults && waits_for_actual_faults(scenario_)
+                                  ? promises.bound_for_faults(options, group.count, faulty_members(scenario_, group))
+                                  : promises.longest_bound(options, group.count));
     }
   return bound;
 }
@@ -187,14 +201,8 @@ Time LivenessBounds::start_of_own_bound(std::string_view family) const {
 }
 
 Duration LivenessBounds::lasting_fault_watch() const {
-  const auto lasts = [](const BehaviourFault& fault) {
-    return fault.behaviour.window.until == kNever && benign_fault(fault.behaviour.name) != BenignFault::stop;
-  };
-  const auto cuts_for_good = [](const OutageSection& outage) { return outage.link && !outage.until; };
   Duration watch{};
-  if (std::ranges::none_of(scenario_.faults, lasts) && std::ranges::none_of(scenario_.outages, cuts_for_good) &&
-      std::ranges::count(scenario_.link_faults, kNever, &LinkFault::until) == 0)
-    return watch;
+  if (!has_lasting_disturbance(scenario_)) return watch;
   for (const GroupSection& group : scenario_.groups)
     for (const StackComponent& component : stack_components(group))
       if (component.info->traits.serves.empty() && promises_of(component.info->name).longest_bound)
@@ -242,22 +250,13 @@ Duration LivenessBounds::network_round() const {
 }
 
 Duration LivenessBounds::leader_changes() const {
-  constexpr std::size_t kDoublingsMost = 6;
-  const Roster& roster = scenario_.roster;
-  const auto lasting_outages =
-      std::ranges::count_if(scenario_.outages, [](const OutageSection& outage) { return !outage.until; });
   Duration worst{};
-  for (const Group& group : roster.groups()) {
-    const ReplicaTraits& traits = traits_of(ProtocolKind::kName, group.protocol).replica;
-    if (traits.leader_timeout.empty()) continue;
-    auto faulty = static_cast<std::size_t>(lasting_outages);
-    for (const AgentId id : group.agents) faulty += !roster.honest(id);
-    const std::size_t parts = traits.quorum == QuorumRule::majority ? 2 : 3;
-    if (!group.stake && parts * faulty >= group.agents.count) continue;  // no number of changes would help
-    const Duration timeout = timer_option(estimate_.options(group.name, group.protocol), traits.leader_timeout);
-    std::uint64_t timeouts = 0;
-    for (std::size_t change = 1; change <= faulty; change++) timeouts += 1U << std::min(change, kDoublingsMost);
-    worst = std::max(worst, repeated(timeout, timeouts));
+  for (std::size_t i = 0; i < scenario_.groups.size(); i++) {
+    const Group& group = scenario_.roster.groups()[i];
+    const std::string_view option = traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout;
+    if (option.empty()) continue;
+    const Duration timeout = timer_option(estimate_.options(group.name, group.protocol), option);
+    worst = std::max(worst, repeated(timeout, faulty_leader_timeouts(scenario_, i)));
   }
   return worst;
 }

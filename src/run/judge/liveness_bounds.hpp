@@ -1,5 +1,5 @@
 // The time that a sound system may take for a unit of work. It follows from the derived timers, the network and the
-// planned faults (docs/reference/editions.md), and separates a stall from recovery. It is no target for performance.
+// planned faults (docs/reference/run-length.md), and separates a stall from recovery. It is no target for performance.
 #pragma once
 
 #include <cstddef>

@@ -346,6 +346,10 @@ constexpr std::string_view kInconclusiveChecksMeaning =
     "what an entry of `checks` does if it has cases, but none that could have failed; by default fail in "
     "edition 3, and warn before";
 
+constexpr const char* kDerivedWaitsMeaning =
+    "what derived liveness bounds and a derived end allow for. actual, the default from edition 4 on: the scenario's "
+    "own faults; worst_case: the worst order of leaders and the size of each group, and the end can be 12.5% late";
+
 const ParamTable& ScenarioSection::params() {
   static const auto table =
       Params<ScenarioSection>()
@@ -397,6 +401,7 @@ const ParamTable& ScenarioSection::params() {
                "end the run this long after its last unit of work has ended, even if faults last; the checkers "
                "conclude at that time instead of `stop_at`",
                {.least = std::chrono::milliseconds(1)})
+          .add("derived_waits", &ScenarioSection::derived_waits, kDerivedWaitsMeaning)
           .add("results", &ScenarioSection::results, "how much of the trace and of the outcome's lists a run keeps")
           .add("strict", &ScenarioSection::strict, "fail the run if it has any warning that `expect` does not state")
           .add("over_time", &ScenarioSection::over_time,
