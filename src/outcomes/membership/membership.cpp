@@ -146,8 +146,8 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
     if (!medians.empty()) figures.add_key("median time to " + join_text(medians, ", "));
     const Step total = totals();
     figures.new_line();
-    figures.add_key(fmt::format("{}, {}", counted(total.false_suspicions, "false suspicion"),
-                                counted(total.false_deaths, "false death")));
+    if (total.false_suspicions > 0) figures.add_key(counted(total.false_suspicions, "false suspicion"));
+    if (total.false_deaths > 0) figures.add_key(counted(total.false_deaths, "false death"));
     figures.add_key(fmt::format("{:.2f} messages and {:.0f} B per member and period",
                                 per_member_period(total.messages, end), per_member_period(total.bytes, end)));
     return figures;

@@ -69,13 +69,14 @@ void describe_service_stop(Verdict& verdict, Time stop_at) {
 
 std::optional<Advisory> vacuity_warning(const CheckResult& check) {
   if (check.vacuity == Vacuity::tolerated) {
-    const std::string reason = evidence_of(check.verdict) == Evidence::service_stopped
-                                   ? "the system has stopped serving"
-                                   : fmt::format("{}; `conclave explain {}` says what a case is",
-                                                 is_mostly_unjudged(check.verdict) ? "each case is excused or undecided"
-                                                                                   : "no case could have failed",
-                                                 check.name);
-    return Advisory("untested_check", fmt::format("`{}` was not tested, because {}", check.name, reason),
+    const std::string reason =
+        evidence_of(check.verdict) == Evidence::service_stopped
+            ? "the system has stopped serving"
+            : fmt::format("{}; `conclave explain {}` says what a case is",
+                          is_mostly_unjudged(check.verdict) ? "each case was skipped or is undecided"
+                                                            : "no case could have failed",
+                          check.name);
+    return Advisory("untested_check", fmt::format("`{}` is untested, because {}", check.name, reason),
                     {{"check", check.name}});
   }
   if (check.vacuity != Vacuity::family_absent) return std::nullopt;
