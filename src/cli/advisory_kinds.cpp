@@ -9,6 +9,9 @@ namespace {
 constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"altered_schedule", AdvisoryLevels::note, "Defaults changed a retry schedule that the scenario states.",
      "`option`, `defaults`"},
+    {"application_files", AdvisoryLevels::note,
+     "Applications wrote files, which [the result folder keeps](application-rules.md#kept-files).",
+     "`kept`, `discarded`"},
     {"assumed_values", AdvisoryLevels::note,
      "The scenario leaves out [values that follow from the rest](editions.md#assumed-values).", "`options`"},
     {"batch_limited_by_timeout", AdvisoryLevels::note,

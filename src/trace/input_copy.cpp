@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <fstream>
 #include <iterator>
 #include <nlohmann/json.hpp>
@@ -13,6 +14,23 @@ namespace conclave {
 
 namespace fs = std::filesystem;
 
+namespace {
+
+std::vector<InputCopy> copies_in_subfolder(const nlohmann::json& verdict, std::string_view subfolder) {
+  std::vector<InputCopy> copies;
+  if (!verdict.contains(subfolder)) return copies;
+  for (const nlohmann::json& entry : verdict.at(subfolder)) {
+    const auto member = [&](const char* key) {
+      return entry.contains(key) && entry.at(key).is_string() ? entry.at(key).get<std::string>() : std::string();
+    };
+    const fs::path copy = fs::path(member("copy")).lexically_normal();
+    if (!copy.empty() && *copy.begin() == subfolder) copies.push_back({copy, member("original"), member("hash")});
+  }
+  return copies;
+}
+
+}  // namespace
+
 nlohmann::ordered_json input_copies_value(const std::vector<InputCopy>& copies) {
   auto list = nlohmann::ordered_json::array();
   for (const InputCopy& each : copies)
@@ -21,15 +39,12 @@ nlohmann::ordered_json input_copies_value(const std::vector<InputCopy>& copies) 
 }
 
 std::vector<InputCopy> input_copies_in(const nlohmann::json& verdict) {
-  std::vector<InputCopy> copies;
-  if (!verdict.contains(kInputCopies)) return copies;
-  for (const nlohmann::json& entry : verdict.at(kInputCopies)) {
-    const auto member = [&](const char* key) {
-      return entry.contains(key) && entry.at(key).is_string() ? entry.at(key).get<std::string>() : std::string();
-    };
-    const fs::path copy = fs::path(member("copy")).lexically_normal();
-    if (!copy.empty() && *copy.begin() == kInputCopies) copies.push_back({copy, member("original"), member("hash")});
-  }
+  return copies_in_subfolder(verdict, kInputCopies);
+}
+
+std::vector<InputCopy> all_copies_in(const nlohmann::json& verdict) {
+  std::vector<InputCopy> copies = input_copies_in(verdict);
+  std::ranges::move(copies_in_subfolder(verdict, kOutputCopies), std::back_inserter(copies));
   return copies;
 }
 

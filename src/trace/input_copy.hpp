@@ -11,6 +11,8 @@ namespace conclave {
 
 /// The subfolder of the copies, and the key of their list in verdict.json.
 inline constexpr std::string_view kInputCopies = "inputs";
+/// The same for the files that applications have written. They have no `original`, and are protected like the inputs.
+inline constexpr std::string_view kOutputCopies = "outputs";
 
 struct InputCopy {
   std::filesystem::path copy;  ///< relative to the run folder
@@ -21,6 +23,8 @@ struct InputCopy {
 nlohmann::ordered_json input_copies_value(const std::vector<InputCopy>& copies);
 /// Leaves out entries that are malformed or lie outside kInputCopies.
 std::vector<InputCopy> input_copies_in(const nlohmann::json& verdict);
+/// Those in kInputCopies and in kOutputCopies.
+std::vector<InputCopy> all_copies_in(const nlohmann::json& verdict);
 
 // These require a canonical `folder`.
 

@@ -205,7 +205,7 @@ void RunFolder::check_target() const {
       throw OutputError(
           target_ / name,
           fmt::format("was edited or not written by a run, and would be replaced; move it, or {}", kElsewhere));
-  require_unedited(target_, input_copies_in(verdict_in(target_)));
+  require_unedited(target_, all_copies_in(verdict_in(target_)));
 }
 
 /// The verdict goes first and comes last, so a folder that has one never mixes the files of two runs.
@@ -213,8 +213,8 @@ bool RunFolder::replace_run_files(RunEnding ending) {
   const FolderLock lock(target_);
   if (ending == RunEnding::interrupted && holds_finished_run(target_)) return false;
   check_target();  // again: the simulation may have taken hours
-  const auto former = input_copies_in(verdict_in(target_, is_run_folder(target_) ? kVerdictFile : kReplacedVerdict));
-  const auto copies = input_copies_in(verdict_in(partial_));
+  const auto former = all_copies_in(verdict_in(target_, is_run_folder(target_) ? kVerdictFile : kReplacedVerdict));
+  const auto copies = all_copies_in(verdict_in(partial_));
   auto added = copies;
   std::erase_if(added,
                 [&](const InputCopy& each) { return std::ranges::count(former, each.copy, &InputCopy::copy) > 0; });

@@ -88,6 +88,16 @@ def final_processes() -> list[Any]:
     return list(protocol.final_processes()) if protocol else []
 
 
+def written_files() -> list[Any]:
+    protocol = sys.modules.get(f"{__package__}._applications._protocol")
+    return list(protocol.written_files()) if protocol else []
+
+
+def changed_real_files() -> list[Any]:
+    protocol = sys.modules.get(f"{__package__}._applications._protocol")
+    return list(protocol.changed_real_files()) if protocol else []
+
+
 def logged_connection_errors() -> list[Any]:
     logged = sys.modules.get(f"{__package__}._applications._logged_errors")
     return list(logged.connection_errors.values()) if logged else []

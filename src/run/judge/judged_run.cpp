@@ -50,6 +50,7 @@
 #include "run/results/work_table.hpp"
 #include "run/trials/code_gate.hpp"
 #include "scenario/planned_times.hpp"
+#include "scenario/python/application_outputs.hpp"
 #include "trace/output.hpp"
 #include "trace/run_folder.hpp"
 
@@ -364,6 +365,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
 Report record_into(const Scenario& scenario, Run& run, const Recording& recording, RunOptions options,
                    std::ifstream* streamed) {
   RunFolder folder(recording.folder);
+  ApplicationOutputs application_outputs;  // filled when the run is judged, and written with its results
   std::optional<TraceRecorder> trace;
   if (recording.trace != Recording::Trace::none)
     options.observers.push_back(&trace.emplace(folder.path(), recording.trace == Recording::Trace::compressed,

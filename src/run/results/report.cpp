@@ -10,6 +10,7 @@
 #include "run/judge/streamed_run.hpp"
 #include "run/results/advisory_json.hpp"
 #include "run/results/figure_values.hpp"
+#include "run/results/kept_outputs.hpp"
 #include "run/results/movement_file.hpp"
 #include "run/results/stored_scenario.hpp"
 #include "run/results/work_summary.hpp"
@@ -238,7 +239,10 @@ void write_results_but_outcome(Report& report, const Value& resolved, const RunF
   if (!report.over_time.is_null()) write_file(folder.path() / "over_time.json", json_line(report.over_time));
   if (const auto& log = report.result.movement)
     write_movement_file(*log, report.scenario.roster, report.result.end.at, folder.path() / kMovementFile);
-  write_file(folder.path() / kVerdictFile, json_line(verdict_value(report)));
+  const nlohmann::ordered_json outputs = write_kept_outputs(folder.path(), report.notes);
+  nlohmann::ordered_json verdict = verdict_value(report);
+  if (!outputs.is_null()) verdict[kOutputCopies] = outputs;
+  write_file(folder.path() / kVerdictFile, json_line(verdict));
 }
 
 }  // namespace conclave

@@ -2,6 +2,8 @@
 
 import contextlib
 import os
+import posix
+from typing import Iterator
 
 from .._interpreter import _open_files
 from .._stdlib._determinism import START_OF_RUN
@@ -11,6 +13,7 @@ from ._sources import Sources
 
 # Unless they are set, programs derive these folders from HOME and TMPDIR.
 _FOLDER_VARIABLES = ("XDG_CACHE_HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME", "XDG_RUNTIME_DIR", "TMP", "TEMP")
+_LASTING_FOLDERS = ("HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME")
 
 
 class AgentFolder:
@@ -33,6 +36,37 @@ class AgentFolder:
         """Call it when its processes have ended, and before it is removed."""
         if self._initial:
             self._initial.keep_as_spare(self.variables["HOME"], self._stamps)
+
+    def written_files(self) -> dict[str, str]:
+        """The path of each file that the programs have created or changed, by its name among the outputs of a run.
+
+        Temporary files and caches are left out. Requires _open_files.copying().
+        """
+        names: dict[str, str] = {}
+        for variable in _LASTING_FOLDERS:
+            if folder := self.variables.get(variable):
+                names |= {path: variable.lower() + path.removeprefix(folder) for path in self._written_below(folder)}
+        mirrored = [path for path in self._written_below(self.mirror.top) if path not in names]
+        project = os.path.commonpath([self.source, *mirrored])
+        names |= {path: "project" + path.removeprefix(project) for path in mirrored}
+        return {name: path for path, name in names.items()}
+
+    def _written_below(self, folder: str) -> Iterator[str]:
+        with contextlib.suppress(OSError):  # the program has removed it
+            entries = [] if os.path.islink(folder) else list(posix.scandir(folder))
+            if os.path.basename(folder) == "__pycache__" or any(entry.name == "CACHEDIR.TAG" for entry in entries):
+                return
+            for entry in entries:
+                if entry.is_dir(follow_symlinks=False):
+                    yield from self._written_below(entry.path)
+                elif entry.is_file(follow_symlinks=False) and not self._is_unchanged_copy(entry.path):
+                    yield entry.path
+
+    def _is_unchanged_copy(self, path: str) -> bool:
+        """A write of Python code at time 0 leaves the time of a copy as it is, and one of compiled code is not in `changed`."""
+        is_initial = self._initial is not None and path.removeprefix(self.variables["HOME"] + os.sep) in self._initial.contents
+        is_copy = is_initial or self.mirror.is_copy(path)
+        return is_copy and path not in self.mirror.changed and posix.lstat(path).st_mtime == START_OF_RUN
 
     def _copy_initial_files(self) -> None:
         """The copy has the place of the real folder, so a relative path and a path from `__file__` reach the same file."""

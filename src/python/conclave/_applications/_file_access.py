@@ -11,7 +11,8 @@ from .._interpreter import _open_files
 from .._interpreter._warnings import remark
 from .._stdlib._file_times import is_stamping
 from ._file_changes import FileChanges
-from ._mirror import Mirror, real_entry_of
+from ._mirror import Mirror
+from ._stubs import real_entry_of
 
 REPORTS_MAX = 10  # in one execution
 _SQLITE_SUFFIXES = ("-wal", "-shm", "-journal")
@@ -48,6 +49,7 @@ _LISTINGS = ("os.listdir", "os.scandir", "os.chdir")
 EVENTS = frozenset({"open", "sqlite3.connect", "ctypes.dlopen", *_LISTINGS, *_CHANGES})
 
 reported: set[str] = set()  # in the current execution
+changed_outside: set[str] = set()  # the real paths that Python code has changed in it
 
 
 def absolute(path: Any, folder: int | None = None) -> str:
@@ -140,7 +142,8 @@ class FileAccess:
             return ""
         path = self.mirror.resolve(path, change.follows)
         if is_private(path):
-            self.mirror.changed.add(path)
+            if not is_stamping():
+                self.mirror.changed.add(path)
             if change.existing is not False:
                 self.mirror.fill(path)
             if change.follows:
@@ -162,3 +165,4 @@ class FileAccess:
                    "run resets it: use a path that is relative to the working directory, or set `outside_changes: refuse`")
         if self._refuses:
             raise PermissionError(errno.EACCES, "outside the application's folder, and `outside_changes` is `refuse`", path)
+        changed_outside.add(path)

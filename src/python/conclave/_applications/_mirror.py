@@ -18,22 +18,9 @@ from .._interpreter import _open_files
 from .._stdlib._determinism import START_OF_RUN
 from ._initial_files import SMALL_BYTES_MAX, SMALL_FILES_MAX
 from ._listings import Role, entries_of
+from ._stubs import STUB_MARK, RealChanges, make_stub, real_entry_of, target_of
 
 LINKS_MAX = 40  # in one path, as on Linux
-_STUB_MARK = "/././."  # begins the target of a stub, which is therefore still known after a rename
-
-
-def _target_of(path: str) -> str:
-    try:
-        return os.readlink(path)
-    except (OSError, ValueError):
-        return ""
-
-
-def real_entry_of(path: str) -> str:
-    """Empty unless the path is a stub."""
-    target = _target_of(path)
-    return target.removeprefix(_STUB_MARK) if target.startswith(_STUB_MARK) else ""
 
 
 @contextlib.contextmanager
@@ -51,6 +38,7 @@ class Mirror:
         self._sparse: dict[str, set[str]] = {top: set()}  # by folder, the names that have been looked up
         self._originals: dict[str, str] = {}  # of the files that have been copied
         os.mkdir(top)
+        self.real_changes = RealChanges(top)
 
     def add_folder(self, real: str) -> None:
         """Makes it and its parents sparse folders, as far as they have not been looked up."""
@@ -79,7 +67,8 @@ class Mirror:
                 target = os.path.realpath(real)
                 os.symlink(target if target.startswith("/dev/") else self.top + target, path)
             elif stat.S_ISDIR(mode) or stat.S_ISREG(mode):
-                os.symlink(_STUB_MARK + real, path)
+                make_stub(path, real)
+                self.real_changes.stubs[path] = real
 
     def fill(self, folder: str) -> None:
         """Gives a sparse folder all its entries."""
@@ -121,10 +110,10 @@ class Mirror:
             if self.claim(done, name):
                 with contextlib.suppress(FileNotFoundError), _keeping_times(done):
                     self.add_stub(entry, entry.removeprefix(self.top))
-            target = _target_of(entry)
-            if target.startswith(_STUB_MARK):
+            target = target_of(entry)
+            if target.startswith(STUB_MARK):
                 if os.path.isdir(target):
-                    self._replace_by_folder(entry, target.removeprefix(_STUB_MARK))
+                    self._replace_by_folder(entry, target.removeprefix(STUB_MARK))
             elif target and (names or follows) and links < LINKS_MAX:
                 names += target.split(os.sep)[::-1]
                 entry, links = "" if os.path.isabs(target) else done, links + 1
@@ -134,11 +123,15 @@ class Mirror:
     def copy_file(self, path: str) -> None:
         """Has no effect unless the resolved path is a stub. If it raises OSError, the stub remains."""
         if real := real_entry_of(path):
+            self.real_changes.check(path)
             copy = shutil.copy(real, f"{self.top}.partial")
             os.utime(copy, (START_OF_RUN, START_OF_RUN))
             with _keeping_times(os.path.dirname(path)):
                 os.replace(copy, path)
             self._originals[path] = real
+
+    def is_copy(self, path: str) -> bool:
+        return path in self._originals
 
     def prepare_read(self, path: str) -> None:
         """Records the real file as an input. A small one is copied, so that its locks are the agent's own."""
@@ -148,6 +141,7 @@ class Mirror:
             _open_files.note_use(real or self._originals.get(path))
 
     def _replace_by_folder(self, stub: str, real: str) -> None:
+        self.real_changes.check(stub)
         with _keeping_times(os.path.dirname(stub)):
             os.remove(stub)
             os.mkdir(stub)

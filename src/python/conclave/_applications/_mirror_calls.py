@@ -11,7 +11,7 @@ from .._interpreter import _open_files
 from .._interpreter._imports import after_import
 from .._stdlib._determinism import START_OF_RUN
 from ._file_access import absolute, is_private
-from ._mirror import real_entry_of
+from ._stubs import real_entry_of
 
 _TIMES = ("st_atime", "st_mtime")  # _stdlib/_file_times.py needs the real st_ctime, and then replaces it
 
@@ -129,10 +129,10 @@ class _StubEntry:
         return False
 
     def is_dir(self, *, follow_symlinks: bool = True) -> Any:
-        return self._entry.is_dir()
+        return os.path.isdir(real_entry_of(self._stub) or self._stub)
 
     def is_file(self, *, follow_symlinks: bool = True) -> Any:
-        return self._entry.is_file()
+        return os.path.isfile(real_entry_of(self._stub) or self._stub)
 
     def stat(self, *, follow_symlinks: bool = True) -> os.stat_result:
         return os.stat(self._stub)

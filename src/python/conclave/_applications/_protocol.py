@@ -10,7 +10,7 @@ import runpy
 import sys
 import threading
 import types
-from typing import Any, Literal, NoReturn
+from typing import Any, Literal, NamedTuple, NoReturn
 
 from .._components._agent import Agent, _BlockingEntry, _to_network
 from .._declarations import _registry
@@ -76,6 +76,7 @@ class _Execution:
         for path in [each for each in sys.path_importer_cache if _file_access.is_private(str(each))]:
             del sys.path_importer_cache[path]
         _file_access.reported.clear()
+        _file_access.changed_outside.clear()
         _logged_errors.end_execution()
 
 
@@ -223,6 +224,44 @@ def _note_end_of_stream(agent: Application, sender: int, packet: Any) -> None:
 def final_processes() -> list[FinalProcess]:
     latest = _Execution.current.latest if _Execution.current else {}
     return [latest[agent].final_state() for agent in sorted(latest)]
+
+
+class WrittenFile(NamedTuple):
+    agent: int
+    name: str
+    path: bytes
+
+
+class ChangedRealFiles(NamedTuple):
+    agent: int
+    files: list[str]
+    partly_compared: list[str]
+    is_attributed: bool  # the agent is known to have reached the files
+
+
+def _printable(path: str) -> str:
+    return os.fsencode(path).decode(errors="backslashreplace")
+
+
+@_open_files.copying()
+def written_files() -> list[WrittenFile]:
+    folders = _Execution.current.folders if _Execution.current else {}
+    return [WrittenFile(agent, _printable(name), os.fsencode(path))
+            for agent in sorted(folders) for folder in folders[agent][-1:] for name, path in sorted(folder.written_files().items())]
+
+
+@_open_files.copying()
+def changed_real_files() -> list[ChangedRealFiles]:
+    """Each file appears once. Changes of Python code are left out, because they have their own note."""
+    folders = _Execution.current.folders if _Execution.current else {}
+    found, known = [], set(_file_access.changed_outside)
+    for agent, folder in ((agent, folder) for agent in sorted(folders) for folder in folders[agent]):
+        changes = folder.mirror.real_changes
+        changes.check_remaining(folder.source.removeprefix(folder.mirror.top))
+        files, large = (sorted(map(_printable, paths - known)) for paths in (changes.files, changes.partly_compared))
+        found.append(ChangedRealFiles(agent, files, large, changes.knows_followed))
+        known |= changes.files | changes.partly_compared
+    return found
 
 
 def read_sources(run: str, source: str, arguments: list[str], environment: list[str], folder: str | None, fresh: list[str]) -> str:

@@ -16,7 +16,7 @@ import urllib.parse
 from stat import S_ISLNK
 from typing import Any, Callable
 
-from .._interpreter import _cleanup, _descriptors
+from .._interpreter import _cleanup, _descriptors, _open_files
 from ._audit_listeners import listen
 
 # A time this close to `st_ctime` is the kernel's. Simulated times are decades earlier.
@@ -136,7 +136,7 @@ class _Stat:
 
 
 def _note_change(file: Any, folder_descriptor: int | None = None) -> None:
-    if _current:
+    if _current and not _open_files.is_copying:  # a mirror sets its own times, and its stubs must not be followed
         _current.note_change(_path_of(file, folder_descriptor))
 
 

@@ -1,0 +1,92 @@
+"""A run keeps the files that its applications wrote, and names the real files that compiled code has changed."""
+
+import json
+import os
+import tempfile
+import textwrap
+import threading
+import unittest
+
+from support import CHECK_FAILED, OK, USAGE, CliTest
+
+PRELUDE = """\
+import ctypes, os, pathlib, tempfile
+here = pathlib.Path(__file__).parent
+def compiled_write(path):
+    libc = ctypes.CDLL(None)
+    descriptor = libc.creat(os.fsencode(path), 0o644)
+    assert libc.write(descriptor, b"compiled", 8) == 8
+    libc.close(descriptor)
+"""
+
+
+class OutputsTest(CliTest):
+    def run_program(self, program, options="", code=OK):
+        """Returns the text of each warning and note by its kind."""
+        self.write("app/main.py", PRELUDE + textwrap.dedent(program))
+        self.write("app/s.yaml", "edition: 4\nstop_at: 1s\nagents: [{ group: app, stack: [python_application], "
+                                 f"python_application: {{ run: main.py, {options} }} }}]\n")
+        done = self.expect(code, self.conclave("run", "app/s.yaml", "--strict", "--json", "--out=out"))
+        return {each["kind"]: each["text"] for each in json.loads(done.stdout)["advisories"]} if code != USAGE else {}
+
+    def kept(self):
+        folder = self.folder / "out/outputs/app-0"
+        return {str(path.relative_to(folder)): path.read_text() for path in folder.rglob("*") if path.is_file()}
+
+
+class KeptFiles(OutputsTest):
+    def test_written_files_are_in_the_result_folder(self):
+        for name in ("input.txt", "small.txt", "data/read.txt", "data/log.txt"):
+            self.write(f"app/{name}", "old")
+        advice = self.run_program("""
+            (here / "latencies.csv").write_text((here / "input.txt").read_text() + open("read.txt").read())
+            pathlib.Path("log.txt").write_text("new")
+            compiled_write(here / "small.txt")
+            tempfile.mkstemp()
+            """, "folder: data")
+        self.assertEqual({"project/latencies.csv": "oldold", "home/log.txt": "new", "project/small.txt": "compiled"}, self.kept())
+        self.assertRegex(advice["application_files"], "`outputs/`.*latencies.csv")
+        self.assertFalse((self.folder / "app/latencies.csv").exists())
+        self.assertEqual({}, self.run_program(""))
+        self.assertFalse((self.folder / "out/outputs").exists())
+
+    def test_a_file_beyond_the_limit_is_named(self):
+        advice = self.run_program("open('large', 'w').truncate(17 << 20); pathlib.Path('small').write_text('x')")
+        self.assertEqual({"home/small": "x"}, self.kept())
+        self.assertIn("16 MiB, so it has discarded `app-0/home/large`", advice["application_files"])
+
+    def test_a_later_run_does_not_replace_an_edited_file(self):
+        self.run_program("pathlib.Path('table').write_text('x')")
+        self.write("out/outputs/app-0/home/table", "mine")
+        self.run_program("", code=USAGE)
+        self.assertEqual({"home/table": "mine"}, self.kept())
+
+
+class RealFiles(OutputsTest):
+    def test_a_change_by_compiled_code_is_named(self):
+        has_access_times = not os.statvfs(tempfile.gettempdir()).f_flag & os.ST_NOATIME
+        kind, code = ("real_file_changed", CHECK_FAILED) if has_access_times else ("real_files_unchecked", OK)
+        self.write("app/results/report.xml", "mine")
+        self.write("app/large", "x" * (2 << 20))
+        self.write("sibling/deep/old", "mine")
+        for name in ["results/report.xml", "large"] + ["../sibling/deep/new"] * has_access_times:
+            with self.subTest(name):
+                advice = self.run_program(f"compiled_write(here / {name!r}); (here / 'results/report.xml').read_text()", code=code)
+                self.assertIn(f"`{(self.folder / 'app' / name).resolve()}`", advice[kind])
+
+    def test_a_change_by_another_program_is_not_blamed_on_the_application(self):
+        edited, is_over = [self.write(name, "mine") for name in ("app/results/notes", "sibling/notes")], threading.Event()
+
+        def edit():
+            while not is_over.wait(0.001):
+                for file in edited:
+                    file.write_text("edited")
+        editor = threading.Thread(target=edit)
+        editor.start()
+        self.addCleanup(editor.join)
+        self.addCleanup(is_over.set)
+        self.assertNotIn("real_file_changed", self.run_program("[each.stat() for each in here.parent.rglob('notes')]"))
+
+
+if __name__ == "__main__":
+    unittest.main()
