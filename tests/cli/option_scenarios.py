@@ -10,6 +10,7 @@ from support import PROJECT
 
 NODE = str(PROJECT / "tests/programs/node.py")
 LOSS = {"link": "loss", "probability": "15%", "until": "1s"}
+NARROW = {"bandwidth": "50kbps"}
 REORDER = {"link": "reorder", "probability": "30%", "spread": "30ms"}
 DUPLICATE = {"link": "duplicate", "probability": "30%", "within": "50ms"}
 
@@ -375,7 +376,7 @@ OF_COMPONENT = {
     "model_client": models.SCENARIOS["model_client"],
     "server_errors": models.SCENARIOS["server_errors"],
     "stalled_replies": models.SCENARIOS["stalled_replies"],
-    "model_progress": models.SCENARIOS["model_client"],
+    "model_progress": [*models.SCENARIOS["model_client"], with_check(models.served(), "model_progress", within="1s")],
     "maelstrom": [programs("echo")],
     "operations": [store(LOSS, timeout="20ms")],
     "completion": [hierarchy(), hierarchy(member={**UNFILLED, "fallback": "report"}, job=TWO_KINDS)],
@@ -421,13 +422,17 @@ OF_COMPONENT = {
     "renege": [with_fault(COMMITTED, "renege", "peer", fields=["number"])],
     "silent_views": [with_fault(consensus("hotstuff"), "silent_views", "replica[1]")],
     "two_faced": [with_fault(consensus(count=7), "two_faced", "replica[0]")],
-    "progress": [PLAIN, with_check(PLAIN, "progress", delta="100ms", deltas=5)],
-    "reliable_broadcast": [scenario([group("peer", 4, "bracha", 2)])],
+    "progress": [PLAIN, with_check(PLAIN, "progress", delta="100ms", deltas=5),
+                 with_check(consensus(star=NARROW), "progress", within="200ms")],
+    "reliable_broadcast": [scenario([group("peer", 4, "bracha", 2)]),
+                           with_check(scenario([group("peer", 4, "bracha", 2)], star=NARROW), "reliable_broadcast",
+                                      within="200ms")],
     "certificates": [consensus("raft", count=5), consensus(count=7), consensus("hotstuff", count=6)],
     **{check: [with_fault(with_twin(delivery(f"exactly_once {layer}", options={"exactly_once": {"confirm": True}},
                                              traffic={"pattern": "all", "requires": "50%"}, count=4), "peer"),
                           "delay", "peer[0]", by="1ms"), *OF_FAMILY["delivery"],
                delivery("exactly_once", [{**LOSS, "probability": "50%"}], {"exactly_once": {"attempts": 1}}),
+               with_check(delivery("exactly_once", [], star=NARROW), "conservation", within="200ms"),
                delivery("exactly_once atomic_broadcast", [], {"exactly_once": {"confirm": True}}, {"pattern": "all"}),
                delivery("exactly_once sequencer", [REORDER], {"exactly_once": {"confirm": True}}, {"pattern": "all"})]
        for check, layer in (("causal_order", "causal"), ("common_order", "sequencer"), ("conservation", "fifo"),
@@ -438,7 +443,8 @@ OF_COMPONENT = {
     "epoch_rollback": [delivery("exactly_once", [AMNESIA])],
     "replay_late": [with_fault(delivery("exactly_once"), "replay_late", "peer[0]", after=2)],
     "auction_progress": [auction(), auction([{**NO_SHOW, "probability": "100%"}], {"reawards": 0})],
-    "coverage": [gossip("flood"), gossip("flood", heal_at="1s")],
+    "coverage": [gossip("flood"), gossip("flood", heal_at="1s"),
+                 with_check(gossip("flood", [], payload="200B", star=NARROW), "coverage", within="200ms")],
 }
 VICTIMS = ("replica", "bidder", "peer", "member", "n")
 
@@ -544,6 +550,7 @@ NOT_SHOWN = {
     "sender_belief.within": "the built-in layers confirm a message only after its delivery",
     "hierarchy_member.speed": "every member declares its own speed, which a note says",
     "reorganisations.calm": "it needs two voluntary reorganisations, which only large groups make",
+    "progress.marked_work": "it needs a protocol of the user, so promised_checks_test.py shows it",
     "job_owner.job_model": "it names a class in Python",
     **{f"small_segments.{option}": "it needs streams, so python_write_stops_test.py shows it"
        for option in ("from", "until", "bytes")},

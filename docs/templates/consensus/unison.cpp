@@ -184,7 +184,7 @@ const bool registered =
                                   .summary = "a leader proposes, everyone votes, a quorum decides",
                                   .traits = {.reads = "crypto", .replica = {.quorum = QuorumRule::byzantine}}});
 
-// A scenario without `checks` runs these.
+// Every scenario runs these checks, unless it declines them.
 const bool promised =
     declare_promises("unison", {.checks = "agreement, validity, integrity, total_order, certificates"});
 

@@ -71,7 +71,7 @@ class Unison final : public Layer {
 const bool registered = LayerCatalog::add<Unison>(
     {.name = "unison", .family = "delivery", .summary = "discards messages that a later one has overtaken"});
 
-// A scenario without `checks` runs these.
+// Every scenario runs these checks, unless it declines them.
 const bool promised = declare_promises("unison", {.checks = "no_duplication, fifo_order"});
 
 }  // namespace unison_layer

@@ -157,7 +157,7 @@ class Unison final : public Protocol {
 const bool registered = ProtocolCatalog::add<Unison>(
     {.name = "unison", .family = "hierarchy", .summary = "a foreman assigns tasks to idle workers", .uses_host = true});
 
-// A scenario without `checks` runs these.
+// Every scenario runs these checks, unless it declines them.
 const bool promised = declare_promises("unison", {.checks = "completion"});
 
 }  // namespace unison_hierarchy

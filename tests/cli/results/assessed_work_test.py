@@ -72,9 +72,9 @@ class AssessedWork(CliTest):
             self.result(shard("west", 5, "100s"), crash("west[0]", "3s"), crash("west[1]", halt), stop_at="100s",
                         checks=["progress"], code=code)
 
-    def test_expired_jobs_show_a_stop_only_if_nobody_worked_on_them(self):
+    def test_expired_jobs_show_a_stop_if_they_are_several_or_follow_a_crash(self):
         large = {**team("west", 1, "5Gf", deadline="1s")[1], "group": "large"}
-        for jobs, faults, code in ((1, [], OK), (3, [], OK), (2, [crash("west", "21s")], CHECK_FAILED)):
+        for jobs, faults, code in ((2, [], OK), (3, [], CHECK_FAILED), (2, [crash("west", "21s")], CHECK_FAILED)):
             large["workload"] = {"requests": jobs, "every": "10s", "start": "22s"}
             self.result(team("west", 1) + [large], *faults, stop_at="50s", checks=["completion"], strict=True, code=code)
 

@@ -12,5 +12,6 @@ agents:
 faults:
   - { behaviour: twins, agents: "replica[0]" }
 stop_at: 10s
+promised_checks: false
 checks: [agreement, validity, integrity]
 expect: { verdict: pass, warnings: [incomplete_work] }
