@@ -63,10 +63,18 @@ class Moments {
   Wide squares_ = 0;
 };
 
+/// A user's layer without a role can be a reliability layer too.
+bool may_retransmit_unreported(const ComponentInfo& layer) {
+  const StackRole role = layer.traits.stack.role;
+  return layer.traits.delivery.retransmissions == Retransmissions::undeclared &&
+         (role == StackRole::reliability || (role == StackRole::undeclared && !layer.built_in));
+}
+
 /// What the events of a sender reveal about the end of its copies.
 struct SenderStack {
-  bool confirms = false;  ///< it reports each acknowledgement
-  bool silent = false;    ///< it does not, and each message of its reliable layer is one copy
+  bool confirms = false;                  ///< it reports each acknowledgement
+  bool silent = false;                    ///< it does not, and each message of its reliable layer is one copy
+  bool may_hide_retransmissions = false;  ///< a layer may retransmit, and does not promise to report that
 
   SenderStack(const Group& group, const NetworkEstimate& estimate) {
     bool reliable = false, sends_own = false;  // messages, beside the copies
@@ -77,6 +85,7 @@ struct SenderStack {
         return value && value->text == text;
       };
       const StackRole role = layer->traits.stack.role;
+      may_hide_retransmissions = may_hide_retransmissions || may_retransmit_unreported(*layer);
       reliable = reliable || role == StackRole::reliability;
       confirms = confirms || (role == StackRole::reliability && is("confirm", "true"));
       sends_own = sends_own || role == StackRole::total_order || is("algorithm", "acknowledged");
@@ -123,7 +132,7 @@ class DeliveryOutcome final : public Outcome {
             {"sent", copies_},
             {"delivered", delivered_},
             {"duplicates", duplicates_},
-            {"retransmissions", retransmissions_},
+            {"retransmissions", knows_retransmissions() ? OrderedJson(retransmissions_) : OrderedJson()},
             {"dead_lettered", dead_lettered_},
             {"expired", expired_},
             {"confirmed", confirmed_},
@@ -138,7 +147,7 @@ class DeliveryOutcome final : public Outcome {
             {"buffer_high_water", buffers_},
             {"latency_ns", latency_value(end.at)},
             {"complete_ns", complete().value()},
-            {"attempts", attempts_value(counts.silent)},
+            {"attempts", attempts_value(knows_retransmissions() ? counts.silent : 0)},
             {"retry_schedules", schedules_value()},
             {"durable", durable_value()},
             {"asked", asked_},
@@ -198,6 +207,14 @@ class DeliveryOutcome final : public Outcome {
   };
   /// `ended`: received or given up, whatever came first.
   enum Kind : std::size_t { kWritten, kReceived, kRepeated, kGivenUp, kEnded, kKinds };
+
+  /// Without any event `retransmitted`, the count is 0 only if every layer that can retransmit would have emitted one.
+  bool knows_retransmissions() const {
+    const auto may_hide = [this](const Group& group) {
+      return group.agents.count > 0 && stacks_[index(group.agents.first)].may_hide_retransmissions;
+    };
+    return retransmissions_ > 0 || std::ranges::none_of(roster_.groups(), may_hide);
+  }
 
   void on_submitted(const Event& event, const MessageSubmitted& submitted) {
     messages_++;
@@ -373,7 +390,8 @@ class DeliveryOutcome final : public Outcome {
     return {{"interval_ns", rates_.length().count()},
             {"written_per_s", rates_.per_second(kWritten, end.at)},
             {"received_per_s", rates_.per_second(kReceived, end.at)},
-            {"repeated_per_s", rates_.per_second(kRepeated, end.at)},
+            {"repeated_per_s",
+             knows_retransmissions() ? OrderedJson(rates_.per_second(kRepeated, end.at)) : OrderedJson::array()},
             {"given_up_per_s", rates_.per_second(kGivenUp, end.at)},
             {"in_flight", std::move(in_flight)}};
   }

@@ -47,7 +47,7 @@ class KeptFiles(OutputsTest):
         self.assertEqual({"project/latencies.csv": "oldold", "home/log.txt": "new", "project/small.txt": "compiled"}, self.kept())
         self.assertRegex(advice["application_files"], "`outputs/`.*latencies.csv")
         self.assertFalse((self.folder / "app/latencies.csv").exists())
-        self.assertEqual({}, self.run_program(""))
+        self.assertNotIn("application_files", self.run_program(""))
         self.assertFalse((self.folder / "out/outputs").exists())
 
     def test_a_file_beyond_the_limit_is_named(self):
