@@ -66,6 +66,8 @@ SERVICES = {
     "outbox": "dual_write",
     "status_feed": "sequence_reset --lost-state=node",
     "vote": "majority --byzantine=1",
+    "qbft": "counts_twice overlapping_votes --reliable",
+    "go_back_n": "no_second_ack",
 }
 
 

@@ -4,7 +4,8 @@
 //   all messages ──────────► first instance ──► all receivers
 //        └─ except `misses` ► twin ───────────► the receivers in `tells`, in place of the first instance
 //
-// In the outgoing messages, `alters` changes one field and signs again, and `withholds` drops selected copies.
+// In the outgoing messages, `alters` changes one field and signs again, `withholds` drops selected copies, and
+// `repeats` sends them twice.
 //
 // With `first_side` and `second_side`, each of those agents deals with one instance only. Several such Byzantine agents
 // then talk instance to instance, so that each side sees a consistent group.
@@ -105,6 +106,7 @@ class SecondSelf final : public TwoInstances {
     std::vector<Part> tells;
     std::vector<Alteration> alters;
     std::vector<Part> withholds;
+    std::optional<std::vector<Part>> repeats;  ///< optional, so that a resolved scenario without it keeps its hash
     std::vector<std::string> first_side;
     std::vector<std::string> second_side;
     static const ParamTable& params() {
@@ -116,6 +118,7 @@ class SecondSelf final : public TwoInstances {
               .add("tells", &Options::tells, "messages that come from the second instance instead of the first")
               .add("alters", &Options::alters, "messages in which one field is altered")
               .add("withholds", &Options::withholds, "messages that neither instance sends")
+              .add("repeats", &Options::repeats, "messages that are sent twice; `[{}]` selects all")
               .add("first_side", &Options::first_side, "agents that exchange messages with the first instance only")
               .add("second_side", &Options::second_side,
                    "agents that exchange messages with the second instance only; with this option, each instance "
@@ -130,6 +133,7 @@ class SecondSelf final : public TwoInstances {
         alterations_(options.alters),
         altered_(scopes({options.alters.begin(), options.alters.end()}, deployment.roster)),
         withheld_(scopes(options.withholds, deployment.roster)),
+        repeated_(scopes(options.repeats.value_or(std::vector<Part>()), deployment.roster)),
         first_side_(named_agents(options.first_side, deployment.roster)),
         second_side_(named_agents(options.second_side, deployment.roster)),
         roster_(deployment.roster) {}
@@ -147,8 +151,10 @@ class SecondSelf final : public TwoInstances {
                     fmt::format("expected `nothing`, `one` or `next`, or else the whole field `{}`", leaf.field));
     }
     const std::vector<Part> altered(options.alters.begin(), options.alters.end());
-    for (const auto& [key, parts] : {std::pair("misses", &options.misses), std::pair("tells", &options.tells),
-                                     std::pair("alters", &altered), std::pair("withholds", &options.withholds)}) {
+    const std::vector<Part> twice = options.repeats.value_or(std::vector<Part>());
+    for (const auto& [key, parts] :
+         {std::pair("misses", &options.misses), std::pair("tells", &options.tells), std::pair("alters", &altered),
+          std::pair("withholds", &options.withholds), std::pair("repeats", &twice)}) {
       const Value* list = written.is_map() ? written.find(key) : nullptr;
       for (std::size_t i = 0; i < parts->size(); i++) {
         const Value* agents = list && list->is_list() && i < list->items.size() && list->items[i].is_map()
@@ -220,14 +226,14 @@ class SecondSelf final : public TwoInstances {
   }
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
-    if (alterations_.empty() && withheld_.empty() && second_side_.empty())
+    if (alterations_.empty() && withheld_.empty() && repeated_.empty() && second_side_.empty())
       return TwoInstances::on_effect(view, wanted, out);
     Outbox spoken;
     TwoInstances::on_effect(view, wanted, spoken);
     for (const Effect& effect : spoken.effects()) alter(view, effect, out);
   }
 
-  /// Forwards an effect. For a message, it applies `withholds` and `alters` to each receiver's copy.
+  /// Forwards an effect. For a message, it applies `withholds`, `alters` and `repeats` to each receiver's copy.
   void alter(const View& view, const Effect& effect, Outbox& out) {
     const std::optional<Outgoing> message = outgoing(view, effect);
     const auto* send = std::get_if<Send>(&effect);
@@ -256,13 +262,23 @@ class SecondSelf final : public TwoInstances {
       if (told.size() == 1 && left_out.empty() && body == message->body) {
         out.put(effect);
       } else {
-        agents.size() == 1 ? out.send(agents.front(), body) : out.multicast(std::move(agents), body);
+        agents.size() == 1 ? out.send(agents.front(), body) : out.multicast(agents, body);
       }
+      send_again(view, *message->body, body, std::move(agents), out);
     }
     for (const Record* part : parts_of(*message->body)) {
       remember(RecordPtr(message->body, part));  // shares ownership with the whole message
       if (const Record* statement = own_statement(*part, view.self)) remember(RecordPtr(message->body, statement));
     }
+  }
+
+  /// Sends `body`, which stands for `message`, a second time to those receivers that `repeats` selects.
+  void send_again(const View& view, const Record& message, const RecordPtr& body, std::vector<AgentId> receivers,
+                  Outbox& out) {
+    std::erase_if(receivers, [&](AgentId to) { return to == view.self || !covered(view, repeated_, to, message); });
+    if (receivers.empty()) return;
+    inject(out, "repeated", message.type->name, receivers.front(), receivers.size());
+    receivers.size() == 1 ? out.send(receivers.front(), body) : out.multicast(std::move(receivers), body);
   }
 
   void remember(const RecordPtr& record) { earlier_[record->type->tag] = record; }
@@ -404,6 +420,7 @@ class SecondSelf final : public TwoInstances {
   const std::vector<Alteration> alterations_;
   std::vector<Scope> altered_;  ///< by alteration: the messages that it applies to
   std::vector<Scope> withheld_;
+  std::vector<Scope> repeated_;
   const std::vector<AgentId> first_side_;
   const std::vector<AgentId> second_side_;
   const Roster& roster_;

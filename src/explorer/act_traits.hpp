@@ -40,6 +40,7 @@ enum class DeviationAct : std::uint8_t {
   split,    ///< the Byzantine agent shows its twin to `others`, and its first instance to `opposite`
   kill_at_write,  ///< a `kill` directly after its `nth` change to its files, which is expected at `at`
   segment,        ///< the writes of `others` to their streams arrive in several segments
+  repeat,         ///< the Byzantine agent sends `others` each message twice
 };
 
 /// What an act affects. This decides which fields of a Deviation it uses, and how a scenario writes it.
@@ -93,6 +94,7 @@ inline constexpr auto kActTraits = std::to_array<ActTraits>({
     {DeviationAct::split, ActScope::byzantine, SearchedFault::byzantine, "second_side"},
     {DeviationAct::kill_at_write, ActScope::stop, SearchedFault::kills_at_writes, "process_kill"},
     {DeviationAct::segment, ActScope::stream, SearchedFault::short_reads, "small_segments", ActTraits::kNeedsStreams},
+    {DeviationAct::repeat, ActScope::byzantine, SearchedFault::byzantine, "repeats"},
 });
 
 static_assert(

@@ -215,7 +215,7 @@ class Exploration {
 
   std::optional<ExplorationResult> shrink_as_written(const SearchScenario& searched, const Adversary& adversary,
                                                      const WrittenRun& written) const {
-    ExplorationResult result{adversary, {}, searched.relaxed, searched.changed, control_.elapsed_s()};
+    ExplorationResult result{adversary, {}, searched.relaxed, {}, control_.elapsed_s()};
     result.checks = distinct_check_names(searched.written);
     result.warnings = search_warnings(searched.written, {.warnings = written.warnings}, adversary, {Counterexample()});
     ShrinkOptions options{request_.file, {.set = request_.set}, written.violated, request_.jobs};
@@ -282,7 +282,8 @@ class Exploration {
       report_crash(crash->cause, crash->endless,
                    document_of(variant, *crash->schedule, variant.extended_stop, adversary.layered), when);
     }
-    ExplorationResult result{adversary, outcome.state, searched.relaxed, searched.changed, control.elapsed_s()};
+    ExplorationResult result{adversary, outcome.state, searched.relaxed,
+                             scenario_changes(searched, outcome.state.largest_workload), control.elapsed_s()};
     result.checks = distinct_check_names(searched.concurrent.quick);
     if (outcome.found) {
       result.found = best_finding(request_, inputs_, context, options, *outcome.found, outcome.state.schedules);

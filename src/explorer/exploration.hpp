@@ -15,9 +15,9 @@
 namespace conclave {
 
 /// In the order of SearchMethod.
-inline const std::vector<std::string> kSearchMethods{"all",    "single", "varied",  "by_view", "twins",
-                                                     "timed",  "random", "walk",    "crashes", "outages",
-                                                     "splits", "writes", "segments"};
+inline const std::vector<std::string> kSearchMethods{"all",    "single", "varied",   "by_view", "twins",
+                                                     "timed",  "random", "walk",     "crashes", "outages",
+                                                     "splits", "writes", "segments", "repeats"};
 
 struct ExplorationOptions {
   std::string file;
@@ -52,7 +52,7 @@ struct Finding : FailingScenario {
 struct ExplorationResult {
   Adversary adversary;
   SearchState state;
-  std::vector<std::string> relaxed, changed;  ///< see SearchScenario
+  std::vector<std::string> relaxed, changed;  ///< see SearchScenario and scenario_changes()
   double search_s = 0;
   std::vector<std::string> warnings{};
   std::optional<Finding> found{};

@@ -54,7 +54,11 @@ struct DirectedJob {
 };
 constexpr std::array<DirectedJob, 3> kDirectedJobs{
     {{SearchMethod::splits, 5, 48}, {SearchMethod::writes, 1, 48}, {SearchMethod::segments, 1, 2}}};
-constexpr std::size_t kJobsMax = kJobs + kWalkRoundsMax * kWalkJobs + kLastingJobs + kDirectedJobs.size();
+/// The last jobs of a generation are one with repeated messages, and in the first generation one with random faults
+/// under the sustained workload. Only that workload fills windows and buffers, and a short search reaches no walk.
+constexpr std::size_t kLastJobs = 2;
+constexpr std::uint64_t kRepeatSchedules = 24, kFirstSustainedSchedules = 12;
+constexpr std::size_t kJobsMax = kJobs + kWalkRoundsMax * kWalkJobs + kLastingJobs + kDirectedJobs.size() + kLastJobs;
 
 /// Which of each 8 jobs try single deviations, while any remain.
 constexpr std::array kSingleJobs{true, false, false, true, false, false, true, false};
@@ -213,7 +217,7 @@ class Search {
     return jobs;
   }
 
-  /// Adds the jobs of walks, of lasting faults and of the directed methods.
+  /// Adds the jobs of walks, of lasting faults and of the directed methods, and the first with the sustained workload.
   void add_further_jobs(std::vector<SearchJob>& jobs, std::uint64_t parents, const Stream& draws) const {
     const std::size_t rounds = state_.generation < kEarlyGenerations
                                    ? 0
@@ -228,6 +232,14 @@ class Search {
       if (can_use(method))
         jobs.insert(jobs.begin() + position,
                     directed_job(method, schedules * state_.instances, draws.child(jobs.size())));
+    if (can_use(SearchMethod::repeats))
+      jobs.push_back(
+          directed_job(SearchMethod::repeats, kRepeatSchedules * state_.instances, draws.child(jobs.size())));
+    if (state_.generation == 0 && context_.scenario.sustained)
+      jobs.push_back({.method = SearchMethod::random,
+                      .workload = SearchWorkload::sustained,
+                      .schedules = kFirstSustainedSchedules * state_.instances,
+                      .draws = draws.child(jobs.size())});
   }
 
   bool can_use(SearchMethod method) const {
@@ -235,11 +247,11 @@ class Search {
     return !needed || context_.adversary.allows(*needed);
   }
 
-  /// Splits begin from the empty schedule. The other two methods do so in every other generation.
+  /// Splits and repeats begin from the empty schedule. The other two methods do so in every other generation.
   SearchJob directed_job(SearchMethod method, std::uint64_t schedules, const Stream& draws) const {
     SearchJob job{.method = method, .schedules = schedules, .draws = draws};
     Random random(draws.child(~std::uint64_t{0}));
-    if (method != SearchMethod::splits && state_.generation % 2 == 1)
+    if (method != SearchMethod::splits && method != SearchMethod::repeats && state_.generation % 2 == 1)
       job.parents = corpus_.choose_by_feature(job.workload, (schedules + kChildren - 1) / kChildren, random);
     return job;
   }
@@ -346,7 +358,11 @@ class Search {
       if (job.first_single == state_.next_single) state_.next_single += seen.executions;
       state_.all_single = state_.next_single >= singles_;
     }
-    if (options_.method == SearchMethod::all && is_directed(job.method) && !seen.failing) {
+    if (seen.executions > 0) state_.note_workload(job.workload);
+    // No method varies schedules of the sustained workload, so these would only take features from schedules that it
+    // varies.
+    const bool first_sustained = job.method == SearchMethod::random && job.workload == SearchWorkload::sustained;
+    if (options_.method == SearchMethod::all && (is_directed(job.method) || first_sustained) && !seen.failing) {
       state_.directed += seen.executions;
     } else {
       for (std::size_t i = 0; i < kSituations; i++) state_.situations[i] += seen.situations[i];
@@ -358,7 +374,7 @@ class Search {
     for (const SeenAdvisory& advisory : seen.advisories.all) result_.advisories.merge(advisory);
     result_.examined.insert(seen.examined.begin(), seen.examined.end());
     result_.found = std::move(seen.failing);
-    if (options_.method == SearchMethod::all && !feeds_corpus(job.method)) return;
+    if (options_.method == SearchMethod::all && (!feeds_corpus(job.method) || first_sustained)) return;
     for (const auto& [feature, hits] : seen.hits) state_.hits[feature] += hits;
     for (SearchState::Entry& entry : seen.novel) corpus_.offer(std::move(entry), keeps_kinds(job.method));
   }

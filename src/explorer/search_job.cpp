@@ -152,6 +152,7 @@ class JobRun {
       case SearchMethod::splits: return Mix::splits;
       case SearchMethod::writes: return Mix::writes;
       case SearchMethod::segments: return Mix::segments;
+      case SearchMethod::repeats: return Mix::repeats;
       case SearchMethod::twins: return Mix::twins;
       case SearchMethod::random: return Mix::random;
       case SearchMethod::timed: return target.byzantine > 0 ? Mix::timed_byzantine : Mix::timed;

@@ -34,6 +34,7 @@ enum class SearchMethod {
   splits,
   writes,
   segments,
+  repeats,
   varied_or_by_view
 };
 
@@ -119,7 +120,8 @@ constexpr bool has_lasting_faults(SearchMethod method) {
 
 /// True for the methods that aim at one kind of bug. They have no effect on the schedules of the other methods.
 constexpr bool is_directed(SearchMethod method) {
-  return method == SearchMethod::splits || method == SearchMethod::writes || method == SearchMethod::segments;
+  return method == SearchMethod::splits || method == SearchMethod::writes || method == SearchMethod::segments ||
+         method == SearchMethod::repeats;
 }
 
 constexpr bool feeds_corpus(SearchMethod method) {
@@ -131,6 +133,7 @@ constexpr std::optional<SearchedFault> fault_needed_by(SearchMethod method) {
   switch (method) {
     case SearchMethod::crashes: return SearchedFault::permanent_crashes;
     case SearchMethod::outages: return SearchedFault::long_outages;
+    case SearchMethod::repeats:
     case SearchMethod::splits: return SearchedFault::byzantine;
     case SearchMethod::writes: return SearchedFault::kills_at_writes;
     case SearchMethod::segments: return SearchedFault::short_reads;

@@ -88,6 +88,11 @@ std::string full_name(const SearchName& search, const std::string& hash) {
 
 }  // namespace
 
+void SearchState::note_workload(SearchWorkload workload) {
+  if (workload == SearchWorkload::long_paced) workload = SearchWorkload::paced;
+  if (workload <= SearchWorkload::sustained) largest_workload = std::max(largest_workload, workload);
+}
+
 std::string write_state(const SearchState& state, const SearchName& search) {
   StateJson entries = StateJson::array();
   for (const SearchState::Entry& entry : state.entries) {
@@ -105,6 +110,7 @@ std::string write_state(const SearchState& state, const SearchName& search) {
                              {"schedules", state.schedules},
                              {"single", state.single},
                              {"directed", state.directed},
+                             {"largest_workload", index(state.largest_workload)},
                              {"next_single", state.next_single},
                              {"all_single", state.all_single},
                              {"tried", state.tried},
@@ -141,6 +147,9 @@ SavedSearch read_state(const std::string& text, const SearchName& search, std::u
   }
   state.instances = json.value("instances", std::uint64_t{1});
   state.directed = json.value("directed", std::uint64_t{0});
+  // A state without this key shows its workloads only in its corpus.
+  state.note_workload(static_cast<SearchWorkload>(json.value("largest_workload", std::uint8_t{0})));
+  for (const SearchState::Entry& entry : state.entries) state.note_workload(entry.workload);
   state.longest_outage = Duration(json.value("longest_outage_ns", Duration::rep{0}));
   for (const StateJson& entry : json.value("reached", StateJson::array()))
     state.reached.merge({entry.at(0).get<std::string>(), entry.at(1).get<std::uint64_t>(),

@@ -40,6 +40,10 @@ struct SearchState {
   ReachedTally reached{};
   std::uint64_t instances = 1;  ///< the number of attacked instances, on which the list of single deviations depends
   std::uint64_t directed = 0;   ///< schedules of the directed methods, which `situations` and `hits` leave out
+  /// Of the workloads that have run, the one with the most requests: `concurrent`, `paced` or `sustained`.
+  SearchWorkload largest_workload = SearchWorkload::concurrent;
+
+  void note_workload(SearchWorkload workload);
 };
 
 /// Identifies the search that a saved state belongs to.

@@ -409,7 +409,7 @@ OF_COMPONENT = {
     "twins": [with_fault(consensus(count=7), "twins", "replica[0]")],
     "second_self": [with_fault(content, "second_self", "replica[0..2]", **options) for content, options in (
         (PLAIN, {"misses": [{"agents": ["client[0]"]}], "tells": [{"agents": ["replica[3]"]}]}),
-        (PLAIN, {"alters": [{**VOTES, "field": "sequence"}]}), (PLAIN, {"withholds": [VOTES]}),
+        (PLAIN, {"alters": [{**VOTES, "field": "sequence"}]}), (PLAIN, {"withholds": [VOTES]}), (PLAIN, {"repeats": [VOTES]}),
         ({**PLAIN, "agents": [{**each, "stack": ["exactly_once", *each["stack"]]} for each in PLAIN["agents"]]},
          {"alters": [{**VOTES, "field": "sequence"}]}))],
     "jitter": [consensus(faults=[{"link": "jitter", "mean": "1ms", "distribution": law}]) for law in ("uniform", "normal",

@@ -77,6 +77,7 @@ faults:
     misses: [{ agents: ["replica[1]"] }]
     tells: [{ agents: ["replica[3]"] }]
     withholds: [{ agents: ["replica[2]"], kinds: [commit] }]
+    repeats: [{ kinds: [commit] }]
     alters: [{ agents: ["replica[3]"], field: sequence, says: next }]
 ---
 edition: 4

@@ -209,36 +209,6 @@ bool spread_workloads(const Scenario& scenario, SearchWorkload workload, std::ui
   return adds;
 }
 
-/// "`client` has 2 to 64 of its 100 requests, at other times and without `profile`"
-std::vector<std::string> scenario_changes(const Scenario& given, const SearchScenario& searched) {
-  const SearchVariant& largest = searched.sustained ? *searched.sustained
-                                 : searched.paced   ? *searched.paced
-                                                    : searched.concurrent;
-  std::vector<std::string> changes;
-  for (std::size_t i = 0; i < given.groups.size(); i++) {
-    const GroupSection& group = given.groups[i];
-    if (!group.workload || group.workload->requests == 0) continue;
-    const GroupSection& concurrent = searched.concurrent.quick.groups[i];
-    const std::uint64_t own = group.workload->requests, least = concurrent.workload->requests;
-    const std::uint64_t most = largest.quick.groups[i].workload->requests;
-    if (own == 1 && !has_listed_times(*group.workload)) continue;
-    std::string change = fmt::format("`{}` has {}{} of its {} requests, at other times", group.name, least,
-                                     most > least ? fmt::format(" to {}", most) : "", own);
-    const Value written = resolved_workload(*group.workload);
-    for (const std::string_view key : kTimingKeys)
-      if (const Value* value = written.find(key); value && value->kind != Value::Kind::null)
-        change += fmt::format(", without `{}`", key);
-    const Value* before = group.protocol.options.find("outstanding");
-    if (const Value* after = concurrent.protocol.options.find("outstanding");
-        after && after->is_scalar() && (!before || before->text != after->text))
-      change += fmt::format(", also with `outstanding: {}`", after->text);
-    changes.push_back(std::move(change));
-  }
-  if (const Duration stop_at = searched.concurrent.quick.stop_at; stop_at != given.stop_at)
-    changes.push_back(fmt::format("`stop_at` is {} instead of {}", rounded(stop_at), rounded(given.stop_at)));
-  return changes;
-}
-
 /// Sets the options of a text such as "done: 0%, least: 0". `null` removes one. Returns whether there are any.
 bool replace_options(Value& options, std::string_view replacements) {
   Diagnostics errors;
@@ -403,8 +373,38 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
     if (options.paced && spread_workloads(given, SearchWorkload::paced, options.requests, late, common))
       searched.long_paced.emplace(file, given, late, common, recovery);
   }
-  searched.changed = scenario_changes(given, searched);
+  searched.own_stop_at = given.stop_at;
   return searched;
+}
+
+std::vector<std::string> scenario_changes(const SearchScenario& searched, SearchWorkload largest_run) {
+  const Scenario& given = searched.written;
+  const bool sustained = searched.sustained && largest_run == SearchWorkload::sustained;
+  const bool paced = searched.paced && largest_run != SearchWorkload::concurrent;
+  const SearchVariant& largest = sustained ? *searched.sustained : paced ? *searched.paced : searched.concurrent;
+  std::vector<std::string> changes;
+  for (std::size_t i = 0; i < given.groups.size(); i++) {
+    const GroupSection& group = given.groups[i];
+    if (!group.workload || group.workload->requests == 0) continue;
+    const GroupSection& concurrent = searched.concurrent.quick.groups[i];
+    const std::uint64_t own = group.workload->requests, least = concurrent.workload->requests;
+    const std::uint64_t most = largest.quick.groups[i].workload->requests;
+    if (own == 1 && !has_listed_times(*group.workload)) continue;
+    std::string change = fmt::format("`{}` has {}{} of its {} requests, at other times", group.name, least,
+                                     most > least ? fmt::format(" to {}", most) : "", own);
+    const Value written = resolved_workload(*group.workload);
+    for (const std::string_view key : kTimingKeys)
+      if (const Value* value = written.find(key); value && value->kind != Value::Kind::null)
+        change += fmt::format(", without `{}`", key);
+    const Value* before = group.protocol.options.find("outstanding");
+    if (const Value* after = concurrent.protocol.options.find("outstanding");
+        after && after->is_scalar() && (!before || before->text != after->text))
+      change += fmt::format(", also with `outstanding: {}`", after->text);
+    changes.push_back(std::move(change));
+  }
+  if (const Duration stop_at = searched.concurrent.quick.stop_at; stop_at != searched.own_stop_at)
+    changes.push_back(fmt::format("`stop_at` is {} instead of {}", rounded(stop_at), rounded(searched.own_stop_at)));
+  return changes;
 }
 
 }  // namespace conclave

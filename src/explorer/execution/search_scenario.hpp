@@ -71,8 +71,7 @@ struct SearchScenario {
   /// The checks that the search leaves out and the options that it relaxes, such as "`within: 1s` of `progress`".
   std::vector<std::string> relaxed{};
   std::optional<SearchVariant> sustained{};  ///< if some client has more requests than in `paced`
-  /// How the search changes `stop_at` and each workload: "`client` has 2 to 64 of its 100 requests, at other times".
-  std::vector<std::string> changed{};
+  Duration own_stop_at{};                    ///< the scenario's `stop_at`, or the nominal one if its end is derived
 
   std::optional<SearchVariant> long_concurrent{}, long_paced{};
 
@@ -96,5 +95,9 @@ struct SearchScenarioOptions {
 
 /// Throws UserError if the scenario is invalid or cannot be searched.
 SearchScenario load_for_search(const std::string& file, const SearchScenarioOptions& options);
+
+/// How a search has changed `stop_at` and each workload: "`client` has 2 to 64 of its 100 requests, at other times".
+/// Takes SearchState::largest_workload.
+std::vector<std::string> scenario_changes(const SearchScenario& searched, SearchWorkload largest_run);
 
 }  // namespace conclave

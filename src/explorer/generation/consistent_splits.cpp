@@ -18,6 +18,8 @@ namespace {
 // The chances of `consistent_split`.
 constexpr Chance kSidesHaveRivals = 45, kTwinMissesRequest = 40, kFirstSenderIsByzantine = 40, kUnevenSides = 15,
                  kAltersFirstKind = 70, kAltersAllKinds = 70, kSidesHearEachOther = 40, kLiesToBothSides = 70;
+// The chance of `repetition`.
+constexpr Chance kRepeatsInSplit = 65;
 
 class ConsistentSplit : Sampler {
  public:
@@ -138,6 +140,17 @@ class ConsistentSplit : Sampler {
 
 std::optional<Schedule> draw_consistent_split(const GeneratorInput& input) {
   return ConsistentSplit(input).draw();
+}
+
+std::optional<Schedule> draw_repetition(const GeneratorInput& input) {
+  Sampler sampler(input.random);
+  Schedule schedule = sampler.chance(kRepeatsInSplit) ? draw_consistent_split(input).value_or(Schedule()) : Schedule();
+  const AgentSet byzantine = schedule.empty() ? sampler.most_byzantine(input.adversary) : byzantine_agents(schedule);
+  if (byzantine == 0) return std::nullopt;
+  for (const AgentId id : input.adversary.candidates)
+    if ((byzantine & only(id)) != 0)
+      schedule.push_back({.act = Deviation::Act::repeat, .agent = id, .others = everybody(input.roster)});
+  return schedule;
 }
 
 }  // namespace conclave

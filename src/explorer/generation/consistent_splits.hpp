@@ -12,4 +12,8 @@ namespace conclave {
 /// request, or from an altered field.
 std::optional<Schedule> draw_consistent_split(const GeneratorInput& input);
 
+/// Ignores the parent. The Byzantine agents send each message twice, alone or in a consistent split. If votes count
+/// twice, both sides of the split can have a quorum. Unlike the duplicates of links, this continues after `heal_at`.
+std::optional<Schedule> draw_repetition(const GeneratorInput& input);
+
 }  // namespace conclave

@@ -58,6 +58,7 @@ const std::vector<Generator>& generator_table() {
       {"consistent_split", draw_consistent_split, {{splits, 100}}},
       {"kill_at_write", with_kill_at_write, {{writes, 100}}},
       {"segmentation", with_segmentation, {{segments, 100}}},
+      {"repetition", draw_repetition, {{repeats, 100}}},
   };
   return table;
 }

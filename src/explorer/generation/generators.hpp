@@ -42,6 +42,7 @@ enum class Mix : std::uint8_t {
   splits,
   writes,
   segments,
+  repeats,
 };
 
 struct Generated {
