@@ -31,13 +31,13 @@ class FakeSecondPrice final : public Behaviour {
     const auto award = sent_in<Award>(wanted);
     const auto payment = sent_in<ContractPayment>(wanted);
     const auto* send = std::get_if<Send>(&wanted);
-    if (award && send && strikes(view, *award)) {
+    if (award && send && lies_about_award_[award->task]) {
       Award changed = *award;
       if (lower(send->to.only(), changed.task, changed.payment))
         inject(out, "lied about the second price", Award::kName, send->to.only());
       return out.put(with_body(wanted, share(std::move(changed))));
     }
-    if (payment && send && strikes(view, *payment)) {
+    if (payment && send && lies_about_payment_) {
       ContractPayment changed = *payment;
       if (lower(send->to.only(), changed.task, changed.amount))
         inject(out, "paid less", ContractPayment::kName, send->to.only());
@@ -45,15 +45,17 @@ class FakeSecondPrice final : public Behaviour {
     }
     const auto* said = std::get_if<Emit>(&wanted);
     if (!said) return out.put(wanted);
-    // Its books agree with its lies.
+    // Its books agree with its lies. Each entry precedes its message, so it decides for both.
     if (const auto* awarded = said->event->as<TaskAwarded>()) {
       TaskAwarded changed = *awarded;
-      lower(changed.bidder, changed.task, changed.payment);
+      lies_about_award_[changed.task] = strikes(view, Award());
+      if (lies_about_award_[changed.task]) lower(changed.bidder, changed.task, changed.payment);
       return out.emit(std::move(changed));
     }
     if (const auto* paid = said->event->as<BidderPaid>()) {
       BidderPaid changed = *paid;
-      lower(changed.bidder, changed.task, changed.amount);
+      lies_about_payment_ = strikes(view, ContractPayment());
+      if (lies_about_payment_) lower(changed.bidder, changed.task, changed.amount);
       return out.emit(std::move(changed));
     }
     out.put(wanted);
@@ -68,6 +70,8 @@ class FakeSecondPrice final : public Behaviour {
   }
 
   std::map<std::pair<AgentId, std::uint64_t>, Millionths> asked_;
+  std::map<std::uint64_t, bool> lies_about_award_;  ///< by task
+  bool lies_about_payment_ = false;
 };
 
 const bool registered = BehaviourCatalog::add<FakeSecondPrice>(

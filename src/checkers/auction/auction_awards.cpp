@@ -19,6 +19,7 @@
 #include <set>
 
 #include "checkers/auction/award_rule.hpp"
+#include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction/open_auctions.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -32,7 +33,7 @@ const std::set<AwardRule> kJudged{AwardRule::best_score, AwardRule::lowest_price
 
 class AuctionAwards final : public Checker {
  public:
-  AuctionAwards(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  AuctionAwards(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), no_case_(facts) {}
 
   void observe(const Event& event) override {
     if (!roster_.truthful(event.agent)) return;
@@ -52,7 +53,7 @@ class AuctionAwards final : public Checker {
   Verdict conclude(const RunEnd&) override {
     for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(judged_);
-    if (judged_ == 0) return {false, "no award of a single task to judge", 0};
+    if (judged_ == 0) return no_case_.verdict("no award of a single task to judge");
     std::string detail = fmt::format("{} awards of {} bids", judged_ - declined_, scores_);
     if (declined_ > 0) detail += fmt::format(", {} tasks not bought at a loss", declined_);
     return {true, std::move(detail), judged_};
@@ -150,6 +151,7 @@ class AuctionAwards final : public Checker {
   void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
 
   const Roster& roster_;
+  const NoAuctionCase no_case_;
   OpenAuctions open_;
   std::uint64_t judged_ = 0;
   std::uint64_t declined_ = 0;  ///< of these, tasks that the buyer did without

@@ -8,6 +8,7 @@
 #include <set>
 #include <tuple>
 
+#include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction/open_auctions.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -19,7 +20,7 @@ namespace {
 
 class AuctionBids final : public Checker {
  public:
-  AuctionBids(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  AuctionBids(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), no_case_(facts) {}
 
   EventKinds interests() const override { return {EventKind::emitted, EventKind::delivered}; }
 
@@ -48,7 +49,7 @@ class AuctionBids final : public Checker {
     // Judged at the end: without latency a bid can be taken in the instant in which it is placed.
     for (const Scored& each : doubtful_) judge(each);
     if (violation_) return violation_.verdict(scored_);
-    if (scored_ == 0) return {false, "no bid has been taken", 0};
+    if (scored_ == 0) return no_case_.verdict("no bid has been taken");
     return {.detail = fmt::format("{} bids, all in time, each bidder's own", scored_),
             .judged = scored_,
             .reworded = fmt::format("{} bids accepted, none after the deadline or in another bidder's name", scored_)};
@@ -130,6 +131,7 @@ class AuctionBids final : public Checker {
   void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
 
   const Roster& roster_;
+  const NoAuctionCase no_case_;
   std::map<AuctionName, std::pair<Time, EventPlace>> deadlines_;  ///< and the call that set each
   std::map<BidName, std::set<Millionths>> placed_;                ///< several prices where bidding goes on in rounds
   std::map<std::tuple<AgentId, std::uint64_t, AgentId>, EventPlace> taken_;

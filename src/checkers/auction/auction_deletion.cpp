@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <set>
 
+#include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction/open_auctions.hpp"
 #include "checkers/auction_replay.hpp"
 #include "core/checker.hpp"
@@ -29,7 +30,8 @@ class AuctionDeletion final : public Checker {
       return table;
     }
   };
-  AuctionDeletion(const Options& options, const RunFacts& facts) : roster_(facts.roster), all_(options.all) {}
+  AuctionDeletion(const Options& options, const RunFacts& facts)
+      : roster_(facts.roster), no_case_(facts), all_(options.all) {}
 
   void observe(const Event& event) override {
     const auto ended = roster_.truthful(event.agent) ? open_.observe(event) : std::nullopt;
@@ -41,7 +43,7 @@ class AuctionDeletion final : public Checker {
   Verdict conclude(const RunEnd&) override {
     for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(deletions_);
-    if (deletions_ == 0) return {false, "no losing bid whose absence could be judged", 0};
+    if (deletions_ == 0) return no_case_.verdict("no losing bid whose absence could be judged");
     Verdict verdict{true, fmt::format("{} losing bids left out one by one, the winners stay", deletions_), deletions_};
     if (deletions_ < losers_)
       verdict.reworded = fmt::format("{}; a sample of the {} losing bidders, with at most {} of each auction",
@@ -97,6 +99,7 @@ class AuctionDeletion final : public Checker {
   }
 
   const Roster& roster_;
+  const NoAuctionCase no_case_;
   const bool all_;
   OpenAuctions open_;
   std::uint64_t deletions_ = 0;

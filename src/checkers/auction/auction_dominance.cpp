@@ -15,6 +15,7 @@
 #include <set>
 #include <tuple>
 
+#include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction/open_auctions.hpp"
 #include "checkers/auction_replay.hpp"
 #include "core/checker.hpp"
@@ -44,7 +45,8 @@ class AuctionDominance final : public Checker {
       return table;
     }
   };
-  AuctionDominance(const Options& options, const RunFacts& facts) : roster_(facts.roster), options_(options) {}
+  AuctionDominance(const Options& options, const RunFacts& facts)
+      : roster_(facts.roster), no_case_(facts), options_(options) {}
 
   void observe(const Event& event) override {
     if (const auto* placed = event.record->as<BidPlaced>())
@@ -59,7 +61,7 @@ class AuctionDominance final : public Checker {
   Verdict conclude(const RunEnd&) override {
     for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(probes_);
-    if (probes_ == 0) return {false, "no bid to probe under a mechanism that claims that honesty is best", 0};
+    if (probes_ == 0) return no_case_.verdict("no bid to probe under a mechanism that claims that honesty is best");
     std::string detail =
         fmt::format("{} other prices for {} bids, none earns more than the true cost", probes_, probed_);
     if (skipped_ > 0)
@@ -203,6 +205,7 @@ class AuctionDominance final : public Checker {
   }
 
   const Roster& roster_;
+  const NoAuctionCase no_case_;
   const Options options_;
   OpenAuctions open_;
   std::map<std::tuple<AgentId, std::uint64_t, std::uint64_t, AgentId>, Millionths> costs_;

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction_book.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -21,7 +22,7 @@ namespace {
 
 class AuctionEpsilon final : public Checker {
  public:
-  AuctionEpsilon(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), stalls_(facts) {}
+  AuctionEpsilon(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), no_case_(facts), stalls_(facts) {}
 
   EventKinds interests() const override { return stalls_.interests(); }
 
@@ -47,7 +48,7 @@ class AuctionEpsilon final : public Checker {
     for (const auto& [said, agreed] : agreed_)
       if (const AuctionBook::Auction* auction = book_.find(said.agent, agreed->auction)) judge(said, *auction, *agreed);
     if (violation_) return violation_.verdict(judged_);
-    if (judged_ == 0) return {false, "no prices were agreed on", 0};
+    if (judged_ == 0) return no_case_.verdict("no prices were agreed on");
     return {true, fmt::format("{} bidders within epsilon of their best at the final prices", judged_), judged_};
   }
 
@@ -84,6 +85,7 @@ class AuctionEpsilon final : public Checker {
   void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
 
   const Roster& roster_;
+  const NoAuctionCase no_case_;
   StallTimeline stalls_;
   AuctionBook book_;
   std::map<AuctionName, std::map<AgentId, std::map<std::uint64_t, Millionths>>> costs_;

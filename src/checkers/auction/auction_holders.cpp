@@ -11,6 +11,7 @@
 #include <set>
 #include <vector>
 
+#include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction_book.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -24,7 +25,7 @@ namespace {
 
 class AuctionHolders final : public Checker {
  public:
-  AuctionHolders(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), stalls_(facts) {}
+  AuctionHolders(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), no_case_(facts), stalls_(facts) {}
 
   EventKinds interests() const override { return stalls_.interests(); }
 
@@ -62,7 +63,7 @@ class AuctionHolders final : public Checker {
       return with_cases(
           {true, fmt::format("{} times a task was held, only by Byzantine bidders", byzantine_held_), byzantine_held_},
           {.excused = byzantine_held_});
-    if (held_ == 0) return {false, "no bidder has ever held a task", 0};
+    if (held_ == 0) return no_case_.verdict("no bidder has ever held a task");
     return {true, fmt::format("{} times a task was held, never by two at once", held_), held_};
   }
 
@@ -140,6 +141,7 @@ class AuctionHolders final : public Checker {
   };
 
   const Roster& roster_;
+  const NoAuctionCase no_case_;
   StallTimeline stalls_;
   PackedTable<Holding> holdings_;
   std::map<TaskName, std::vector<std::size_t>> open_;  ///< the holdings that have not ended

@@ -13,6 +13,7 @@
 #include <tuple>
 
 #include "checkers/auction/award_rule.hpp"
+#include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction_book.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -27,7 +28,7 @@ constexpr std::size_t kTasksMax = 12;
 
 class AuctionOptimum final : public Checker {
  public:
-  AuctionOptimum(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), stalls_(facts) {}
+  AuctionOptimum(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), no_case_(facts), stalls_(facts) {}
 
   EventKinds interests() const override { return stalls_.interests(); }
 
@@ -52,7 +53,7 @@ class AuctionOptimum final : public Checker {
       if (rule == AwardRule::nearly_optimal) judge_within(name, auction);
     }
     if (violation_) return violation_.verdict(judged_);
-    if (judged_ == 0) return {false, "no auction of several tasks to judge", 0};
+    if (judged_ == 0) return no_case_.verdict("no auction of several tasks to judge");
     return {true, fmt::format("{} assignments, the worst {} below the optimum", judged_, units(worst_)), judged_};
   }
 
@@ -143,6 +144,7 @@ class AuctionOptimum final : public Checker {
   void fail(std::string what, Subject about) { violation_.note(std::move(what), std::move(about)); }
 
   const Roster& roster_;
+  const NoAuctionCase no_case_;
   StallTimeline stalls_;
   AuctionBook book_;
   std::map<AuctionName, std::vector<AgentId>> holders_;  ///< at the agreed prices

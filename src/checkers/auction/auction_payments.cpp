@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction/open_auctions.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -24,7 +25,7 @@ namespace {
 
 class AuctionPayments final : public Checker {
  public:
-  AuctionPayments(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  AuctionPayments(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), no_case_(facts) {}
 
   void observe(const Event& event) override {
     if (const auto* placed = event.record->as<BidPlaced>()) return on_placed(event.agent, *placed);
@@ -53,7 +54,7 @@ class AuctionPayments final : public Checker {
     std::size_t judged = payments_ + declined_;  // who is paid for a task without an award is a violation above
     for (const auto& [name, auction] : open_.all()) judged += declined_in(auction);
     if (violation_) return violation_.verdict(judged);
-    if (judged == 0) return {false, "nobody has been paid", 0};
+    if (judged == 0) return no_case_.verdict("nobody has been paid");
     return {.detail = fmt::format("{} payments, {} in all", payments_, units(total_)),
             .judged = judged,
             .reworded = fmt::format("{} payments, each as awarded, with a sum of {:.6g}", payments_,
@@ -133,6 +134,7 @@ class AuctionPayments final : public Checker {
   using Costs = std::vector<std::pair<AgentId, Millionths>>;
 
   const Roster& roster_;
+  const NoAuctionCase no_case_;
   OpenAuctions open_;
   std::set<AuctionName> unsettled_;       ///< they have closed a task that is still to be paid
   std::map<AgentId, NumberSet> settled_;  ///< tasks, by auctioneer

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction/open_auctions.hpp"
 #include "checkers/auction_replay.hpp"
 #include "core/checker.hpp"
@@ -15,7 +16,7 @@ namespace {
 
 class AuctionPermutation final : public Checker {
  public:
-  AuctionPermutation(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
+  AuctionPermutation(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), no_case_(facts) {}
 
   void observe(const Event& event) override {
     const auto ended = roster_.truthful(event.agent) ? open_.observe(event) : std::nullopt;
@@ -27,7 +28,7 @@ class AuctionPermutation final : public Checker {
   Verdict conclude(const RunEnd&) override {
     for (const auto& [name, auction] : open_.all()) judge(name, auction);
     if (violation_) return violation_.verdict(judged_);
-    if (judged_ == 0) return {false, "no award to judge", 0};
+    if (judged_ == 0) return no_case_.verdict("no award to judge");
     return {true, fmt::format("{} first awards, the same in three orders of their bids", judged_), judged_};
   }
 
@@ -68,6 +69,7 @@ class AuctionPermutation final : public Checker {
   }
 
   const Roster& roster_;
+  const NoAuctionCase no_case_;
   OpenAuctions open_;
   std::uint64_t judged_ = 0;
   AuctionViolation violation_;

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <map>
 
+#include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction_book.hpp"
 #include "checkers/busy_workers.hpp"
 #include "checkers/violation.hpp"
@@ -40,7 +41,7 @@ class AuctionProgress final : public Checker, public OwnDeadlines {
     }
   };
   AuctionProgress(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), options_(options), work_(facts), tally_(facts, work_->timeline()) {}
+      : roster_(facts.roster), no_case_(facts), options_(options), work_(facts), tally_(facts, work_->timeline()) {}
 
   EventKinds interests() const override { return work_->interests(); }
 
@@ -112,7 +113,7 @@ class AuctionProgress final : public Checker, public OwnDeadlines {
   Verdict worded_verdict(std::uint64_t waiting, std::uint64_t excused) const {
     const std::uint64_t judged = done_ + failed_ + waiting;
     if (violation_) return violation_.verdict(judged);
-    if (judged == 0) return {false, "no task has ended", 0};
+    if (judged == 0) return no_case_.verdict("no task has ended");
     if (static_cast<double>(done_) < options_.done.value() * static_cast<double>(judged))
       return {.holds = false,
               .detail = fmt::format("only {} of {} tasks were done", done_, judged),
@@ -212,6 +213,7 @@ class AuctionProgress final : public Checker, public OwnDeadlines {
   };
 
   const Roster& roster_;
+  const NoAuctionCase no_case_;
   const Options options_;
   WorkView<AuctionTaskWork> work_;
   DeadlineTally tally_;

@@ -7,17 +7,23 @@
 //
 // What the auctioneer expects of a bidder beyond its price is its own opinion, and taken from its books. Bids count
 // inside the envelopes of any layer. A bid that a layer holds back or rejects, or that reaches an auctioneer that is
-// down, counts from when the auctioneer takes it. Bidding in rounds is judged by auction_epsilon.
+// down, counts from when the auctioneer takes it. An auction that stops waiting for silent bidders has that time as its
+// deadline. Bidding in rounds is judged by auction_epsilon, except that a Byzantine auctioneer must take each bidder's
+// first bid.
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <tuple>
 
 #include "checkers/auction/open_auctions.hpp"
 #include "checkers/auction_replay.hpp"
+#include "core/join_text.hpp"
+#include "core/wording.hpp"
 #include "words/auction/amounts.hpp"
+#include "words/auction/bidding_shortened.hpp"
 #include "words/auction/messages.hpp"
 #include "words/auction/missed.hpp"
 #include "words/consensus/commitment.hpp"
@@ -44,6 +50,9 @@ class AuctionTrust final : public Checker {
     // A task can be withdrawn before its bids are considered.
     if (const auto* closed = event.record->as<TaskClosed>(); !closed || !closed->withdrawn)
       dispatch<TaskClosed, TaskPutOff>(*event.record, ended);
+    dispatch<BiddingShortened, PricesAgreed>(*event.record, [&](const auto& end) {
+      early_ends_.emplace(AuctionName{event.agent, end.auction}, event.time);
+    });
     const auto withheld = [&](const auto& message) { on_withheld(event.agent, message.from); };
     dispatch<MessageHeld, DeliveryRefused, SequenceViolation, MessageRefused>(*event.record, withheld);
     if (const auto* placed = event.record->as<BidPlaced>()) on_placed(event, *placed);
@@ -53,7 +62,11 @@ class AuctionTrust final : public Checker {
 
   Verdict conclude(const RunEnd&) override {
     for (const auto& [name, auction] : open_.all()) judge(name, auction);
-    if (violation_) return violation_.verdict(judged_);
+    if (violation_) {
+      Verdict verdict = violation_.verdict(judged_);
+      for (const auto& [auctioneer, harm] : harms_) verdict.detail += "; in all, " + text_of(auctioneer, harm);
+      return verdict;
+    }
     if (judged_ == 0) return {false, "no sealed bid has arrived", 0};
     return {true, fmt::format("{} sealed bids considered, {} awards paid by the rule", judged_, paid_), judged_};
   }
@@ -67,13 +80,35 @@ class AuctionTrust final : public Checker {
   /// The prices of one bid, by task.
   using Prices = std::map<std::uint64_t, Millionths>;
 
+  /// All violations of one auctioneer.
+  struct Harm {
+    std::uint64_t bids = 0;    ///< that it has ignored or altered
+    std::uint64_t awards = 0;  ///< against the rule
+    Millionths withheld = 0;   ///< from the rightful winners of those
+    std::set<AgentId> bidders;
+  };
+
+  std::string text_of(AgentId auctioneer, const Harm& harm) const {
+    constexpr std::size_t kNamesMost = 3;
+    std::vector<std::string> deeds, names;
+    if (harm.bids > 0) deeds.push_back("ignored or altered " + counted(harm.bids, "bid"));
+    if (harm.awards > 0) deeds.push_back(fmt::format("made {} against the rule", counted(harm.awards, "award")));
+    if (harm.withheld > 0) deeds.push_back(fmt::format("withheld {:.6g}", units(harm.withheld)));
+    for (const AgentId bidder : harm.bidders)
+      if (names.size() < kNamesMost) names.push_back(roster_.name(bidder));
+    const std::size_t others = harm.bidders.size() - names.size();
+    return fmt::format("{} {}, at the expense of {}{}", roster_.name(auctioneer), join_text(deeds, " and "),
+                       join_text(names, ", "), others > 0 ? " and " + counted(others, "other") : "");
+  }
+
   void judge(const AuctionName& name, const AuctionBook::Auction& auction) {
     if (auction.awarded.empty() && !closed_.contains(name)) return;  // bidding was not over
     const AuctionReplay replay(auction);
-    if (replay.mechanism().in_rounds()) return;
+    const bool in_rounds = replay.mechanism().in_rounds();
+    if (in_rounds && roster_.truthful(name.first)) return;
     violation_.judging(name);
-    judge_considered(name, auction);
-    judge_payments(name, auction, replay);
+    judge_considered(name, auction, in_rounds);
+    if (!in_rounds) judge_payments(name, auction, replay);
   }
 
   /// Requires that the auction has ended and its deadline has passed.
@@ -83,6 +118,7 @@ class AuctionTrust final : public Checker {
     judge(name, *auction);
     open_.forget(name);
     closed_.erase(name);
+    early_ends_.erase(name);
     arrived_.erase(name);
     declined_.erase(name);
     erase_auction(placed_, {name.first, name.second, agent(0)});
@@ -151,26 +187,31 @@ class AuctionTrust final : public Checker {
     return events;
   }
 
-  void judge_considered(const AuctionName& name, const AuctionBook::Auction& auction) {
+  void judge_considered(const AuctionName& name, const AuctionBook::Auction& auction, bool in_rounds) {
     const auto bids = arrived_.find(name);
     if (bids == arrived_.end()) return;
     std::map<std::pair<AgentId, std::uint64_t>, Millionths> considered;
     for (const auto& [task, all] : auction.scored)
       for (const auto& scored : all) considered[{scored->bidder, task}] = scored->price;
+    const Time deadline =
+        std::min(auction.opened->deadline, early_ends_.contains(name) ? early_ends_.at(name) : kNever);
     for (const auto& [bidder, arrival] : bids->second) {
-      if (!must_count(arrival, auction.opened->deadline)) continue;
+      if (!must_count(arrival, deadline)) continue;
       // A bidder may decline a call and bid on its duplicate, when the auction has closed early.
       if (!arrival.taken && declined_[name].contains(bidder)) continue;
       judged_++;
+      if (in_rounds && arrival.taken) continue;
       for (const auto& [task, asked] : prices_of(name, bidder)) {
         const auto found = considered.find({bidder, task});
         if (found != considered.end() && found->second == asked) continue;
+        harms_[name.first].bids++;
+        harms_[name.first].bidders.insert(bidder);
         Subject about{{name.first, bidder}, {{"auction", name.second}, {"task", task}}, {arrival.in}};
         if (const auto awards = auction.awarded.find(task); awards != auction.awarded.end())
           about.events.push_back(awards->second.front().said);
         fail(fmt::format("the bid of {} for task {} reached {} at {:.6f} s, {} before the deadline, and was {}",
                          roster_.name(bidder), task, roster_.name(name.first), seconds(arrival.in.time),
-                         rounded(auction.opened->deadline - arrival.in.time),
+                         rounded(deadline - arrival.in.time),
                          found == considered.end() ? "not considered" : "considered at another price"),
              std::move(about));
       }
@@ -186,6 +227,10 @@ class AuctionTrust final : public Checker {
       if (award->attempt != 1 || expected == due.end()) continue;
       paid_++;
       if (expected->second == std::pair(award->bidder, award->payment)) continue;
+      Harm& harm = harms_[name.first];
+      harm.awards++;
+      harm.bidders.insert(expected->second.first);
+      if (expected->second.first == award->bidder) harm.withheld += expected->second.second - award->payment;
       fail(fmt::format("at {:.6f} s {} awarded task {} to {} for {}; by the bids that reached it {} has won it for {}",
                        seconds(said.time), roster_.name(name.first), task, roster_.name(award->bidder),
                        units(award->payment), roster_.name(expected->second.first), units(expected->second.second)),
@@ -199,12 +244,14 @@ class AuctionTrust final : public Checker {
   FaultTimeline faults_;
   OpenAuctions open_;
   std::map<AuctionName, std::set<AgentId>> declined_;
-  std::set<std::pair<Time, AuctionName>> ended_;                        ///< of truthful auctioneers, by deadline
-  std::set<AuctionName> closed_;                                        ///< auctions of which a task has ended
+  std::set<std::pair<Time, AuctionName>> ended_;                          ///< of truthful auctioneers, by deadline
+  std::set<AuctionName> closed_;                                          ///< auctions of which a task has ended
   std::map<std::tuple<AgentId, std::uint64_t, AgentId>, Prices> placed_;  ///< of truthful bidders
-  std::map<std::pair<AgentId, std::uint64_t>, AuctionName> under_way_;  ///< by sender and its number for the message
-  std::map<AuctionName, std::map<AgentId, Arrival>> arrived_;           ///< the first bid of each truthful bidder
+  std::map<std::pair<AgentId, std::uint64_t>, AuctionName> under_way_;    ///< by sender and its number for the message
+  std::map<AuctionName, std::map<AgentId, Arrival>> arrived_;             ///< the first bid of each truthful bidder
   std::map<AgentId, std::pair<AgentId, AuctionName>> in_process_;  ///< by auctioneer, if its last message was a new bid
+  std::map<AuctionName, Time> early_ends_;                         ///< of the bidding
+  std::map<AgentId, Harm> harms_;                                  ///< by auctioneer
   std::uint64_t judged_ = 0;
   std::uint64_t paid_ = 0;
   AuctionViolation violation_;
