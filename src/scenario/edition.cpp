@@ -20,6 +20,20 @@ std::span<const EditionOption> edition_options_of(const ComponentInfo& component
   return component.traits.edition_options;
 }
 
+/// Dots in the path separate sections, such as that of an embedded protocol.
+void add_edition_option(Value& options, std::string_view path, std::string_view value) {
+  if (!options.is_map()) return;
+  const std::size_t dot = path.find('.');
+  const std::string key(path.substr(0, dot));
+  const Value* given = options.find(key);
+  if (dot == path.npos) {
+    if (!given) options.set(key, Value::scalar(std::string(value), false, options.at));
+    return;
+  }
+  if (!given || given->kind == Value::Kind::null) options.set(key, Value::map(options.at));
+  add_edition_option(*options.find(key), path.substr(dot + 1), value);
+}
+
 }  // namespace
 
 EditionDefaults edition_defaults(const Scenario& scenario) {
@@ -59,8 +73,7 @@ void apply_edition(Draft& draft) {
 
 void add_edition_options(Value& options, const ComponentInfo& component, const Scenario& scenario) {
   for (const auto& [edition, option, value] : edition_options_of(component))
-    if (scenario.edition >= edition && options.is_map() && !options.find(option))
-      options.set(std::string(option), Value::scalar(std::string(value), false, options.at));
+    if (scenario.edition >= edition) add_edition_option(options, option, value);
 }
 
 Value with_edition_options(Value entry, const Scenario& scenario) {
