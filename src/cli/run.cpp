@@ -22,6 +22,7 @@
 #include "core/hash.hpp"
 #include "core/join_text.hpp"
 #include "core/json.hpp"
+#include "core/protocol_growth.hpp"
 #include "core/signature_count.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
@@ -138,6 +139,8 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   CauseTester causes(scenario, command.cause_runs.budget(CauseBudget()));
   auto wall_start = std::chrono::steady_clock::now();
   Run run(scenario);
+  for (const Advisory& note : run.option_notes())
+    if (note.kind == kProtocolGrowth) fmt::print(stderr, "{}: note: {}\n", command.file, note.text);
   std::optional<std::string> second;
   if (command.twice) {
     second = second_fingerprint(scenario.seed, given.input());

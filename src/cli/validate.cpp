@@ -10,6 +10,7 @@
 #include "cli/commands.hpp"
 #include "cli/style.hpp"
 #include "cli/sweep/sweep.hpp"
+#include "core/protocol_growth.hpp"
 #include "core/user_error.hpp"
 #include "engine/run.hpp"
 #include "process/jobs.hpp"
@@ -63,11 +64,15 @@ Loaded load_with_readings(const std::string& file, const Overrides& overrides, s
 }
 
 /// Builds the platform and the agents as `run` does, in a child because a process has one engine. Empty if that works.
-std::string setup_error(const Scenario& scenario) {
+/// Prints the notes that a user needs before the run. The child ends each with a zero byte, and its error follows.
+std::string setup_error(const std::string& file, const Scenario& scenario) {
   const auto set_up = [&]() -> std::string {
     try {
       const Run run(scenario);
-      return {};
+      std::string notes;
+      for (const Advisory& note : run.option_notes())
+        if (note.kind == kProtocolGrowth) notes += note.text + '\0';
+      return notes;
     } catch (const PlatformError& error) {
       return fmt::format("platform: {}", error.what());
     } catch (const UserError& error) {
@@ -78,7 +83,13 @@ std::string setup_error(const Scenario& scenario) {
   };
   const std::optional<JobResult> result = run_job(set_up, {});
   if (!result) return "interrupted";
-  return result->crash.empty() ? result->output : "the run cannot be set up: " + result->crash;
+  if (!result->crash.empty()) return "the run cannot be set up: " + result->crash;
+  std::string_view rest = result->output;
+  for (std::size_t end = rest.find('\0'); end != std::string_view::npos; end = rest.find('\0')) {
+    fmt::print(stderr, "{}: note: {}\n", file, rest.substr(0, end));
+    rest.remove_prefix(end + 1);
+  }
+  return std::string(rest);
 }
 
 /// Prints the errors of a scenario or a sweep.
@@ -98,7 +109,7 @@ bool is_valid(const std::string& file, const std::vector<std::string>& set) {
     for (const Advisory& note : loaded.scenario->notes) fmt::print(stderr, "{}: note: {}\n", file, note.text);
     print_columns_read(file, loaded.scenario->columns_read);
     print_unused_and_rows(file, *loaded.scenario, readings);
-    const std::string error = setup_error(*loaded.scenario);
+    const std::string error = setup_error(file, *loaded.scenario);
     if (!error.empty()) fmt::print(stderr, "{}: error: {}\n", file, error);
     return error.empty();
   } catch (const UserError& error) {

@@ -91,8 +91,9 @@ void Derivation::at_least(std::string_view option, Duration& value, Duration wan
 
 Advisory Derivation::about(std::string_view kind, std::string_view option, std::string_view text,
                            NamedValues values) const {
-  values.emplace(values.begin(), "option", fmt::format("{}.{}", path_, option));
-  return {kind, fmt::format("`{}.{}` {}", path_, option, text), std::move(values)};
+  const std::string name = option.empty() ? path_ : fmt::format("{}.{}", path_, option);
+  values.emplace(values.begin(), "option", name);
+  return {kind, fmt::format("`{}` {}", name, text), std::move(values)};
 }
 
 void Derivation::warn(std::string_view kind, std::string_view option, std::string_view text, NamedValues values) {

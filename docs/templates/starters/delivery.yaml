@@ -10,4 +10,4 @@ faults:
   - { link: loss, probability: 5% }
   - { link: duplicate, probability: 5% }
   - { link: reorder, probability: 10%, spread: 300ms }
-  - { link: partition, between: ["peer[0..1]", "peer[2..4]"], from: 1s, until: 2s }
+  - { link: partition, agents: peer, count: 40%, from: 1s, until: 2s }

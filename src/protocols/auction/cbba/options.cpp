@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/overlay.hpp"
+#include "core/protocol_growth.hpp"
 #include "protocols/auction/cbba/graph.hpp"
 #include "protocols/auction/cbba/witnesses.hpp"
 #include "words/auction/bundle_stream.hpp"
@@ -144,6 +145,10 @@ void CbbaOptions::derive(CbbaOptions& options, const Deployment& deployment, Der
   if (options.tasks.count == 0 && deployment.estimate.of(group).requests == 0)
     derivation.warn("tasks", "is 0 and the group has no `workload`, so there is nothing to allocate");
   warn_of_overlay(deployment, derivation);
+  if (const double bytes = static_cast<double>(size.bytes) * group.count * neighbours; bytes >= kExpensiveRoundBytes)
+    note_protocol_growth(derivation, "each round", group.count, bytes,
+                         "Each agent sends all tasks and agents to each neighbour: give the group a sparse `overlay`, "
+                         "such as `{ random_regular: { degree: 8 } }`, or use an `auctioneer`");
 }
 
 bool CbbaOptions::continuous(const Deployment& deployment) const {

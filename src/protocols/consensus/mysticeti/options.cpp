@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/protocol_growth.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -117,6 +118,11 @@ void Mysticeti::derive(Options& options, const Deployment& deployment, Derivatio
   if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);
   const MessageEstimate empty{.bytes = kMysticetiBlockOverheadBytes + kMysticetiRefBytes * peers.senders.count,
                               .signatures = 1};
+  const double validators = peers.senders.count;
+  if (const double bytes = validators * validators * static_cast<double>(empty.bytes); bytes >= kExpensiveRoundBytes)
+    note_protocol_growth(derivation, "each round", peers.senders.count, bytes,
+                         "Each block refers to the blocks of all validators: use fewer validators, or a protocol with "
+                         "one proposer, such as `hotstuff`");
   // A block holds the arrivals of the previous round, so rounds grow until they carry the load.
   const Duration empty_round = peers.senders.sync + peers.all_to_all(empty);
   const std::int64_t percent = std::lround(100 * load.utilisation);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/protocol_growth.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -79,6 +80,29 @@ void Pbft::check(const Options& options, const Deployment& deployment, const Val
 
 namespace {
 
+PbftViewChangeCost view_change_with_full_log(const Pbft::Options& options, const Deployment& deployment,
+                                             std::uint32_t quorum) {
+  const std::uint64_t slots =
+      std::min<std::uint64_t>(options.checkpoint, deployment.estimate.of(everyone(deployment)).requests);
+  return PbftViewChangeCost::predicted(slots, options.certificates == ProofForm::list ? quorum : 1,
+                                       deployment.group.agents.count);
+}
+
+/// Notes the cubic size of a view change, if a fault of the first primary makes one likely.
+void note_large_view_change(const Pbft::Options& options, const Deployment& deployment, Derivation& derivation) {
+  // From about this size on, a view change occupies links of 1 Gbit/s for longer than `progress` waits.
+  constexpr double kExpensiveViewChangeBytes = 1e10;
+  const AgentRange replicas = deployment.group.agents;
+  const bool is_full = options.new_view != NewViewForm::digests;
+  if (!is_full && options.certificates != ProofForm::list) return;
+  if (deployment.roster.planned_faults(replicas[options.first_leader.value_or(0)]).empty()) return;
+  const std::uint32_t n = replicas.count, quorum = byzantine_quorum(n, options.f.value_or(most_faulty(n)));
+  const auto each = static_cast<double>(view_change_with_full_log(options, deployment, quorum).change.bytes);
+  if (const double bytes = each * n * (n + (is_full ? quorum : 0)); bytes >= kExpensiveViewChangeBytes)
+    note_protocol_growth(derivation, "a view change with a full log", n, bytes,
+                         "Shorten its messages with `pbft: { certificates: combined, new_view: digests }`");
+}
+
 /// Warns if a fixed view timeout, which doubles for the first view change, cannot cover one with a full log. Returns
 /// false without a warning if `ordering`, the timeout that the normal case needs, is the stricter limit.
 bool warn_of_slow_view_change(const Pbft::Options& options, const Deployment& deployment, Duration ordering,
@@ -86,16 +110,14 @@ bool warn_of_slow_view_change(const Pbft::Options& options, const Deployment& de
   const std::uint32_t n = deployment.group.agents.count;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const std::uint32_t quorum = byzantine_quorum(n, options.f.value_or(most_faulty(n)));
-  const std::uint64_t slots =
-      std::min<std::uint64_t>(options.checkpoint, deployment.estimate.of(everyone(deployment)).requests);
-  const auto cost = PbftViewChangeCost::predicted(slots, options.certificates == ProofForm::list ? quorum : 1, n);
+  const PbftViewChangeCost cost = view_change_with_full_log(options, deployment, quorum);
   const Duration needed = cost.new_view(peers, quorum, options.new_view == NewViewForm::digests) / 2;
   if (options.view_timeout >= needed || ordering >= needed) return false;
   derivation.warn("timer_too_short", "view_timeout",
                   fmt::format("is {}, but a view change with {} slots in the log needs at least {}. Set "
                               "`extend_view_timeout: true`, or shorten the messages with `certificates: combined` and "
                               "`new_view: digests`",
-                              text(options.view_timeout), slots, text(rounded_up(needed))),
+                              text(options.view_timeout), cost.slots, text(rounded_up(needed))),
                   {{"value_ns", options.view_timeout}, {"needed_ns", rounded_up(needed)}});
   return true;
 }
@@ -133,6 +155,7 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
   derivation.at_least("resend", options.resend, retransmission_period(slot));
   derivation.at_least("view_timeout", options.view_timeout, options.batch_delay + repeated(slot, 6));
   if (!options.extend_view_timeout) options.extend_view_timeout = !derivation.given("view_timeout");
+  note_large_view_change(options, deployment, derivation);
   const Duration least = load.burst + slot_with(load.batch(options.batch, options.batch_bytes));
   const Duration ordering = with_derived_batch(options.batch_delay + least, load, options.batch_bytes);
   if (*options.extend_view_timeout || !warn_of_slow_view_change(options, deployment, ordering, derivation))
