@@ -3,14 +3,17 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
 #include <variant>
 
 #include "core/addressed_groups.hpp"
+#include "core/implied_options.hpp"
 #include "core/join_text.hpp"
 #include "core/wording.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/edition.hpp"
+#include "scenario/groups/host_demand.hpp"
 #include "scenario/groups/program_group.hpp"
 #include "scenario/import/file_report.hpp"
 
@@ -64,7 +67,9 @@ std::vector<std::string> set_address(Value& parent, const std::string& key, cons
   std::vector<std::string> paths;
   for (const ParamTable::Param& param : table.params()) {
     const bool is_written = section.find(param.name) != nullptr;
-    const ComponentInfo* embedded = is_written ? find_component(ProtocolKind::kName, param.name) : nullptr;
+    const ComponentInfo* embedded = is_written || param.default_value == kImpliedSection
+                                        ? find_component(ProtocolKind::kName, param.name)
+                                        : nullptr;
     const ParamTable* inner = embedded ? static_cast<const ParamTable*>(embedded->params) : param.section;
     if (!is_written && param.name == address.option.name && param.default_value == address.option.usual_group) {
       section.set(param.name, Value::scalar(address.group, true, section.at));
@@ -76,6 +81,23 @@ std::vector<std::string> set_address(Value& parent, const std::string& key, cons
   }
   if (!paths.empty()) parent.set(key, std::move(section));
   return paths;
+}
+
+/// The hosts of each zone: `even`, or more where the groups ask for more, as far as kHostsMax allows.
+std::vector<std::uint32_t> zone_sizes(const std::vector<std::string>& stems, std::uint32_t even, const Draft& draft) {
+  std::vector<std::uint32_t> sizes =
+      host_demand(stems, draft.scenario.groups, draft.section.placement.value_or(PlacementOrder::packed));
+  for (std::uint32_t& size : sizes) size = std::max(size, even);
+  if (std::accumulate(sizes.begin(), sizes.end(), std::uint64_t{0}) > kHostsMax) sizes.assign(sizes.size(), even);
+  return sizes;
+}
+
+/// All racks have the same size, so the fullest one decides.
+std::uint32_t rack_size(std::uint32_t racks, std::uint32_t even, const Draft& draft) {
+  if (!edition_defaults(draft.scenario).sizes_regions || racks < 2 || racks > kHostsMax) return even;
+  std::vector<std::string> stems(racks);
+  for (std::uint32_t rack = 0; rack < racks; rack++) stems[rack] = fmt::format("rack-{}-host", rack);
+  return std::min(std::ranges::max(zone_sizes(stems, even, draft)), kHostsMax / racks);
 }
 
 }  // namespace
@@ -136,14 +158,21 @@ void AssumedValues::count_hosts(Draft& draft) {
                                            : hosts);
   } else if (platform.cluster) {
     ClusterPlatform& cluster = *platform.cluster;
-    cluster.hosts = hosts_in_each_of(cluster.racks);
+    cluster.hosts = rack_size(cluster.racks, hosts_in_each_of(cluster.racks), draft);
     draft.scenario.platform = cluster;
     add(option, counted(cluster.hosts, "host") + " per rack");
   } else if (platform.regions && edition_defaults(draft.scenario).sizes_regions) {
     RegionsPlatform& regions = *platform.regions;
-    regions.hosts = hosts_in_each_of(regions.names.size());
+    const std::uint32_t even = hosts_in_each_of(regions.names.size());
+    const std::vector<std::uint32_t> sizes = zone_sizes(regions.names, even, draft);
+    if (std::ranges::all_of(sizes, [even](std::uint32_t size) { return size == even; })) {
+      regions.hosts = even;
+      add(option, counted(even, "host") + " per region");
+    } else {
+      regions.sizes = sizes;
+      add("platform.regions.sizes", fmt::format("up to {} hosts per region", std::ranges::max(sizes)));
+    }
     draft.scenario.platform = regions;
-    add(option, counted(regions.hosts, "host") + " per region");
   }
 }
 

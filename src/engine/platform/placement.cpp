@@ -11,7 +11,9 @@
 
 #include "core/assert.hpp"
 #include "core/diagnostics.hpp"
+#include "engine/platform/host_separation.hpp"
 #include "engine/platform/platform.hpp"
+#include "scenario/edition.hpp"
 #include "scenario/platform_graph.hpp"
 
 namespace conclave {
@@ -35,11 +37,21 @@ class RegionTurns {
     Region& region = regions_.at(name);
     return region.hosts[region.turns++ % region.hosts.size()];
   }
+  /// Adds the region to the pools when it is first asked for.
+  std::uint32_t pool(std::string_view name, HostChoices& choices) {
+    Region& region = regions_.at(name);
+    if (!region.pool) {
+      region.pool = static_cast<std::uint32_t>(choices.pools.size());
+      choices.pools.push_back(region.hosts);
+    }
+    return *region.pool;
+  }
 
  private:
   struct Region {
     std::vector<std::uint32_t> hosts;
     std::size_t turns = 0;
+    std::optional<std::uint32_t> pool;
   };
   std::map<std::string_view, Region> regions_;
 };
@@ -54,6 +66,39 @@ std::vector<std::uint32_t> default_host_order(const Scenario& scenario, std::siz
   for (const std::uint32_t host : order) turn[host] = taken[zones.of_host[host]]++;
   std::ranges::sort(order, {}, [&](std::uint32_t host) { return std::pair(turn[host], zones.of_host[host]); });
   return order;
+}
+
+/// Appends the agents of a group that has `hosts`.
+void place_on_own_hosts(const GroupSection& group, const std::vector<std::string>& hosts, RegionTurns& regions,
+                        std::vector<std::uint32_t>& placed, HostChoices& choices) {
+  struct Entry {
+    std::string_view region;  ///< empty for a single host
+    std::uint32_t host;
+    std::uint32_t choice;
+  };
+  std::vector<Entry> own;
+  const auto wildcards = static_cast<std::uint32_t>(choices.pools.size());
+  choices.pools.emplace_back();
+  for (const std::string& pattern : group.hosts) {
+    if (regions.contains(pattern)) {
+      own.push_back({pattern, 0, regions.pool(pattern, choices)});
+      continue;
+    }
+    const bool is_wildcard = pattern.find('*') != std::string::npos;
+    for (const std::uint32_t host : hosts_called(pattern, hosts, fmt::format("group `{}`", group.name))) {
+      own.push_back({{}, host, is_wildcard ? wildcards : HostChoices::kNamedHost});
+      if (is_wildcard) choices.pools[wildcards].push_back(host);
+    }
+  }
+  std::vector<std::uint32_t>& allowed = choices.pools[wildcards];
+  for (const Entry& entry : own)
+    if (!allowed.empty() && !entry.region.empty())
+      allowed.insert(allowed.end(), choices.pools[entry.choice].begin(), choices.pools[entry.choice].end());
+  for (std::uint32_t i = 0; i < group.count; i++) {
+    const Entry& entry = own[i % own.size()];
+    placed.push_back(entry.region.empty() ? entry.host : regions.next_host(entry.region));
+    choices.of_agent.push_back(entry.choice);
+  }
 }
 
 }  // namespace
@@ -111,29 +156,24 @@ std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vec
   const auto* file = std::get_if<PlatformFile>(&scenario.platform);
   const PlatformGraph* graph = file ? file->graph.get() : nullptr;
   std::optional<RegionTurns> regions;
+  HostChoices choices;
   for (const GroupSection& group : scenario.groups) {
-    if (!regions && !group.hosts.empty()) regions.emplace(hosts);
-    std::vector<std::variant<std::uint32_t, std::string_view>> own;  // hosts and regions
-    for (const std::string& pattern : group.hosts) {
-      if (regions->contains(pattern)) {
-        own.emplace_back(std::string_view(pattern));
-        continue;
-      }
-      const auto called = hosts_called(pattern, hosts, fmt::format("group `{}`", group.name));
-      own.insert(own.end(), called.begin(), called.end());
+    if (!group.hosts.empty()) {
+      if (!regions) regions.emplace(hosts);
+      place_on_own_hosts(group, hosts, *regions, placed, choices);
+      continue;
     }
     for (std::uint32_t i = 0; i < group.count; i++) {
-      if (!own.empty()) {
-        const auto& place = own[i % own.size()];
-        const auto* region = std::get_if<std::string_view>(&place);
-        placed.push_back(region ? regions->next_host(*region) : std::get<std::uint32_t>(place));
-        continue;
-      }
-      placed.push_back(order[next++ % order.size()]);
-      if (!graph) continue;
-      const auto node = graph->host_of_agent.find(agent(placed.size() - 1));
-      if (node != graph->host_of_agent.end()) placed.back() = node->second;
+      const AgentId id = agent(placed.size());
+      const bool has_node = graph && graph->host_of_agent.contains(id);
+      const std::uint32_t in_turn = order[next++ % order.size()];
+      placed.push_back(has_node ? graph->host_of_agent.at(id) : in_turn);
+      choices.of_agent.push_back(has_node ? HostChoices::kGraphNode : HostChoices::kAnyHost);
     }
+  }
+  if (edition_defaults(scenario).sizes_regions) {
+    CONCLAVE_ASSERT(zones.of_host.size() == hosts.size());
+    separate_agents(placed, choices, zones.of_host);
   }
   return placed;
 }

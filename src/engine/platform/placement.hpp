@@ -36,7 +36,8 @@ std::vector<std::uint32_t> hosts_called(std::string_view pattern, const std::vec
 
 /// The host of every agent, as indices into `hosts`. A group that names its hosts takes them in turn; the others take
 /// all hosts in turn, one group after the other. The name of a region stands for its next host in turn, over all
-/// groups. Throws PlatformError if a pattern matches no host. `placement: spread` requires the zones.
+/// groups. From edition 3 on, separate_agents() then resolves collisions. That and `placement: spread` require the
+/// zones. Throws PlatformError if a pattern matches no host.
 std::vector<std::uint32_t> place_agents(const Scenario& scenario, const std::vector<std::string>& hosts,
                                         const HostZones& zones = {});
 

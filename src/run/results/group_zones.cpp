@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <string>
@@ -30,9 +31,17 @@ void note_empty_zones(const std::vector<std::string>& zones, const std::set<std:
                           {{"zones", empty}}});
 }
 
+void count_hosts_in_use(const Placement& placement, Report& report) {
+  std::vector<std::uint32_t> agents(placement.hosts.size());
+  for (const std::uint32_t host : placement.host_of_agent) agents[host]++;
+  report.hosts_in_use = static_cast<std::uint32_t>(std::ssize(agents) - std::ranges::count(agents, 0U));
+  report.agents_per_host_max = std::ranges::max(agents);
+}
+
 }  // namespace
 
 void add_group_zones(const Placement& placement, Report& report) {
+  count_hosts_in_use(placement, report);
   const Scenario& scenario = report.scenario;
   const std::vector<std::string>& zones = placement.zones.names;
   std::set<std::uint32_t> used, used_by_default;

@@ -6,6 +6,7 @@ namespace conclave {
 struct Placement;
 struct Report;
 
+/// Counts the hosts in use.
 /// Sets `group_zones` if the platform has several zones, and notes those that the default placement leaves empty.
 void add_group_zones(const Placement& placement, Report& report);
 
