@@ -47,6 +47,7 @@ std::vector<std::string> options_behind(const DerivedTimer& timer, const Chosen&
     Diagnostics errors;
     Advisories ignored;
     Chosen without = Own::configure(loaded.name, rest, errors);
+    if (errors.empty()) without.check(deployment, errors);  // a derivation requires valid options
     if (!errors.empty()) continue;
     try {
       Derivation(deployment, path, ignored).apply(without.name, without);
