@@ -429,6 +429,20 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
   batch_bytes = ByteCount{two_digits_down(std::clamp<std::uint64_t>(bytes, 1, kLargest))};
 }
 
+void note_capped_option(std::string_view option, std::uint64_t value, std::string_view limit, std::uint64_t allowed,
+                        Derivation& derivation) {
+  if (value > allowed && derivation.given(option) && !derivation.given(limit))
+    derivation.note(option, fmt::format("is {}, but the default of `{}` allows only {}", value, limit, allowed));
+}
+
+void note_capped_batch(std::string_view option, std::uint64_t requests, const std::optional<ByteCount>& batch_bytes,
+                       const ClientLoad& load, Derivation& derivation) {
+  if (!batch_bytes || load.mean_request_bytes == 0) return;
+  const std::uint64_t fitting = std::max<std::uint64_t>(batch_bytes->bytes / load.mean_request_bytes, 1);
+  if (std::max(load.sessions, load.sessions_max) > fitting)
+    note_capped_option(option, requests, "batch_bytes", fitting, derivation);
+}
+
 ViewBatches::ViewBatches(const ClientLoad& load, std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max,
                          ViewTime view_time, std::uint64_t concurrent)
     : load_(load),
@@ -482,7 +496,8 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
                                      Duration plain_time, Duration view_max, Derivation& derivation) const {
   if (batch_bytes) return;
   conclave::derive_batch_bytes(batch_bytes, peers, time, load_.bulk, concurrent_);
-  if (!batch_bytes || !load_.open_loop) return;
+  if (!batch_bytes || !load_.open_loop)
+    return note_capped_batch("batch", requests_max_, batch_bytes, load_, derivation);
   std::optional<ByteCount> plain;
   conclave::derive_batch_bytes(plain, peers, plain_time, load_.bulk, concurrent_);
   // A batch that is larger than the load needs only delays the first results after a stall.
@@ -494,6 +509,7 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
   while (bytes > least && view_time_({.bytes = bytes, .signatures = draining.signatures}) > view_max)
     bytes = std::max(least, two_digits_down(bytes - 1));
   batch_bytes = ByteCount{bytes};
+  note_capped_batch("batch", requests_max_, batch_bytes, load_, derivation);
   if (bytes < draining.bytes && draining.bytes > load_.request_bytes)
     derivation.note("batch_limited_by_timeout", "batch_bytes",
                     fmt::format("is {} instead of {}, because a larger batch would not be ordered within the timeout "

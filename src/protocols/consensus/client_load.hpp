@@ -145,4 +145,12 @@ Duration with_derived_batch(Duration time, const ClientLoad& load, const std::op
 /// Keeps a default `timeout_max` above `timeout`, and warns if the user's own limit cuts the user's `timeout`.
 void derive_timeout_max(Duration& timeout_max, Duration timeout, Derivation& derivation);
 
+/// Notes that the stated `option` has a `value` that the default of `limit` cuts to `allowed`.
+void note_capped_option(std::string_view option, std::uint64_t value, std::string_view limit, std::uint64_t allowed,
+                        Derivation& derivation);
+
+/// The same for a limit on the requests in a batch, if the clients can offer more than a derived `batch_bytes` holds.
+void note_capped_batch(std::string_view option, std::uint64_t requests, const std::optional<ByteCount>& batch_bytes,
+                       const ClientLoad& load, Derivation& derivation);
+
 }  // namespace conclave

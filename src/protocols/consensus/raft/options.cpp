@@ -54,6 +54,12 @@ Params<Raft::Options> raft_limit_params() {
            "snapshot of the state");
 }
 
+void note_capped_appends(const Raft::Options& options, const ClientLoad& load, Derivation& derivation) {
+  note_capped_batch("entries_per_append", options.entries_per_append, options.batch_bytes, load, derivation);
+  note_capped_option("entries_per_append", options.entries_per_append, "entries_in_flight", options.entries_in_flight,
+                     derivation);
+}
+
 /// Each append costs the leader a header and a reply for every follower. The limit on appends keeps that to a quarter
 /// of its time, as far as it leaves enough of them to fill the link. A limit that the user has set may need more.
 void derive_raft_limits(Raft::Options& options, const Deployment& deployment, const Derivation& derivation) {
@@ -222,6 +228,7 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
                                ? options.election_timeout
                                : std::max(plain_timeout, rounded_up(sending));
   derive_batch_bytes(options.batch_bytes, peers, (timeout - options.heartbeat) / 4);
+  note_capped_appends(options, load, derivation);
 }
 
 }  // namespace conclave
