@@ -73,7 +73,7 @@ Millionths expected(const AuctionTerms& terms, const Criterion& criterion, const
                     const Assessment& assessment, const InnovationArchive& archive) {
   const auto corrected = [&](const std::optional<Millionths>& said, Millionths calibration) {
     const Millionths worst = criterion.better == Better::higher ? criterion.least : criterion.most;
-    return said ? scaled(*said, calibration, kOne) : worst;
+    return said && !assessment.distrusted ? scaled(*said, calibration, kOne) : worst;
   };
   Millionths value = 0;
   switch (criterion.of) {
@@ -81,7 +81,9 @@ Millionths expected(const AuctionTerms& terms, const Criterion& criterion, const
     case Measure::quality: value = corrected(offer.quality, assessment.quality_calibration); break;
     case Measure::performance: value = corrected(offer.performance, assessment.performance_calibration); break;
     case Measure::reliability: value = assessment.reliability; break;
-    case Measure::innovation: value = archive.novelty(features(terms, offer)); break;
+    case Measure::innovation:
+      value = assessment.forfeits_innovation ? 0 : archive.novelty(features(terms, offer));
+      break;
     case Measure::completion: value = nanoseconds(offer.duration) / 1000; break;
     case Measure::custom: value = corrected(std::nullopt, kOne); break;  // until measure_custom() has a value
   }

@@ -18,7 +18,29 @@ Assessment History::assess(AgentId bidder) const {
   const auto known = tracks_.find(bidder);
   const Track& track = known == tracks_.end() ? stranger_ : known->second;
   if (!track.assessment) track.assessment = assess(track);
-  return *track.assessment;
+  Assessment assessment = *track.assessment;
+  // A single breach may be an accident. It is forgiven once every known bidder could have had a turn.
+  const bool forgiven = track.breaches.count == 1 && fulfilled_ - track.breaches.fulfilled > tracks_.size();
+  assessment.forfeits_innovation = track.breaches.count > 0 && !forgiven;
+  assessment.distrusted = distrusts(track.breaches);
+  if (assessment.distrusted) {
+    assessment.reliability = 0;
+    assessment.failure = assessment.risk = kOne;
+  }
+  return assessment;
+}
+
+/// The rate of accidents is measured, so that a lossy network does not discredit its honest bidders.
+bool History::distrusts(const Breaches& breaches) const {
+  constexpr Millionths kImplausible = kOne / 200;
+  constexpr std::uint64_t kProbationContracts = 4, kCountMost = 24;
+  if (breaches.count < 2 || learning_.memory == 0) return false;
+  const std::uint64_t count = std::min(breaches.count, kCountMost);
+  if (breaches.has_fulfilled && fulfilled_ - breaches.fulfilled >= kProbationContracts << (2 * count)) return false;
+  Millionths probability = kOne;
+  for (std::uint64_t i = 0; i < count; i++)
+    probability = scaled(probability, static_cast<Millionths>(accidents_ + 1), static_cast<Millionths>(fulfilled_ + 2));
+  return probability < kImplausible;
 }
 
 Assessment History::assess(const Track& own) const {
@@ -36,9 +58,16 @@ Assessment History::assess(const Track& own) const {
           .risk = track.losses.conditional_value_at_risk(learning_.risk_tail)};
 }
 
-void History::learn(const ContractEnded& contract) {
+void History::learn(const ContractEnded& contract, std::uint64_t latest_auction) {
   if (contract.end == ContractEnd::declined || contract.end == ContractEnd::called_off) return;
   Track& track = tracks_[contract.bidder];
+  if (Breaches& breaches = track.breaches; contract.end == ContractEnd::fulfilled) {
+    fulfilled_++;
+    breaches = {.has_fulfilled = true};
+  } else if (breaches.count == 0 || contract.auction > breaches.latest_auction) {
+    accidents_ += breaches.count == 0 && breaches.has_fulfilled;
+    breaches = {breaches.count + 1, latest_auction, fulfilled_, breaches.has_fulfilled};
+  }
   record(contract, track);
   track.unknown = scaled(track.unknown, learning_.memory, kOne);
   track.assessment.reset();
