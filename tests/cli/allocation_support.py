@@ -35,6 +35,20 @@ def auction(options, bidders, workload=None, **sections):
                      group("bidder", len(bidders), "bidder", {"members": bidders})], ["auction_holders"], **sections)
 
 
+def short_hierarchy(members, options, job, workload, **sections):
+    return {"edition": 4, "agents": [group("member", members, "hierarchy_member", options),
+                                     group("owner", 1, "job_owner", {"job": job}, workload=workload)], **sections}
+
+
+def short_market(bidders, options, workload, sellers=1, bidder=None, **sections):
+    return {"edition": 4, "agents": [group("auctioneer", sellers, "auctioneer", options, workload=workload),
+                                     group("bidder", bidders, "bidder", bidder)], **sections}
+
+
+def notes(report, kind):
+    return [each for each in report["advisories"] if each["kind"] == kind]
+
+
 def computing_s(report):
     return sum(host["computing_ns"] for host in report["metrics"]["hosts"]) / 1e9
 

@@ -15,6 +15,7 @@ const bool registered = add_phrases({
     {"bid_taken", "accepts the bid of {@bidder}"},
     {"bidder_ability", "determines its task costs"},
     {"bidder_paid", "pays {@bidder} {#amount} for task {task}"},
+    {"bidding_shortened", "stops waiting for the silent bidders of auction {auction}"},
     {"bundle_agreed", "claims tasks {tasks}"},
     {"bundle_stream_begun", "starts to allocate tasks continuously"},
     {"bundle_task_refused", "refuses task {task}, because too many are unfinished"},

@@ -41,16 +41,12 @@ std::string options_of(std::set<BidLimit> limits) {
 void AuctionLedger::observe(const Event& event) {
   work_.observe(event);
   if (event.kind != EventKind::emitted) return;
+  waits_.observe(event);
   const auto not_done = [&](const auto& said) {
-    Setback& known = setbacks_[{event.agent, said.task}];
-    const bool blocked = said.setback.busy > 0 && said.setback.busy == said.setback.asked &&
-                         2 * awards_ < 2 * contracts_ended_ + said.setback.asked;
-    known = {said.setback, said.auction, blocked ? known.blocked + 1 : 0};
-    blocked_calls_ += blocked;
-    blocked_most_ = std::max(blocked_most_, known.blocked);
+    setbacks_[{event.agent, said.task}] = {said.setback, said.auction};
     if (said.setback.cause == TaskSetback::unknown && first_reason_.empty()) first_reason_ = said.reason;
   };
-  dispatch<AuctionOpened, BidTaken, BidRefused, TaskPutOff, TaskClosed, TaskAwarded, ContractEnded, PricesCutOff>(
+  dispatch<AuctionOpened, BidTaken, BidRefused, TaskPutOff, TaskClosed, ContractEnded, PricesCutOff>(
       *event.record, Overload{
                          [&](const AuctionOpened& opened) {
                            auctions_.try_emplace({event.agent, opened.auction});
@@ -65,7 +61,6 @@ void AuctionLedger::observe(const Event& event) {
                            if (!closed.done && !closed.withdrawn) not_done(closed);
                            withdrawals_ += closed.withdrawn;
                          },
-                         [&](const TaskAwarded&) { awards_++; },
                          [&](const ContractEnded& ended) { ends_[ended.end]++, contracts_ended_++; },
                          [&](const PricesCutOff&) { cut_off_++; },
                      });
@@ -123,17 +118,6 @@ std::string AuctionLedger::cause_of(const WorkUnit& task, Time end) const {
                                           : "vanished when an auctioneer lost its state";
   const auto setback = setbacks_.find({task.owner, task.number});
   return setback == setbacks_.end() ? "" : cause_of_failure(task, setback->second);
-}
-
-/// Each blocked call doubles the backoff, so a series of them dominates the task's latency.
-std::vector<Advisory> AuctionLedger::notes() const {
-  constexpr std::uint64_t kSeriesLeast = 5;
-  if (blocked_most_ < kSeriesLeast) return {};
-  return {{"reserved_bidders",
-           fmt::format("{} calls found all bidders reserved by other auctions although most were idle, and one task "
-                       "was put off {} times in a row (`close_early`, `capacity`, `mechanism: confirmed_contract_net`)",
-                       blocked_calls_, blocked_most_),
-           {{"calls", blocked_calls_}, {"most_in_a_row", blocked_most_}}}};
 }
 
 std::vector<std::string> AuctionLedger::causes(const RunEnd& end) const {

@@ -11,6 +11,7 @@
 #include "core/outcome.hpp"
 #include "observe/auction/task_work.hpp"
 #include "observe/work_recorder.hpp"
+#include "outcomes/auction/reservation_waits.hpp"
 #include "words/auction/events.hpp"
 
 namespace conclave {
@@ -27,7 +28,7 @@ class AuctionLedger {
   const WorkAccount& account() const { return work_->account(); }
   const FaultTimeline& faults() const { return work_->timeline(); }
   std::vector<std::string> causes(const RunEnd& end) const;
-  std::vector<Advisory> notes() const;
+  std::vector<Advisory> notes() const { return waits_.notes(); }
   /// Truthful bidders whose bid reached this auction only after its deadline.
   std::uint64_t late_bids(AgentId auctioneer, std::uint64_t auction) const;
   std::uint64_t late_bids() const { return late_; }
@@ -46,7 +47,6 @@ class AuctionLedger {
   /// The last auction that ended without a task being done.
   struct Setback : TaskSetback {
     std::uint64_t auction = 0;
-    std::uint64_t blocked = 0;  ///< calls in a row that found all bidders reserved, although most had no contract
   };
 
   void on_bid(const Event& event, std::uint64_t auction, AgentId bidder, bool late);
@@ -64,10 +64,8 @@ class AuctionLedger {
   std::uint64_t late_ = 0;
   std::uint64_t cut_off_ = 0;
   std::uint64_t withdrawals_ = 0;
-  std::uint64_t awards_ = 0;
   std::uint64_t contracts_ended_ = 0;
-  std::uint64_t blocked_calls_ = 0;
-  std::uint64_t blocked_most_ = 0;  ///< of one task
+  ReservationWaits waits_;
 };
 
 }  // namespace conclave

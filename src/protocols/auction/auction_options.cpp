@@ -161,8 +161,17 @@ std::vector<CriterionOptions> AuctioneerOptions::usual_criteria() {
 }
 
 constexpr const char* kCloseEarlyHelp =
-    "end the bidding once every invited bidder has bid or declined. By default only while a backlog of tasks with "
-    "`due` is short of time";
+    "end the bidding once every invited bidder has bid or declined. By default with `shortest_window`, and while a "
+    "backlog of tasks with `due` is short of time";
+constexpr const char* kBidWindowHelp =
+    "time from the call for bids to the deadline. By default twice the time of the call and all bids plus the bidders' "
+    "`thinking`, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h";
+constexpr const char* kAdaptiveWindowHelp =
+    "derive `shortest_window`, unless `bid_window` or `round` is given or `close_early` is false. True from edition 4 "
+    "on";
+constexpr const char* kShortestWindowHelp =
+    "the bidding ends when all bidders have answered, and silent ones get this time, or more after slow answers. With "
+    "`adaptive_window` by default 1.25 times the time of the call and all bids, plus the bidders' `thinking`";
 
 const ParamTable& AuctioneerOptions::params() {
   using Self = AuctioneerOptions;
@@ -170,15 +179,17 @@ const ParamTable& AuctioneerOptions::params() {
       Params<Self>()
           .add("bidders", &Self::bidders, "the group that is asked for bids, or a list of groups")
           .add("mechanism", &Self::mechanism, "the rule that chooses winners and payments")
-          .add("scoring", &Self::scoring, "the rule that combines a bid's measures into one score")
+          .add("scoring", &Self::scoring,
+               "the rule that combines a bid's measures into one score; by default quasi_linear if the mechanism needs "
+               "it")
           .only_if("the mechanism chooses by score", chooses_by_score)
           .add("criteria", &Self::criteria, "the measures that are scored, with their bounds and weights")
           .add("tasks", &Self::tasks, "task descriptions, used in turn for each request and each place in its lot")
           .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
-          .add("bid_window", &Self::bid_window,
-               "time from the call for bids to the deadline. By default twice the time of the call and all bids plus "
-               "the bidders' `thinking`, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h",
-               {.least = Duration(1)})
+          .add("bid_window", &Self::bid_window, kBidWindowHelp, {.least = Duration(1)})
+          .add("adaptive_window", &Self::adaptive_window, kAdaptiveWindowHelp)
+          .add("shortest_window", &Self::shortest_window, kShortestWindowHelp, {.least = Duration(1)})
+          .only_if("adaptive_window is not false and close_early is not false")
           .add("close_early", &Self::close_early, kCloseEarlyHelp)
           .only_if("the mechanism takes one bid per bidder, unlike `bertsekas`", bids_once)
           .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")

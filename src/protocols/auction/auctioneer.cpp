@@ -39,6 +39,7 @@
 #include "core/estimate.hpp"
 #include "core/offered_tokens.hpp"
 #include "core/promises.hpp"
+#include "protocols/auction/adaptive_window.hpp"
 #include "protocols/auction/announcements.hpp"
 #include "protocols/auction/input_link.hpp"
 #include "protocols/auction/shortest_promise.hpp"
@@ -52,6 +53,11 @@ namespace conclave {
 namespace {
 /// Characters of a bidder's reason that are kept.
 constexpr std::size_t kReasonMax = 100;
+
+std::unique_ptr<AdaptiveWindow> make_adaptive_window(const AuctioneerOptions& options) {
+  if (!options.shortest_window || !options.may_adapt_window()) return nullptr;
+  return std::make_unique<AdaptiveWindow>(*options.shortest_window);
+}
 }  // namespace
 
 Auctioneer::Auctioneer(const Options& options, const Deployment& deployment)
@@ -75,7 +81,8 @@ Auctioneer::Auctioneer(const Options& options, const Deployment& deployment)
       history_(options.learning()),
       waiting_(std::make_unique<WaitingTasks>()),
       shortest_promise_(std::make_unique<ShortestPromise>(options, deployment)),
-      input_link_(std::make_unique<InputLink>(deployment.estimate.of({deployment.self, 1}))) {}
+      input_link_(std::make_unique<InputLink>(deployment.estimate.of({deployment.self, 1}))),
+      window_(make_adaptive_window(options)) {}
 
 Auctioneer::~Auctioneer() = default;
 
@@ -135,9 +142,12 @@ void Auctioneer::on_message(const View& view, AgentId from, const RecordPtr& bod
 }
 
 void Auctioneer::on_timer(const View& view, TimerKey key, Outbox& out) {
-  if (key.name == kDeadline || key.name == kRound) {
+  if (key.name == kDeadline || key.name == kRound || key.name == kOverdue) {
     const auto session = sessions_.find(key.id);
-    if (session == sessions_.end() || session->second.settled) return;
+    if (session == sessions_.end()) return;
+    if (key.name == kOverdue) return on_overdue(view, session->second, out);
+    if (session->second.settled) return;
+    if (window_ && awaits_answers(session->second)) window_->note_wait_in_vain();
     return key.name == kRound ? close_round(view, session->second, out) : close_bidding(view, session->second, out);
   }
   if (key.name == kCall)
@@ -320,6 +330,7 @@ void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, Outbox& 
   }
   session.opened = view.now;
   session.deadline = view.now + bid_window(session);
+  if (window_) window_->note_call(session.number, {view.now, session.deadline});
   AuctionOpened event;
   event.auction = session.number;
   event.terms = terms_;
@@ -376,7 +387,8 @@ void Auctioneer::quote(Session& session, Outbox& out) const {
   prices.holders = session.rounds.holders();
   tell_bidders(session, share(std::move(prices)), out);
   const TimerKey round{.name = kRound, .id = session.number};
-  options_.pace ? out.set_timer_after_send(round, options_.round) : out.set_timer(round, options_.round);
+  const Duration length = round_length(session);
+  options_.pace ? out.set_timer_after_send(round, length) : out.set_timer(round, length);
 }
 
 void Auctioneer::close_round(const View& view, Session& session, Outbox& out) {
@@ -388,6 +400,7 @@ void Auctioneer::close_round(const View& view, Session& session, Outbox& out) {
 // Bids: the first one of each bidder counts, in rounds the first of each round.
 
 void Auctioneer::on_bid(const View& view, AgentId from, BidPtr bid, Outbox& out) {
+  if (window_ && bid->round <= 1) window_->note_answer(bid->auction, view.now);
   const auto found = sessions_.find(bid->auction);
   Session* session = found == sessions_.end() ? nullptr : &found->second;
   if (const std::string reason = why_refused(view, from, *bid, session); !reason.empty())
@@ -409,19 +422,11 @@ void Auctioneer::on_bid(const View& view, AgentId from, BidPtr bid, Outbox& out)
 }
 
 void Auctioneer::on_declined(const View& view, AgentId from, const BidDeclined& declined, Outbox& out) {
+  if (window_) window_->note_answer(declined.auction, view.now);
   const auto session = sessions_.find(declined.auction);
   if (session == sessions_.end()) return;
   session->second.declined.emplace(from, declined.reason.substr(0, kReasonMax));
   close_if_all_answered(view, session->second, out);
-}
-
-/// Follows each answer. May end the session.
-void Auctioneer::close_if_all_answered(const View& view, Session& session, Outbox& out) {
-  if (session.settled || mechanism_->in_rounds()) return;
-  session.slowest_answer = view.now - session.opened;
-  if (!session.all_answered(bidders_) || !options_.close_early.value_or(is_short_of_time(view.now, session))) return;
-  out.cancel_timer({.name = kDeadline, .id = session.number});
-  close_bidding(view, session, out);
 }
 
 std::string Auctioneer::why_refused(const View& view, AgentId from, const Bid& bid, const Session* session) const {
@@ -460,9 +465,10 @@ void Auctioneer::on_shown(const View& view, AgentId from, const BidShown& shown,
 void Auctioneer::close_bidding(const View& view, Session& session, Outbox& out) {
   session.settled = true;
   measure_answers(view.now, session);
-  if (mechanism_->in_rounds()) {
-    announce(session.number, session.rounds, out);
-    // A bidder keeps room from the call on, even if it never undercuts.
+  if (mechanism_->in_rounds()) announce(session.number, session.rounds, out);
+  if (window_ && window_->is_shortened()) out.set_timer({.name = kOverdue, .id = session.number}, window_->length());
+  if (mechanism_->in_rounds() || window_) {
+    // A bidder keeps room from the call on, even if it never undercuts, or if its bid is lost or late.
     for (const AgentRange group : bidders_)
       for (const AgentId bidder : group)
         if (!session.declined.contains(bidder) && !session.excluded.contains(bidder)) session.waiting.insert(bidder);
@@ -617,6 +623,8 @@ std::uint32_t Auctioneer::earlier_attempts(std::uint64_t task) const {
 
 namespace {
 
+constexpr EditionOption kAuctioneerEditionOptions[] = {{4, "adaptive_window", "true"}};
+
 const bool registered =
     ProtocolCatalog::add<Auctioneer>(
         {.name = "auctioneer",
@@ -629,12 +637,14 @@ const bool registered =
                     .serves = "auctioned_tasks",
                     .idle_when_silent = true,
                     .instance = {.joins = "bidders", .leads = true, .own_checks = "auction_holders"},
+                    .edition_options = kAuctioneerEditionOptions,
                     .known_peers = true,
                     .finite_work = true}}) &&
-    declare_promises("auctioneer", {.checks = "auction_holders, auction_progress, auction_bids, auction_awards, "
-                                              "auction_payments, auction_epsilon if mechanism is bertsekas and faults "
-                                              "is not given and outages is not given",
-                                    .timers = "bid_window, answer_within, call_again, busy_wait"});
+    declare_promises("auctioneer",
+                     {.checks = "auction_holders, auction_progress, auction_bids, auction_awards, "
+                                "auction_payments, auction_epsilon if mechanism is bertsekas and faults "
+                                "is not given and outages is not given, auction_trust if byzantine is true",
+                      .timers = "bid_window, answer_within, call_again, busy_wait"});
 
 }  // namespace
 }  // namespace conclave

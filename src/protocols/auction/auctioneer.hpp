@@ -1,6 +1,7 @@
 // An auctioneer. auctioneer.cpp tells how an auction goes up to the award, and how a task is offered again.
 // auctioneer_contracts.cpp tells what follows the award, and auctioneer_waiting.cpp how a task waits for bidders.
-// auctioneer_due.cpp has the rules for tasks with `due`.
+// auctioneer_due.cpp has the rules for tasks with `due`, and auctioneer_window.cpp those for an early end of the
+// bidding.
 #pragma once
 
 #include <map>
@@ -30,6 +31,7 @@ inline std::uint64_t numbering_base(bool restarted, Time start) {
   return restarted ? static_cast<std::uint64_t>(nanoseconds(start) / 1000) : 0;
 }
 
+class AdaptiveWindow;
 class InputLink;
 class ShortestPromise;
 class WaitingTasks;
@@ -46,7 +48,7 @@ class Auctioneer final : public Protocol {
   void step(const View& view, const Input& input, Outbox& out) override;
 
  private:
-  enum Timer : std::uint32_t { kDeadline, kRound, kAnswer, kResult, kData, kCall };
+  enum Timer : std::uint32_t { kDeadline, kRound, kAnswer, kResult, kData, kCall, kOverdue };
 
   void on_message(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
   void on_timer(const View& view, TimerKey key, Outbox& out);
@@ -77,9 +79,15 @@ class Auctioneer final : public Protocol {
   void on_withdrawn(const View& view, AgentId from, const BidWithdrawn& withdrawn, Outbox& out);
   void on_shown(const View& view, AgentId from, const BidShown& shown, Outbox& out);
   void on_declined(const View& view, AgentId from, const BidDeclined& declined, Outbox& out);
-  void close_if_all_answered(const View& view, Session& session, Outbox& out);
   void close_bidding(const View& view, Session& session, Outbox& out);
   std::map<AgentId, Assessment> assess_bidders(Session& session, Outbox& out) const;
+
+  // An early end of the bidding.
+  bool awaits_answers(const Session& session) const;
+  void close_if_all_answered(const View& view, Session& session, Outbox& out);
+  void on_overdue(const View& view, Session& session, Outbox& out);
+  void stop_waiting(const View& view, Session& session, Outbox& out);
+  Duration round_length(const Session& session) const;
 
   // Contracts.
   void award(const View& view, Session& session, const std::vector<std::size_t>& open, Outbox& out);
@@ -100,6 +108,7 @@ class Auctioneer final : public Protocol {
   std::pair<TaskSetback, std::string> why_failed(Time now, const Session& session, std::size_t at) const;
   void on_query(AgentId from, const ContractQuery& query, Outbox& out);
   void release_bidders(const View& view, Session& session, Outbox& out);
+  void end_reservations(const View& view, Session& session, Outbox& out);
   void close(const View& view, Session& session, std::size_t at, AgentId bidder, std::string reason, Outbox& out);
   /// Closes a task at any stage, and ends its contract. Requires that it is alone in its auction.
   void withdraw(const View& view, std::uint64_t task, Outbox& out);
@@ -171,6 +180,7 @@ class Auctioneer final : public Protocol {
   bool lacks_bidder(const Session& session, std::size_t at) const;
   Time end_of_wait(const AuctionTask& task, std::optional<Time> due, Time since) const;
   Duration longest_turn() const;
+  Duration backoff_range() const;
   Time enqueue(Time now, Errand& errand, std::set<AgentId> unsuitable);
   std::optional<Time> wait_for_bidders(const View& view, const Session& session, std::size_t at);
   bool queue_behind_others(const View& view, const std::vector<AuctionTask>& tasks, Outbox& out);
@@ -185,7 +195,7 @@ class Auctioneer final : public Protocol {
   const std::shared_ptr<const Mechanism> mechanism_;
   const std::shared_ptr<const ScoringRule> scoring_;
   const CustomMeasures measures_;
-  const bool restarted_;                   ///< it replaces an instance that has lost its state
+  const bool restarted_;  ///< it replaces an instance that has lost its state
   const OfferSchedule workload_;
   const std::vector<AgentRange> bidders_;  ///< of all groups that are asked
   const Stream task_draws_;
@@ -213,6 +223,7 @@ class Auctioneer final : public Protocol {
   const std::unique_ptr<WaitingTasks> waiting_;
   const std::unique_ptr<ShortestPromise> shortest_promise_;
   const std::unique_ptr<InputLink> input_link_;
+  const std::unique_ptr<AdaptiveWindow> window_;  ///< null unless the window adapts
   MeasuredWindow measured_window_;
   Duration extra_round_trip_{};  ///< by which the latest answers to a call exceeded `sale_times_`
 };

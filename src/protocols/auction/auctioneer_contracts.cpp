@@ -94,7 +94,11 @@ void release_losers(Session& session, Outbox& out) {
 
 /// Once all tasks are under way.
 void Auctioneer::release_bidders(const View& view, Session& session, Outbox& out) {
-  if (!session.nothing_to_award() || reserving_.erase(session.number) == 0) return;
+  if (session.nothing_to_award()) end_reservations(view, session, out);
+}
+
+void Auctioneer::end_reservations(const View& view, Session& session, Outbox& out) {
+  if (reserving_.erase(session.number) == 0) return;
   release_losers(session, out);
   if (session.results) tell_bidders(session, session.results, out);
   note_call_result(view, session, out);
@@ -310,7 +314,7 @@ void Auctioneer::learn(const View& view, const Session& session, std::size_t at,
   event.quality_delivered = quality;
   event.performance_promised = contract.offer.performance.value_or(0);
   event.performance_delivered = delivered_performance(view, task, contract);
-  history_.learn(event);
+  history_.learn(event, opened_);
   if (end == ContractEnd::fulfilled) history_.archive(features(terms_, contract.offer));
   out.emit(std::move(event));
 }

@@ -191,9 +191,9 @@ void Auctioneer::measure_answers(Time now, const Session& session) {
   constexpr std::uint64_t kWindowPerAnswerTime = 4, kValidWindows = 50;
   const bool full = session.deadline - session.opened == bidding_most_ && now >= session.deadline;
   const bool missing = session.bids.size() + session.declined.size() + session.excluded.size() < asked();
-  if ((full || !missing) && session.slowest_answer > Duration())
+  if ((full || !missing || session.closed_early) && session.slowest_answer > Duration())
     extra_round_trip_ = std::max(Duration(), session.slowest_answer + session.slowest_answer / 4 - sale_times_.bidding);
-  if (!full || !missing || session.slowest_answer == Duration()) return;
+  if (window_ || !full || !missing || session.slowest_answer == Duration()) return;
   measured_window_ = {repeated(session.slowest_answer, kWindowPerAnswerTime) + thinking_,
                       now + repeated(bidding_most_, kValidWindows)};
 }

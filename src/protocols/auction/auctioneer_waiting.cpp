@@ -15,6 +15,7 @@
 #include "core/clock.hpp"
 #include "core/distribution.hpp"
 #include "core/estimate.hpp"
+#include "protocols/auction/adaptive_window.hpp"
 #include "protocols/auction/auctioneer.hpp"
 #include "protocols/auction/input_link.hpp"
 #include "protocols/auction/waiting_tasks.hpp"
@@ -25,6 +26,7 @@ namespace conclave {
 namespace {
 
 constexpr std::uint32_t kBlockedDoublingsMax = 5;
+constexpr std::uint32_t kBlockedCallsMax = 12;
 
 /// Bidders that have answered and have room, as far as the auctioneer knows.
 std::set<AgentId> idle_bidders(const Session& session) {
@@ -87,6 +89,13 @@ Time Auctioneer::end_of_wait(const AuctionTask& task, std::optional<Time> due, T
 Duration Auctioneer::longest_turn() const {
   return backed_off(usual_bidding(), kBlockedDoublingsMax + 1) + bidding_most_ +
          repeated(options_.answer_within, std::uint64_t{options_.reawards} + 1);
+}
+
+/// The random delay of a call is below this. It starts at the time for which another auction holds the bidders. If that
+/// is short, it grows faster, so that `busy_retries` still outlast bidders that are working.
+Duration Auctioneer::backoff_range() const {
+  const Duration plain = backed_off(usual_bidding(), blocked_calls_, kBlockedDoublingsMax);
+  return window_ ? std::min(plain, repeated(window_->length(), std::uint64_t{2} << (2 * blocked_calls_))) : plain;
 }
 
 /// Returns the latest time of the task's next call. A task with `due` is called out of turn if only `call_again` is
@@ -190,7 +199,7 @@ void Auctioneer::note_call_result(const View& view, const Session& ended, Outbox
   if (ended.ends_before != contracts_ended_)
     waiting_->note_free_capacity();
   else if (!had_bids && !result.outdated && !result.only_own && waiting_->size() > 0)
-    blocked_calls_ = std::min(blocked_calls_ + 1, kBlockedDoublingsMax);
+    blocked_calls_ = std::min(blocked_calls_ + 1, kBlockedCallsMax);
   schedule_turn(view, view.peers.count > 1, out);
 }
 
@@ -213,7 +222,7 @@ void Auctioneer::schedule_turn(const View& view, bool jitter, Outbox& out) {
   if (next.delay == WaitingTasks::Delay::poll) {
     delay = longest;  // a bidder may also come back after a failure
   } else if (next.delay == WaitingTasks::Delay::backoff || jitter) {
-    Duration window = std::min(backed_off(usual_bidding(), blocked_calls_), longest);
+    Duration window = std::min(backoff_range(), longest);
     if (errand.due) window = std::min(window, longest_backoff(errand.task));
     delay =
         Duration(static_cast<std::int64_t>(draw_below(view.random.next(), static_cast<std::uint64_t>(window.count()))));

@@ -67,6 +67,7 @@ struct Session {
   std::uint64_t ends_before = 0;  ///< contracts of this auctioneer that had ended when it was opened
   Time opened{};
   Duration slowest_answer{};  ///< from the call to the latest bid or refusal to bid
+  bool closed_early = false;  ///< the bidding, or its first round, has ended before its time
 
   std::size_t position(std::uint64_t task) const { return task - tasks.front().number; }
   /// By task, what was offered in sealed bids.

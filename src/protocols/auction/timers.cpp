@@ -131,6 +131,10 @@ void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Durati
   const Duration bidding = std::max(2 * (first + queue), in_rounds && thinking > options.round ? plain : Duration());
   derivation.at_least("bid_window", window, bidding + thinking, first, reason);
   if (window != plain) options.bid_window = window;
+  const bool is_stated = derivation.given("bid_window") || (in_rounds && derivation.given("round"));
+  if (options.adaptive_window && options.may_adapt_window() && !is_stated && !options.shortest_window)
+    options.shortest_window =
+        rounded_up(std::max<Duration>(first + first / 4 + thinking, std::chrono::microseconds(1)));
 }
 
 void derive_contracts(AuctioneerOptions& options, const Deployment& deployment, const PathEstimate& path,
@@ -157,7 +161,7 @@ void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deploym
                      Derivation& derivation) {
   const auto mechanism = options.make_mechanism();
   const AgentsEstimate& own = path.senders;
-  if (options.busy_retries > 0 || options.close_early.value_or(false)) return;
+  if (options.busy_retries > 0 || options.close_early.value_or(options.shortest_window.has_value())) return;
   if (mechanism->confirms() || mechanism->in_rounds() || own.every == Duration() || any_task_has_due(options)) return;
   const Duration reserved = options.bidding_most() + (options.acknowledge ? path.round_trip() : Duration());
   const std::uint64_t open = std::min(own.requests / own.count, static_cast<std::uint64_t>(reserved / own.every) + 1);

@@ -2,11 +2,7 @@
 
 import unittest
 
-from allocation_support import AllocationTest, hierarchy, pipeline
-
-
-def notes(report, kind):
-    return [each for each in report["advisories"] if each["kind"] == kind]
+from allocation_support import AllocationTest, hierarchy, notes, pipeline
 
 
 class PassedOverJobs(AllocationTest):

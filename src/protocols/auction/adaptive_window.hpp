@@ -1,0 +1,62 @@
+// For how long an auctioneer with `shortest_window` waits for bidders that have not answered.
+//
+// Bids reserve their bidders, so a market that waits out `bid_window` for each crashed bidder or lost message sells one
+// task per window. But a missing answer may only be slow. The auctioneer therefore shortens its wait only after several
+// full windows have passed in vain, so delays alone never cost a bid. It then allows for the slowest recent answer,
+// including those that came too late.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+
+#include "core/time.hpp"
+#include "core/time_window.hpp"
+
+namespace conclave {
+
+class AdaptiveWindow {
+ public:
+  explicit AdaptiveWindow(Duration shortest) : shortest_(shortest) {}
+
+  /// `bidding` runs from the call to its published deadline.
+  void note_call(std::uint64_t auction, TimeWindow bidding) {
+    while (!calls_.empty() && calls_.begin()->second.until < bidding.from) calls_.erase(calls_.begin());
+    calls_.emplace(auction, bidding);
+    // The period also ends by time, because a busy market makes many calls before a slow answer can arrive.
+    if (++calls_in_period_ < kCallsPerPeriod || bidding.from < period_ends_) return;
+    slowest_before_ = slowest_;
+    slowest_ = {};
+    calls_in_period_ = 0;
+    period_ends_ = bidding.until;
+  }
+  void note_answer(std::uint64_t auction, Time now) {
+    if (const auto call = calls_.find(auction); call != calls_.end() && call->second.contains(now))
+      slowest_ = std::max(slowest_, now - call->second.from);
+  }
+  /// A full window has ended with some answers missing.
+  void note_wait_in_vain() { waits_in_vain_++; }
+
+  /// True if the auctioneer waits only for length().
+  bool is_shortened() const { return waits_in_vain_ >= kWaitsInVain; }
+  /// The time from a call by which all answers are expected. A delay beyond the estimate may be random, so it gets a
+  /// wide margin.
+  Duration length() const {
+    const Duration slowest = std::max(slowest_, slowest_before_);
+    return std::max(shortest_, slowest + slowest / 4) + 2 * std::max(Duration(), slowest - shortest_);
+  }
+
+ private:
+  static constexpr std::uint64_t kWaitsInVain = 3;
+  static constexpr std::uint64_t kCallsPerPeriod = 32;
+
+  const Duration shortest_;
+  std::map<std::uint64_t, TimeWindow> calls_;  ///< by auction, until their deadlines
+  Duration slowest_{};                         ///< answer of the current period
+  Duration slowest_before_{};                  ///< answer of the previous period
+  std::uint64_t calls_in_period_ = 0;
+  Time period_ends_;
+  std::uint64_t waits_in_vain_ = 0;
+};
+
+}  // namespace conclave
