@@ -147,7 +147,10 @@ class ServiceHistory {
     });
     const std::uint64_t shed_before = unserved_.stop.shed - silence.stop.shed;
     if (silence.units() <= facts_.partly_served + kShedMargin * shed_before / completed_) return std::nullopt;
-    const bool has_stopped = given_up.has_several() || is_unusual(silence, recent.take_summary());
+    // An overloaded system can work off older offers long after a fault, until the time for the later ones is up.
+    const bool has_given_up =
+        given_up.has_several() && given_up.until - last_completion_ > last_completion_ - fault.start;
+    const bool has_stopped = has_given_up || is_unusual(silence, recent.take_summary());
     return has_stopped ? std::optional(silence.stop) : std::nullopt;
   }
 

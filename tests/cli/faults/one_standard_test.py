@@ -58,6 +58,7 @@ SOUND = {
     **{f"{name} after a healed partition": (system, [{**CUT, "lasts": "2s"}]) for name, system in STREAMS.items()},
     **{f"{name} with one crashed server": (system, [{**HALT, "agents": "LAST"}])
        for name, system in {**STREAMS, "an overloaded batch": SALE}.items()},
+    "a crash while an overloaded batch is offered": (SALE, [{**HALT, "agents": "LAST", "at": "305ms"}]),
     "a team that refuses half of its jobs": (BUSY_TEAM, []),
 }
 BROKEN = {

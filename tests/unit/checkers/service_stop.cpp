@@ -100,6 +100,7 @@ TEST_CASE("stopped service: failures count after a fault") {
       {"a recovery", {kServedFor20s, failures, {completed, 1, 30s}}, 60s, kStillServes, with_fault_at(19500ms)},
       {"they began before it", {kServedFor20s, {failed, 20, 20s}}, 60s, kStillServes, with_fault_at(22s)},
       {"partial results", {kServedFor20s, failures}, 60s, kStillServes, with_fault_at(19500ms, 3)},
+      {"a long queue", {{completed, 9, 0s, 20s, 0s}, {failed, 9, 2s, 20s, 0s}}, 61s, kStillServes, with_fault_at(1s)},
       {"a batch stops", {{completed, 9, 0s, 2s, 0s}, rest_of_batch}, 61s, 2s, with_fault_at(3s)},
       {"a batch goes on", {{completed, 9, 0s, 4s, 0s}, rest_of_batch}, 61s, kStillServes, with_fault_at(3s)},
   });
