@@ -44,6 +44,13 @@ def consensus(protocol="pbft", faults=(), options=None, client=None, replica=Non
                     faults, **sections)
 
 
+def backlog(protocol):
+    """More requests at once than the plain batches hold."""
+    return scenario([group("replica", 4, protocol, **{protocol: {}}),
+                     group("client", 1, "consensus_client", 1000, "1us", consensus_client={"outstanding": 1000, "ask": "leader"})],
+                    star={"latency": "5ms"}, stop_at="1s")
+
+
 def replicas(protocol, short_history, *modes):
     """A failed leader with losses; a replica that needs a snapshot; a congested link; a group without a quorum; leaders that stay
     down."""
@@ -53,7 +60,7 @@ def replicas(protocol, short_history, *modes):
             consensus(protocol, [LOSS, restart("replica[1]", "400ms")], star={"bandwidth": "50kbps"}, stop_at="10s"),
             consensus(protocol, [cut("replica[0..1]", "5ms", "9s"), cut("replica[0]", "5ms", "9s")], stop_at="12s"),
             consensus(protocol, [crash("replica[1..2]", "0s")], client={"outstanding": 1}, count=7, stop_at="30s"),
-            *modes]
+            *modes, backlog(protocol)]
 
 
 def delivery(layers, faults=(LOSS,), options=None, traffic=None, requests=12, count=3, **sections):
@@ -313,7 +320,8 @@ OF_COMPONENT = {
                      consensus("raft", [], LEASE, READS, every="70ms"),
                      consensus("raft", replica={"members": "replica[0..2]", "changes": [{"at": "400ms", "add": "replica[3]"}]}),
                      consensus("raft", replica=DISK), consensus("raft", options={"fsync": "periodic"}, replica=DISK)),
-    "consensus_client": [consensus(faults=[LOSS]), consensus(client=READS), consensus(client={"outstanding": 1}),
+    "consensus_client": [consensus(faults=[LOSS]), consensus("raft"),
+                         consensus(client=READS), consensus(client={"outstanding": 1}),
                          with_twin(consensus(), "replica"), consensus(client={"retry": "10ms"}, **CONGESTED),
                          consensus(client={"retry": "300ms"}, options={"batch": 1}, star={"bandwidth": "300kbps"})],
     "bracha": [scenario([group("peer", 4, "bracha", 3, "1us")])],
