@@ -29,10 +29,10 @@ std::string_view family_of(std::string_view name, bool behaviour) {
   return {};
 }
 
-/// Such a behaviour runs a second replica, which must share the layers of the first.
-bool offers_rival_values(const Value& options) {
+/// Such a behaviour runs a second replica, which must share the layers and the disk of the first.
+bool offers_rival_values(const Value& options, std::string_view protocol) {
   const Value* rivals = options.is_map() ? options.find("rival_values") : nullptr;
-  if (!rivals || rivals->text != "true") return false;
+  if (!rivals || rivals->text != "true" || !orders_client_requests(protocol)) return false;
   const Value* fields = options.find("fields");
   return !fields || fields->items.empty();
 }
@@ -41,7 +41,6 @@ bool offers_rival_values(const Value& options) {
 std::size_t place_of(const BehaviourCatalog::Chosen& behaviour, const std::vector<std::string>& stack) {
   const Value* wraps = behaviour.options.is_map() ? behaviour.options.find("wraps") : nullptr;
   if (wraps && wraps->text == "protocol") return 0;
-  if (offers_rival_values(behaviour.options) && orders_client_requests(stack.back())) return 0;
   if (traits_of(BehaviourKind::kName, behaviour.name).fault.alters_fields) {
     const auto is_opaque = [](const std::string& layer) { return traits_of(LayerKind::kName, layer).stack.opaque; };
     const auto opaque = std::find_if(stack.rbegin() + 1, stack.rend(), is_opaque);
@@ -65,13 +64,17 @@ StackPlan with_behaviours(const StackPlan& honest, const std::vector<std::string
                           const std::vector<const BehaviourCatalog::Chosen*>& behaviours,
                           const std::function<std::unique_ptr<Layer>(const Deployment&)>& disk) {
   StackPlan plan{.protocol = honest.protocol, .layers = {}};
+  std::vector<const BehaviourCatalog::Chosen*> others;
+  for (const BehaviourCatalog::Chosen* behaviour : behaviours)
+    offers_rival_values(behaviour->options, stack.back()) ? plan.layers.push_back(behaviour->make)
+                                                          : others.push_back(behaviour);
   for (std::size_t inside = 0; inside <= honest.layers.size(); inside++) {
     if (disk && inside == honest.layers.size()) {
       plan.layers.push_back(disk);
       for (const BehaviourCatalog::Chosen* behaviour : behaviours)
         if (controls_disk(*behaviour)) plan.layers.push_back(behaviour->make);
     }
-    for (const BehaviourCatalog::Chosen* behaviour : behaviours)
+    for (const BehaviourCatalog::Chosen* behaviour : others)
       if (!controls_disk(*behaviour) && place_of(*behaviour, stack) == inside) plan.layers.push_back(behaviour->make);
     if (inside < honest.layers.size()) plan.layers.push_back(honest.layers[inside]);
   }

@@ -5,6 +5,7 @@
 
 #include "behaviours/collusion.hpp"
 #include "behaviours/consensus/rival_proposal.hpp"
+#include "core/estimate.hpp"
 #include "core/stack.hpp"
 #include "words/consensus/events.hpp"
 
@@ -34,6 +35,7 @@ RivalValues::RivalValues(std::string_view name, const Deployment& deployment, co
   const bool is_selective = !options.kinds.types.empty() || options.when;
   alters_messages_ = !camps_.emplace(name, *share, deployment).can_fork() || is_selective;
   hears_own_camp_ = hears_own_camp_ && !is_selective;
+  sync_time_ = deployment.estimate.of(deployment.group.agents).sync;
 }
 
 // Inputs.
@@ -56,7 +58,11 @@ void RivalValues::on_input(const View& view, const Input& input, Outbox& out) {
 }
 
 void RivalValues::on_timer(const View& view, TimerKey key, Outbox& out) {
-  if (const auto inner = second_timers_.release(key.id)) step_second(view, TimerFired{*inner}, out);
+  if (key.name == kHeldVote) {
+    if (const auto vote = held_votes_.take(key.id)) send_to_camp(view, *vote, Camp::second, out);
+  } else if (const auto inner = second_timers_.release(key.id)) {
+    step_second(view, TimerFired{*inner}, out);
+  }
 }
 
 void RivalValues::on_work(const View& view, const WorkFinished& finished, Outbox& out) {
@@ -115,6 +121,7 @@ void RivalValues::step_second(const View& view, const Input& input, Outbox& out)
   std::swap(view.random, *second_random_);
   view.crypto.take_spent();
   out.spend(spent - out.spent());
+  if (!own_proposals_.empty()) abandon_variant(view, out);
 }
 
 void RivalValues::release_request(const View& view, Outbox& out) {
@@ -140,7 +147,13 @@ void RivalValues::send_variant_if_voted(const View& view, const Meaning& vote, O
   send_to_camp(view, *variant_, Camp::second, out);
   variant_.reset();
   withheld_.reset();
+  own_proposals_.clear();
   swaps_requests_ = false;
+}
+
+void RivalValues::abandon_variant(const View& view, Outbox& out) {
+  variant_.reset();
+  for (const Send& proposal : std::exchange(own_proposals_, {})) send_to_camp(view, proposal, Camp::second, out);
 }
 
 // Effects.
@@ -171,26 +184,29 @@ void RivalValues::on_second_effect(const View& view, const Effect& wanted, Outbo
     if (!acts(view)) return;
     if (has_proposal_role(*send.body)) {
       unanswered_.reset();
-      variant_.reset();
+      if (variant_) return own_proposals_.push_back(send);
     }
+    if (!own_proposals_.empty()) abandon_variant(view, out);
     send_variant_if_voted(view, send.body->meaning(), out);
+    if (sync_time_ > Duration::zero() && send.body->meaning().role == MessageRole::vote && !held_votes_.full())
+      return out.set_timer(timer(kHeldVote, held_votes_.add(send)), sync_time_);
     send_to_camp(view, send, Camp::second, out);
   };
-  std::visit(Overload{on_send,
-                      [&](const SetTimer& set) {
-                        out.put(SetTimer{timer(0, second_timers_.number_of(set.key)), set.after, set.after_sent});
-                      },
-                      [&](const CancelTimer& cancel) {
-                        const std::uint64_t number = second_timers_.number_of(cancel.key);
-                        second_timers_.release(number);
-                        out.cancel_timer(timer(0, number));
-                      },
-                      [&](const Compute& compute) {
-                        out.compute(work(0, second_work_.number_of(compute.key)), compute.flops);
-                      },
-                      [](const Transfer&) {},  // those of the first instance reach both camps
-                      [&](const Emit& emit) { on_second_event(view, emit, out); }},
-             wanted);
+  std::visit(
+      Overload{
+          on_send,
+          [&](const SetTimer& set) {
+            out.put(SetTimer{timer(kOfSecondInstance, second_timers_.number_of(set.key)), set.after, set.after_sent});
+          },
+          [&](const CancelTimer& cancel) {
+            const std::uint64_t number = second_timers_.number_of(cancel.key);
+            second_timers_.release(number);
+            out.cancel_timer(timer(kOfSecondInstance, number));
+          },
+          [&](const Compute& compute) { out.compute(work(0, second_work_.number_of(compute.key)), compute.flops); },
+          [](const Transfer&) {},  // those of the first instance reach both camps
+          [&](const Emit& emit) { on_second_event(view, emit, out); }},
+      wanted);
 }
 
 /// Only proposals and votes enter the trace. The other events would repeat those of the first instance.
@@ -198,13 +214,14 @@ void RivalValues::on_second_event(const View& view, const Emit& emit, Outbox& ou
   if (!acts(view)) return;
   if (const auto* refused = emit.event->as<ProposalRefused>(); refused && variant_ && refused->proposer == view.self) {
     refuses_variants_ = true;
-    variant_.reset();
+    abandon_variant(view, out);
   }
   const auto* voted = emit.event->as<Voted>();
-  const bool proposes = emit.event->as<Proposed>() != nullptr;
-  if (proposes) variant_.reset();
+  const auto* proposed = emit.event->as<Proposed>();
+  if (proposed) own_value_ = proposed->digest;
+  if (voted && voted->digest == own_value_) abandon_variant(view, out);
   if (voted) send_variant_if_voted(view, {MessageRole::vote, {}, voted->view, voted->sequence}, out);
-  if (voted || proposes) out.put(emit);
+  if (voted || proposed) out.put(emit);
 }
 
 void RivalValues::send_to_camp(const View& view, const Send& send, Camp camp, Outbox& out) {

@@ -24,6 +24,7 @@
 #include <vector>
 
 #include "behaviours/consensus/rival_camps.hpp"
+#include "behaviours/put_off.hpp"
 #include "core/behaviour.hpp"
 
 namespace conclave {
@@ -46,6 +47,7 @@ class RivalValues : public Behaviour {
 
  private:
   using Camp = RivalCamps::Camp;
+  enum Timer : std::uint32_t { kOfSecondInstance, kHeldVote };
   struct WithheldRequest {
     AgentId client;
     RecordPtr body;
@@ -81,6 +83,7 @@ class RivalValues : public Behaviour {
   void release_request(const View& view, Outbox& out);
   void offer_variant(const View& view, Outbox& out);
   void send_variant_if_voted(const View& view, const Meaning& vote, Outbox& out);
+  void abandon_variant(const View& view, Outbox& out);
   void on_first_effect(const View& view, const Effect& wanted, Outbox& out);
   void on_second_effect(const View& view, const Effect& wanted, Outbox& out);
   void on_second_event(const View& view, const Emit& emit, Outbox& out);
@@ -95,14 +98,21 @@ class RivalValues : public Behaviour {
   std::optional<Random> second_random_;  ///< a copy of the agent's stream, which the second instance must not advance
   KeyNumbers<TimerKey> second_timers_;
   KeyNumbers<WorkKey> second_work_;
+  /// The second instance has no disk. Its votes wait for the time of a sync, or its camp would always decide first.
+  Duration sync_time_{};
+  PutOff<Send> held_votes_;
   bool stepping_second_ = false;
 
   std::optional<WithheldRequest> withheld_;  ///< from the second instance
   std::optional<Send> unanswered_;           ///< the first instance's proposal of this step, until it has a rival
   std::optional<Send> variant_;              ///< waits for the vote of the second instance
-  bool spares_proposal_ = false;             ///< the fault does not apply to the proposal of this step
-  bool swaps_requests_ = false;              ///< the next request overtakes the withheld one
-  bool refuses_variants_ = false;            ///< the protocol has refused one, for example because of its batch size
+  /// The second instance can learn the request from the variant, and propose it before it votes. That proposal waits
+  /// until the end of the step, or until a vote shows which of the two the instance supports.
+  std::vector<Send> own_proposals_;
+  std::optional<Digest> own_value_;  ///< that the second instance has proposed last
+  bool spares_proposal_ = false;     ///< the fault does not apply to the proposal of this step
+  bool swaps_requests_ = false;      ///< the next request overtakes the withheld one
+  bool refuses_variants_ = false;    ///< the protocol has refused one, for example because of its batch size
   bool alters_messages_ = false;
 };
 

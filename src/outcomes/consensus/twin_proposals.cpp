@@ -29,8 +29,9 @@ void TwinProposals::observe(const Event& event) {
   const Record& record = *event.record;
   if (const auto* fault = record.as<FaultInjected>()) on_fault(event.agent, *fault);
   if (const auto* proposed = record.as<Proposed>()) on_proposed(event.agent, *proposed);
-  if (slots_.empty() || !roster_.truthful(event.agent)) return;
-  if (const auto* voted = record.as<Voted>()) on_honest_vote(*voted);
+  if (attackers_.empty() || !roster_.truthful(event.agent)) return;
+  if (const auto* voted = record.as<Voted>()) on_honest_vote(event.agent, *voted);
+  if (const auto* certified = record.as<Certified>()) on_honest_certificate(event.agent, *certified);
   if (const auto* accused = record.as<Accused>())
     has_rivals_ = proposals_differ_ && accused->offence == Offence::equivocation;
 }
@@ -44,27 +45,38 @@ void TwinProposals::on_fault(AgentId replica, const FaultInjected& fault) {
 
 void TwinProposals::on_proposed(AgentId leader, const Proposed& proposed) {
   has_proposals_ = true;
-  if (roster_.truthful(leader)) return;
+  // A fault for whoever leads marks its replica only after the first proposal that it affects.
+  if (roster_.truthful(leader) && roster_.planned_faults(leader).empty()) return;
   leaders_.insert(leader);
   const Values& values = slots_.try_emplace({proposed.sequence, proposed.view}, Values{proposed.digest}).first->second;
   proposals_differ_ = proposals_differ_ || values.proposed != proposed.digest;
   if (slots_.size() > kWatchedSlotsMax) slots_.erase(slots_.begin());
 }
 
-void TwinProposals::on_honest_vote(const Voted& voted) {
+void TwinProposals::on_honest_vote(AgentId replica, const Voted& voted) {
   has_votes_ = true;
   const auto slot = slots_.find({voted.sequence, voted.view});
   if (slot == slots_.end() || voted.digest == Digest()) return;  // zeros are a vote for no value
-  has_rivals_ = slot->second.voted.try_emplace(voted.phase, voted.digest).first->second != voted.digest;
+  Values& values = slot->second;
+  if (values.voted.try_emplace(voted.phase, voted.digest).first->second == voted.digest) return;
+  has_rivals_ = !values.certified;
+  late_votes_ += values.late_voters.insert(replica).second;
+}
+
+void TwinProposals::on_honest_certificate(AgentId replica, const Certified& certified) {
+  const auto slot = slots_.find({certified.sequence, certified.view});
+  if (slot == slots_.end()) return;
+  slot->second.certified = true;
+  late_votes_ -= slot->second.late_voters.erase(replica);
 }
 
 std::optional<Advisory> TwinProposals::note() const {
   const bool has_led = std::ranges::any_of(attackers_, [&](AgentId id) { return leaders_.contains(id); });
-  if (has_rivals_ || (proposals_differ_ && !has_votes_)) return std::nullopt;
+  if (has_rivals_ || late_votes_ > 0 || (proposals_differ_ && !has_votes_)) return std::nullopt;
   if (!has_led && !(has_twins_ && has_proposals_)) return std::nullopt;
   const std::string_view reason =
       !has_led            ? "None of them was the leader"
-      : proposals_differ_ ? "Two values were proposed, but honest replicas voted only for one of them"
+      : proposals_differ_ ? "Two values were proposed, but the second one came too late"
       : has_twins_        ? "That needs requests of two clients at once, or `equivocate` with `rival_values`"
                           : "That needs `rival_values`, which edition 4 sets, no `fields`, and in some protocols a "
                             "second request while the replica leads";

@@ -31,20 +31,25 @@ class TwinProposals {
   struct Values {
     Digest proposed;                                     ///< first
     std::map<std::string, Digest, std::less<>> voted{};  ///< by phase: the first vote of an honest replica
+    bool certified = false;                              ///< by an honest replica
+    std::set<AgentId> late_voters{};                     ///< for the rival, after that certificate
   };
 
   void on_fault(AgentId replica, const FaultInjected& fault);
   void on_proposed(AgentId leader, const Proposed& proposed);
-  void on_honest_vote(const Voted& voted);
+  void on_honest_vote(AgentId replica, const Voted& voted);
+  void on_honest_certificate(AgentId replica, const Certified& certified);
 
   const Roster& roster_;
   std::set<AgentId> attackers_;   ///< that have started a second instance or equivocated
-  std::set<AgentId> leaders_;     ///< the Byzantine replicas that have proposed
+  std::set<AgentId> leaders_;     ///< the faulty replicas that have proposed
   std::string behaviour_;         ///< of the latest attacker
-  std::map<Slot, Values> slots_;  ///< the latest ones of Byzantine leaders
-  bool has_twins_ = false;        ///< they do nothing unless one of them leads
-  bool has_proposals_ = false;    ///< a protocol without leaders has none
-  bool has_votes_ = false;        ///< the protocol reports them
+  std::map<Slot, Values> slots_;  ///< the latest ones of those leaders
+  /// A late vote counts unless its replica then adopts the certificate, as it does where replicas forward them.
+  std::uint64_t late_votes_ = 0;
+  bool has_twins_ = false;      ///< they do nothing unless one of them leads
+  bool has_proposals_ = false;  ///< a protocol without leaders has none
+  bool has_votes_ = false;      ///< the protocol reports them
   bool proposals_differ_ = false;
   bool has_rivals_ = false;  ///< honest replicas have voted for both values, or one has proof of both
 };

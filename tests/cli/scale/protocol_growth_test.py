@@ -1,0 +1,53 @@
+"""A large group either passes, or hears before the run that its protocol cannot grow so far."""
+
+import json
+import unittest
+
+from sizes import count, in_both_sizes
+from support import OK, CliTest
+
+SHORT = {"certificates": "combined", "new_view": "digests"}
+CRASH = [{"behaviour": "crash", "agents": "replica[leader]", "at": "2s"}]
+# The group that a user enlarges. Each Maelstrom node is a process, so that cost is the program's.
+GROUPS = {"auction": "bidder", "coded": "replica", "consensus": "replica", "delivery": "peer", "gossip": "peer",
+          "hierarchy": "member", "membership": "member", "models": "user"}
+
+
+def consensus(protocol, replicas, faults=(), **options):
+    return {"edition": 4, "faults": list(faults), "agents": [
+        {"group": "replica", "count": replicas, "stack": [protocol], protocol: options},
+        {"group": "client", "stack": ["consensus_client"], "workload": {"rate": "20/s", "duration": "10s"}}]}
+
+
+def robots(agents, **group):
+    return {"edition": 4, "agents": [{"group": "robot", "count": agents, "stack": ["cbba"], "cbba": {"tasks": 100}, **group}]}
+
+
+class Growth(CliTest):
+    def said(self, content, *command):
+        return self.expect(OK, self.conclave(*command, self.write("a.yaml", json.dumps(content)))).stderr
+
+    def test_validate_names_the_remedy_which_ends_the_note(self):
+        for large, remedy, remedied in (
+                (consensus("pbft", 120, CRASH), "new_view: digests", consensus("pbft", 1000, CRASH, **SHORT)),
+                (consensus("mysticeti", 400), "fewer validators", consensus("mysticeti", 100)),
+                (robots(1000), "`overlay`", robots(1000, overlay={"random_regular": {"degree": 8}}))):
+            with self.subTest(remedy):
+                self.assertIn(remedy, self.said(large, "validate"))
+                self.assertNotIn("very slow", self.said(remedied, "validate"))
+        self.assertNotIn("very slow", self.said(consensus("pbft", 1000), "validate"))
+
+    def test_run_says_it_apart_from_the_summary(self):
+        content = consensus("mysticeti", 400) | {"stop_at": "1us", "promised_checks": False}
+        self.assertIn("fewer validators", self.said(content, "run"))
+
+    @in_both_sizes
+    def test_each_new_scenario_passes_with_a_larger_count(self):
+        for family, group in GROUPS.items():
+            with self.subTest(family):
+                self.expect(OK, self.conclave("new", "scenario", family))
+                self.run_json(f"{family}.yaml", "--set", f"agents.{group}.count={count(120, 1000)}", "--no-trace", "--strict")
+
+
+if __name__ == "__main__":
+    unittest.main()
