@@ -17,6 +17,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string_view>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -68,6 +69,23 @@ class JobDemand {
   std::map<std::uint32_t, Task> tasks_;  ///< those that were created or exceeded their estimates
 };
 
+/// True if an owner's options, at any depth, let a task take much longer than its estimate.
+bool lets_work_vary(const Value& options) {
+  constexpr std::string_view kKeys[] = {"variation", "actual_work", "calls", "job_model", "file"};
+  return std::ranges::any_of(options.items, lets_work_vary) ||
+         std::ranges::any_of(options.entries, [&](const Value::Entry& entry) {
+           return std::ranges::count(kKeys, entry.key) > 0 || lets_work_vary(entry.value);
+         });
+}
+
+bool may_exceed_estimates(const RunFacts& facts) {
+  return std::ranges::any_of(facts.roster.groups(), [&](const Group& group) {
+    const Traits& traits = traits_of(ProtocolKind::kName, group.protocol);
+    const Value* options = facts.estimate.options(group.name, group.protocol);
+    return traits.serves == kJobsWork && (!traits.submits_jobs || !options || lets_work_vary(*options));
+  });
+}
+
 class Completion final : public Checker, public OwnDeadlines {
  public:
   struct Options {
@@ -95,7 +113,8 @@ class Completion final : public Checker, public OwnDeadlines {
         calls_(roster_, work_->timeline()),
         heal_at_(facts.heal_at),
         within_(options.within),
-        failed_most_(options.failed_most) {}
+        failed_most_(options.failed_most),
+        has_unplanned_work_(may_exceed_estimates(facts)) {}
 
   EventKinds interests() const override { return work_->interests(); }
 
@@ -136,9 +155,10 @@ class Completion final : public Checker, public OwnDeadlines {
     return latest;
   }
 
+  /// Unplanned work counts only when it has ended, so a default deadline that has passed can still move.
   bool has_failed(Time now) const override {
     const Time due = latest_deadline(now);
-    return violation_ || (due > kStartOfRun && due < now);
+    return violation_ || (due > kStartOfRun && due < now && (within_ || !has_unplanned_work_));
   }
 
   Advisories advisories() const override { return tally_.advisories(); }
@@ -304,6 +324,7 @@ class Completion final : public Checker, public OwnDeadlines {
       return fail(event, task.job, fmt::format("creates {} before task {} is completed", name, task.by));
     if (!growth.created.insert(task.task).second) return fail(event, task.job, fmt::format("creates {} twice", name));
     growth.open.insert(task.task);
+    has_unplanned_work_ = true;
     growth.tasks += task.attempt == 1;
     reviewed_ = reviewed_ || task.cause == "review";
   }
@@ -393,6 +414,7 @@ class Completion final : public Checker, public OwnDeadlines {
   const Time heal_at_;
   const std::optional<Duration> within_;
   const std::optional<std::uint32_t> failed_most_;
+  bool has_unplanned_work_;  ///< a task was created, or can exceed its estimate
   std::map<std::uint64_t, Job> jobs_;
   std::vector<const Job*> submitted_;  ///< in that order
   std::size_t first_open_ = 0;         ///< of those, the first that is not accepted

@@ -38,6 +38,9 @@ class FaultyLeaders {
     for (const LinkFault& fault : scenario.link_faults)
       if (fault.until >= Time(scenario.stop_at))
         for (const LinkDirection& direction : fault.directions) add_if_tolerated(direction.senders);
+    // If a quorum needs nearly all other replicas, a few lost votes end the view of an honest leader too.
+    const auto is_random = [](const LinkFault& fault) { return fault.probability.value() < 1; };
+    if (!is_tolerated(2 * count()) && std::ranges::any_of(scenario.link_faults, is_random)) unlucky_leaders_ = 2;
   }
 
   std::uint64_t count() const { return static_cast<std::uint64_t>(std::ranges::count(by_rank_, true)) + unidentified_; }
@@ -57,10 +60,13 @@ class FaultyLeaders {
       if (turn.is_faulty) rows.back() += turn.views / std::max<std::uint64_t>(reign, 1);
       if (honest_views >= traits_.honest_views && rows.back() > 0) rows.push_back(0);
     }
-    // Each unidentified replica can join two rows.
+    // Each further leader that fails can join two rows.
+    const std::uint64_t joins = unidentified_ + unlucky_leaders_;
     std::ranges::sort(rows, std::greater());
-    rows.resize(unidentified_ + 1);
-    return std::min(count(), std::accumulate(rows.begin(), rows.end(), unidentified_));
+    rows.resize(joins + 1);
+    // With short reigns, the view before a faulty leader fails too, because its votes go to that leader.
+    const std::uint64_t changes_per_leader = reign < traits_.honest_views ? 2 : 1;
+    return changes_per_leader * std::min(count(), std::accumulate(rows.begin(), rows.end(), joins));
   }
 
   /// A crashed replica is never elected, so all that crash at one time cost one election.
@@ -118,7 +124,8 @@ class FaultyLeaders {
   const Group& group_;
   const ReplicaTraits& traits_;
   std::vector<bool> by_rank_;
-  std::uint64_t unidentified_ = 0;  ///< the number of further ones, whose ranks the scenario does not give
+  std::uint64_t unidentified_ = 0;     ///< the number of further ones, whose ranks the scenario does not give
+  std::uint64_t unlucky_leaders_ = 0;  ///< the honest ones that may fail between two decisions
 };
 
 }  // namespace
