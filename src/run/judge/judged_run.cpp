@@ -37,6 +37,7 @@
 #include "run/judge/streamed_run.hpp"
 #include "run/judge/strict_check.hpp"
 #include "run/judge/work_end.hpp"
+#include "run/results/figure_values.hpp"
 #include "run/results/group_zones.hpp"
 #include "run/results/instance_outcomes.hpp"
 #include "run/results/measurement_notes.hpp"
@@ -198,10 +199,12 @@ void add_outcomes(const NamedOutcomes& outcomes, Output* file, Report& report) {
                 [&](std::string_view piece) { file->write(piece); });
     file->write("\n");
   }
-  for (const auto& [name, outcome] : outcomes)
+  for (const auto& [name, outcome] : outcomes) {
     report.outcomes.push_back(
         {name, file ? nlohmann::ordered_json() : totals_of(name, *outcome, report),
          InstanceOutcomes::is_summed(name, report) ? SummaryFigures() : outcome->summary_figures(end)});
+    summarise_declared_figures(*outcome, report);
+  }
 }
 
 /// Those of the scenario, its options, the engine, the placement and the faults. Requires the report's result.

@@ -9,30 +9,30 @@ namespace conclave {
 
 namespace {
 
-/// What happens to the open work at one time.
-struct OpenWorkChange {
-  Time at{};
-  std::int32_t opened = 0;  ///< It is negative if units end.
-  bool completes = false;
+/// The time in which one unit was open, in 16 bytes.
+struct OpenUnitSpan {
+  Time offered;
+  std::uint64_t key;  ///< Twice its end in nanoseconds, plus 1 if it completed.
+
+  Time ended() const { return Time(Duration(static_cast<std::int64_t>(key / 2))); }
+  bool completed() const { return key % 2 == 1; }
 };
 
-/// Takes the changes in the order of their times, one for each time.
-class GapFinder {
+/// Takes the units from the last end to the first.
+class ServiceGapFinder {
  public:
-  explicit GapFinder(Time after) : after_(after) {}
+  ServiceGapFinder(Time after, Time first_completion) : after_(after), first_completion_(first_completion) {}
 
-  void add(const OpenWorkChange& change) {
-    if (open_ > 0) {
-      const TimeWindow gap{std::max(since_, after_), change.at};
-      if (length_of(gap) > length_of(longest_)) longest_ = gap;
-      if (has_completed_ && length_of(gap) > length_of(later_)) later_ = gap;
+  void add(const OpenUnitSpan& unit) {
+    if (unit.completed() || unit.ended() < current_.from) {
+      note_gap_from(std::max(unit.ended(), current_.from));
+      current_.until = unit.ended();
     }
-    if (open_ == 0 || change.completes) since_ = change.at;
-    open_ += change.opened;
-    has_completed_ = has_completed_ || change.completes;
+    current_.from = std::min(current_.from, unit.offered);
   }
 
-  nlohmann::ordered_json value() const {
+  nlohmann::ordered_json conclude() {
+    note_gap_from(current_.from);
     const auto start_of = [](TimeWindow gap) {
       return gap.until > gap.from ? nlohmann::ordered_json(nanoseconds(gap.from)) : nlohmann::ordered_json();
     };
@@ -45,62 +45,52 @@ class GapFinder {
  private:
   static Duration length_of(TimeWindow gap) { return gap.until - gap.from; }
 
-  Time after_;
-  Time since_{};  ///< When the current gap began, if work is open.
-  std::int64_t open_ = 0;
-  bool has_completed_ = false;
+  void note_gap_from(Time from) {
+    const TimeWindow gap{std::max(from, after_), current_.until};
+    if (length_of(gap) >= length_of(longest_)) longest_ = gap;
+    if (from >= first_completion_ && length_of(gap) >= length_of(later_)) later_ = gap;
+  }
+
+  Time after_, first_completion_;
+  /// Some unit was always open in this period. A completion that is still to come can cut off its beginning.
+  TimeWindow current_{kNever, kNever};
   TimeWindow longest_{kStartOfRun, kStartOfRun}, later_{kStartOfRun, kStartOfRun};
 };
-
-/// The changes of a long run are sorted in slices of time, so that they need only a few bytes per unit. Returns the
-/// time before which each slice ends.
-std::vector<Time> gap_slice_ends(const WorkAccount& account, Time end) {
-  constexpr std::size_t kSampledEvery = 257, kSamplesPerSlice = 256, kSlicesMax = 8;
-  std::vector<Time> samples, ends;
-  std::size_t units = 0;
-  account.each_listed(end, [&](const WorkUnit& unit) {
-    if (++units % kSampledEvery == 0) samples.insert(samples.end(), {unit.offered, std::min(unit.ended, end)});
-  });
-  std::ranges::sort(samples);
-  const std::size_t slices = std::min(samples.size() / kSamplesPerSlice, kSlicesMax);
-  for (std::size_t i = 1; i < slices; i++) ends.push_back(samples[i * samples.size() / slices]);
-  ends.push_back(kNever);
-  ends.erase(std::unique(ends.begin(), ends.end()), ends.end());
-  return ends;
-}
-
-void merge_work_change(OpenWorkChange& into, const OpenWorkChange& change) {
-  into.opened += change.opened;
-  into.completes = into.completes || change.completes;
-}
 
 }  // namespace
 
 nlohmann::ordered_json service_gaps_value(const WorkAccount& account, Time end, Time after) {
-  GapFinder finder(after);
-  std::vector<OpenWorkChange> changes;
-  Time from = kStartOfRun;
-  for (const Time until : gap_slice_ends(account, end)) {
-    const auto add = [&](OpenWorkChange change) {
-      if (change.at < from || change.at >= until) return;
-      if (changes.empty() || changes.back().at != change.at) changes.push_back({change.at});
-      merge_work_change(changes.back(), change);
-    };
+  // The units of a long run are sorted in slices of time, to save memory. Each slice costs a pass over all units. A
+  // sample chooses only their borders, so the result is exact.
+  constexpr std::size_t kSampledEvery = 257, kSamplesPerSlice = 128, kSlicesMax = 4;
+  std::vector<Time> samples;
+  std::size_t units = 0;
+  Time first_completion = kNever;
+  account.each_listed(end, [&](const WorkUnit& unit) {
+    if (++units % kSampledEvery == 0) samples.push_back(std::min(unit.ended, end));
+    if (unit.state == WorkState::completed) first_completion = std::min(first_completion, unit.ended);
+  });
+  std::ranges::sort(samples);
+  const std::size_t slices = std::clamp<std::size_t>(samples.size() / kSamplesPerSlice, 1, kSlicesMax);
+  ServiceGapFinder finder(after, first_completion);
+  std::vector<OpenUnitSpan> spans;
+  spans.reserve(units / slices + units / slices / 8);
+  Time until = kNever;
+  for (std::size_t slice = slices; slice-- > 0;) {
+    const Time from = slice == 0 ? kStartOfRun : samples[slice * samples.size() / slices];
     account.each(end, [&](const WorkUnit& unit) {
-      add({unit.offered, 1});
-      add({std::max(unit.offered, std::min(unit.ended, end)), -1, unit.state == WorkState::completed});
+      const Time ended = std::max(unit.offered, std::min(unit.ended, end));
+      if (ended < from || ended >= until) return;
+      const std::uint64_t key =
+          2 * static_cast<std::uint64_t>(nanoseconds(ended)) + (unit.state == WorkState::completed ? 1 : 0);
+      if (spans.empty() || spans.back().key != key) spans.push_back({unit.offered, key});
+      spans.back().offered = std::min(spans.back().offered, unit.offered);
     });
-    std::ranges::sort(changes, {}, &OpenWorkChange::at);
-    for (std::size_t i = 0; i < changes.size(); i++) {
-      if (i + 1 < changes.size() && changes[i + 1].at == changes[i].at)
-        merge_work_change(changes[i + 1], changes[i]);
-      else
-        finder.add(changes[i]);
-    }
-    changes.clear();
-    from = until;
+    std::ranges::sort(spans, {}, &OpenUnitSpan::key);
+    for (; !spans.empty(); spans.pop_back()) finder.add(spans.back());
+    until = from;
   }
-  return finder.value();
+  return finder.conclude();
 }
 
 }  // namespace conclave

@@ -227,6 +227,7 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
   const std::size_t errors_before = draft.diagnostics.count();
   FaultSection section;
   FaultSection::params().read(keys, &section, draft.diagnostics);
+  if (!keys.find("behaviour")) return;  // which selections are valid depends on the kind of fault
   const std::optional<Value> leaders = group_of_timed_leader(entry);
   const std::vector<AgentRange> chosen =
       select_agents(leaders ? *leaders : section.agents.written, draft.scenario.roster, draft.diagnostics);

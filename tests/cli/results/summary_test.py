@@ -67,6 +67,15 @@ class Summary(CliTest):
             self.write("a.yaml", lenient + f'expect: {{ checks: {{ completion: {{ verdict: pass, says: "{says}" }} }} }}\n')
             self.expect(OK, self.conclave("test", "--update", "a.yaml"))
 
+    def test_a_long_timer_names_the_option_behind_it(self):
+        slow = JOB.replace("[hierarchy_member]", "[hierarchy_member], hierarchy_member: { span: 2, heartbeat: 10s }")
+        self.assertIn("because of `heartbeat`;", self.conclave("run", self.write("a.yaml", slow)).stdout)
+
+    def test_a_misspelt_key_of_a_fault_is_the_only_error(self):
+        fault = 'faults: [{ behavior: crash, agents: "replica[leader]", at: 1s }]'
+        errors = self.conclave("run", self.write("a.yaml", SMALL + fault)).stderr
+        self.assertEqual((1, True), (errors.count("error:"), "replace `behavior`" in errors))
+
     def test_a_warm_up_applies_to_the_short_figures(self):
         report = self.run_json(self.write("a.yaml", SMALL + "edition: 2\nover_time: { every: 50ms, after: 50ms }\n"))
         rate = report["over_time"]["requests"]["done_per_s"]
